@@ -1,6 +1,6 @@
 // The states in which SwarmKit itself stays short of the desired state. The self-test accepts them. They never
 // make a user's `all settled` hold: they only give the reason why it was not tested.
-// Each has a plan that needs it, `test/self-test/exemptions/NAME.json`.
+// Each has a plan that needs it, `test/self-test/exemptions/NAME.json`, and a row in docs/self-test.md.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Difference, LedSwarm, Managers } from '../invariants/harness/convergence.ts';
@@ -55,8 +55,10 @@ export const exemptions: readonly Exemption[] = [
     rule: 'R-O134',
     reason: 'the job has more tasks than completions, and Swarm starts new ones without end',
     allows: (it) => {
-      const job = it.kind === 'task' ? it.state.get('service', it.task.serviceId) : undefined;
-      return it.kind === 'task' && job !== undefined && hasOvershot(it.state, job);
+      if (it.kind === 'surplus tasks') return hasOvershot(it.state, it.service);
+      if (it.kind !== 'task') return false;
+      const job = it.state.get('service', it.task.serviceId);
+      return job !== undefined && hasOvershot(it.state, job);
     },
   },
   {
@@ -77,18 +79,12 @@ export const exemptions: readonly Exemption[] = [
   {
     name: 'volume-not-published',
     rule: 'R-S44',
-    reason: 'the scheduler gave a task a cluster volume that was being deleted or unpublished',
+    reason: 'the scheduler has unpublished or deleted a cluster volume that a task needs',
     allows: blockedTask(({ state }, { nodeId, volumes = [] }) =>
       volumes.some(
-        ({ volumeId }) => !state.get('volume', volumeId)?.publish.some((on) => on.nodeId === nodeId),
+        ({ volumeId }) => !state.get('volume', volumeId)?.publish.some((on) => on.nodeId === nodeId && !on.state.endsWith('unpublish')),
       ),
     ),
-  },
-  {
-    name: 'volume-of-global-task',
-    rule: 'R-S44',
-    reason: 'the scheduler may unpublish a cluster volume that a task of a global service needs',
-    allows: blockedTask((_, task) => task.slot === 0 && mountsClusterVolume(task)),
   },
   {
     name: 'stale-volume-availability',
@@ -96,7 +92,7 @@ export const exemptions: readonly Exemption[] = [
     reason: 'the scheduler uses the availability that a cluster volume had when it first saw it',
     allows: (it) =>
       it.kind === 'unscheduled task' &&
-      mountsClusterVolume(it.task) &&
+      it.task.spec.container.mounts.some(({ type }) => type === 'cluster') &&
       [...(it.leader.leadership?.reactors?.scheduler.volumes.values() ?? [])].some(
         ({ volume }) => volume.spec.availability !== 'active',
       ),
@@ -227,10 +223,6 @@ function isStranded(swarm: Swarm, host: string): boolean {
 function historyLimitOf({ state }: LedSwarm): number {
   const limit = state.list('cluster')[0]?.spec.taskHistoryLimit ?? -1;
   return limit < 0 ? Number.POSITIVE_INFINITY : limit;
-}
-
-function mountsClusterVolume({ spec }: Task): boolean {
-  return spec.container.mounts.some(({ type }) => type === 'cluster');
 }
 
 /** The second update resets the status of the first (R-O93). */

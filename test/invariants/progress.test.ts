@@ -63,6 +63,13 @@ test.each<[ReactorName, 'change' | 'timer', string, string, RegExp]>([
   ['replicated', 'timer', web, 'docker service update -d --force web; sleep 10', /does not continue/],
   ['replicated', 'timer', web, 'docker kill $(docker ps -q); sleep 50', /is not started/],
   ['global', 'change', 'true', `${create} --mode global nginx`, /has no task on node/],
+  [
+    'global',
+    'timer',
+    `${create} --mode global nginx; sleep 9; docker service update --env-add A=1 web`,
+    'docker service rollback -d web; sleep 20',
+    /does not continue/,
+  ],
   ['jobs', 'change', 'true', `${create} --mode global-job nginx`, /has no task on node/],
   ['reaper', 'timer', web, 'docker service rm web', /is not deleted/],
   [

@@ -5,8 +5,10 @@ import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
+import type { Reader } from '../../store/reader.ts';
 import type { LeadershipView } from '../harness/watched-leadership.ts';
 import { isMeantToRun } from '../orchestration/slots.ts';
+import { meetsConstraints } from '../scheduling/placement-blockers.ts';
 import { immediately, type Rules, type Work, within } from './backlog.ts';
 
 const defaultMonitor = 5 * second;
@@ -15,6 +17,8 @@ export function updaterRules({ state, fullyObserved }: LeadershipView): Rules {
   if (!fullyObserved) return {};
   /** The services that have lost a task before it ran. Their updater may wait for it forever (R-O80). */
   const abandoned = new Set<string>();
+  /** The global services whose rollback found no task to update. Nodes get theirs later without an updater (R-O56). */
+  const neverStarted = new Set<string>();
 
   function findWork(service: Service): Work | undefined {
     const { id, spec, previousSpec, updateStatus, jobStatus } = service;
@@ -37,7 +41,8 @@ export function updaterRules({ state, fullyObserved }: LeadershipView): Rules {
       previousSpec === undefined &&
       updateState !== 'rollback_started' &&
       spec.update?.failureAction === 'rollback';
-    return mayHaveStopped || abandoned.has(id) ? undefined : findNextStep(service, tasks);
+    const isStuck = abandoned.has(id) || (neverStarted.has(id) && updateState === 'rollback_started');
+    return mayHaveStopped || isStuck ? undefined : findNextStep(service, tasks);
   }
 
   return {
@@ -49,10 +54,25 @@ export function updaterRules({ state, fullyObserved }: LeadershipView): Rules {
           action.before.status.state < TaskState.Running
         )
           abandoned.add(action.before.serviceId);
+        if (action.kind !== 'service' || action.action !== 'update') continue;
+        if (action.after.spec.mode.kind === 'global' && !hasTaskToUpdate(state, action.after))
+          neverStarted.add(action.id);
+        else neverStarted.delete(action.id);
       }
     },
     service: [findWork],
   };
+}
+
+function hasTaskToUpdate(state: Reader, { id, spec }: Service): boolean {
+  return state.tasksOfService(id).some((task) => {
+    const node = state.get('node', task.nodeId);
+    return (
+      isMeantToRun(task) &&
+      node?.spec.availability === 'active' &&
+      meetsConstraints(node, spec.task.placement.constraints)
+    );
+  });
 }
 
 /** The tasks of a global service are left out, because those on paused nodes are not updated. */

@@ -60,6 +60,8 @@ export const promptReplication: Invariant = {
               }
               const since = world.now - maxReconnectDelay - 5 * second;
               if (run.ticks < ticksToConnect || !disturbances.isCalmSince(since, [host, member])) continue;
+              // It restarted before it received its first entries, and cannot answer the leader (R-R45).
+              if (state.members.size === 0) continue;
               const lag = peer.active ? findLag(leader, state, due) : 'counts as unreachable';
               assert(lag === undefined, () => `under the leader ${host}, ${member} ${lag}`);
             }

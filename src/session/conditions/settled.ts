@@ -48,10 +48,9 @@ export function settledProbe({ withExemptions }: ConditionOf<'all settled'>, ses
     }
     return settlement;
   };
-  const untested = (): string | undefined => {
-    for (const [{ reason }, difference] of check().exempt) return `${difference}; ${reason}`;
-    return undefined;
-  };
+  const untested = (): string | undefined =>
+    [...check().exempt].map(([{ reason }, difference]) => `${difference} (${reason})`).join('; ') ||
+    undefined;
   return {
     holds: () => check().difference === undefined,
     found: () => check().difference ?? 'the swarm has settled',

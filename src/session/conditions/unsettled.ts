@@ -2,6 +2,7 @@
 // (docs/rules) demand it. The check is independent of the components that do the work.
 
 import type { Difference, LedSwarm } from '../../invariants/harness/convergence.ts';
+import { countedTasks, hasOvershot } from '../../invariants/orchestration/duplicate-job-tasks.ts';
 import { loadState } from '../../manager/scheduler/state.ts';
 import { evaluateNodes } from '../../manager/scheduler/verdict.ts';
 import { csiFails } from '../../model/csi.ts';
@@ -55,6 +56,11 @@ function* ofService(led: LedSwarm, service: Service): Generator<Difference> {
     const text = `task ${task.id} waits, and node ${free.nodeId} could take it`;
     yield { ...led, kind: 'unscheduled task', task, text };
   }
+  if (
+    hasOvershot(state, service) &&
+    countedTasks(state, service).some(({ status }) => !isTerminal(status.state))
+  )
+    yield { ...led, kind: 'surplus tasks', service, text: 'it has more tasks than completions' };
   // A job's tasks end, and are not replaced.
   if (service.jobStatus !== undefined) return;
   yield* ofSlots(led, service, tasks);
