@@ -82,7 +82,10 @@ export const exemptions: readonly Exemption[] = [
     reason: 'the scheduler has unpublished or deleted a cluster volume that a task needs',
     allows: blockedTask(({ state }, { nodeId, volumes = [] }) =>
       volumes.some(
-        ({ volumeId }) => !state.get('volume', volumeId)?.publish.some((on) => on.nodeId === nodeId && !on.state.endsWith('unpublish')),
+        ({ volumeId }) =>
+          !state
+            .get('volume', volumeId)
+            ?.publish.some((on) => on.nodeId === nodeId && !on.state.endsWith('unpublish')),
       ),
     ),
   },
