@@ -1,14 +1,24 @@
 // The package as users get it: its entries and the chunks that they share. Every file that Node.js opens costs time at the start, so
-// packages that come in many are part of the chunks, with their licenses beside them. The types come from `tsc -p src`.
+// packages that come in many are part of the chunks, with their licenses beside them. The types come from
+// `bundling/declarations.ts`.
 
 import { defineConfig } from 'vite';
+import { justBashParser } from './bundling/just-bash-parser.ts';
+import { licenses } from './bundling/licenses.ts';
+import manifest from './package.json' with { type: 'json' };
 
 export default defineConfig({
-  ssr: { noExternal: ['commander', 'diff', 'get-east-asian-width', 'marked', 'seedrandom', 'yaml'] },
+  plugins: [justBashParser(), licenses().build],
+  // Everything is bundled that a user does not install. Of the peers, just-bash is there for its commands only.
+  ssr: {
+    noExternal: true,
+    external: Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }).filter(
+      (name) => name !== 'just-bash',
+    ),
+  },
   build: {
     ssr: true,
     target: 'node20',
-    license: { fileName: 'licenses.md' },
     rolldownOptions: {
       input: {
         cli: 'src/cli.ts',

@@ -115,20 +115,6 @@ function warnAboutIgnoredFlags(command: Command, kind: keyof typeof checkSection
   }
 }
 
-/**
- * Imports modules while the global `Headers` is hidden. just-bash reads it on load, for a `curl` that is not
- * used here, and that makes Node.js load its whole HTTP client.
- */
-async function withoutHeaders<M>(load: () => Promise<M>): Promise<M> {
-  const headers = Object.getOwnPropertyDescriptor(globalThis, 'Headers');
-  Reflect.deleteProperty(globalThis, 'Headers');
-  try {
-    return await load();
-  } finally {
-    if (headers !== undefined) Object.defineProperty(globalThis, 'Headers', headers);
-  }
-}
-
 const program = new Command('swarmlab')
   .description('A deterministic Docker Swarm simulator in one process. Without a command, it runs the tour.')
   .version(release, '--version', 'print the version')
@@ -156,10 +142,10 @@ program
   .action(async (file: string, flags: RunFlags, command: Command) => {
     const kind = fileKindOf(file);
     if (kind === 'script') {
-      const { scriptCommand } = await withoutHeaders(() => import('./cli/run-script.ts'));
+      const { scriptCommand } = await import('./cli/run-script.ts');
       exitCode = await scriptCommand(file, flags);
     } else if (kind === 'plan') {
-      const { planCommand } = await withoutHeaders(() => import('./cli/run-plan.ts'));
+      const { planCommand } = await import('./cli/run-plan.ts');
       const isGiven = command.getOptionValueSource('seed') === 'cli';
       exitCode = await planCommand(file, { ...flags, seed: isGiven ? flags.seed : undefined });
     } else {
@@ -222,7 +208,7 @@ const check = program
     ).conflicts('workers'),
   )
   .action(async (file: string | undefined, flags: CheckFlags, command: Command) => {
-    const { checkCommand, isStackCheck } = await withoutHeaders(() => import('./cli/check.ts'));
+    const { checkCommand, isStackCheck } = await import('./cli/check.ts');
     warnAboutIgnoredFlags(command, isStackCheck(file, flags) ? 'stack' : 'campaign');
     // A check whose output is cut off, as by `| head`, has not passed.
     exitCode = exitCodes.failed;
@@ -234,7 +220,7 @@ check
   .description('combine the --json output of shards; fail if a shard is missing or unfinished')
   .argument('<paths...>', 'result files, or folders that contain them')
   .action(async (paths: readonly string[], _: object, merge: Command) => {
-    const { mergeCommand } = await withoutHeaders(() => import('./cli/merge.ts'));
+    const { mergeCommand } = await import('./cli/merge.ts');
     exitCode = exitCodes.failed;
     exitCode = await mergeCommand(paths, merge.optsWithGlobals<CheckFlags>());
   });
@@ -262,7 +248,7 @@ program
   .option('--save <file>', 'save the session on exit')
   .option('--plan <file>', 'on exit, write the commands as a plan, or as a script if the name ends in .sh')
   .action(async ({ managers, workers, seed, fresh = false, speed: rate, ...files }: ShellFlags) => {
-    const { runShell } = await withoutHeaders(() => import('./cli/shell.ts'));
+    const { runShell } = await import('./cli/shell.ts');
     const beginning = { seed, cluster: { managers, workers }, fresh };
     exitCode = await runShell(beginning, {
       ...files,
@@ -290,7 +276,7 @@ program
       .implies({ check: true }),
   )
   .action(async (lessons: readonly string[], flags: LearnFlags) => {
-    const { learnCommand } = await withoutHeaders(() => import('./cli/learn.ts'));
+    const { learnCommand } = await import('./cli/learn.ts');
     // A check whose output is cut off, as by `| head`, has not passed.
     if (flags.check === true) exitCode = exitCodes.failed;
     exitCode = await learnCommand(lessons, flags);

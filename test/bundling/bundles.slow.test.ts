@@ -1,0 +1,52 @@
+// What the bundles contain, by the comments with which the bundler marks each module in unminified code.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { build } from 'vite';
+import { expect, test } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
+import { cli } from '../built.ts';
+
+type Files = ReadonlyMap<string, string>;
+
+function library(): Files {
+  const names = readdirSync(dirname(cli)).filter((name) => /\.(?:js|md)$/.test(name));
+  return new Map(names.map((name) => [name, readFileSync(join(dirname(cli), name), 'utf8')]));
+}
+
+/** The shipped page is minified, and has no such comments. */
+async function page(): Promise<Files> {
+  const result = await build({
+    configFile: join(import.meta.dirname, '../../vite.web.config.ts'),
+    logLevel: 'error',
+    build: { write: false, minify: false, reportCompressedSize: false },
+  });
+  const files = [result].flat().flatMap((each) => ('output' in each ? each.output : []));
+  return new Map(
+    files.map((file) => [
+      file.fileName,
+      file.type === 'chunk' ? file.code : Buffer.from(file.source).toString(),
+    ]),
+  );
+}
+
+test.each([
+  ['the library', library, ['commander', 'just-bash', 'seedrandom', 'yaml']],
+  ['the page and its workers', page, ['preact', 'immer', 'just-bash', 'marked', 'seedrandom', 'yaml']],
+])('licenses.md of %s has the license text of each bundled package', async (_, read, some) => {
+  const files = await read();
+  const code = [...files].flatMap(([name, text]) => (name.endsWith('.js') ? text : [])).join('\n');
+  const marks = code.matchAll(/^\s*\/\/ \S*node_modules\/((?:@[^/]+\/)?[^/]+)\//gm);
+  const bundled = new Set(Array.from(marks, ([, name]) => name));
+  expect([...bundled]).toEqual(expect.arrayContaining(some));
+
+  const sections = [
+    ...(files.get('licenses.md') ?? '').matchAll(/^## (\S+) - (\S+) .*?````text(.*?)````/gms),
+  ];
+  expect(new Set(sections.map(([, name]) => name))).toEqual(bundled);
+  for (const [, name, , text] of sections) expect(text, name).toMatch(/permission|redistribution/i);
+
+  // Of just-bash only the parser, in the version that the other tests use.
+  expect(sections.find(([, name]) => name === 'just-bash')?.[2]).toBe(manifest.devDependencies['just-bash']);
+  expect(/from "just-bash"|import\("\.\/chunks\//.exec(code)?.[0]).toBeUndefined();
+});
