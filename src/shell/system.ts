@@ -9,6 +9,7 @@ import { launcherPrograms } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
 import type { Session } from '../session/session.ts';
 import { MachineFiles, scriptFolder } from './machine-files.ts';
+import { optionalTools } from './optional-tools/programs.ts';
 import type { Interrupt, ProgramContext } from './program-context.ts';
 import { curlProgram, dockerProgram, labProgram, wgetProgram } from './programs/docker.ts';
 import { interactivePrograms } from './programs/interactive.ts';
@@ -70,6 +71,7 @@ export class LabSystem implements System {
       ['curl', curlProgram(surroundings)],
       ['wget', wgetProgram(surroundings)],
       ...tools.programs,
+      ...optionalTools,
       ...filePrograms,
       ...machinePrograms(surroundings),
       ...remotePrograms(surroundings),

@@ -21,6 +21,7 @@ import { sed } from './sed/sed.ts';
 import { sort } from './sort.ts';
 import { instantTool, type Tool } from './tool.ts';
 import { tr } from './tr.ts';
+import { yq } from './yq/yq.ts';
 
 const printenv = instantTool('printenv', { options: '', errorStatus: 2 }, (call) => {
   const { env, operands } = call;
@@ -40,7 +41,7 @@ const tools: readonly Tool[] = [
     grepTools,
     lineTools,
   ].flat(),
-  ...[cmp, date, diff, expr, find, jq, printenv, sed, seq, sort, tail, tr],
+  ...[cmp, date, diff, expr, find, jq, printenv, sed, seq, sort, tail, tr, yq],
 ];
 
 /**

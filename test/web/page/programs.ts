@@ -125,10 +125,12 @@ route -n
 hostnamectl
 xargs -n 2 < f
 yes | head -2
+yq -o toml . d/j | yq -p toml -o ini | yq -p ini -o xml | yq -p xml -o csv | yq -p csv -e '.[0].a' > y && yq -i '{a: .}' y && cat y
 service docker status
 systemctl is-active docker`.split('\n');
 
 const stopping = ['poweroff', 'reboot', 'shutdown'];
+const onlyInNode = ['html-to-markdown', 'sqlite3', 'xan'];
 const doingNothing =
   `apk apt apt-get chgrp chown clear dnf firewall-cmd logger modprobe ssh-add ssh-copy-id ssh-keyscan stty sync sysctl tput yum`.split(
     ' ',
@@ -187,7 +189,13 @@ async function inBrowser(open: Open, message: ToWorker): Promise<string> {
 
 export async function compareAllPrograms(open: Open): Promise<void> {
   const installed = (await inNode(beginning(['ls /usr/bin']))).trimEnd().split('\n').slice(1);
-  const covered = [...uses.map((line) => line.split(' ')[0]), ...stopping, ...doingNothing, ...notSimulated];
+  const covered = [
+    ...uses.map((line) => line.split(' ')[0]),
+    ...stopping,
+    ...doingNothing,
+    ...notSimulated,
+    ...onlyInNode,
+  ];
   expect(new Set(covered), 'each program needs a line in `uses`').toEqual(new Set(installed));
 
   // The path bypasses the builtins of the same names.
@@ -198,4 +206,5 @@ export async function compareAllPrograms(open: Open): Promise<void> {
   expect(expected.match(/exit code \d+/g)).toEqual(lines.map(() => 'exit code 0'));
   expect(expected).not.toMatch(/internal error|not supported|not found/);
   expect(await inBrowser(open, message)).toBe(expected);
+  expect(await inBrowser(open, beginning(['sqlite3 a.db']))).toContain('sqlite3: not available in a browser');
 }

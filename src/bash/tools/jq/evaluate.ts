@@ -25,6 +25,12 @@ export type Closure = (input: Item) => Iterable<Item>;
 /** What a name stands for. Variables are functions that ignore their input. */
 export type JqFunction = (input: Item, args: readonly Closure[]) => Iterable<Item>;
 
+/**
+ * In `yq`, `.[]` of a scalar is empty and `.[key]` of the wrong type is null, because the keys of a stack file are
+ * optional and have several forms. Its items keep their paths, for `parent`.
+ */
+export type Dialect = 'jq' | 'yq';
+
 interface Scope {
   readonly name: string;
   readonly run: JqFunction;
@@ -62,9 +68,11 @@ function* guarded(run: () => Iterable<Item>, onError: (error: JqError) => Iterab
 
 export class Evaluator {
   readonly #globals: Map<string, JqFunction>;
+  readonly #dialect: Dialect;
   #calls = 0;
 
-  constructor(natives: ReadonlyMap<string, JqFunction>, prelude: readonly Definition[]) {
+  constructor(natives: ReadonlyMap<string, JqFunction>, prelude: readonly Definition[], dialect: Dialect) {
+    this.#dialect = dialect;
     this.#globals = new Map(natives);
     for (const definition of prelude)
       this.#globals.set(definition.name, this.#define(definition, undefined).run);
@@ -76,7 +84,7 @@ export class Evaluator {
 
   *results(filter: Filter, value: Json): Generator<Json> {
     this.#calls = 0;
-    yield* this.#values(filter, { value }, undefined);
+    yield* this.#values(filter, { value, path: [] }, undefined);
   }
 
   #define({ name, parameters, body }: Definition, parent: Scope | undefined): Scope {
@@ -102,8 +110,9 @@ export class Evaluator {
     return global;
   }
 
-  *#values(filter: Filter, { value }: Item, scope: Scope | undefined): Generator<Json> {
-    for (const item of this.#run(filter, { value }, scope)) yield item.value;
+  *#values(filter: Filter, input: Item, scope: Scope | undefined): Generator<Json> {
+    const start = this.#dialect === 'yq' ? input : { value: input.value };
+    for (const item of this.#run(filter, start, scope)) yield item.value;
   }
 
   *#run(node: Filter, input: Item, scope: Scope | undefined): Generator<Item> {
@@ -160,7 +169,9 @@ export class Evaluator {
           key === undefined
             ? Array.from(entriesOf(target.value), (entry) => child(target, ...entry))
             : [child(target, key, index(target.value, key))];
-        yield* node.isOptional ? guarded(children, () => []) : children();
+        if (this.#dialect === 'yq' && (node.kind === 'iterate' || node.isInBrackets))
+          yield* guarded(children, () => (key === undefined ? [] : [child(target, key, null)]));
+        else yield* node.isOptional ? guarded(children, () => []) : children();
       }
     }
   }

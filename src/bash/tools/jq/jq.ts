@@ -1,20 +1,13 @@
 // jq 1.6, with the additions of 1.7 that scripts use. This file handles the command line and the output.
 
 import type { Fiber } from '../../../engine/fiber.ts';
-import { microsecondsPerSecond, requireUtc } from '../../../text/calendar.ts';
 import { ToolFailure } from '../../../text/failure.ts';
 import { type ToolCall, tool } from '../tool.ts';
-import { Evaluator, type JqFunction } from './evaluate.ts';
+import { createEvaluator, Halt, type NamedFunctions } from './builtins.ts';
 import { Inputs } from './inputs.ts';
 import { isTruthy, JqError, type Json, parseAll, parseOne, stringify } from './json.ts';
-import { asNumber, coreFunctions, fromValueFunctions } from './natives.ts';
+import { fromValueFunctions } from './natives.ts';
 import { Parser } from './parse.ts';
-import { prelude } from './prelude.ts';
-import { stringFunctions } from './strings.ts';
-import type { Definition } from './syntax.ts';
-
-/** Thrown by `halt` and `halt_error`. */
-class Halt extends Error {}
 
 const bindingOptions = ['arg', 'argjson', 'slurpfile', 'rawfile'];
 
@@ -58,52 +51,28 @@ function* namedArguments(call: ToolCall): Fiber<ReadonlyMap<string, Json>> {
   return named;
 }
 
-/** The functions and variables that depend on this run. */
+/** The functions and variables for the inputs and arguments of this run. */
 function contextFunctions(
-  call: ToolCall,
   inputs: Inputs,
   named: ReadonlyMap<string, Json>,
   positional: Json,
-): readonly (readonly [string, JqFunction])[] {
-  const { errors, env, shell } = call;
-  const toErrors = (value: Json, text: string): Json => {
-    errors.print(text);
-    return value;
-  };
-  const halt = (status: number): never => {
-    call.status = status & 0xff;
-    throw new Halt();
-  };
+): NamedFunctions {
   function* remaining() {
     for (let value = inputs.take(); value !== undefined; value = inputs.take()) yield { value };
   }
   const functions = fromValueFunctions({
-    'env/0': () => env,
-    $ENV: () => env,
     $ARGS: () =>
       new Map([
         ['positional', positional],
         ['named', named],
       ]),
     ...Object.fromEntries([...named].map(([name, value]) => [`$${name}`, () => value])),
-    'now/0': () => shell.system.now() / microsecondsPerSecond,
-    '_require_utc/0': (value) => {
-      requireUtc(env);
-      return value;
-    },
     'input/0': () => {
       const [next] = remaining();
       if (next === undefined) throw new JqError('No more inputs');
       return next.value;
     },
     'input_filename/0': () => inputs.file ?? '<stdin>',
-    'debug/0': (value) => toErrors(value, `${stringify(['DEBUG:', value])}\n`),
-    'stderr/0': (value) => toErrors(value, stringify(value)),
-    'halt/0': () => halt(0),
-    'halt_error/1': (value, status) => {
-      errors.print(typeof value === 'string' ? value : `${stringify(value)}\n`);
-      return halt(asNumber(status));
-    },
   });
   return [...functions, ['inputs/0', remaining]];
 }
@@ -118,9 +87,6 @@ function printer({ options }: ToolCall): (value: Json) => string {
   return (value) => (isRaw && typeof value === 'string' ? value : stringify(value, style)) + end;
 }
 
-/** Parsed on first use. */
-let definitions: readonly Definition[] | undefined;
-
 export const jq = tool(
   'jq',
   { options: table, rewrite: withPairs, errorStatus: 2, version: 'jq-1.6' },
@@ -133,10 +99,8 @@ export const jq = tool(
         ? []
         : rest.map((text) => parsedArgument(mode, () => (mode === 'args' ? text : parseOne(text))));
     const inputs = new Inputs(call, mode === undefined ? rest : []);
-    const context = contextFunctions(call, inputs, yield* namedArguments(call), positional);
-    const natives = new Map([...coreFunctions, ...stringFunctions, ...context]);
-    definitions ??= new Parser(prelude, natives.keys()).definitions();
-    const evaluator = new Evaluator(natives, definitions);
+    const context = contextFunctions(inputs, yield* namedArguments(call), positional);
+    const evaluator = createEvaluator(call, 'jq', context);
     const parser = new Parser(options.has('f') ? yield* call.read(source) : source, evaluator.names);
     const filter = parser.program();
     const show = printer(call);

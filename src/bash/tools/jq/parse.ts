@@ -32,11 +32,12 @@ const binary = (operator: string, left: Filter, right: Filter): Filter => ({
   left,
   right,
 });
-const indexed = (target: Filter, key: Filter, isOptional = false): Filter => ({
+const indexed = (target: Filter, key: Filter, isOptional = false, isInBrackets = false): Filter => ({
   kind: 'index',
   target,
   key,
   isOptional,
+  isInBrackets,
 });
 
 export class Parser extends Scanner {
@@ -159,7 +160,7 @@ export class Parser extends Scanner {
       else if (this.take(/\.\s*(?=")/y)) filter = indexed(filter, this.#string(), isOptional());
       else if (this.take(/\.?\[\s*\]/y))
         filter = { kind: 'iterate', target: filter, isOptional: isOptional() };
-      else if (this.take(/\.?\[/y)) filter = indexed(filter, this.#subscript(), isOptional());
+      else if (this.take(/\.?\[/y)) filter = indexed(filter, this.#subscript(), isOptional(), true);
       else if (isOptional()) filter = { kind: 'try', body: filter, handler: call('empty/0') };
       else return filter;
     }

@@ -27,6 +27,8 @@ def scalars: select(type != "array" and type != "object");
 def first(f): limit(1; f);
 def last(f): reduce f as $item (null; $item);
 def nth($n; f): [limit($n + 1; f)] | .[$n:][];
+def skip($n; f):
+  if $n < 0 then error("skip doesn't support negative count") else foreach f as $item (0; . + 1; select(. > $n) | $item) end;
 def first: .[0];
 def last: .[-1];
 def nth($n): .[$n];
@@ -41,11 +43,23 @@ def IN(candidates): . as $item | any(candidates; . == $item);
 def IN(source; candidates): [candidates] as $all | any(source; IN($all[]));
 def INDEX(source; key): reduce source as $item ({}; . + {($item | key | tostring): $item});
 def INDEX(key): INDEX(.[]; key);
+def JOIN($index; source; key; combine): source | [., $index[key]] | combine;
+def JOIN($index; source; key): JOIN($index; source; key; .);
+def JOIN($index; key): [JOIN($index; .[]; key)];
 def in(container): . as $key | container | has($key);
 def inside(container): . as $part | container | contains($part);
 def add(f): reduce f as $item (null; . + $item);
 def add: add(.[]);
 def abs: if . < 0 then -. else . end;
+def isfinite: type == "number" and (isinfinite | not);
+def isnormal: isfinite and (isnan | not) and fabs >= 2.2250738585072014e-308;
+def fmin($a; $b): if $a < $b then $a else $b end;
+def fmax($a; $b): if $a > $b then $a else $b end;
+def exp2: pow(2; .);
+def exp10: pow(10; .);
+def toboolean:
+  if IN(true, "true") then true elif IN(false, "false") then false else error("\\(tojson) cannot be parsed as a boolean") end;
+def trimstr($text): ltrimstr($text) | rtrimstr($text);
 
 def sort_by(f): _sort_by([.[] | [f]]);
 def group_by(f): _group_by([.[] | [f]]);
@@ -59,6 +73,8 @@ def max: max_by(.);
 def flatten: flatten(infinite);
 def transpose: . as $rows | [range(map(length) | max // 0) as $column | $rows | map(.[$column])];
 def combinations: reduce .[] as $choices ([[]]; [.[] as $chosen | $choices[] | $chosen + [.]]) | .[];
+def combinations($n): . as $choices | [range($n) | $choices] | combinations;
+def bsearch($item): (map(select(. < $item)) | length) as $at | if $at < length and .[$at] == $item then $at else -1 - $at end;
 def index($part): indices($part) | first;
 def rindex($part): indices($part) | last;
 
@@ -72,6 +88,19 @@ def paths(condition): path(.. | select(condition)) | select(. != []);
 def leaf_paths: paths(scalars);
 def pick(f): . as $source | reduce path(f) as $path (null; setpath($path; $source | getpath($path)));
 def walk(f): if type == "array" then map(walk(f)) elif type == "object" then map_values(walk(f)) else . end | f;
+def recurse_down: recurse;
+def tostream:
+  def events($path):
+    [iterables | keys_unsorted[]] as $keys
+    | if $keys == [] then [$path, .] else ($keys[] as $key | .[$key] | events($path + [$key])), [$path + $keys[-1:]] end;
+  events([]);
+def fromstream(events):
+  foreach events as $event ({};
+    (if .isComplete then null else .value end) as $value | ($event[0] | length) as $depth
+    | if $event | length == 2 then {value: ($value | setpath($event[0]; $event[1])), isComplete: ($depth == 0)}
+      else {value: $value, isComplete: ($depth == 1)} end;
+    select(.isComplete).value);
+def truncate_stream(events): . as $depth | null | events | select(.[0] | length > $depth) | .[0] |= .[$depth:];
 
 def match($regex; $flags): _matches($regex; $flags)[];
 def match($regex): if $regex | type == "array" then match($regex[0]; $regex[1]) else match($regex; null) end;

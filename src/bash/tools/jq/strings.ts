@@ -13,7 +13,7 @@ import {
 } from '../../../text/calendar.ts';
 import { ToolFailure, unsupported } from '../../../text/failure.ts';
 import { literalSource, Regex } from '../../../text/regex.ts';
-import { toBytes } from '../../../text/text.ts';
+import { fromBytes, toBytes } from '../../../text/text.ts';
 import { perlSource } from '../perl-regex.ts';
 import { describe, isArray, isObject, JqError, type Json, parseOne, stringify, toText } from './json.ts';
 import { asArray, asNumber, asString, fromValueFunctions } from './natives.ts';
@@ -188,6 +188,12 @@ export const stringFunctions = fromValueFunctions({
     toBytes(toText(value)).replace(
       /[^\w.!~*'()-]/g,
       (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
+    ),
+  '@urid/0': (value) =>
+    fromBytes(
+      toBytes(asString(value)).replace(/%([\da-f]{2})/gi, (_, hex: string) =>
+        String.fromCharCode(Number.parseInt(hex, 16)),
+      ),
     ),
   '@base64/0': (value) => encodeBase64(toText(value)),
   '@base64d/0': (value) => {

@@ -17,7 +17,13 @@ export type Filter =
   | { readonly kind: 'literal'; readonly value: Json }
   /** A `$variable`, or a function or parameter such as `map/1`. */
   | { readonly kind: 'call'; readonly name: string; readonly args: readonly Filter[] }
-  | { readonly kind: 'index'; readonly target: Filter; readonly key: Filter; readonly isOptional: boolean }
+  | {
+      readonly kind: 'index';
+      readonly target: Filter;
+      readonly key: Filter;
+      readonly isOptional: boolean;
+      readonly isInBrackets: boolean;
+    }
   | { readonly kind: 'iterate'; readonly target: Filter; readonly isOptional: boolean }
   | { readonly kind: 'array'; readonly items: Filter }
   | { readonly kind: 'object'; readonly members: readonly (readonly [key: Filter, value: Filter])[] }
