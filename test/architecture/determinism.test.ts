@@ -40,6 +40,7 @@ test.each([
   'const since: Date = then;',
   'const late = slow ? Date : never;',
   'performance.now();',
+  "const quoted = `'a'`; Date.now();",
   'const x = Math.random();',
   'const { random } = Math;',
   'const x = Math . log2(3);',

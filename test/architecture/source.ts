@@ -59,9 +59,13 @@ function endOfBlank(text: string, start: number, code: string): number {
   }
 }
 
+function spacesFor(text: string): string {
+  return text.replaceAll(/[^\n]/g, ' ');
+}
+
 /** Spaces in place of everything but line ends and the two quotes of a string. */
 function blank(text: string): string {
-  const spaces = text.replaceAll(/[^\n]/g, ' ');
+  const spaces = spacesFor(text);
   return /^['"]/.test(text) ? `${text[0]}${spaces.slice(2)}${text[0]}` : spaces;
 }
 
@@ -84,7 +88,7 @@ export function codeOf(text: string): string {
       } else if (text.startsWith('${', at)) {
         templates[templates.length - 1] = 0;
         code += ' {';
-      } else code += blank(text.slice(at, at + (char === '\\' ? 2 : 1)));
+      } else code += spacesFor(text.slice(at, at + (char === '\\' ? 2 : 1)));
       continue;
     }
     const end = endOfBlank(text, at, code);
