@@ -26,7 +26,7 @@ export default defineConfig({
         testing: 'src/testing.ts',
         'raft/index': 'src/raft/index.ts',
         'campaign/seed-program': 'src/campaign/seed-program.ts',
-        'optional-tools/child': 'src/shell/optional-tools/child.ts',
+        'io/just-bash-program': 'src/io/just-bash-program.ts',
         'serve/lab-client': 'src/serve/lab-client.ts',
       },
       output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },

@@ -3,25 +3,7 @@
 import process from 'node:process';
 import { buffer } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
-
-/** Contents by absolute path. */
-type Files = ReadonlyMap<string, Uint8Array>;
-
-export interface Request {
-  readonly name: string;
-  readonly args: readonly string[];
-  readonly cwd: string;
-  readonly input: Uint8Array;
-  readonly files: Files;
-}
-
-export interface Result {
-  readonly status: number;
-  readonly output: Uint8Array;
-  readonly errors: string;
-  /** The files that the command has created or changed. */
-  readonly files: Files;
-}
+import type { Request, Result } from '../shell/programs/optional-tools.ts';
 
 /** The output goes to a file, because the result of `exec` cannot hold bytes. */
 const outputPath = '/dev/swarmlab-output';

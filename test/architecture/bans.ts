@@ -64,7 +64,7 @@ export const mayDoIo: readonly string[] = [
   'src/serve/page-files.ts',
   'src/serve/run-stream.ts',
   'src/serve/server.ts',
-  'src/shell/optional-tools/',
+  'src/shell/programs/optional-tools.ts',
   'src/shell/shell-loop.ts',
   'src/web/page/',
   'src/web/worker/server-run.ts',

@@ -7,7 +7,26 @@ import { bytesOfText, textOfBytes } from '../../model/bytes.ts';
 import { assert } from '../../sim/assert.ts';
 import { ToolFailure } from '../../text/failure.ts';
 import { absolute } from '../../text/path.ts';
-import type { Request, Result } from './child.ts';
+
+/** Contents by absolute path. */
+type Files = ReadonlyMap<string, Uint8Array>;
+
+/** What the child process, `io/just-bash-program.ts`, receives. */
+export interface Request {
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly cwd: string;
+  readonly input: Uint8Array;
+  readonly files: Files;
+}
+
+export interface Result {
+  readonly status: number;
+  readonly output: Uint8Array;
+  readonly errors: string;
+  /** The files that the command has created or changed. */
+  readonly files: Files;
+}
 
 /** Whether a command reads its standard input. If it does not, the input stays for the enclosing loop. */
 type ReadsInput = (args: readonly string[], namesFile: boolean) => boolean;
@@ -41,7 +60,7 @@ function isInstalled(): boolean {
 /** A module that replaces the clock and the sources of randomness, in the child process and in the thread of SQLite. */
 function determinism({ shell: { system } }: Call): string {
   const source = `
-    import crypto from 'node:crypto';
+    const crypto = process.getBuiltinModule('node:crypto');
     let calls = 0;
     const bytes = (count) => crypto.createHash('shake256', { outputLength: count }).update('${system.draw(2 ** 32)}/' + calls++).digest();
     crypto.randomFillSync = (view) => (new Uint8Array(view.buffer, view.byteOffset).set(bytes(view.byteLength)), view);
@@ -52,8 +71,8 @@ function determinism({ shell: { system } }: Call): string {
 
 function runChild(call: Call, request: Request): Result {
   const { serialize, deserialize } = builtin('node:v8');
-  // Next to this file in a checkout, and a separate entry point in the package.
-  const program = ['./child.ts', './optional-tools/child.js']
+  // A source file in a checkout, and a separate entry point in the package.
+  const program = ['../../io/just-bash-program.ts', './io/just-bash-program.js']
     .map((path) => builtin('node:url').fileURLToPath(new URL(path, import.meta.url)))
     .find(builtin('node:fs').existsSync);
   assert(program !== undefined, 'the package has the program of the optional tools');
