@@ -7,8 +7,9 @@ import type { Difference, LedSwarm, Managers } from '../invariants/harness/conve
 import { hasOvershot } from '../invariants/orchestration/duplicate-job-tasks.ts';
 import type { Update } from '../manager/orchestrator/update.ts';
 import type { ManagerState } from '../manager/state.ts';
+import { type CsiOperation, csiFails } from '../model/csi.ts';
 import { equalData } from '../model/equal.ts';
-import type { Service, Task } from '../model/objects.ts';
+import type { Service, Task, Volume } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
 import { eligibleNodesOf, shouldRun } from '../observe/converged.ts';
 import { mayFail } from '../session/conditions/failing-tasks.ts';
@@ -80,13 +81,17 @@ export const exemptions: readonly Exemption[] = [
     name: 'volume-not-published',
     rule: 'R-S44',
     reason: 'the scheduler has unpublished or deleted a cluster volume that a task needs',
-    allows: blockedTask(({ state }, { nodeId, volumes = [] }) =>
-      volumes.some(
-        ({ volumeId }) =>
-          !state
-            .get('volume', volumeId)
-            ?.publish.some((on) => on.nodeId === nodeId && !on.state.endsWith('unpublish')),
-      ),
+    allows: blockedByVolume(
+      (volume, { nodeId }) =>
+        !volume?.publish.some((on) => on.nodeId === nodeId && !on.state.endsWith('unpublish')),
+    ),
+  },
+  {
+    name: 'volume-plugin-fails',
+    rule: 'R-S46',
+    reason: 'a task waits for a cluster volume whose plugin keeps failing',
+    allows: blockedByVolume((volume) =>
+      blockingOperations.some((name) => volume && csiFails(volume.spec, name)),
     ),
   },
   {
@@ -176,6 +181,15 @@ function blockedTask(isBlocked: (led: LedSwarm, task: Task) => boolean): Exempti
     return (it.kind === 'task' || it.kind === 'unscheduled task') && waits(it.task);
   };
 }
+
+function blockedByVolume(blocks: (volume: Volume | undefined, task: Task) => boolean): Exemption['allows'] {
+  return blockedTask(({ state }, task) =>
+    (task.volumes ?? []).some(({ volumeId }) => blocks(state.get('volume', volumeId), task)),
+  );
+}
+
+/** An unpublish that fails also holds up the volume's other nodes. */
+const blockingOperations: readonly CsiOperation[] = ['publish', 'stage', 'unpublish'];
 
 /** Whether so many members are permanently gone that none of these managers can become leader again. */
 function isQuorumLost(swarm: Swarm, managers: Managers): boolean {

@@ -36,6 +36,10 @@ const nearMisses: Record<string, readonly [commands: string, difference: RegExp]
     /is preparing, not running/,
   ],
   'volume-not-published': [`${volume}; ${web} ${mount} nginx`, /is preparing, not running/],
+  'volume-plugin-fails': [
+    `docker volume create -d disks --sharing all --opt fails=delete disk; sleep 5; ${web} ${mount} nginx`,
+    /is preparing, not running/,
+  ],
   'stale-volume-availability': [`${volume}; ${web} ${mount} nginx`, /could take it/],
   'outdated-pending-task': [
     `${web} --constraint node.labels.zone==a nginx; sleep 2; docker node update --label-add zone=a worker1`,
