@@ -21,6 +21,18 @@ describe('under faults', () => {
     });
   });
 
+  test('the only manager learns the endpoints of the only worker again after a restart', () => {
+    passes({ managers: 1, workers: 1 }, (lab) => {
+      lab.docker('service create --name web -p 8080:80 --constraint node.role==worker nginx');
+      lab.wait('10s');
+      expect(lab.request('manager1:8080').error).toBe('');
+      lab.crash('manager1');
+      lab.restart('manager1');
+      lab.wait('40s');
+      expect(lab.request('manager1:8080').error).toBe('');
+    });
+  });
+
   test('a cut between two nodes fails the requests that cross it, as long as other nodes reach both', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       publish(lab, 2);

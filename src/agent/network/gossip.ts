@@ -42,8 +42,8 @@ export function announce(
 
 /**
  * Syncs over TCP every 30 s while no peer seems to know this node's endpoints, because the UDP gossip was
- * lost (R-N1). Once any peer knows them, the syncs accompany its probes (members.ts). This needs no timer of
- * its own: an agent has an event every few seconds.
+ * lost or its peers have restarted (R-N1). While any peer knows them, the syncs accompany its probes
+ * (members.ts). This needs no timer of its own: an agent has an event every few seconds.
  */
 export function syncIfUnprobed(context: AgentContext, state: AgentState): void {
   const { network } = state;

@@ -145,6 +145,10 @@ function acknowledgeProbe(context: AgentContext, state: AgentState, host: string
   watch.probed = undefined;
 }
 
+function recordProbe(context: AgentContext, { network }: AgentState): void {
+  if (network.unprobedSince !== undefined) network.unprobedSince = context.now();
+}
+
 export function handleGossip(
   context: AgentContext,
   state: AgentState,
@@ -165,7 +169,7 @@ export function handleGossip(
       for (const record of message.records) merge(context, state, record);
       return;
     case 'gossip.ping':
-      state.network.unprobedSince = undefined;
+      recordProbe(context, state);
       context.send(from, { kind: 'gossip.pong', for: message.for });
       if (message.suspected !== undefined) refute(context, state, message.suspected);
       // This node has restarted, and the peer remembers its earlier state.
@@ -182,7 +186,7 @@ export function handleGossip(
       acknowledgeProbe(context, state, message.about);
       return;
     case 'gossip.dial':
-      state.network.unprobedSince = undefined;
+      recordProbe(context, state);
       context.send(from, { kind: 'gossip.dialed' });
       return;
     case 'gossip.dialed':

@@ -52,8 +52,8 @@ export interface NetworkState {
   /** This node's address on the ingress network, with its prefix length. */
   ingressAddress: string | undefined;
   /**
-   * When this node last sent its endpoints, by its own clock, if no peer has probed it since. Peers that know
-   * of an endpoint probe.
+   * When this node last sent its endpoints or was probed, by its own clock; undefined without endpoints. Peers
+   * that know of an endpoint probe.
    */
   unprobedSince: number | undefined;
 }
