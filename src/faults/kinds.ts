@@ -1,12 +1,13 @@
-// The kinds of fault that a schedule can hold. Each is made of the world's own faults (sim/fault.ts), and has
-// the `lab` lines that do the same. inject.ts applies them to a swarm.
+// The kinds of fault that a schedule can hold. Each is made of the world's own faults (records.ts), whose
+// `lab` lines do the same. inject.ts applies them to a swarm.
 
 import type { Swarm } from '../cluster/swarm.ts';
-import { millisecond } from '../model/duration.ts';
+import { millisecond, second } from '../model/duration.ts';
 import { normalRatePpm } from '../sim/clock.ts';
 import type { Fault, LinkSettings } from '../sim/fault.ts';
 import { defaultSyncLatency } from '../sim/host.ts';
 import { localNetwork } from '../sim/network.ts';
+import { isReverse, recordOf } from './records.ts';
 
 /** The machines that one fault hits, and those around them. */
 export interface Scope {
@@ -41,28 +42,44 @@ export interface FaultKindRecord {
   readonly links?: 'cuts' | 'delay' | 'loss';
 }
 
-/** A step that does the same to each target. */
-function onEach(
-  line: (machine: string) => string,
-  faults: (host: string) => readonly Fault[],
-  appliesTo: (swarm: Swarm, machine: string) => boolean,
-): FaultStep {
-  return {
-    line: ({ targets }) => targets.map(line).join('; '),
-    effect: ({ targets }) => targets.flatMap(faults),
-    appliesTo,
-  };
+type StateTest = (swarm: Swarm, machine: string) => boolean;
+
+/** A step whose line is made of those of its faults. */
+function step(effect: (scope: Omit<Scope, 'hosts'>) => readonly Fault[]): FaultStep {
+  const line: FaultStep['line'] = (scope) =>
+    effect(scope)
+      .filter((fault, i, all) => !isReverse(fault, all[i - 1]))
+      .map((fault) => recordOf(fault).line?.(fault, String))
+      .join('; ');
+  return { line, effect };
 }
 
-function power(kind: 'crash' | 'restart' | 'pause' | 'resume'): Omit<FaultStep, 'appliesTo'> {
+function onEach(fault: (host: string) => Fault, appliesTo: StateTest): FaultStep {
+  return { ...step(({ targets }) => targets.map(fault)), appliesTo };
+}
+
+function power(kind: 'crash' | 'restart' | 'pause' | 'resume', appliesTo: StateTest): FaultStep {
   return {
+    ...onEach((host) => ({ kind, host }), appliesTo),
     line: ({ targets }) => `lab ${kind} ${targets.join(' ')}`,
-    effect: ({ targets }) => targets.map((host) => ({ kind, host })),
   };
 }
 
-const isUp = ({ world }: Swarm, machine: string): boolean => world.isUp(machine);
-const powerOn: FaultStep = { ...power('restart'), appliesTo: (swarm, machine) => !isUp(swarm, machine) };
+const isUp: StateTest = ({ world }, machine) => world.isUp(machine);
+const powerOn = power('restart', (swarm, machine) => !isUp(swarm, machine));
+
+/** The steps of a fault that changes one setting of a machine, and skips those on which it is changed already. */
+function setting(
+  change: (host: string) => Fault,
+  restore: (host: string) => Fault,
+): Pick<FaultKindRecord, 'injection' | 'repair'> {
+  const isChanged: StateTest = ({ world }, host) =>
+    recordOf(change(host)).setting?.disturbs(change(host), world) === true;
+  return {
+    injection: onEach(change, (swarm, host) => !isChanged(swarm, host)),
+    repair: onEach(restore, isChanged),
+  };
+}
 
 function mend(one: readonly string[], other: readonly string[]): readonly Fault[] {
   return [
@@ -71,19 +88,14 @@ function mend(one: readonly string[], other: readonly string[]): readonly Fault[
   ];
 }
 
-const heal: FaultStep = {
-  line: ({ targets, others }) => `lab heal ${targets} ${others}`,
-  effect: ({ targets, others }) => mend(targets, others),
-};
+const heal = step(({ targets, others }) => mend(targets, others));
 
-function link(flags: string, settings: () => Partial<LinkSettings>): FaultStep {
-  return {
-    line: ({ targets, others }) => `lab link ${targets} ${others} ${flags}`,
-    effect: ({ targets, others }) => [
-      { kind: 'link', from: targets, to: others, settings: settings() },
-      { kind: 'link', from: others, to: targets, settings: settings() },
-    ],
-  };
+/** @param settings a function, because a saved world distinguishes shared data from equal data */
+function link(settings: () => Partial<LinkSettings>): FaultStep {
+  return step(({ targets, others }) => [
+    { kind: 'link', from: targets, to: others, settings: settings() },
+    { kind: 'link', from: others, to: targets, settings: settings() },
+  ]);
 }
 
 function availability(to: 'drain' | 'active'): FaultStep {
@@ -105,7 +117,7 @@ const records = {
     text: (targets) => `crash of ${targets}`,
     targets: 'machine',
     isDefault: true,
-    injection: { ...power('crash'), appliesTo: isUp },
+    injection: power('crash', isUp),
     repair: powerOn,
   },
   restart: {
@@ -113,9 +125,9 @@ const records = {
     targets: 'machine',
     isDefault: true,
     injection: {
-      line: (scope) => `${power('crash').line(scope)}; ${powerOn.line(scope)}`,
-      effect: ({ targets }) =>
+      ...step(({ targets }) =>
         (['crash', 'restart'] as const).flatMap((kind) => targets.map((host) => ({ kind, host }))),
+      ),
       appliesTo: isUp,
     },
   },
@@ -138,25 +150,16 @@ const records = {
     text: (targets) => `freeze of ${targets}`,
     targets: 'machine',
     isDefault: true,
-    injection: {
-      ...power('pause'),
-      appliesTo: ({ world }, host) => world.isUp(host) && !world.isPaused(host),
-    },
-    repair: { ...power('resume'), appliesTo: ({ world }, host) => world.isPaused(host) },
+    injection: power('pause', ({ world }, host) => world.isUp(host) && !world.isPaused(host)),
+    repair: power('resume', ({ world }, host) => world.isPaused(host)),
   },
   clock: {
     text: (targets) => `wrong clock on ${targets}`,
     targets: 'machine',
     isDefault: true,
-    injection: onEach(
-      (host) => `lab clock ${host} --offset 30s --percent 90`,
-      (host) => [{ kind: 'clock', host, ratePpm: 900_000, offset: 30_000 * millisecond }],
-      ({ world }, host) => world.hostOf(host).clock.ratePpm === normalRatePpm,
-    ),
-    repair: onEach(
-      (host) => `lab clock ${host} --percent 100`,
-      (host) => [{ kind: 'clock', host, ratePpm: normalRatePpm, offset: 0 }],
-      ({ world }, host) => world.hostOf(host).clock.ratePpm !== normalRatePpm,
+    ...setting(
+      (host) => ({ kind: 'clock', host, ratePpm: 900_000, offset: 30 * second }),
+      (host) => ({ kind: 'clock', host, ratePpm: normalRatePpm, offset: 0 }),
     ),
   },
   drain: {
@@ -171,10 +174,7 @@ const records = {
     targets: 'group',
     isDefault: true,
     links: 'cuts',
-    injection: {
-      line: ({ targets, others }) => `lab partition ${targets} ${others}`,
-      effect: ({ targets, others }) => [{ kind: 'partition', groups: [targets, others] }],
-    },
+    injection: step(({ targets, others }) => [{ kind: 'partition', groups: [targets, others] }]),
     repair: heal,
   },
   'one-way': {
@@ -182,10 +182,7 @@ const records = {
     targets: 'machine',
     isDefault: true,
     links: 'cuts',
-    injection: {
-      line: ({ targets, others }) => `lab cut ${targets} ${others}`,
-      effect: ({ targets, others }) => [{ kind: 'cut', from: targets, to: others }],
-    },
+    injection: step(({ targets, others }) => [{ kind: 'cut', from: targets, to: others }]),
     repair: heal,
   },
   'slow-link': {
@@ -193,51 +190,33 @@ const records = {
     targets: 'machine',
     isDefault: false,
     links: 'delay',
-    injection: link('--latency 200ms --jitter 100ms', () => ({
-      latency: 200 * millisecond,
-      jitter: 100 * millisecond,
-    })),
-    repair: link('--latency 200us --jitter 300us', () => {
-      const { latency, jitter } = localNetwork();
-      return { latency, jitter };
-    }),
+    injection: link(() => ({ latency: 200 * millisecond, jitter: 100 * millisecond })),
+    repair: link(() => ({ latency: localNetwork().latency, jitter: localNetwork().jitter })),
   },
   'lossy-link': {
     text: (targets) => `lossy links to and from ${targets}`,
     targets: 'machine',
     isDefault: false,
     links: 'loss',
-    injection: link('--loss 10', () => ({ loss: { num: 100, den: 1000 } })),
-    repair: link('--loss 0', () => ({ loss: { num: 0, den: 1000 } })),
+    injection: link(() => ({ loss: { num: 100, den: 1000 } })),
+    repair: link(() => ({ loss: { num: 0, den: 1000 } })),
   },
   'closed-port': {
     text: (targets) => `closed overlay port on ${targets}`,
     targets: 'machine',
     isDefault: false,
-    injection: onEach(
-      (host) => `lab close-port ${host} ${overlayPort}`,
-      (host) => [{ kind: 'close', host, port: overlayPort }],
-      ({ world }, host) => !world.hostOf(host).closed.has(overlayPort),
-    ),
-    repair: onEach(
-      (host) => `lab open-port ${host} ${overlayPort}`,
-      (host) => [{ kind: 'open', host, port: overlayPort }],
-      ({ world }, host) => world.hostOf(host).closed.has(overlayPort),
+    ...setting(
+      (host) => ({ kind: 'close', host, port: overlayPort }),
+      (host) => ({ kind: 'open', host, port: overlayPort }),
     ),
   },
   'slow-disk': {
     text: (targets) => `slow disk on ${targets}`,
     targets: 'machine',
     isDefault: false,
-    injection: onEach(
-      (host) => `lab slow-disk ${host} --latency 500ms`,
-      (host) => [{ kind: 'slow-disk', host, syncLatency: 500 * millisecond }],
-      ({ world }, host) => world.hostOf(host).disk.syncLatency === defaultSyncLatency,
-    ),
-    repair: onEach(
-      (host) => `lab slow-disk ${host} --latency 1ms`,
-      (host) => [{ kind: 'slow-disk', host, syncLatency: defaultSyncLatency }],
-      ({ world }, host) => world.hostOf(host).disk.syncLatency !== defaultSyncLatency,
+    ...setting(
+      (host) => ({ kind: 'slow-disk', host, syncLatency: 500 * millisecond }),
+      (host) => ({ kind: 'slow-disk', host, syncLatency: defaultSyncLatency }),
     ),
   },
   'torn-write': {
@@ -245,8 +224,7 @@ const records = {
     targets: 'machine',
     isDefault: false,
     injection: onEach(
-      (host) => `lab tear-write ${host}`,
-      (host) => [{ kind: 'crash', host, torn: true }],
+      (host) => ({ kind: 'crash', host, torn: true }),
       ({ world }, host) => world.isWriting(host),
     ),
     repair: powerOn,

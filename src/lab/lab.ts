@@ -1,6 +1,6 @@
 // The lab object that a scenario's script receives. Every method is synchronous, and virtual time passes only
 // inside the calls that run a command or wait. It inherits its queries from `Inspector`, its waits from `Waiter`
-// and its faults from `FaultInjector`.
+// and its faults from `LabFaults`.
 
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import type { Limits } from '../base/fibers.ts';
@@ -11,7 +11,7 @@ import type { Explanation } from '../explain/explanation.ts';
 import { explanationText } from '../explain/text.ts';
 import { Streams } from '../sim/random.ts';
 import { type Background, emptyBackground } from './background.ts';
-import { FaultInjector } from './fault-injector.ts';
+import { LabFaults } from './faults.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
 import { checkNewMachine } from './limits.ts';
 import type { LabListener } from './listener.ts';
@@ -30,7 +30,7 @@ const checkOn = options<{ readonly on?: string }>({ on: text });
 const checkRegistry = oneOf('down', 'up');
 
 /** Runs commands, injects faults, advances virtual time and checks assertions in one simulated swarm. */
-export class Lab extends FaultInjector {
+export class Lab extends LabFaults {
   readonly #swarm: Swarm;
   readonly #listener: LabListener;
   readonly #background: Background;

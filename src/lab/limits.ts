@@ -35,7 +35,7 @@ export function checkFaultSize(fault: Fault): void {
 function linksOf(fault: Fault): number {
   if (fault.kind === 'cut') return fault.from.length * fault.to.length;
   // The lab always changes both directions.
-  if (fault.kind === 'link') return 2 * fault.from.length * fault.to.length;
+  if (fault.kind === 'link' || fault.kind === 'mend') return 2 * fault.from.length * fault.to.length;
   if (fault.kind !== 'partition') return 0;
   const all = fault.groups.reduce((sum, { length }) => sum + length, 0);
   return fault.groups.reduce((sum, { length }) => sum + length * (all - length), 0);

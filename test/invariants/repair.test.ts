@@ -87,6 +87,12 @@ describe.each(Object.entries(faults))('a %s fault', (_name, inject) => {
   });
 });
 
+test('the jump of a clock is reported too', () => {
+  const session = start();
+  session.lab.clock('worker1', { offset: '2h' });
+  expect(session.unchecked).toContain('delays');
+});
+
 test('the repair of one fault does not switch on what another still disturbs', () => {
   const { lab, swarm } = start(promptReplication);
   lab.closePort('worker1', '4789/udp');

@@ -79,6 +79,7 @@ test('a network fault changes at most 4,000,000 links', () => {
   const message = 'swarmlab changes at most 4000000 links in one fault, and this one has 4004000';
   expect(() => checkFaultSize({ kind: 'partition', groups: [from, to] })).toThrow(message);
   expect(() => checkFaultSize({ kind: 'link', from, to, settings: localNetwork() })).toThrow(message);
+  expect(() => checkFaultSize({ kind: 'mend', from, to })).toThrow(message);
   run((lab) => {
     const repeated = (name: string) => Array.from({ length: 2_001 }, () => name);
     expect(() => lab.cut(repeated('manager1'), repeated('worker1'))).toThrow(/at most 4000000 links/);

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import tour from '../../sim-scenarios/tour.ts';
 import { loadScenarios } from '../../src/io/load-scenario.ts';
-import { FaultInjector } from '../../src/lab/fault-injector.ts';
+import { LabFaults } from '../../src/lab/faults.ts';
 import { Lab } from '../../src/lab/lab.ts';
 import { Waiter } from '../../src/lab/waiter.ts';
 import { Inspector } from '../../src/observe/inspector.ts';
@@ -48,7 +48,7 @@ test.each(whole.map((code, i) => [i + 1, code] as const))('example %i passes', (
 test('the docs mention every method of the lab object', () => {
   const internal = ['constructor', 'check', 'checkLimits', 'waitUntil'];
   const deprecated = ['refusal', 'draw'];
-  const methods = [Lab, FaultInjector, Waiter, Inspector]
+  const methods = [Lab, LabFaults, Waiter, Inspector]
     .flatMap(({ prototype }) => Object.getOwnPropertyNames(prototype))
     .filter((name) => !internal.includes(name) && !deprecated.includes(name));
   expect(methods.filter((name) => !docs.includes(`lab.${name}`))).toEqual([]);

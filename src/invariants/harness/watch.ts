@@ -92,7 +92,10 @@ class Watch implements Watcher<SwarmTypes> {
   #recordSetting(fault: Intervention<SwarmTypes>): void {
     if (!isFault(fault) || recordOf(fault).setting === undefined) return;
     this.#settings.push(fault);
-    if (recordOf(fault).setting?.disturbs(fault, this.#swarm.world)) this.#onUnchecked(suspendedChecks);
+    // A jump is over at once, but no duration across it can be checked.
+    const isJump = fault.kind === 'clock' && fault.offset !== 0;
+    if (isJump || recordOf(fault).setting?.disturbs(fault, this.#swarm.world))
+      this.#onUnchecked(suspendedChecks);
   }
 
   #addCluster(managers: readonly ManagerState[]): WatchedCluster {

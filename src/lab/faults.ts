@@ -18,7 +18,7 @@ const checkClock = options<{ readonly percent?: number; readonly offset?: string
 });
 const checkGroup = list(text);
 
-export class FaultInjector extends Waiter {
+export class LabFaults extends Waiter {
   readonly #swarm: Swarm;
 
   constructor(swarm: Swarm, limits: Limits, listener: LabListener, background: Background) {
