@@ -66,6 +66,13 @@ function collect(text: string, previous: readonly string[] = []): readonly strin
   return [...previous, text];
 }
 
+/** `a,b`. The flag may also be repeated. */
+function wordList(text: string, previous: readonly string[] = []): readonly string[] {
+  const words = text.split(',').map((word) => word.trim());
+  if (words.includes('')) throw new InvalidArgumentError('Give a list with commas between its items.');
+  return [...previous, ...words];
+}
+
 /** Parses `30s`, `10m` or `2h` into milliseconds. */
 function wallTime(text: string): number {
   const [, number, unit] = /^(\d+)(s|m|h)$/.exec(text) ?? [];
@@ -135,19 +142,31 @@ program
   )
   .option('--trace <file>', 'write every event as a line of JSON')
   .option('--plan <file>', 'record the run as a plan, or as a script if the name ends in .sh')
+  .option(
+    '--faults <schedule>',
+    'inject faults as a campaign does, such as "crash worker1 at 10s for 2m; pause leader for 30s", or none',
+  )
+  .option('--property <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', collect)
+  .option(
+    '--cluster <json>',
+    'the swarm of a script without `lab cluster`, such as {"managers":5,"workers":2}',
+  )
   .option('--invariants', "check the simulator's invariants after every event")
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
   .option('--json', 'print the event log and the outcome as lines of JSON')
   .option('--quiet', 'print only the outcome')
   .action(async (file: string, flags: RunFlags, command: Command) => {
     const kind = fileKindOf(file);
-    if (kind === 'script') {
+    const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
+    if ((flags.faults ?? flags.property ?? flags.cluster) !== undefined) {
+      const { testCommand } = await import('./cli/run-test.ts');
+      exitCode = await testCommand(file, { ...flags, seed });
+    } else if (kind === 'script') {
       const { scriptCommand } = await import('./cli/run-script.ts');
       exitCode = await scriptCommand(file, flags);
     } else if (kind === 'plan') {
       const { planCommand } = await import('./cli/run-plan.ts');
-      const isGiven = command.getOptionValueSource('seed') === 'cli';
-      exitCode = await planCommand(file, { ...flags, seed: isGiven ? flags.seed : undefined });
+      exitCode = await planCommand(file, { ...flags, seed });
     } else {
       const { runCommand } = await import('./cli/run-scenario.ts');
       exitCode = await runCommand(file, flags);
@@ -159,7 +178,7 @@ const check = program
   .description('test a stack file against common failures, or run a scenario under random faults')
   .argument(
     '[file]',
-    'a stack file; or, for a campaign, the plan, script, scenario or saved session that sets up each run (default: a campaign on generated swarms)',
+    'a stack file; or, for a campaign, the script, scenario, plan or saved session that each run executes (default: a campaign on generated swarms)',
   )
   .optionsGroup('Options:')
   .option('--property <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', collect)
@@ -199,7 +218,33 @@ const check = program
       .argParser(wallTime)
       .conflicts('seeds'),
   )
-  .option('--workers <number>', 'number of processes that run seeds', wholeNumber(1, 256), 1)
+  .option(
+    '--fault-kinds <list>',
+    'the kinds of fault, such as crash,partition (default: crash, restart, cut, pause, clock, drain, partition and one-way)',
+    wordList,
+  )
+  .option(
+    '--fault-duration <range>',
+    'how long a fault lasts, such as 1s..20s or 5m (default: from a blip to longer than the limits of the properties)',
+  )
+  .option(
+    '--concurrent <number>',
+    'the most machines with a fault at once (default: a minority, which keeps the quorum)',
+    wholeNumber(1, 10_000),
+  )
+  .option('--rounds <number>', 'the most rounds of faults in a run (default: 3)', wholeNumber(1, 10_000))
+  .option(
+    '--targets <list>',
+    'the machines to hit: names, managers, workers, leader, or labels such as zone=a',
+    wordList,
+  )
+  .option('--by <label>', 'hit all machines with one value of a label together, such as zone')
+  .option('--invariants', "also check the simulator's own invariants")
+  .option(
+    '--workers <number>',
+    'number of processes that run seeds (default: one per core, once that pays)',
+    wholeNumber(1, 256),
+  )
   .option('--shard <n/total>', 'run one shard of the seeds, such as 3/16', shard)
   .addOption(
     new Option(

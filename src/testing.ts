@@ -1,23 +1,23 @@
 // `swarmlab/testing`: fast-check generators of swarms and faults, and the predicate that checks properties
 // (docs/testing.md).
 
+import fc from 'fast-check';
+import { boolean, isRecord, options } from './base/validate.ts';
 import { customProperty, type LabProperty } from './campaign/custom-property.ts';
-import { type FailedCommand, failedCommandText, firstUnexplained } from './campaign/failed-commands.ts';
-import { addFaultCounts, type FaultCounts, noFaults } from './campaign/fault-counts.ts';
-import type { FaultKind } from './campaign/fault-rounds.ts';
-import type { FaultOptions } from './campaign/generators.ts';
-import { reportOf } from './campaign/report.ts';
-import { runAndCheck } from './campaign/run-plan.ts';
+import { evidenceOf, evidenceText, type ObservedRun, observationsOf } from './campaign/evidence.ts';
+import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './campaign/fault-counts.ts';
+import type { FaultOptions } from './campaign/fault-options.ts';
+import type { TestPlan } from './campaign/generators.ts';
+import { testPlan } from './campaign/plan-test.ts';
+import type { FaultKind } from './faults/kinds.ts';
 import { parseProperty } from './session/conditions/parse.ts';
-import type { Plan } from './session/plan/plan.ts';
-import { verdictText } from './session/properties/failure.ts';
-import { withProperties } from './session/properties/lines.ts';
 
 export type { LabProperty } from './campaign/custom-property.ts';
 export type { FaultCounts } from './campaign/fault-counts.ts';
-export type { FaultKind } from './campaign/fault-rounds.ts';
-export type { ClusterOptions, FaultOptions, PlanOptions } from './campaign/generators.ts';
+export type { FaultOptions } from './campaign/fault-options.ts';
+export type { ClusterOptions, PlanOptions, TestPlan } from './campaign/generators.ts';
 export { clusters, faults, planOf, plans, services } from './campaign/generators.ts';
+export type { FaultKind } from './faults/kinds.ts';
 export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
 export type { Plan, PlanLine } from './session/plan/plan.ts';
@@ -36,7 +36,7 @@ export type TroubleOptions = FaultOptions;
  * otherwise.
  */
 export interface PlanPredicate {
-  (plan: Plan): Promise<void>;
+  (plan: TestPlan): Promise<void>;
   /**
    * The faults that were injected in all plans run so far, including those that fast-check ran to shrink a
    * failure.
@@ -44,42 +44,88 @@ export interface PlanPredicate {
   readonly faults: FaultCounts;
   /** How many plans have run. */
   readonly runs: number;
+  /** For people: the faults of those runs, and each property's outages. */
+  readonly summary: string;
+  /**
+   * Runs `fc.assert` with this predicate as one campaign, in which a `sometimes` property needs only one plan
+   * that satisfies it. Called directly, the predicate requires it of every plan.
+   */
+  assert(plans: fc.Arbitrary<TestPlan>, parameters?: fc.Parameters<[TestPlan]>): Promise<void>;
 }
 
+export interface HoldsOptions {
+  /** Also checks the invariants of the simulator itself. Default: false. */
+  readonly invariants?: boolean;
+}
+
+const checkOptions = options<HoldsOptions>({ invariants: boolean });
+
 /**
- * Checks properties, and all invariants of the simulator, while a plan runs. The predicate rejects if a
- * property is violated or not tested, or if a command fails and no injected fault explains it.
- * @param properties strings such as `web.running >= 1 within 30s` or `eventually all converged`, or
- * conditions in TypeScript
+ * Checks properties while a plan runs. The predicate rejects if a property or assertion is violated or not tested,
+ * or if a command fails and no injected fault explains it.
+ * @param given strings such as `web.running >= 1 within 30s` or `eventually all converged`, conditions in
+ * TypeScript, and options
  * @throws Error at once if a property is malformed
  */
-export function holds(...properties: readonly (string | LabProperty)[]): PlanPredicate {
-  const lines = properties.filter((property) => typeof property === 'string');
+export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]): PlanPredicate {
+  const lines = given.filter((each) => typeof each === 'string');
   for (const line of lines) parseProperty(line);
-  const custom = properties.filter((property) => typeof property !== 'string').map(customProperty);
-  const run = async (plan: Plan): Promise<void> => {
-    const whole = withProperties(plan, lines);
-    let linesRun = 0;
-    let failed: readonly FailedCommand[] = [];
-    const { broken, faults } = await runAndCheck(whole, {
-      properties: custom,
-      onEnd: (session, _, failedCommands) => {
-        linesRun = session.history?.until(session.swarm.world.now).length ?? 0;
-        failed = failedCommands;
-      },
-    });
+  const objects = given.filter((each) => typeof each !== 'string');
+  const settings = objects.filter(isOptions);
+  for (const each of settings) checkOptions('holds', each);
+  const custom = objects.flatMap((each) => (isOptions(each) ? [] : customProperty(each)));
+  const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
+  const runs: ObservedRun[] = [];
+  const run = async (plan: TestPlan): Promise<ObservedRun> => {
+    const { checked, report } = await testPlan(plan, expectations);
+    const observed = {
+      seed: plan.seed,
+      failed: checked.broken?.promise,
+      observations: observationsOf(checked.run.session),
+    };
+    runs.push(observed);
     predicate.runs += 1;
-    predicate.faults = addFaultCounts(predicate.faults, faults);
-    const command = await firstUnexplained(whole, failed);
-    if (command !== undefined) throw new Error(`The plan was not tested: ${failedCommandText(command)}.`);
-    if (broken === undefined) return;
-    // Lines that never ran are left out of the report, unless the failure needs them.
-    const short = { ...whole, lines: whole.lines.slice(0, linesRun) };
-    const report = (shown: Plan) => reportOf(shown, broken, 'npx swarmlab run', custom);
-    throw new Error((await report(short)) ?? (await report(whole)) ?? verdictText(broken));
+    predicate.faults = addFaultCounts(predicate.faults, checked.faults);
+    if (report !== undefined) throw new Error(report);
+    return observed;
   };
-  const predicate = Object.assign(run, { faults: noFaults, runs: 0 });
-  return predicate;
+  const predicate = Object.assign(
+    async (plan: TestPlan) =>
+      requireEvidence(
+        [await run(plan)],
+        'this plan; to require it of any one plan, use holds(...).assert(plans)',
+      ),
+    {
+      faults: noFaults,
+      runs: 0,
+      summary: '',
+      assert: async (plans: fc.Arbitrary<TestPlan>, parameters?: fc.Parameters<[TestPlan]>) => {
+        const own: ObservedRun[] = [];
+        await fc.assert(
+          fc.asyncProperty(plans, async (plan) => void own.push(await run(plan))),
+          parameters,
+        );
+        requireEvidence(own, 'any plan: run more plans, or other faults');
+      },
+    },
+  );
+  return Object.defineProperty(predicate, 'summary', {
+    get: () =>
+      [`Faults injected: ${faultCountsText(predicate.faults)}`, ...evidenceOf(runs).map(evidenceText)].join(
+        '\n',
+      ),
+  });
+}
+
+function isOptions(given: LabProperty | HoldsOptions): given is HoldsOptions {
+  return isRecord(given) && 'invariants' in given;
+}
+
+/** @throws Error if a `sometimes` property was true in none of these runs */
+function requireEvidence(runs: readonly ObservedRun[], where: string): void {
+  const unreached = evidenceOf(runs).find(({ operator, wasTrue }) => operator === 'sometimes' && !wasTrue);
+  if (unreached !== undefined)
+    throw new Error(`${unreached.property}: not tested: it was never true in ${where}.`);
 }
 
 /** @deprecated Use {@link holds}. */

@@ -1,106 +1,113 @@
-// Rounds of faults as command lines. A round hits some machines, then repairs everything and waits until the
-// services have converged.
+// Random faults come in rounds: a round hits some machines, one after the other, and then repairs them all. It
+// is generated as numbers that fit any swarm, in which 0 is the mildest choice, and gets its machines only when
+// it runs (fault-targets.ts).
 
-import { type ClusterRequest, namesOf } from '../lab/cluster.ts';
-import type { NodeRole } from '../model/state.ts';
-
-/** The command line that injects each kind of fault. */
-const commands = {
-  crash: (machine: string) => `lab crash ${machine}`,
-  restart: (machine: string) => `lab crash ${machine}; lab restart ${machine}`,
-  cut: (machine: string) => `lab isolate ${machine}`,
-  pause: (machine: string) => `lab pause ${machine}`,
-  clock: (machine: string) => `lab clock ${machine} --offset 30s --percent 90`,
-  drain: (machine: string) => `docker node update --availability drain ${machine}`,
-} as const;
+import { defaultFaultKinds, type FaultKind } from '../faults/kinds.ts';
+import { millisecond, second } from '../model/duration.ts';
+import { Streams } from '../sim/random.ts';
+import { defaultRounds, type FaultOptions, parseDurationRange } from './fault-options.ts';
 
 /**
- * A kind of fault that can be generated. `restart` is a crash with an immediate restart; `cut` isolates a
- * machine.
+ * What a fault is aimed at, by how often: any worker or manager, the leader, a machine that runs the service of
+ * a property, or all machines of a zone.
  */
-export type FaultKind = keyof typeof commands;
+export const aims = [
+  ...['worker', 'worker', 'worker', 'manager', 'manager', 'leader'],
+  ...['service', 'service', 'service', 'domain'],
+] as const;
 
-export const faultKinds: readonly FaultKind[] = ['crash', 'restart', 'cut', 'pause', 'clock', 'drain'];
-
-export interface PlannedFault {
+export interface FaultPick {
   readonly kind: FaultKind;
-  readonly machine: string;
-  /** Seconds until the next fault, or until the repair. */
-  readonly after: number;
+  readonly aim: (typeof aims)[number];
+  /** Among the machines that fit, modulo their number. */
+  readonly index: number;
+  /** Seconds until the next fault of the round, from 0 to `maxGap`. */
+  readonly gap: number;
 }
 
-/** The machines that faults can hit, and how many of them one round may hit. */
-export interface Targets {
-  readonly managers: readonly string[];
-  readonly workers: readonly string[];
-  readonly maxMachines: number;
-  readonly maxManagers: number;
+export interface Round {
+  readonly picks: readonly FaultPick[];
+  /** How long all its faults are in effect together, from 0 to `maxLength`. */
+  readonly length: number;
+  /** When it starts, from 0 to `maxMoment`. */
+  readonly moment: number;
 }
 
-/** The most machines in one round, unless the user asks for more. */
-export const defaultMaxMachines = 5;
+export const maxGap = 10;
+export const maxLength = 99;
+export const maxMoment = 99_999;
 
-/**
- * @param concurrent how many machines a round may hit, whatever their role. Default: a minority of the
- * machines, but at least one, and a minority of the managers, so that the swarm keeps its quorum. One or two
- * managers have no minority: they are hit only if there is no worker.
- */
-export function targetsOf(cluster: ClusterRequest, concurrent?: number): Targets {
-  const running = namesOf(cluster).filter(({ name }) => cluster.nodes?.[name]?.off !== true);
-  const named = (role: NodeRole) => running.flatMap((each) => (each.role === role ? each.name : []));
-  const [managers, workers] = [named('manager'), named('worker')];
-  if (concurrent !== undefined)
-    return { managers, workers, maxMachines: concurrent, maxManagers: concurrent };
-  const managersOff = cluster.managers - managers.length;
-  return {
-    managers,
-    workers,
-    maxMachines: Math.max(1, Math.min(minorityOf(running.length), defaultMaxMachines)),
-    maxManagers: Math.max(workers.length === 0 ? 1 : 0, minorityOf(cluster.managers) - managersOff),
-  };
+/** A crash is the most common failure, so it is three times as likely as another default kind. */
+export function kindsOf({ kinds }: FaultOptions): readonly FaultKind[] {
+  return kinds ?? ['crash', 'crash', ...defaultFaultKinds];
 }
 
-function minorityOf(count: number): number {
-  return Math.floor((count - 1) / 2);
+/** The rounds of one seed. A change to the order or range of the draws changes the run of every seed. */
+export function randomRounds(seed: string, options: FaultOptions, maxPicks: number): readonly Round[] {
+  const random = new Streams(seed, () => {}).stream('trouble');
+  const kinds = kindsOf(options);
+  const oneTo = <T>(most: number, item: () => T): T[] => Array.from({ length: 1 + random.draw(most) }, item);
+  return oneTo(options.rounds ?? defaultRounds, () => ({
+    picks: oneTo(maxPicks, () => ({
+      kind: kinds[random.draw(kinds.length)] ?? 'crash',
+      aim: aims[random.draw(aims.length)] ?? 'worker',
+      index: random.draw(2 ** 24),
+      gap: Math.max(0, random.draw(2 * maxGap + 1) - maxGap),
+    })),
+    length: random.draw(maxLength + 1),
+    moment: random.draw(maxMoment + 1),
+  }));
 }
 
-/**
- * Two lines for each round that has faults: one injects them, the other repairs them. A round hits a machine
- * at most once.
- * @param protectsDrains also waits for a stable leader after faults on a minority of the managers, if a drain
- * has to be made or undone later
- */
-export function faultLines(
-  cluster: ClusterRequest,
-  rounds: readonly (readonly PlannedFault[])[],
-  protectsDrains = false,
-): readonly string[] {
-  const { managers } = targetsOf(cluster);
-  const lastDrain = rounds.findLastIndex((round) => round.some(({ kind }) => kind === 'drain'));
-  return rounds.flatMap((round, i) => {
-    if (round.length === 0) return [];
-    // Drains come first: a docker command on a paused machine never ends.
-    const drains = round.filter(({ kind }) => kind === 'drain');
-    const injection = [...drains, ...round.filter(({ kind }) => kind !== 'drain')].flatMap(
-      ({ kind, machine, after }) => [commands[kind](machine), ...(after === 0 ? [] : [`sleep ${after}`])],
-    );
-    const hit = round.filter(({ kind, machine }) => kind !== 'drain' && managers.includes(machine));
-    const tolerated = protectsDrains && i <= lastDrain ? 0 : minorityOf(managers.length);
-    return [injection.join('; '), repairLine(cluster, drains, hit.length > tolerated)];
+/** Times are in microseconds. */
+export interface RoundTiming {
+  /** Of each pick, from the start of the round. */
+  readonly starts: readonly number[];
+  /** From the last start to the repair. `outlast` is longer than every limit of the properties. */
+  readonly hold: number | 'outlast';
+}
+
+export function timingOf({ picks, length }: Round, { duration }: FaultOptions): RoundTiming {
+  const range = duration === undefined ? undefined : parseDurationRange('duration', duration);
+  // A tenth of the rounds last as long as they may.
+  const hold =
+    range === undefined ? defaultHold(length) : between(range.min, range.max, Math.min(1, length / 90));
+  const latest = range === undefined || hold === 'outlast' ? Number.POSITIVE_INFINITY : range.max - hold;
+  let next = 0;
+  const starts = picks.map(({ gap }) => {
+    const start = Math.min(next, latest);
+    next += gap * second;
+    return start;
   });
+  return { starts, hold };
 }
 
-function repairLine(cluster: ClusterRequest, drains: readonly PlannedFault[], awaitsLeader: boolean): string {
-  const drained = drains.map(({ machine }) => machine);
-  const availability = (machine: string) => cluster.nodes?.[machine]?.availability ?? 'active';
-  return [
-    'lab repair',
-    // Managers that return with a higher term first depose the old leader, and docker commands fail until the
-    // next election.
-    ...(awaitsLeader ? ['sleep 5', 'lab wait leader'] : []),
-    // The manager that runs this line may have been off.
-    ...(drained.length > 0 ? ["lab wait until 'docker node ls'"] : []),
-    ...drained.map((machine) => `docker node update --availability ${availability(machine)} ${machine}`),
-    'lab wait converged',
-  ].join('; ');
+/** A blip that Swarm does not notice, an outage that ends while it reacts, or one from which it has to recover. */
+function defaultHold(length: number): RoundTiming['hold'] {
+  if (length < 25) return between(0, 5 * second, length / 25);
+  return length < 65 ? between(5 * second, 55 * second, (length - 25) / 40) : 'outlast';
+}
+
+const precision = 100 * millisecond;
+
+function between(min: number, max: number, share: number): number {
+  return share === 1 ? max : min + Math.floor(((max - min) * share) / precision) * precision;
+}
+
+/** The part of a workload that follows `lab faults begin`. Times are in microseconds from there. */
+export interface FaultWindow {
+  readonly length: number;
+  /** When the workload changed something. */
+  readonly commands: readonly number[];
+}
+
+/** How long after a command a round may start: within its Raft commit, or while its containers start and stop. */
+const delays = [0, 2, 20, 100, 300, 1_000, 2_000, 4_000, 6_000].map((time) => time * millisecond);
+
+/** When a round starts at the earliest. Every other one is aimed at the moment just after a command. */
+export function startOf({ moment }: Round, { length, commands }: FaultWindow): number {
+  const choice = Math.floor(moment / 2);
+  if (moment % 2 === 1 && length > 0) return between(0, length, moment / (maxMoment + 1));
+  const command = commands[Math.floor(choice / delays.length) % commands.length] ?? 0;
+  return command + (delays[choice % delays.length] ?? 0);
 }

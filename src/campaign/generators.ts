@@ -3,17 +3,22 @@
 import fc from 'fast-check';
 import { ScenarioFailure } from '../base/failure.ts';
 import { quoted } from '../base/shell-words.ts';
-import { type Check, list, oneOf, options, text } from '../base/validate.ts';
+import { isRecord, list, options, text } from '../base/validate.ts';
 import { type ClusterRequest, clusterShape } from '../lab/cluster.ts';
+import { sizeLimits } from '../model/limits.ts';
+import { initialLayout } from '../session/faults/layout.ts';
 import type { Plan } from '../session/plan/plan.ts';
+import { faultLines } from './fault-lines.ts';
 import {
-  type FaultKind,
-  faultKinds,
-  faultLines,
-  type PlannedFault,
-  type Targets,
-  targetsOf,
-} from './fault-rounds.ts';
+  checkFaultOptions,
+  choices,
+  concurrentOf,
+  defaultRounds,
+  type FaultOptions,
+  wholeNumber,
+} from './fault-options.ts';
+import { aims, type FaultPick, kindsOf, maxGap, maxLength, maxMoment, type Round } from './fault-rounds.ts';
+import { checkTargets, maxPicksOf } from './fault-targets.ts';
 import { optionOrAlias } from './option-alias.ts';
 
 export interface ClusterOptions {
@@ -21,41 +26,50 @@ export interface ClusterOptions {
   readonly managers?: readonly number[];
   /** Numbers of workers to pick from. Default: 2 to 6. */
   readonly workers?: readonly number[];
-}
-
-export interface FaultOptions {
-  /** Fault kinds to inject. Default: all. */
-  readonly kinds?: readonly FaultKind[];
-  /**
-   * The most machines that have a fault at the same time. They may be a majority of the managers. Default: a
-   * minority of the machines, from 1 to 5, and a minority of the managers. One or two managers have no
-   * minority: by default they are hit only if there is no worker.
-   */
-  readonly concurrent?: number;
-  /** @deprecated Use `concurrent`. */
-  readonly atOnce?: number;
-  /**
-   * The most rounds of faults. After each round everything is repaired and the services converge. Default: 3.
-   */
-  readonly rounds?: number;
+  /** Labels, resources and other settings, by machine. The smallest swarm must have these machines. */
+  readonly nodes?: NonNullable<ClusterRequest['nodes']>;
+  /** One fixed swarm, in place of the options above, such as the `cluster` of `readRealSwarm`. */
+  readonly cluster?: ClusterRequest;
 }
 
 export interface PlanOptions extends ClusterOptions {
-  /** Command lines that run before the first fault, one after the other. */
+  /** Command lines that run before the first fault, one after the other. They can read the files of the current folder. */
   readonly setup?: readonly string[];
   /** @deprecated Use `setup`. */
   readonly begin?: readonly string[];
+  /**
+   * A file of the project. A stack file is deployed after `setup`, under the name of the file. A script, scenario,
+   * plan or saved session takes the place of `setup`.
+   */
+  readonly file?: string;
   readonly faults?: FaultOptions;
   /** @deprecated Use `faults`. */
   readonly trouble?: FaultOptions;
+}
+
+/** A plan, which may have faults that run beside its lines or its file, and that only `holds` injects. */
+export interface TestPlan extends Plan {
+  /** A workload that runs in place of the lines. */
+  readonly file?: string;
+  readonly faults?: { readonly options: FaultOptions; readonly rounds: readonly Round[] };
 }
 
 /** Swarms of several sizes. */
 export function clusters(given: ClusterOptions = {}): fc.Arbitrary<ClusterRequest> {
   // The options of `plans` are valid here too.
   checkPlanOptions('clusters', given);
+  const { cluster, nodes } = given;
+  if (cluster !== undefined) {
+    if ((given.managers ?? given.workers ?? nodes) !== undefined)
+      throw new ScenarioFailure('`cluster` is the whole swarm: remove `managers`, `workers` and `nodes`');
+    clusterShape(cluster);
+    return fc.constant(cluster);
+  }
   const { managers, workers } = sizesOf(given);
-  return fc.record({ managers: fc.constantFrom(...managers), workers: fc.constantFrom(...workers) });
+  const sizes = fc.record({ managers: fc.constantFrom(...managers), workers: fc.constantFrom(...workers) });
+  if (nodes === undefined) return sizes;
+  clusterShape({ managers: Math.min(...managers), workers: Math.min(...workers), nodes });
+  return sizes.map((size) => ({ ...size, nodes }));
 }
 
 /**
@@ -91,22 +105,67 @@ export function faults(cluster: ClusterRequest, given: FaultOptions = {}): fc.Ar
   checkFaultOptions('faults', given);
   if (machines.every(({ name }) => cluster.nodes?.[name]?.off === true))
     throw new ScenarioFailure('faults: every machine of the cluster is off, so no fault can be injected');
-  return faultScripts(cluster, given).map((linesFor) => linesFor(cluster));
+  if (given.targets?.includes('leader') && !machines.some(({ name }) => name === 'leader'))
+    throw new ScenarioFailure(
+      'faults: lines are written before a leader is known: for the target "leader", use plans()',
+    );
+  checkTargets(initialLayout(cluster), given);
+  return roundsOf(machines.length, given).map((rounds) => faultLines(cluster, rounds, given));
 }
 
-/** Whole plans: a swarm, its setup, and then at least one fault. */
-export function plans(given: PlanOptions = {}): fc.Arbitrary<Plan> {
+const stackFile = /\.ya?ml$/i;
+
+/** Whole plans: a swarm, its setup, and at least one fault. */
+export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
   checkPlanOptions('plans', given);
-  const setup = optionOrAlias('plans', given, 'setup', 'begin') ?? [];
+  const faultOptions = optionOrAlias('plans', given, 'faults', 'trouble') ?? {};
+  const { file: path } = given;
+  const file = path === undefined || stackFile.test(path) ? undefined : path;
+  const ownLines = optionOrAlias('plans', given, 'setup', 'begin') ?? [];
+  if (file !== undefined && ownLines.length > 0)
+    throw new ScenarioFailure(`plans: ${file} takes the place of \`setup\`: move those lines into it`);
+  const setup = [...ownLines, ...(path === undefined || path === file ? [] : deployLines(path))];
   const { managers, workers } = sizesOf(given);
-  const largest = { managers: Math.max(...managers), workers: Math.max(...workers) };
-  return fc
-    .record({
-      cluster: clusters(given),
-      seed: fc.nat(1_000_000),
-      linesFor: faultScripts(largest, optionOrAlias('plans', given, 'faults', 'trouble') ?? {}),
-    })
-    .map(({ cluster, seed, linesFor }) => planOf(cluster, String(seed), [...setup, ...linesFor(cluster)]));
+  const machines =
+    given.cluster === undefined
+      ? Math.max(...managers) + Math.max(...workers)
+      : clusterShape(given.cluster).machines.length;
+  const parts = fc.record({
+    cluster: clusters(given),
+    seed: fc.nat(1_000_000).map(String),
+    // A file may bring a larger swarm of its own.
+    rounds: roundsOf(
+      file === undefined ? machines : Math.max(machines, concurrentOf(faultOptions) ?? 0),
+      faultOptions,
+    ),
+  });
+  // Faults are lines of the plan, unless they depend on what happens in the run.
+  const { targets, by } = faultOptions;
+  if ((file ?? targets ?? by) === undefined && !setup.some((line) => /\blab\s+faults\s+begin\b/.test(line)))
+    return parts.map(({ cluster, seed, rounds }) =>
+      planOf(cluster, seed, [...setup, ...faultLines(cluster, rounds, faultOptions)]),
+    );
+  // `holds` shrinks the schedule of such a plan itself.
+  return fc.noShrink(
+    parts.map(({ cluster, seed, rounds }) => ({
+      ...planOf(cluster, seed, setup),
+      ...(file !== undefined && { file }),
+      faults: { options: faultOptions, rounds },
+    })),
+  );
+}
+
+function deployLines(file: string): readonly string[] {
+  if (/^(?:[/\\]|\w:|\.\.[/\\])/.test(file))
+    throw new ScenarioFailure(
+      `plans.file: give the path of ${file} relative to the current folder, which must contain it`,
+    );
+  const path = file.replaceAll('\\', '/');
+  const name = path
+    .replace(/^.*\//, '')
+    .replace(stackFile, '')
+    .replace(/[^\w-]+/g, '-');
+  return [`docker stack deploy -c ${quoted(path)} ${quoted(name)}`, 'lab wait converged'];
 }
 
 /** A plan whose lines run on the first manager, one after the other. */
@@ -114,35 +173,25 @@ export function planOf(cluster: ClusterRequest, seed: string, lines: readonly st
   return { swarmlab: 'plan', version: 1, seed, cluster, lines: lines.map((type) => ({ at: '0s', type })) };
 }
 
-/** A fault whose machine is not yet named, so that the swarm and its faults shrink independently. */
-interface FaultPick extends Omit<PlannedFault, 'machine'> {
-  /** Picked apart from the index, or the managers of a large swarm would hardly ever be hit. */
-  readonly role: 'worker' | 'manager';
-  /** Among the machines of that role, modulo their number. */
-  readonly index: number;
+/** Rounds for any swarm of up to this many machines, so that the swarm and its faults shrink independently. */
+function roundsOf(machines: number, given: FaultOptions): fc.Arbitrary<readonly Round[]> {
+  const size = Math.min(machines, maxMachines);
+  const pick = fc.record<FaultPick>({
+    kind: fc.constantFrom(...kindsOf(given)),
+    aim: fc.constantFrom(...aims),
+    index: fc.nat(size - 1),
+    gap: fc.nat(maxGap),
+  });
+  const round = fc.record<Round>({
+    picks: oneTo(maxPicksOf(size, given), pick),
+    length: fc.nat(maxLength),
+    // A bias to small numbers would leave out the middle of a workload.
+    moment: fc.noBias(fc.nat(maxMoment)),
+  });
+  return oneTo(given.rounds ?? defaultRounds, round);
 }
 
-/** Generates faults for any swarm up to the size of `largest`. */
-function faultScripts(
-  largest: ClusterRequest,
-  given: FaultOptions,
-): fc.Arbitrary<(cluster: ClusterRequest) => readonly string[]> {
-  const { kinds = faultKinds, rounds = 3 } = given;
-  const concurrent = optionOrAlias('faults', given, 'concurrent', 'atOnce');
-  const { managers, workers, maxMachines } = targetsOf(largest, concurrent);
-  const pick = fc.record<FaultPick>({
-    kind: fc.constantFrom(...kinds),
-    role: fc.constantFrom('worker', 'worker', 'manager'),
-    index: fc.nat(Math.max(managers.length, workers.length) - 1),
-    after: fc.nat(20),
-  });
-  const round = oneTo(Math.min(maxMachines, managers.length + workers.length), pick);
-  return oneTo(rounds, round).map((picked) => (cluster) => {
-    const targets = targetsOf(cluster, concurrent);
-    const planned = picked.map((picks) => assignMachines(picks, targets));
-    return faultLines(cluster, planned, true);
-  });
-}
+const maxMachines = sizeLimits.managers + sizeLimits.workers;
 
 function oneTo<T>(maxLength: number, item: fc.Arbitrary<T>): fc.Arbitrary<readonly T[]> {
   // Without `size: 'max'` fast-check stays below a dozen items. With `minLength: 1` it could not shrink to
@@ -150,70 +199,24 @@ function oneTo<T>(maxLength: number, item: fc.Arbitrary<T>): fc.Arbitrary<readon
   return fc.array(item, { maxLength, size: 'max' }).filter((items) => items.length > 0);
 }
 
-/**
- * Gives each pick a machine of its own, until the round is full. A pick whose machine is taken gets the next
- * one that is free.
- */
-function assignMachines(picks: readonly FaultPick[], targets: Targets): readonly PlannedFault[] {
-  const { managers, workers, maxMachines, maxManagers } = targets;
-  const hit = new Set<string>();
-  const free = (names: readonly string[], index: number): string | undefined => {
-    const start = index % names.length;
-    return names.find((name, i) => i >= start && !hit.has(name)) ?? names.find((name) => !hit.has(name));
-  };
-  return picks.slice(0, maxMachines).flatMap(({ kind, role, index, after }) => {
-    const mayHitManager = managers.filter((name) => hit.has(name)).length < maxManagers;
-    const manager = mayHitManager ? free(managers, index) : undefined;
-    const worker = free(workers, index);
-    const machine = role === 'manager' ? (manager ?? worker) : (worker ?? manager);
-    if (machine === undefined) return [];
-    hit.add(machine);
-    return [{ kind, machine, after }];
-  });
-}
-
-function sizesOf({ managers = [3, 5], workers = [2, 3, 4, 5, 6] }: ClusterOptions): Required<ClusterOptions> {
+function sizesOf({
+  managers = [3, 5],
+  workers = [2, 3, 4, 5, 6],
+}: ClusterOptions): Required<Pick<ClusterOptions, 'managers' | 'workers'>> {
   return { managers, workers };
 }
 
-/** The most machines of one role in a swarm, and the most rounds. */
-const maxCount = 10_000;
-
-function wholeNumber(min: number, remedy = ''): Check {
-  return (what, value) => {
-    if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= maxCount) return;
-    const shown = typeof value === 'number' ? String(value) : JSON.stringify(value);
-    throw new ScenarioFailure(
-      `${what} must be a whole number from ${min} to ${maxCount}, not ${shown}${value === 0 ? remedy : ''}`,
-    );
-  };
+/** `clusterShape` checks the content. */
+function anObject(what: string, value: unknown): void {
+  if (!isRecord(value)) throw new ScenarioFailure(`${what} must be an object`);
 }
-
-function choices(check: Check): Check {
-  return (what, value) => {
-    list(check)(what, value);
-    if (Array.isArray(value) && value.length === 0)
-      throw new ScenarioFailure(`${what} is empty: list at least one value, or leave the option out`);
-  };
-}
-
-const faultCount = wholeNumber(1, ': for a plan without faults, use planOf()');
-
-/** `Infinity` means all machines. */
-const machineCount: Check = (what, value) => {
-  if (value !== Number.POSITIVE_INFINITY) faultCount(what, value);
-};
-
-const checkFaultOptions = options<FaultOptions>({
-  kinds: choices(oneOf(...faultKinds)),
-  concurrent: machineCount,
-  atOnce: machineCount,
-  rounds: faultCount,
-});
 
 const checkPlanOptions = options<PlanOptions>({
   managers: choices(wholeNumber(1)),
   workers: choices(wholeNumber(0)),
+  nodes: anObject,
+  cluster: anObject,
+  file: text,
   setup: list(text),
   begin: list(text),
   faults: checkFaultOptions,

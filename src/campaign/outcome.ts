@@ -5,9 +5,12 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { isRecord } from '../base/validate.ts';
 import { suiteText } from '../io/junit.ts';
 import type { CoveragePoint } from '../self-test/coverage.ts';
+import { parseSchedule, scheduleText } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { checkPlan } from '../session/plan/read.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
+import type { CheckedRun } from './check-test.ts';
+import { type Observation, observationsOf } from './evidence.ts';
 import type { FaultCounts } from './fault-counts.ts';
 import type { Result } from './result.ts';
 import { compareSeeds, isRunRecord, type RunRecord } from './shard.ts';
@@ -26,9 +29,40 @@ export interface SeedOutcome {
   readonly faults?: FaultCounts;
   /** As in `RunRecord`. The command adds it when it prints the line. */
   readonly campaign?: string;
-  /** Both only for seeds that failed: the violation, and the plan that causes it. */
+  /** The faults that hit a user's workload, as `swarmlab run --faults` takes them. */
+  readonly schedule?: string;
+  /** What the run of a user's workload has shown about its properties. */
+  readonly properties?: readonly Observation[];
+  /** The commands that failed while the workload went on, by their lines. Absent if none did. */
+  readonly failedCommands?: readonly string[];
+  /** Only for a seed that failed: the violation. */
   readonly broken?: PropertyFailure;
+  /** Only for a seed that failed: the record of its run, unless its world was saved without commands. */
   readonly plan?: Plan;
+  /** Set by a worker whose job lacked a file that the workload asked for. The command runs the seed again itself. */
+  readonly lackedFiles?: true;
+}
+
+export function outcomeOfRun(
+  seed: string,
+  { run, failed, broken, time, events, digest, faults }: CheckedRun,
+): SeedOutcome {
+  const plan = broken && run.plan();
+  const failedCommands = [...new Set(failed.map(({ location, line }) => location ?? line))];
+  return {
+    seed,
+    passed: broken === undefined,
+    time,
+    events,
+    digest,
+    marks: [],
+    faults,
+    schedule: scheduleText(run.session.faults.schedule),
+    properties: observationsOf(run.session),
+    ...(broken === undefined && failedCommands.length > 0 && { failedCommands }),
+    ...(broken && { broken }),
+    ...(plan && { plan }),
+  };
 }
 
 export function outcomeOf(seed: string, result: Result): SeedOutcome {
@@ -100,6 +134,7 @@ function resultIn(text: string): SeedOutcome | SummaryLine | undefined {
     const data: unknown = JSON.parse(text);
     if (isOutcome(data)) {
       if (data.plan !== undefined) checkPlan(data.plan);
+      if (data.schedule !== undefined) parseSchedule('schedule', data.schedule);
       return data;
     }
     if (!isRecord(data) || typeof data.seeds !== 'number') return undefined;
@@ -115,9 +150,21 @@ function isOutcome(data: unknown): data is SeedOutcome {
   if (!isRecord(data) || typeof data.seed !== 'string' || typeof data.passed !== 'boolean') return false;
   if (typeof data.time !== 'number' || typeof data.events !== 'number' || !Array.isArray(data.marks))
     return false;
-  const { passed, broken, plan, faults } = data;
+  const { passed, broken, plan, faults, schedule, properties = [] } = data;
+  if (!Array.isArray(properties) || !properties.every(isObservation)) return false;
   if (faults !== undefined && !isFaultCounts(faults)) return false;
-  return passed || (isRecord(broken) && typeof broken.promise === 'string' && plan !== undefined);
+  return (
+    passed || (isRecord(broken) && typeof broken.promise === 'string' && (plan ?? schedule) !== undefined)
+  );
+}
+
+function isObservation(data: unknown): boolean {
+  return (
+    isRecord(data) &&
+    typeof data.property === 'string' &&
+    typeof data.within === 'number' &&
+    Array.isArray(data.outages)
+  );
 }
 
 function isFaultCounts(data: unknown): boolean {
@@ -147,14 +194,23 @@ export interface Problem {
   readonly message: string;
 }
 
-/** A JUnit XML report with a test case for each seed, and a failed one for each problem. */
-export function junitText(outcomes: readonly SeedOutcome[], problems: readonly Problem[] = []): string {
+/**
+ * A JUnit XML report with a test case for each seed, and a failed one for each problem.
+ * @param replayOf the command that repeats a failed seed
+ */
+export function junitText(
+  outcomes: readonly SeedOutcome[],
+  problems: readonly Problem[],
+  replayOf: (outcome: SeedOutcome) => string | undefined,
+): string {
+  const failureOf = (outcome: SeedOutcome, { promise, verdict, found }: PropertyFailure): string => {
+    const replay = replayOf(outcome);
+    return `${promise}: ${verdict === 'not tested' ? 'not tested: ' : ''}${found}${replay === undefined ? '' : `\nRun it again: ${replay}`}`;
+  };
   return suiteText([
-    ...[...outcomes].sort(bySeed).map(({ seed, broken }) => ({
-      name: `seed ${seed}`,
-      ...(broken && {
-        failure: `${broken.promise}: ${broken.verdict === 'not tested' ? 'not tested: ' : ''}${broken.found}`,
-      }),
+    ...[...outcomes].sort(bySeed).map((outcome) => ({
+      name: `seed ${outcome.seed}`,
+      ...(outcome.broken && { failure: failureOf(outcome, outcome.broken) }),
     })),
     ...problems.map(({ subject, message }) => ({ name: subject, failure: message })),
   ]);

@@ -24,7 +24,10 @@ export class Tally {
       ...(this.#failed > 0 ? [`${this.#failed} failed`] : []),
       `${((this.#seeds * 1_000) / wall).toFixed(1)} a second`,
       `${formatTime(this.#time).replace(/\..*/, '')} virtual`,
-      `${this.#reached.size} of ${coveragePoints.length} coverage points`,
+      // Only generated swarms report coverage points.
+      ...(this.#reached.size > 0
+        ? [`${this.#reached.size} of ${coveragePoints.length} coverage points`]
+        : []),
     ].join(', ');
   }
 }

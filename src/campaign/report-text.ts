@@ -1,40 +1,81 @@
-// The report of a property that did not hold: the script, the last events, the cause, and the replay command.
+// The report of a property that did not hold: what causes it, the last events, why, and the replay command.
 
 import { formatTime } from '../base/time.ts';
 import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
 import { storyFormatter } from '../observe/story-text.ts';
 import { scriptText } from '../session/export/script-text.ts';
+import { scheduleLines } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { Session } from '../session/session.ts';
+import type { Counterexample } from './counterexample.ts';
 
 /** How many lines of the story a report shows. */
 const storyLines = 12;
 
-/**
- * @param plan the plan that ran in this session
- * @param replay the command that reproduces the failure
- */
-export function failureReport(
+/** The report of a plan that has its faults among its lines, and has run in this session. */
+export function planReport(failure: PropertyFailure, plan: Plan, session: Session, replay: string): string {
+  const heading = failure.verdict === 'not tested' ? 'The script' : 'This script reproduces it';
+  return report(failure, section(heading, scriptText(plan)), session, replay);
+}
+
+/** The report of a workload under a fault schedule. */
+export function scheduleReport(counterexample: Counterexample, replay: string): string {
+  const { failure, checked } = counterexample;
+  const { session } = checked.run;
+  const { isDuringWorkload, beganAt = 0 } = session.faults;
+  const lines = faultLinesOf(counterexample);
+  const start = isDuringWorkload ? 'from `lab faults begin`' : 'after the last line of the workload';
+  const cause =
+    lines.length === 0
+      ? 'It needs no fault.'
+      : section(`The faults, ${start} (${formatTime(beganAt)})`, lines.join('\n'));
+  return report(failure, cause, session, replay);
+}
+
+/** The schedule as `lab` lines, as far as its run has come. */
+export function faultLinesOf({ schedule, checked: { run } }: Counterexample): readonly string[] {
+  const { swarm, faults } = run.session;
+  if (faults.beganAt === undefined) return [];
+  const machines = swarm.machines.map(({ name }) => name);
+  // A violation stops the run within the microsecond, before a repair that is due in it.
+  return scheduleLines(schedule, machines, faults.isRunning ? faults.elapsed : undefined);
+}
+
+/** The report of a run that cannot be repeated here. */
+export function briefReport(failure: PropertyFailure, lines: readonly string[], replay: string): string {
+  return report(
+    failure,
+    lines.length === 0 ? 'It needs no fault.' : section('The faults, not shrunk', lines.join('\n')),
+    undefined,
+    replay,
+  );
+}
+
+function report(
   failure: PropertyFailure,
-  plan: Plan,
-  session: Session,
+  cause: string,
+  session: Session | undefined,
   replay: string,
 ): string {
   const { promise, invariant, verdict = 'violated', at, found, subject } = failure;
-  const script = indented(scriptText(plan));
-  if (verdict === 'not tested')
-    return `${promise}: not tested: ${found}\n\nThe script:\n\n${script}\n\nRun it again:\n\n    ${replay}`;
-  const story = session.story.slice(-storyLines).map(storyFormatter((_, text) => text));
-  const why = explained(session, subject);
+  const name = invariant === undefined ? promise : `${promise} (${invariant})`;
+  const again = section('Run it again', replay);
+  if (verdict === 'not tested') return [`${name}: not tested: ${found}`, cause, again].join('\n\n');
+  const story = session?.story.slice(-storyLines).map(storyFormatter((_, text) => text));
+  const why = session && explained(session, subject);
   return [
-    `${promise}${invariant === undefined ? '' : ` (${invariant})`}: violated at ${formatTime(at)}: ${found}`,
-    `This script reproduces it:\n\n${script}`,
-    `The last events:\n\n${indented(story.join('\n'))}`,
-    ...(why === undefined ? [] : [`\`lab explain ${subject}\` says:\n\n${indented(why)}`]),
-    `Run it again:\n\n    ${replay}`,
+    `${name}: violated at ${formatTime(at)}: ${found}`,
+    cause,
+    ...(story === undefined ? [] : [section('The last events', story.join('\n'))]),
+    ...(why === undefined ? [] : [section(`\`lab explain ${subject}\` says`, why)]),
+    again,
   ].join('\n\n');
+}
+
+function section(heading: string, text: string): string {
+  return `${heading}:\n\n${indented(text)}`;
 }
 
 function explained({ swarm }: Session, subject: string): string | undefined {

@@ -8,12 +8,13 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { quoted } from '../base/shell-words.ts';
 import { messageOf } from '../io/session-file.ts';
+import { planWorkload } from '../run/plan-workload.ts';
+import type { Test } from '../run/test.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { isSameFailure, type PropertyFailure } from '../session/properties/failure.ts';
-import type { CustomProperty } from '../session/properties/properties.ts';
-import { failureReport } from './report-text.ts';
-import { runAndCheck } from './run-plan.ts';
+import { checkTest } from './check-test.ts';
+import { planReport } from './report-text.ts';
 
 /**
  * @param run how the reader of the report calls `swarmlab run`
@@ -23,33 +24,41 @@ export async function reportOf(
   plan: Plan,
   failure: PropertyFailure,
   run: string,
-  properties: readonly CustomProperty[] = [],
+  properties: Test['properties'] = [],
 ): Promise<string | undefined> {
-  const { promise } = failure;
-  let text: string | undefined;
-  await runAndCheck(plan, {
-    properties,
-    onEnd: (session, broken) => {
-      if (broken === undefined || !isSameFailure(broken, failure)) return;
-      const isCustom = properties.some((property) => property.text === promise);
-      const note = isCustom
-        ? '# This replays the run, but does not check properties written in TypeScript.\n    '
-        : '';
-      text = failureReport(broken, plan, session, note + replayCommand(plan, broken, run));
-    },
-  });
-  return text;
+  const { promise, invariant } = failure;
+  const test = { workload: planWorkload(plan), seed: plan.seed, properties };
+  // The swarm of a mutant may not even form.
+  const checked = await checkTest(test, { invariants: invariant !== undefined }).catch(() => undefined);
+  if (checked?.broken === undefined || !isSameFailure(checked.broken, failure)) return undefined;
+  const file = saveReplay(invariant ?? promise, scriptText(plan), 'sh');
+  const replay = `${run} ${file.word}${invariant === undefined ? '' : ' --invariants'}${file.remark}`;
+  return planReport(checked.broken, plan, checked.run.session, customNote(promise, properties) + replay);
 }
 
-function replayCommand(plan: Plan, { promise, invariant }: PropertyFailure, run: string): string {
-  const flag = invariant === undefined ? '' : ' --invariants';
-  const script = scriptText(plan);
+/** The comment before a command that cannot check the failed property. */
+export function customNote(failed: string, properties: Test['properties'] = []): string {
+  const isCustom = properties.some((property) => typeof property !== 'string' && property.text === failed);
+  return isCustom ? '# This replays the run, but does not check properties written in TypeScript.\n' : '';
+}
+
+/** @returns its path, also as a word of a command line, and a comment for that line if it could not be written */
+export function saveReplay(
+  property: string,
+  text: string,
+  extension: 'sh' | 'json',
+): { readonly path: string; readonly word: string; readonly remark: string } {
   try {
-    const file = join(replayFolder(), fileName(invariant ?? promise, script));
-    writeFileSync(file, script);
-    return `${run} ${quoted(file)}${flag}`;
+    const path = join(replayFolder(), `${fileName(property, text)}.${extension}`);
+    writeFileSync(path, text);
+    return { path, word: quoted(path), remark: '' };
   } catch (error) {
-    return `${run} replay.sh${flag}  # first save the script above as replay.sh; it could not be written: ${messageOf(error)}`;
+    const path = `replay.${extension}`;
+    return {
+      path,
+      word: path,
+      remark: `  # first save the script above as ${path}; it could not be written: ${messageOf(error)}`,
+    };
   }
 }
 
@@ -57,7 +66,7 @@ function replayCommand(plan: Plan, { promise, invariant }: PropertyFailure, run:
 function fileName(property: string, script: string): string {
   const words = property.slice(0, 60).match(/[A-Za-z0-9]+/g) ?? ['property'];
   const hash = createHash('sha256').update(`${property}\n${script}`).digest('hex');
-  return `${words.join('-')}-${hash.slice(0, 12)}.sh`;
+  return `${words.join('-')}-${hash.slice(0, 12)}`;
 }
 
 /** The folder that this process uses in place of one that is not private. */

@@ -5,8 +5,8 @@ import { existsSync } from 'node:fs';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../base/failure.ts';
-import type { Plan } from '../session/plan/plan.ts';
 import { assert } from '../sim/assert.ts';
+import type { Job } from './job.ts';
 import type { SeedOutcome } from './outcome.ts';
 
 /** Next to this file in a checkout, and a separate entry point in the package. */
@@ -19,25 +19,24 @@ const program = ['./seed-program.ts', './campaign/seed-program.js']
  */
 const youngGeneration = '--max-semi-space-size=64';
 
-/** Runs one seed at a time. The child process starts with the first seed. */
+export type JobReply = { readonly outcomes: readonly SeedOutcome[] } | { readonly error: string };
+
+/** Runs jobs one after the other. The child process starts with the first. */
 export class SeedProcess {
   #child: ChildProcess | undefined;
+  /** The jobs that the child has been sent and has not answered, oldest first. */
+  readonly #waiting: { readonly seeds: string; readonly settle: (reply: JobReply) => void }[] = [];
 
-  /** @throws ScenarioFailure if the process exits; the next seed starts a new one */
-  async run(plan: Plan): Promise<SeedOutcome> {
-    this.#child ??= this.#start();
-    const child = this.#child;
-    return await new Promise((resolve, reject) => {
-      const end = (code: number | null, signal: string | null): void =>
-        reject(new ScenarioFailure(`the process of seed ${plan.seed} exited with ${signal ?? code}`));
-      child.once('exit', end);
-      child.once('message', (outcome: SeedOutcome) => {
-        child.off('exit', end);
-        resolve(outcome);
-      });
+  /** @throws ScenarioFailure if the job cannot run, or the process exits; the next job starts a new one */
+  async run(job: Job): Promise<readonly SeedOutcome[]> {
+    const reply = await new Promise<JobReply>((settle) => {
+      this.#child ??= this.#start();
+      this.#waiting.push({ seeds: job.seeds.join(), settle });
       // A send error means that the process has exited, which `exit` reports.
-      child.send(plan, () => {});
+      this.#child.send(job, () => {});
     });
+    if ('error' in reply) throw new ScenarioFailure(reply.error);
+    return reply.outcomes;
   }
 
   #start(): ChildProcess {
@@ -46,50 +45,19 @@ export class SeedProcess {
       execArgv: [...process.execArgv, youngGeneration],
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
-    child.once('exit', () => {
+    child.on('message', (reply: JobReply) => this.#waiting.shift()?.settle(reply));
+    child.once('exit', (code, signal) => {
+      if (this.#child !== child) return;
       this.#child = undefined;
+      for (const { seeds, settle } of this.#waiting.splice(0))
+        settle({ error: `the process of seed ${seeds} exited with ${signal ?? code}` });
     });
     return child;
   }
 
+  /** Call it while no job is waiting. A later job starts a new process. */
   end(): void {
     this.#child?.disconnect();
+    this.#child = undefined;
   }
-}
-
-/**
- * Runs plans in several processes.
- * @throws ScenarioFailure when some of them have no outcome
- */
-export async function runInProcesses(
-  count: number,
-  plans: Iterable<Plan>,
-  onOutcome: (outcome: SeedOutcome) => void,
-  stop: AbortSignal,
-): Promise<void> {
-  const left = plans[Symbol.iterator]();
-  const lost: string[] = [];
-  const work = async (): Promise<void> => {
-    const process = new SeedProcess();
-    try {
-      while (!stop.aborted) {
-        const { value: plan, done } = left.next();
-        if (done === true) break;
-        try {
-          onOutcome(await process.run(plan));
-        } catch (error) {
-          if (!(error instanceof ScenarioFailure)) throw error;
-          lost.push(error.message);
-        }
-      }
-    } finally {
-      // After an unexpected error here, the other processes get no more plans either.
-      left.return?.();
-      process.end();
-    }
-  };
-  await Promise.all(Array.from({ length: count }, work));
-  const [first, ...others] = lost;
-  if (first !== undefined)
-    throw new ScenarioFailure(others.length === 0 ? first : `${first} (and ${others.length} more)`);
 }

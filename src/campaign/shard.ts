@@ -1,6 +1,7 @@
 // Which seeds a run of `swarmlab check` is to run, and the summary line that ends its `--json` output.
 
 import { isRecord } from '../base/validate.ts';
+import type { Inventory } from './evidence.ts';
 
 /** The third of sixteen parts of the seeds is `{ number: 3, of: 16 }`. */
 export interface Shard {
@@ -21,9 +22,19 @@ export interface RunRecord {
   readonly file?: string;
   /** The seeds of all shards together. Absent with `--for`, which runs the seeds 1, 2, 3 and so on. */
   readonly requested?: SeedSet;
+  /** What else `merge` needs for its report. Absent in earlier releases. */
+  readonly test?: TestRecord;
   readonly shard: Shard;
   /** False if the run was interrupted, or has lost seeds. */
   readonly finished: boolean;
+}
+
+export interface TestRecord {
+  readonly properties: readonly string[];
+  readonly invariants: boolean;
+  /** Both only with a file: its hash, and its swarm. */
+  readonly source?: string;
+  readonly inventory?: Inventory;
 }
 
 export function seedSetOf(seeds: readonly string[]): SeedSet {
@@ -69,10 +80,20 @@ const maxCount = 1_000_000;
 export function isRunRecord(data: unknown): data is RunRecord {
   if (!isRecord(data) || typeof data.campaign !== 'string' || typeof data.finished !== 'boolean')
     return false;
-  const { shard, requested } = data;
+  const { shard, requested, test } = data;
+  if (test !== undefined && !isTestRecord(test)) return false;
   if (!isRecord(shard) || !isRange(1, shard.number) || !isRange(shard.number, shard.of)) return false;
   if (Array.isArray(requested)) return requested.every((seed) => typeof seed === 'string');
   return requested === undefined || (isRecord(requested) && isRange(requested.first, requested.last));
+}
+
+function isTestRecord(data: unknown): boolean {
+  if (!isRecord(data) || !Array.isArray(data.properties)) return false;
+  const { inventory } = data;
+  return (
+    inventory === undefined ||
+    (isRecord(inventory) && [inventory.machines, inventory.managers, inventory.domains].every(Array.isArray))
+  );
 }
 
 function isRange(first: unknown, last: unknown): boolean {

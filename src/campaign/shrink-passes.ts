@@ -26,6 +26,18 @@ export const passes: readonly Pass[] = [
   plainTimes,
 ];
 
+/**
+ * The plans in the results of release 0.3.0 are the user's setup, which must stay as it is, and then two lines for
+ * each round of faults.
+ * @returns how many lines precede the rounds; undefined for any other plan
+ */
+export function setupLength({ lines, until }: Plan): number | undefined {
+  let length = lines.length;
+  while (until === undefined && /^lab repair;.* lab wait converged$/.test(lines[length - 1]?.type ?? ''))
+    length -= 2;
+  return length < lines.length ? length : undefined;
+}
+
 /** The passes that leave the machines and the first `kept` lines as they are. */
 export function passesAfter(kept: number): readonly Pass[] {
   return [fewerLines, fewerCommands, smallerNumbers].map(

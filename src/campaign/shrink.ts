@@ -1,19 +1,17 @@
-// Shrinks a failing plan to the smallest one that violates the same property. A setup that the user wrote stays
-// as it is, so that the result is about the user's swarm.
+// Shrinks a failing plan to the smallest one that violates the same property.
 
 import { isSameFailure } from '../session/properties/failure.ts';
 import type { Result } from './result.ts';
-import { setupLength } from './seed-plan.ts';
-import { passes, passesAfter } from './shrink-passes.ts';
+import { passes, passesAfter, setupLength } from './shrink-passes.ts';
 
 /**
  * @param run runs a candidate in the same way as the failing plan
- * @param mayContinue called before each run; once it returns false, the smallest plan so far is the result
+ * @param mayContinue awaited before each run; once it returns false, the smallest plan so far is the result
  */
 export async function shrink(
   found: Result,
   run: (plan: Result['plan'], limit: { readonly maxEvents: number }) => Promise<Result>,
-  mayContinue: () => boolean,
+  mayContinue: () => Promise<boolean> | boolean,
 ): Promise<Result> {
   // A smaller plan may run far longer: without an end time, a command waits a day for a failing service.
   const limit = { maxEvents: 2 * found.events + 5_000 };
@@ -31,7 +29,7 @@ export async function shrink(
           const text = JSON.stringify(plan);
           if (seen.has(text)) continue;
           seen.add(text);
-          if (!mayContinue()) return smallest;
+          if (!(await mayContinue())) return smallest;
           const result = await run(plan, limit);
           if (found.broken === undefined || !isSameFailure(result.broken, found.broken)) continue;
           next = result;

@@ -1,20 +1,19 @@
-// The report at the end of a campaign: a shrunk counterexample for each violated property, then a summary.
+// The report at the end of a campaign: its counterexamples, its verdict, and what it has and has not tested.
 
 import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { formatTime } from '../base/time.ts';
-import { Progress, painter, print, printError } from '../io/output.ts';
+import { painter, print, printError } from '../io/output.ts';
 import { coveragePoints } from '../self-test/coverage.ts';
-import { exemptionCountsText, selfTestName } from '../self-test/self-test.ts';
-import type { Plan } from '../session/plan/plan.ts';
+import { exemptionCountsText } from '../self-test/self-test.ts';
+import { parseSchedule } from '../session/faults/schedule.ts';
+import { counted, evidenceOf, evidenceText, gapLines, gapsOf, type PropertyEvidence } from './evidence.ts';
 import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './fault-counts.ts';
-import { findings, junitText, type Problem, type SeedOutcome } from './outcome.ts';
-import { reportOf } from './report.ts';
-import type { Result } from './result.ts';
-import { type RunPlanOptions, runAndCheck } from './run-plan.ts';
-import { type RunRecord, seedsText } from './shard.ts';
-import { shrink } from './shrink.ts';
+import { Findings } from './findings.ts';
+import { junitText, type Problem, type SeedOutcome } from './outcome.ts';
+import type { Subject } from './random-run.ts';
+import { compareSeeds, type RunRecord, seedsText } from './shard.ts';
 
 export interface ReportFlags {
   readonly json?: boolean;
@@ -25,55 +24,70 @@ export interface CampaignResult {
   readonly outcomes: readonly SeedOutcome[];
   /** Why the campaign is incomplete. */
   readonly problems: readonly Problem[];
-  /**
-   * The campaign tests a file of the user's, which proves nothing without a fault. Generated swarms also test
-   * commands.
-   */
-  readonly needsFaults: boolean;
-  /** Absent for a merge. */
-  readonly run?: RunRecord;
+  /** Its summary line; for a merge, what those of the shards have in common. Absent in files of release 0.2.0. */
+  readonly run: RunRecord | Pick<RunRecord, 'file' | 'test'> | undefined;
+  /** The user's workload, with which counterexamples are shrunk. */
+  readonly subject: Subject | undefined;
   /** Wall-clock time, milliseconds. Absent for a merge. */
   readonly wall?: number;
   /** Reports counterexamples as they were found, because the process is to end at once. */
   readonly skipsShrinking?: boolean;
 }
 
-/** How long one counterexample is shrunk, milliseconds. */
-const shrinkTime = 60_000;
-
-const noFaultProblem: Problem = {
-  subject: 'fault injection',
-  message:
-    'not tested: no fault was injected. Check that the file forms a swarm and that all its commands end, or run more seeds',
-};
-
 /**
  * Prints the report, and writes it as JUnit XML if the flags ask for that.
  * @returns the exit code
  */
 export async function printSummary(result: CampaignResult, { json, junit }: ReportFlags): Promise<number> {
-  const { outcomes, run, wall } = result;
+  const { run, wall } = result;
+  const outcomes = result.outcomes.toSorted((one, other) => compareSeeds(one.seed, other.seed));
   const failed = outcomes.filter(({ passed }) => !passed);
   const faults = outcomes.reduce((all, outcome) => addFaultCounts(all, outcome.faults ?? noFaults), noFaults);
-  const lacksFaults = result.needsFaults && outcomes.length > 0 && failed.length === 0 && faults.total === 0;
-  const problems = [...result.problems, ...(lacksFaults ? [noFaultProblem] : [])];
+  const properties = evidenceOf(
+    outcomes.map(({ seed, broken, properties: observations = [] }) => ({
+      seed,
+      failed: broken?.promise,
+      observations,
+    })),
+  );
+  const schedules = outcomes.map(({ schedule = 'none' }) => parseSchedule('schedule', schedule));
+  const inventory = run?.test?.inventory;
+  const gaps = inventory && gapsOf(inventory, schedules, properties);
+  // Generated swarms also test commands, but a file of the user's proves nothing without a fault.
+  const untested =
+    run?.file !== undefined && outcomes.length > 0 && failed.length === 0
+      ? whyUntested(faults, properties)
+      : undefined;
+  const isPart = run !== undefined && 'shard' in run && run.shard.of > 1;
+  const problems = [
+    ...result.problems,
+    ...(untested === undefined ? [] : [{ subject: 'fault injection', message: `not tested: ${untested}` }]),
+    ...(isPart ? [] : properties.flatMap(unreached)),
+  ];
   if (outcomes.length === 0 && problems.length === 0)
     problems.push({ subject: 'the campaign', message: 'not tested: no seed ran to its end' });
   const isViolated = failed.some(({ broken }) => broken?.verdict !== 'not tested');
   const verdict = isViolated ? 'violated' : failed.length + problems.length > 0 ? 'not tested' : 'held';
-  if (junit !== undefined) writeFileSync(junit, junitText(outcomes, problems));
-  const passed = lacksFaults ? 0 : outcomes.length - failed.length;
+  const findings = new Findings(run, result.subject);
+  const writeJunit = (): void => {
+    if (junit !== undefined) writeFileSync(junit, junitText(outcomes, problems, findings.replayOf));
+  };
+  // Shrinking takes a while, and the process may be killed meanwhile.
+  writeJunit();
+  const passed = untested === undefined ? outcomes.length - failed.length : 0;
   const events = sum(outcomes, ({ events }) => events);
   const time = sum(outcomes, ({ time }) => time);
   if (json === true) {
     const wallMilliseconds = wall === undefined ? undefined : Math.round(wall);
     const seeds = { seeds: outcomes.length, passed, failed: failed.map(({ seed }) => seed) };
-    print(JSON.stringify({ ...seeds, events, time, wallMilliseconds, verdict, faults, ...run }));
+    const evidence = gaps && { properties, notTested: gaps };
+    print(JSON.stringify({ ...seeds, events, time, wallMilliseconds, verdict, faults, ...run, ...evidence }));
   } else if (outcomes.length > 0) {
-    await printFindings(result);
+    await findings.print(outcomes, result.skipsShrinking ?? false);
+    writeJunit();
     const counts = [
       `${passed} passed, ${failed.length} failed`,
-      ...(lacksFaults ? [`${outcomes.length} not tested`] : []),
+      ...(untested === undefined ? [] : [`${outcomes.length} not tested`]),
       ...(result.problems.length > 0 ? ['INCOMPLETE'] : []),
     ];
     const painted = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts.join(', '));
@@ -82,23 +96,69 @@ export async function printSummary(result: CampaignResult, { json, junit }: Repo
         ? []
         : [`${(wall / 1000).toFixed(1)} s`, `${((outcomes.length * 1000) / wall).toFixed(1)} seeds a second`];
     const facts = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
-    print(`${seedCount(outcomes.length)}: ${painted} (${facts})`);
-    printCoverage(outcomes, faults);
+    print(`${counted(outcomes.length, 'seed')}: ${painted} (${facts})`);
+    printFaults(outcomes, faults);
+    if (run?.file === undefined) printCoverage(outcomes);
+    printList('Properties', properties.map(evidenceText));
+    printList('Other failures', tally(failed.flatMap(({ broken }) => otherFailure(broken, properties))));
+    printList(
+      'Commands that failed while the workload went on',
+      tally(outcomes.flatMap((each) => each.failedCommands ?? [])),
+    );
+    if (inventory !== undefined && gaps !== undefined) printList('Not tested', gapLines(gaps, inventory));
   }
   for (const { message } of problems) printError(message);
+  for (const { property } of isPart ? properties.filter((each) => unreached(each).length > 0) : [])
+    printError(
+      `note: no seed of this shard satisfied ${JSON.stringify(property)}; \`swarmlab check merge\` gives its verdict`,
+    );
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 
-function printCoverage(outcomes: readonly SeedOutcome[], faults: FaultCounts): void {
+function whyUntested(faults: FaultCounts, properties: readonly PropertyEvidence[]): string | undefined {
+  if (faults.total === 0)
+    return 'no fault was injected. Check that the file forms a swarm and that all its commands end, or run more seeds';
+  if (properties.length === 0 || properties.some(({ sawFault }) => sawFault)) return undefined;
+  return 'no fault came while a property applied. Faults begin when the workload ends: put `lab faults begin` before it ends its properties or removes their services';
+}
+
+function unreached({ property, operator, wasTrue }: PropertyEvidence): readonly Problem[] {
+  if (operator !== 'sometimes' || wasTrue) return [];
+  return [
+    {
+      subject: property,
+      message: `${property}: no seed reached this state, so it is not tested: run more seeds, or other faults`,
+    },
+  ];
+}
+
+/** An assertion or a line of the workload, as opposed to a property. */
+function otherFailure(
+  broken: SeedOutcome['broken'],
+  properties: readonly PropertyEvidence[],
+): readonly string[] {
+  if (
+    broken === undefined ||
+    properties.length === 0 ||
+    properties.some(({ property }) => property === broken.promise)
+  )
+    return [];
+  return [broken.location ?? broken.promise];
+}
+
+function printFaults(outcomes: readonly SeedOutcome[], faults: FaultCounts): void {
   print(`Seeds run: ${seedsText(outcomes.map(({ seed }) => seed))}`);
   const unrecorded = outcomes.filter((outcome) => outcome.faults === undefined).length;
   const faultless = outcomes.filter((outcome) => outcome.faults?.total === 0).length;
   const injected = [
     ...(unrecorded < outcomes.length ? [faultCountsText(faults)] : []),
-    ...(faults.total > 0 && faultless > 0 ? [`none in ${seedCount(faultless)}`] : []),
-    ...(unrecorded > 0 ? [`not recorded for ${seedCount(unrecorded)}`] : []),
+    ...(faults.total > 0 && faultless > 0 ? [`none in ${counted(faultless, 'seed')}`] : []),
+    ...(unrecorded > 0 ? [`not recorded for ${counted(unrecorded, 'seed')}`] : []),
   ];
   print(`Faults injected: ${injected.join('; ')}`);
+}
+
+function printCoverage(outcomes: readonly SeedOutcome[]): void {
   const reached = new Set(outcomes.flatMap((outcome) => outcome.marks));
   const missed = coveragePoints.filter((point) => !reached.has(point));
   if (missed.length > 0) print(`Coverage points that no seed reached: ${missed.join('; ')}`);
@@ -106,50 +166,20 @@ function printCoverage(outcomes: readonly SeedOutcome[], faults: FaultCounts): v
     print(exemptionCountsText(outcomes.flatMap(({ exemptions = [] }) => exemptions)));
 }
 
-async function printFindings({ outcomes, skipsShrinking = false }: CampaignResult): Promise<void> {
-  let isInterrupted = skipsShrinking;
-  const interrupt = (): void => {
-    isInterrupted = true;
-  };
-  process.once('SIGINT', interrupt);
-  for (const outcome of findings(outcomes)) print(`${await findingText(outcome, () => isInterrupted)}\n`);
-  process.off('SIGINT', interrupt);
+const maxListed = 20;
+
+function printList(heading: string, lines: readonly string[]): void {
+  const more = lines.length > maxListed ? [`and ${lines.length - maxListed} more`] : [];
+  if (lines.length > 0) print([`${heading}:`, ...lines.slice(0, maxListed), ...more].join('\n  '));
 }
 
-/** @param isInterrupted whether the user wants the smallest counterexample so far */
-async function findingText(
-  { seed, broken, plan, ...run }: SeedOutcome,
-  isInterrupted: () => boolean,
-): Promise<string> {
-  if (broken === undefined || plan === undefined) return '';
-  const start = performance.now();
-  const progress = new Progress(1);
-  const mayContinue = (): boolean => {
-    const share = (performance.now() - start) / shrinkTime;
-    progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
-    return share < 1 && !isInterrupted();
-  };
-  // Shrinking would remove the setup, in which a reader looks for the misspelled name. A step of a round
-  // trip also fails without the steps before it, but then shows no bug.
-  const smallest =
-    broken.verdict === 'not tested' || (broken.promise === 'lab expect' && selfTestName(plan) !== undefined)
-      ? { plan }
-      : await shrink({ faults: noFaults, ...run, plan, broken }, runCandidate, mayContinue);
-  progress.end();
-  const text = await reportOf(smallest.plan, broken, 'swarmlab run');
-  return `seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}`;
-}
-
-function seedCount(count: number): string {
-  return `${count} ${count === 1 ? 'seed' : 'seeds'}`;
+/** Each text once, with the number of seeds that have it. */
+function tally(texts: readonly string[]): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return Array.from(counts, ([text, count]) => `${text} (${counted(count, 'seed')})`);
 }
 
 function sum<T>(items: readonly T[], number: (item: T) => number): number {
   return items.reduce((total, item) => total + number(item), 0);
-}
-
-async function runCandidate(plan: Plan, options: RunPlanOptions): Promise<Result> {
-  // Lets the event loop deliver Ctrl-C.
-  await new Promise(setImmediate);
-  return await runAndCheck(plan, options);
 }

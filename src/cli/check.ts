@@ -1,33 +1,39 @@
 // `swarmlab check`: picks the stack check or a campaign by the type of the file, and runs campaigns. A
 // campaign runs one seed after another, and reports each violated property with a shrunk counterexample.
 
-import { createHash } from 'node:crypto';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { release } from '../base/release.ts';
-import { outcomeOf, type SeedOutcome } from '../campaign/outcome.ts';
+import { oneOf } from '../base/validate.ts';
+import { type FaultOptions, parseDurationRange } from '../campaign/fault-options.ts';
+import { InOrder } from '../campaign/in-order.ts';
+import { seedRunner, subjectOf } from '../campaign/job.ts';
+import { runLocally, type Work } from '../campaign/local.ts';
+import type { SeedOutcome } from '../campaign/outcome.ts';
 import { Tally } from '../campaign/progress.ts';
-import type { Campaign } from '../campaign/queue/campaign.ts';
-import { runInProcesses } from '../campaign/seed-process.ts';
-import { plansOf } from '../campaign/setup.ts';
+import { type PreparedCampaign, prepareCampaign, sourceOf } from '../campaign/setup.ts';
 import { type RunRecord, type Shard, seedSetOf, seedsOfShard, wholeCampaign } from '../campaign/shard.ts';
 import { printSummary, type ReportFlags } from '../campaign/summary.ts';
-import { runWithVariations } from '../campaign/vary.ts';
+import { faultKinds, isFaultKind } from '../faults/kinds.ts';
 import { Progress, print, printError } from '../io/output.ts';
 import { checkWritable } from '../io/session-file.ts';
-import type { Plan } from '../session/plan/plan.ts';
 import { isStackFile, type StackFlags, stackCommand, swarmCommand } from './check-stack.ts';
 
 export type { Shard } from '../campaign/shard.ts';
 
-export interface CheckFlags extends ReportFlags, StackFlags {
+interface FaultFlags extends Pick<FaultOptions, 'concurrent' | 'rounds' | 'targets' | 'by'> {
+  readonly faultKinds?: readonly string[];
+  readonly faultDuration?: string;
+}
+
+export interface CheckFlags extends ReportFlags, StackFlags, FaultFlags {
   /** The address of the Redis whose workers run the seeds. */
   readonly queue?: string;
   readonly seeds: readonly string[];
   /** Runs the seeds 1, 2, 3 and so on for this wall-clock time, in milliseconds, instead of `seeds`. */
   readonly for?: number;
-  readonly workers: number;
+  readonly workers?: number;
+  readonly invariants?: boolean;
   readonly shard?: Shard;
 }
 
@@ -37,41 +43,61 @@ export function isStackCheck(file: string | undefined, { swarm }: StackFlags): b
 }
 
 /**
- * @param file a stack file, or the setup of each run of a campaign; without one, swarms are generated
+ * @param file a stack file, or the workload of a campaign; without one, swarms are generated
  * @returns the exit code
  */
 export async function checkCommand(file: string | undefined, flags: CheckFlags): Promise<number> {
   if (file === undefined && flags.swarm !== undefined) return await swarmCommand(flags.swarm, flags);
   if (file !== undefined && isStackFile(file)) return await stackCommand(file, flags);
-  let planOf: (seed: string) => Plan;
+  let campaign: PreparedCampaign;
   try {
     if (flags.junit !== undefined) checkWritable(flags.junit, '--junit');
-    planOf = await plansOf(file, flags.property ?? [], printError);
+    const faults = faultOptionsOf(flags);
+    if (file === undefined && Object.keys(faults).length > 0)
+      throw new ScenarioFailure(
+        'generated swarms bring their own faults: give a file, or remove the fault options',
+      );
+    const { property: properties = [], invariants = false } = flags;
+    campaign = await prepareCampaign(file, { properties, faults, invariants });
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
     return exitCodes.failed;
   }
-  return await runCampaign(file, planOf, flags);
+  const { workload } = campaign.spec;
+  if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
+    printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
+  return await runCampaign(campaign, flags);
+}
+
+/** @throws ScenarioFailure for an unknown kind or a malformed duration */
+function faultOptionsOf(flags: FaultFlags): FaultOptions {
+  const { faultKinds: kinds, faultDuration: duration, concurrent, rounds, targets, by } = flags;
+  for (const kind of kinds ?? []) oneOf(...faultKinds)('each of --fault-kinds', kind);
+  if (duration !== undefined) parseDurationRange('--fault-duration', duration);
+  return {
+    ...(kinds && { kinds: kinds.filter(isFaultKind) }),
+    ...(duration !== undefined && { duration }),
+    ...(concurrent !== undefined && { concurrent }),
+    ...(rounds !== undefined && { rounds }),
+    ...(targets && { targets }),
+    ...(by !== undefined && { by }),
+  };
 }
 
 async function runCampaign(
-  file: string | undefined,
-  planOf: (seed: string) => Plan,
+  { spec, files, id: campaign, inventory }: PreparedCampaign,
   flags: CheckFlags,
 ): Promise<number> {
   const { shard = wholeCampaign, for: time } = flags;
+  const { workload, properties, invariants } = spec;
   const requested = [...new Set(flags.seeds)];
   const seeds = seedsOfShard(requested, shard);
-  const campaign = createHash('sha256')
-    .update(JSON.stringify([release, planOf('1')]))
-    .digest('hex')
-    .slice(0, 12);
   const start = performance.now();
   const outcomes: SeedOutcome[] = [];
   const tally = new Tally();
   const progress = new Progress(seeds.length);
-  const hear = (outcome: SeedOutcome): void => {
+  const inOrder = new InOrder((outcome) => {
     outcomes.push(outcome);
     if (flags.json === true) print(JSON.stringify({ ...outcome, campaign }));
     else {
@@ -79,20 +105,42 @@ async function runCampaign(
       const wall = performance.now() - start;
       progress.draw(time === undefined ? outcomes.length / seeds.length : wall / time, tally.text(wall));
     }
-  };
-  const say = (text: string): void => {
+  });
+  const onMessage = (text: string): void => {
     progress.end();
     printError(text);
   };
   const stop = createStopControl(time);
   const problems: string[] = [];
+  const run = seedRunner(spec, files);
+  const reruns: Promise<void>[] = [];
+  const work: Work = {
+    seeds: inOrder.handOut(time === undefined ? seeds : endlessSeeds(shard)),
+    jobOf: (some) => ({ spec, files: files.data, seeds: some }),
+    onOutcome: (outcome) => {
+      if (outcome.lackedFiles) reruns.push(run(outcome.seed).then(work.onOutcome));
+      else inOrder.add(outcome);
+    },
+    stop: stop.signal,
+  };
+  const timeLeft = (): number => {
+    const wall = performance.now() - start;
+    // The first seeds are slow.
+    if (wall < 1_000) return 0;
+    return time === undefined
+      ? (wall / Math.max(1, outcomes.length)) * (seeds.length - outcomes.length)
+      : time - wall;
+  };
   try {
-    const plans = plansFor(time === undefined ? seeds : endlessSeeds(shard), planOf);
-    await runPlans({ plans, onOutcome: hear, onMessage: say, stop: stop.signal }, flags);
+    if (flags.queue === undefined) await runLocally(work, { run, workers: flags.workers, timeLeft });
+    else
+      await (await import('../campaign/queue/campaign.ts')).runOnQueue(flags.queue, { ...work, onMessage });
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     problems.push(error.message);
   } finally {
+    await Promise.all(reruns);
+    inOrder.flush();
     stop.end();
     progress.end();
   }
@@ -104,9 +152,10 @@ async function runCampaign(
   const subject = shard.of === 1 ? 'the campaign' : `shard ${shard.number}/${shard.of}`;
   if (time === undefined && seeds.length === 0)
     problems.push(`${subject} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
-  const run: RunRecord = {
+  const record: RunRecord = {
     campaign,
-    ...(file !== undefined && { file }),
+    ...(workload && { file: workload.file }),
+    test: { properties, invariants, ...(workload && inventory && { source: sourceOf(workload), inventory }) },
     ...(time === undefined && { requested: seedSetOf(requested) }),
     shard,
     finished: problems.length === 0 && outcomes.length > 0,
@@ -115,34 +164,13 @@ async function runCampaign(
     {
       outcomes,
       problems: problems.map((message) => ({ subject, message })),
-      needsFaults: file !== undefined,
-      run,
+      run: record,
+      subject: workload && subjectOf({ ...spec, workload }, files),
       wall: performance.now() - start,
       skipsShrinking: signal === 'SIGTERM',
     },
     flags,
   );
-}
-
-/** @throws ScenarioFailure when seeds are lost */
-async function runPlans(campaign: Campaign, { queue, workers }: CheckFlags): Promise<void> {
-  const { plans, onOutcome, stop } = campaign;
-  if (queue !== undefined) {
-    const { runOnQueue } = await import('../campaign/queue/campaign.ts');
-    await runOnQueue(queue, campaign);
-  } else if (workers > 1) await runInProcesses(workers, plans, onOutcome, stop);
-  else {
-    for (const plan of plans) {
-      if (stop.aborted) break;
-      onOutcome(outcomeOf(plan.seed, await runWithVariations(plan)));
-      // Lets the event loop deliver signals.
-      await new Promise(setImmediate);
-    }
-  }
-}
-
-function* plansFor(seeds: Iterable<string>, planOf: (seed: string) => Plan): Generator<Plan> {
-  for (const seed of seeds) yield planOf(seed);
 }
 
 function* endlessSeeds({ number, of }: Shard): Generator<string> {

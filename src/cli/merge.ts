@@ -6,10 +6,15 @@ import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import { hasNoCampaign, problemsOf, type ShardFile } from '../campaign/completeness.ts';
+import { requireOwnScenario, subjectOf } from '../campaign/job.ts';
 import { type Problem, readOutput, type SeedOutcome } from '../campaign/outcome.ts';
+import type { Subject } from '../campaign/random-run.ts';
+import { sourceOf } from '../campaign/setup.ts';
+import type { RunRecord } from '../campaign/shard.ts';
 import { printSummary, type ReportFlags } from '../campaign/summary.ts';
 import { printError } from '../io/output.ts';
 import { checkWritable, messageOf } from '../io/session-file.ts';
+import { filesBeside, readWorkload } from '../run/workload-file.ts';
 
 /**
  * @param paths result files, or folders that contain them
@@ -38,14 +43,34 @@ export async function mergeCommand(paths: readonly string[], { junit }: ReportFl
         `note: ${name} is from an earlier release, so merge cannot tell whether other shards are missing`,
       );
   }
+  const run = files.flatMap(({ summaries }) => summaries.flatMap(({ run }) => run ?? []))[0];
+  const outcomes = distinct(files.flatMap(({ outcomes }) => outcomes));
+  const hasSchedules = outcomes.some(({ passed, schedule }) => !passed && schedule !== undefined);
   return await printSummary(
     {
-      outcomes: distinct(files.flatMap(({ outcomes }) => outcomes)),
+      outcomes,
       problems: [...unreadable, ...problemsOf(files)],
-      needsFaults: files.some(({ summaries }) => summaries.some(({ run }) => run?.file !== undefined)),
+      run: run && { ...(run.file !== undefined && { file: run.file }), ...(run.test && { test: run.test }) },
+      subject: run && hasSchedules ? subjectIn(run) : undefined,
     },
     junit === undefined ? {} : { junit },
   );
+}
+
+/** The workload of the shards, if its file is here as it was when they ran. */
+function subjectIn({ file, test }: RunRecord): Subject | undefined {
+  if (file === undefined || test === undefined) return undefined;
+  try {
+    const workload = readWorkload(file);
+    if (sourceOf(workload) !== test.source)
+      throw new ScenarioFailure(`${file} has changed since the shards ran`);
+    if (workload.kind === 'scenario') requireOwnScenario(workload);
+    return subjectOf({ ...test, workload }, filesBeside(file));
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    printError(`note: counterexamples are not shrunk: ${error.message}`);
+    return undefined;
+  }
 }
 
 /** A seed that ran twice counts once. If its results differ, the failure counts. */

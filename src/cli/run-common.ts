@@ -7,6 +7,7 @@ import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { painter, print, printError } from '../io/output.ts';
+import { runCommandLine } from '../run/command-line.ts';
 import type { RunOptions } from '../run/scenario.ts';
 
 export interface RunFlags {
@@ -21,6 +22,11 @@ export interface RunFlags {
   readonly json?: boolean;
   readonly quiet?: boolean;
   readonly invariants?: boolean;
+  /** A fault schedule. */
+  readonly faults?: string;
+  readonly property?: readonly string[];
+  /** The swarm of a script, as JSON. */
+  readonly cluster?: string;
 }
 
 /**
@@ -49,8 +55,8 @@ function openTrace(path: string): number {
   }
 }
 
-export function printReplayCommand(file: string, seed: string, { invariants }: RunFlags): void {
-  printError(`  replay: swarmlab run ${file} --seed ${seed}${invariants === true ? ' --invariants' : ''}`);
+export function printReplayCommand(file: string, seed: string, flags: RunFlags): void {
+  printError(`  replay: ${runCommandLine(file, { ...flags, seed })}`);
 }
 
 /** The result of `--seeds`, as `--json` prints it. */

@@ -12,6 +12,7 @@ import { startProgress } from '../io/run-progress.ts';
 import { writePlan } from '../io/write-plan.ts';
 import { runScript } from '../run/script.ts';
 import type { ScriptOptions, ScriptOutcome } from '../run/session-run.ts';
+import type { PropertyResult } from '../session/properties/result.ts';
 import { printReplayCommand, printSeedsSummary, type RunFlags, withRunOptions } from './run-common.ts';
 
 type Runner = (options: ScriptOptions) => Promise<ScriptOutcome>;
@@ -75,19 +76,28 @@ async function runSeeds(
   const ran = new Set<string>();
   const failed: string[] = [];
   let events = 0;
+  /** Whether any seed has satisfied each `sometimes` property. */
+  const reached = new Map<string, boolean>();
   const start = performance.now();
   for (const [i, seed] of seeds.entries()) {
     let stderr = '';
+    let results: () => readonly PropertyResult[] = () => [];
     const outcome = await run({
       seed,
       invariants,
       watchdog: true,
+      sharesSometimes: true,
+      onSession: ({ properties }) => {
+        results = () => properties.results;
+      },
       out: () => {},
       err: (text) => {
         stderr += text;
       },
     });
     events += outcome.events;
+    for (const { operator, text, wasTrue } of results())
+      if (operator === 'sometimes') reached.set(text, wasTrue || reached.get(text) === true);
     ran.add(outcome.seed);
     if (!outcome.passed && !failed.includes(outcome.seed)) {
       failed.push(outcome.seed);
@@ -105,6 +115,11 @@ async function runSeeds(
       `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf([...ran], 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
     );
   }
-  const passed = ran.size - failed.length;
-  return printSeedsSummary({ file, seeds: ran.size, passed, failed, events, wallMilliseconds }, flags);
+  const unreached = [...reached].filter(([, wasTrue]) => !wasTrue);
+  for (const [text] of unreached) printError(`${basename(file)}: no seed satisfied ${JSON.stringify(text)}`);
+  const all = unreached.length > 0 ? [...ran] : failed;
+  return printSeedsSummary(
+    { file, seeds: ran.size, passed: ran.size - all.length, failed: all, events, wallMilliseconds },
+    flags,
+  );
 }

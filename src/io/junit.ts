@@ -44,8 +44,9 @@ const entities: ReadonlyMap<string, string> = new Map([
   ['\n', '&#10;'],
 ]);
 
+/** XML 1.0 allows no other control characters, no half of a surrogate pair, and neither U+FFFE nor U+FFFF. */
+const forbidden = /[^\P{Cc}\t\n\x7f-\x9f]|[\p{Cs}\ufffe\uffff]/gu;
+
 function escaped(text: string): string {
-  // XML 1.0 does not allow other control characters.
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern removes them
-  return text.replace(/[&<>"\n]/g, (char) => entities.get(char) ?? '').replace(/[\0-\x08\x0b-\x1f]/g, ' ');
+  return text.replace(forbidden, ' ').replace(/[&<>"\n]/g, (char) => entities.get(char) ?? '');
 }

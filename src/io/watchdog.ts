@@ -78,6 +78,8 @@ export function watchScript(
 }
 
 let thread: Worker | undefined;
+/** How often the event loop has run its timers. A process that only waits for others makes progress too. */
+let turns = 0;
 
 /**
  * Replaces the previous watch. A stalled run ends the process with exit code 1.
@@ -89,7 +91,7 @@ function watch(progress: () => number, message: (stack: string | undefined) => s
   let [lastProgress, cpuAtProgress] = [Number.NaN, 0];
   Reflect.set(globalThis, name, () => {
     const { user, system } = process.cpuUsage();
-    const now = progress();
+    const now = progress() + turns;
     if (now !== lastProgress) [lastProgress, cpuAtProgress] = [now, user + system];
     if (user + system - cpuAtProgress < maxStalledSeconds * 1e6) return;
     Error.stackTraceLimit = maxFrames;
@@ -100,6 +102,8 @@ function watch(progress: () => number, message: (stack: string | undefined) => s
     closeSync(process.stderr.fd);
     process.exit(exitCodes.failed);
   });
-  thread ??= new Worker(observer, { eval: true, execArgv: [] });
+  if (thread !== undefined) return;
+  thread = new Worker(observer, { eval: true, execArgv: [] });
   thread.unref();
+  setInterval(() => turns++, interval).unref();
 }

@@ -1,29 +1,26 @@
 // `swarmlab check SCRIPT` in a lesson's shell: a campaign on a script in the simulated file system.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { FileSystemError } from '../bash/files.ts';
-import { failureReport } from '../campaign/report-text.ts';
-import type { Result } from '../campaign/result.ts';
-import { runAndCheck } from '../campaign/run-plan.ts';
-import { withFaults } from '../campaign/seed-plan.ts';
-import { shrink } from '../campaign/shrink.ts';
-import { hour } from '../model/duration.ts';
+import { quoted } from '../base/shell-words.ts';
+import { FileSystemError, type Folder } from '../bash/files.ts';
+import { runBaseline } from '../campaign/baseline.ts';
+import { counterexampleOf, type FailedRun } from '../campaign/counterexample.ts';
+import { runUnderFaults } from '../campaign/random-run.ts';
+import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
+import { scriptWorkload } from '../run/script-workload.ts';
+import { WorkloadFiles } from '../run/workload-files.ts';
 import { checkProperty } from '../session/conditions/parse.ts';
-import { scriptText } from '../session/export/script-text.ts';
-import type { Plan } from '../session/plan/plan.ts';
-import { statesProperty, withProperties } from '../session/properties/lines.ts';
-import { Session } from '../session/session.ts';
+import { propertyLine } from '../session/properties/lines.ts';
 import type { AsyncProgram } from '../shell/async-programs.ts';
-import { Terminals } from '../shell/terminals.ts';
 
 const usage = "usage in a lesson: swarmlab check SCRIPT [--property 'PROPERTY']... [--seeds FIRST..LAST]";
 const counterexampleFile = 'counterexample.sh';
 const maxSeeds = 200;
 /** The limit is a number of runs and not a time, so that every learner gets the same script. */
 const maxShrinkRuns = 200;
-const runOptions = { invariants: false };
 
 interface Request {
+  readonly file: string;
   readonly script: string;
   readonly properties: readonly string[];
   readonly seeds: readonly string[];
@@ -33,6 +30,8 @@ interface Report {
   readonly text: string;
   readonly isPassed: boolean;
   readonly counterexample?: string;
+  /** Whether the script has read other files, on which the report then depends too. */
+  readonly hasReadFiles: boolean;
 }
 
 /** Restarting a step repeats the campaigns before it, and their results depend only on the request. */
@@ -41,14 +40,16 @@ const maxReports = 20;
 
 export const campaignProgram: AsyncProgram = async function* ({ args, shell, output, errors }) {
   try {
-    const { file, ...flags } = parseArguments(args);
-    if (shell.files.find(shell.path(file))?.kind !== 'file')
-      throw new ScenarioFailure(`${file}: there is no such file`);
-    const request = { ...flags, script: shell.files.read(shell.path(file)) };
+    const flags = parseArguments(args);
+    const path = shell.path(flags.file);
+    const folder = shell.files.find(path.slice(0, path.lastIndexOf('/')) || '/');
+    if (shell.files.find(path)?.kind !== 'file' || folder?.kind !== 'folder')
+      throw new ScenarioFailure(`${flags.file}: there is no such file`);
+    const request = { ...flags, script: shell.files.read(path) };
     const key = JSON.stringify(request);
-    const report = reports.get(key) ?? (yield* runCampaign(request));
+    const report = reports.get(key) ?? (yield* runCampaign(request, folder));
     if (reports.size >= maxReports) reports.clear();
-    reports.set(key, report);
+    if (!report.hasReadFiles) reports.set(key, report);
     if (report.counterexample !== undefined)
       shell.files.write(shell.path(counterexampleFile), report.counterexample);
     output.print(report.text);
@@ -60,9 +61,7 @@ export const campaignProgram: AsyncProgram = async function* ({ args, shell, out
   }
 };
 
-function parseArguments([command, ...args]: readonly string[]): Omit<Request, 'script'> & {
-  readonly file: string;
-} {
+function parseArguments([command, ...args]: readonly string[]): Omit<Request, 'script'> {
   const words = args.flatMap((arg) => /^(--\w+)=(.*)$/s.exec(arg)?.slice(1) ?? arg);
   const [files, properties]: [string[], string[]] = [[], []];
   let range = '1..20';
@@ -82,54 +81,32 @@ function parseArguments([command, ...args]: readonly string[]): Omit<Request, 's
 }
 
 /** Runs every seed, and shrinks the first failure. */
-async function* runCampaign({ script, properties, seeds }: Request): AsyncGenerator<undefined, Report, void> {
-  const setup = await planOf(script);
-  const hasProperty = properties.length > 0 || setup.lines.some(({ type }) => statesProperty(type));
-  const failures: Result[] = [];
+async function* runCampaign(request: Request, folder: Folder): AsyncGenerator<undefined, Report, void> {
+  const { file, script, seeds } = request;
+  const files = new WorkloadFiles(folder);
+  const workload = scriptWorkload({ file, text: script }, files.fill);
+  const { properties } = await runBaseline(workload, { properties: request.properties, faults: {} });
+  const subject = { workload, properties };
+  const failures: FailedRun[] = [];
   for (const seed of seeds) {
-    const plan = withProperties(withFaults(setup, seed), hasProperty ? properties : ['all converged']);
-    const result = await runAndCheck(plan, runOptions);
-    if (result.broken !== undefined) failures.push(result);
+    const { broken, run } = await runUnderFaults(subject, seed, {});
+    if (broken !== undefined) failures.push({ seed, schedule: run.session.faults.schedule, failure: broken });
     yield;
   }
   const summary = `${seeds.length} ${seeds.length === 1 ? 'seed' : 'seeds'}: ${seeds.length - failures.length} passed, ${failures.length} failed\n`;
   const [first] = failures;
-  if (first === undefined) return { text: summary, isPassed: true };
   let runs = 0;
-  // Shrinking would remove the setup, in which a reader looks for the misspelled name.
-  const mayShrink = (): boolean => first.broken?.verdict !== 'not tested' && runs++ < maxShrinkRuns;
-  const { plan } = await shrink(
-    first,
-    (each, limit) => runAndCheck(each, { ...runOptions, ...limit }),
-    mayShrink,
-  );
-  let details = '';
-  await runAndCheck(plan, {
-    ...runOptions,
-    onEnd: (session, broken) => {
-      if (broken !== undefined) details = failureReport(broken, plan, session, `bash ${counterexampleFile}`);
-    },
-  });
-  const text = `seed ${first.plan.seed}: ${details}\n\n${summary}`;
-  return { text, isPassed: false, counterexample: scriptText(plan) };
-}
-
-/** Records the script by typing it into a new session. */
-async function planOf(script: string): Promise<Plan> {
-  const session = new Session({ seed: '1', cluster: { managers: 3, workers: 3 }, fresh: false });
-  let failure: string | undefined;
-  const terminals = new Terminals({
-    session,
-    print: () => {},
-    onFailure: (_machine, { status, message }) => {
-      failure ??= message?.trim() || `a command exits with ${status}`;
-    },
-  });
-  for (const line of script.split('\n').filter((each) => !/^\s*(?:#|$)/.test(each))) {
-    terminals.type(session.swarm.machines[0]?.name ?? '', line);
-    if (await terminals.advance(session.swarm.world.now + hour, () => terminals.isBusy))
-      failure ??= `\`${line}\` does not end`;
-    if (failure !== undefined) throw new ScenarioFailure(`the script fails even without faults: ${failure}`);
-  }
-  return session.plan;
+  const found = first && (await counterexampleOf(subject, first, () => runs++ < maxShrinkRuns));
+  const report = { text: summary, isPassed: first === undefined, hasReadFiles: files.data.texts.length > 0 };
+  if (first === undefined || found === undefined) return report;
+  const faults = faultLinesOf(found);
+  const lines = [
+    `lab seed ${quoted(first.seed)}`,
+    ...properties.map((property) => propertyLine(property, true)),
+    found.checked.run.session.faults.isDuringWorkload
+      ? script.trimEnd().replace(/\blab\s+faults\s+begin\b/, () => `{ (${faults.join('; ') || ':'}) & }`)
+      : [script.trimEnd(), ...faults].join('\n'),
+  ];
+  const text = `seed ${first.seed}: ${scheduleReport(found, `bash ${counterexampleFile}`)}\n\n${summary}`;
+  return { ...report, text, counterexample: `${lines.join('\n')}\n` };
 }

@@ -15,7 +15,7 @@ import { runTest, type Test, type TestOptions } from './test.ts';
 
 export interface ScriptOptions
   extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onStart' | 'onPlan'>,
-    Pick<TestOptions, 'onSession'> {
+    Pick<TestOptions, 'onSession' | 'sharesSometimes'> {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** The subject to explain once the run has ended. */
@@ -44,7 +44,9 @@ export async function runAndPrint(test: Test, options: ScriptOptions): Promise<S
   const problems = [
     ...(stop === undefined ? [] : [`${location ?? `at ${formatTime(session.swarm.world.now)}`}: ${stop}`]),
     ...session.properties.failures.map(propertyFailureText),
-    ...session.failedAssertions.map(checkText),
+    ...session.failedAssertions.map((check) =>
+      check.place === undefined ? check.message : checkText(check),
+    ),
     ...(session.faults.problem === undefined
       ? []
       : [`the faults were not tested: ${session.faults.problem}`]),

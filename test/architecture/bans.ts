@@ -4,10 +4,15 @@ import { codeOf, importsOf, lineOf, type Source, type Violation } from './source
 
 /** Files and folders that may use promises, and nothing else that is banned. */
 export const mayAwait: readonly string[] = [
+  'src/campaign/baseline.ts',
+  'src/campaign/check-test.ts',
+  'src/campaign/counterexample.ts',
   'src/campaign/custom-property.ts',
   'src/campaign/failed-commands.ts',
+  'src/campaign/plan-test.ts',
+  'src/campaign/random-run.ts',
   'src/campaign/run-plan.ts',
-  'src/campaign/setup.ts',
+  'src/campaign/shrink-schedule.ts',
   'src/campaign/shrink.ts',
   'src/campaign/vary.ts',
   'src/lessons/campaign-program.ts',
@@ -45,10 +50,14 @@ export const mayAwait: readonly string[] = [
 
 /** The I/O boundary, which is exempt from all rules. docs/determinism.md says what each entry does. */
 export const mayDoIo: readonly string[] = [
+  'src/campaign/findings.ts',
+  'src/campaign/job.ts',
+  'src/campaign/local.ts',
   'src/campaign/queue/',
   'src/campaign/report.ts',
   'src/campaign/seed-process.ts',
   'src/campaign/seed-program.ts',
+  'src/campaign/setup.ts',
   'src/campaign/summary.ts',
   'src/cli.ts',
   'src/cli/',

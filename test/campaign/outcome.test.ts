@@ -35,21 +35,29 @@ test.each([
   expect(() => readOutcomes(line, 'shard.json')).toThrow('shard.json: line 1 is not a complete result of');
 });
 
+const junit = (outcomes: readonly SeedOutcome[]) =>
+  junitText(outcomes, [], ({ seed }) => `swarmlab run --seed ${seed}`);
+
 test('the report does not depend on which seed came back first', () => {
   const outcomes = [{ ...bad, seed: '10' }, bad, good];
   expect(findings(outcomes)).toEqual([bad]);
-  expect(junitText(outcomes)).toBe(junitText([...outcomes].reverse()));
+  expect(junit(outcomes)).toBe(junit([...outcomes].reverse()));
 });
 
 test('JUnit XML escapes special characters', () => {
-  expect(junitText([good, bad])).toBe(`<?xml version="1.0" encoding="UTF-8"?>
+  expect(junit([good, bad])).toBe(`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
   <testsuite name="swarmlab check" tests="2" failures="1">
     <testcase classname="swarmlab" name="seed 1"/>
     <testcase classname="swarmlab" name="seed 2">
-      <failure message="web.running &lt; 3 &amp; &quot;more&quot;: two&#10;of &lt;web&gt;"/>
+      <failure message="web.running &lt; 3 &amp; &quot;more&quot;: two&#10;of &lt;web&gt;&#10;Run it again: swarmlab run --seed 2"/>
     </testcase>
   </testsuite>
 </testsuites>
 `);
+});
+
+test('JUnit XML has only characters that XML allows', () => {
+  const message = 'a\0b\x1bc\rd\udc80e\uffff\t网😀';
+  expect(junitText([], [{ subject: 's', message }], () => undefined)).toContain('message="a b c d e \t网😀"');
 });

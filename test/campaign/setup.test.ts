@@ -3,63 +3,59 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
-import { runAndCheck } from '../../src/campaign/run-plan.ts';
-import { plansOf } from '../../src/campaign/setup.ts';
+import { afterAll, expect, test } from 'vitest';
+import { type CampaignSpec, runJob, seedRunner } from '../../src/campaign/job.ts';
+import { prepareCampaign } from '../../src/campaign/setup.ts';
 import { second } from '../../src/model/duration.ts';
 import { Session } from '../../src/session/session.ts';
 import { Terminals } from '../../src/shell/terminals.ts';
 import { releasedSession } from '../released/sessions.ts';
+import { defaults } from './harness.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-beginning-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const plan = (...lines: readonly string[]) =>
+const planWith = (more: object, ...lines: readonly string[]) =>
   JSON.stringify({
     swarmlab: 'plan',
     cluster: { managers: 1 },
     lines: lines.map((line) => ({ at: '3s', type: line })),
+    ...more,
   });
+const plan = (...lines: readonly string[]) => planWith({}, ...lines);
 
-async function begin(name: string, text: string) {
-  const file = join(folder, name);
-  writeFileSync(file, text);
-  // Scripts print their own errors.
-  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  const said: string[] = [];
-  const say = (sentence: string) => said.push(sentence.replace(`${folder}/`, ''));
-  try {
-    const planOf = await plansOf(file, [], say);
-    return { lines: planOf('1').lines.map((line) => line.type), said };
-  } catch (error) {
-    return String(error).replace(`${folder}/`, '');
-  } finally {
-    stderr.mockRestore();
-  }
+async function prepare(name: string, text: string, options: Partial<CampaignSpec> = {}) {
+  writeFileSync(join(folder, name), text);
+  const campaign = await prepareCampaign(join(folder, name), { ...defaults, ...options });
+  return { ...campaign, run: seedRunner(campaign.spec, campaign.files) };
 }
 
+const web = 'docker service create -d --name web nginx';
+
 test.each([
-  ['plan.json', plan('docker service create -d --name web nginx', 'docker ps | grep web || true')],
-  ['script.sh', 'docker service create -d --name web nginx'],
-])('%s is the setup of each run', async (name, text) => {
-  expect(await begin(name, text)).toMatchObject({
-    lines: expect.arrayContaining(['docker service create -d --name web nginx']),
-    said: [],
-  });
+  ['plan.json', plan(web, 'docker ps | grep web || true')],
+  ['script.sh', `docker service rm web || true\n${web}\ngrep -q x /etc/hostname\ntrue`],
+  ['old.json', releasedSession(1, 'quiet')],
+  ['served.json', releasedSession(3, 'quiet')],
+  [
+    'scenario.mjs',
+    "export default { title: 't', cluster: { managers: 3 }, script: (lab) => void lab.service.create('web', { image: 'nginx' }) };",
+  ],
+])('%s runs under faults', async (name, text) => {
+  const { run } = await prepare(name, text, { properties: ['eventually web.running >= 1'] });
+  const { passed, faults, properties } = await run('2');
+  expect([passed, properties]).toMatchObject([true, [{ wasTrue: true, sawFault: true }]]);
+  expect(faults?.total).toBeGreaterThan(0);
 });
 
-test("a campaign checks a script's own properties, and ignores failures that the script handles", async () => {
-  const script = `lab promise 'web.running >= 1'
-lab cluster --managers 1 --workers 1
-docker service rm web || true
-docker service create --name web nginx
-lab property 'has quorum'`;
-  const result = await begin('properties.sh', script);
-  expect(typeof result === 'string' ? result : result.lines.slice(0, 3)).toEqual([
-    "lab property 'web.running >= 1'",
-    'docker service create --name web nginx',
-    "lab property 'has quorum'",
-  ]);
+test('the default property applies only if there is no other', async () => {
+  expect((await prepare('plain.sh', web)).spec.properties).toEqual(['all converged']);
+  const { spec, run } = await prepare(
+    'own.sh',
+    `lab promise 'has quorum'\nlab cluster --managers 3 --workers 0\n${web}`,
+  );
+  expect(spec.properties).toEqual([]);
+  expect((await run('1')).properties).toMatchObject([{ property: 'has quorum', sawFault: true }]);
 });
 
 test.each([
@@ -71,86 +67,99 @@ test.each([
   ],
   ['machine.json', plan('lab crash worker9'), 'lab crash: there is no machine worker9; there are'],
   ['promise.json', plan('lab promise web'), '"web" is not a condition'],
-  ['old.json', releasedSession(1, 'quiet'), 'old.json: there is no plan for this world'],
+  ['other.json', '{ "name": "shop" }', 'this is not a saved session'],
   [
-    'served.json',
-    releasedSession(3, 'quiet'),
-    'served.json: the session has no commands that create agent, cache and web (another docker client may have): start from a script that creates them',
+    'typo.sh',
+    'true\ndokcer stack deploy -c shop.yml shop; sleep 1',
+    /line 2: the command .*dokcer: command not found/,
   ],
-  ['inner.json', plan('true && lab seed 7'), 'would replace the swarm and the seed of each run'],
-  ['typo.sh', 'dokcer stack deploy -c shop.yml shop; sleep 1', 'dokcer: command not found'],
   ['missing.sh', 'docker stack deploy -c none.yml shop; sleep 1', 'open none.yml: no such file'],
   ['unknown.sh', "lab property 'wbe.running <= 1'", 'fails even without faults'],
-  ['script.sh', 'dokcer ps', 'script.sh fails even without faults, for the reason above: fix that first'],
+  [
+    'exit.sh',
+    'true\necho no backup >&2; exit 3',
+    'exit.sh: line 2 fails even without faults, so fix that first: no backup',
+  ],
 ])('%s is rejected', async (name, text, sentence) => {
-  const said = await begin(name, text);
-  expect(said).toContain(sentence);
+  const said = await prepare(name, text).then(String, (error) => String(error).replaceAll(`${folder}/`, ''));
+  expect(said).toMatch(sentence);
   expect(said).toMatch(/^ScenarioFailure: \w+\.(?:json|sh)\b[^\n]*$/);
 });
 
 test.each([
-  [['docker ps', 'lab cluster --managers 1 --workers 2 --seed 7', 'docker node ls']],
-  [['lab cluster --managers 1 --workers 2', 'lab seed 7 && docker node ls']],
-])('the seeds of the campaign replace the seed of the lines %j', async (lines) => {
-  const file = join(folder, 'own-seed.json');
-  writeFileSync(file, plan(...lines));
-  const planOf = await plansOf(file, ['managers 9'], () => {});
-  const onEnd = vi.fn();
-  const { broken } = await runAndCheck(planOf('3'), { onEnd });
-  expect(onEnd.mock.calls[0]?.[0].beginning).toMatchObject({
-    seed: '3',
-    cluster: { managers: 1, workers: 2 },
-  });
-  expect(planOf('3').lines[1]?.type).toBe('docker node ls');
-  expect(broken?.promise).toBe('managers 9');
-});
-
-test('a session may hold typing errors, which are reported', async () => {
-  const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: false });
-  const terminals = new Terminals({ session, print: () => {} });
-  terminals.type('manager1', 'dokcer ps');
-  terminals.type('manager1', 'docker service create -d --name web nginx');
-  await terminals.advance(10 * second, () => true);
-  expect(await begin('session.json', session.save())).toMatchObject({
-    lines: expect.arrayContaining(['docker service create -d --name web nginx']),
-    said: ['session.json: "dokcer ps" fails even without faults: dokcer: command not found'],
-  });
+  [{ targets: ['worker9'] }, 'the target "worker9" selects no machine'],
+  [{ targets: ['zone=b'] }, 'the target "zone=b" selects no machine'],
+  [{ by: 'rack' }, 'no machine has the label rack; there is zone'],
+])('the fault options %j are rejected', async (faults, sentence) => {
+  await expect(prepare('zone.sh', 'lab cluster --label worker1:zone=a', { faults })).rejects.toThrow(
+    sentence,
+  );
 });
 
 test.each([
-  [
-    'waits.sh',
-    `lab cluster --managers 1 --workers 3
-docker service create -d --name web --replicas 3 --constraint node.role==worker nginx
-lab wait converged web`,
-  ],
-  [
-    'waits.mjs',
-    `export default { title: 'waits', cluster: { managers: 1, workers: 3 }, script(lab) {
-  lab.service.create('web', { image: 'nginx', replicas: 3, constraints: ['node.role==worker'] });
-  lab.untilConverged('web');
-} };`,
-  ],
-])('with every seed, the faults begin only after the wait of %s has ended', async (name, text) => {
-  const file = join(folder, name);
-  writeFileSync(file, text);
-  const planOf = await plansOf(file, ['web.running >= 2'], () => {});
-  for (const seed of ['2', '3', '4', '5', '6']) {
-    const { lines, ...rest } = planOf(seed);
-    const first = lines.findIndex(({ type }) => /^lab (crash|pause|isolate|clock)|drain/.test(type));
-    const check = { at: lines[first]?.at ?? '', type: "lab expect 'web.running == 3'" };
-    const { broken } = await runAndCheck({ ...rest, lines: [...lines.slice(0, first), check] });
-    expect([seed, broken]).toEqual([seed, undefined]);
-  }
+  ['own-seed.json', plan('docker ps', 'lab cluster --managers 1 --workers 2 --seed 7')],
+  ['inner-seed.json', plan('lab cluster --managers 1 --workers 2', 'true && lab seed 7')],
+  ['own-seed.sh', 'lab cluster --managers 1 --workers 2 --seed 7'],
+])('the seeds of the campaign replace the seed of %s', async (name, text) => {
+  const { run } = await prepare(name, text, { properties: ['managers 9'] });
+  expect(await run('3')).toMatchObject({
+    broken: { promise: 'managers 9' },
+    plan: { seed: '3', cluster: { managers: 1, workers: 2 } },
+  });
 });
 
-test('a campaign does not repeat waits for a time, for a command or in the background', async () => {
-  const script = `docker service create -d --name web nginx
-lab wait converged &
-lab wait 1.5s; lab wait to 20s; lab wait until true; lab wait 'web.running >= 1' --timeout 1m`;
-  const result = await begin('other-waits.sh', script);
-  const lines = typeof result === 'string' ? [result] : result.lines;
-  expect(lines.filter((line) => line.startsWith('lab wait'))).toEqual([
-    "lab wait 'web.running >= 1' --timeout 1m",
-  ]);
+test('a recording keeps its seed, and only its faults differ', async () => {
+  const { run } = await prepare('recorded.json', planWith({ seed: '7', until: '5s' }, web), {
+    properties: ['managers 9'],
+  });
+  const [one, other] = [await run('1'), await run('2')];
+  expect([one.plan?.seed, other.plan?.seed]).toEqual(['7', '7']);
+  expect(one.schedule).not.toBe(other.schedule);
+});
+
+test('a saved session brings its properties, and may hold typing errors', async () => {
+  const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: false });
+  const terminals = new Terminals({ session, print: () => {} });
+  for (const line of ['dokcer ps', `lab property 'web.running >= 1'; ${web}`])
+    terminals.type('manager1', line);
+  await terminals.advance(30 * second, () => true);
+  const { run } = await prepare('session.json', session.save(), { faults: { kinds: ['crash'] } });
+  expect((await run('1')).broken).toMatchObject({ promise: 'web.running >= 1', verdict: 'violated' });
+});
+
+test('a job carries the files that the script has read, and says when it lacks one', async () => {
+  writeFileSync(join(folder, 'shop.yml'), 'services:\n  web: { image: nginx }\n');
+  writeFileSync(join(folder, 'rare.txt'), 'only after a fault');
+  const text = `lab cluster --managers 1 --workers 0
+docker stack deploy -c shop.yml shop
+lab faults begin
+sleep 5
+docker node ls || cat rare*`;
+  const faults = { kinds: ['crash'], duration: '1m' } as const;
+  const { spec, files, run } = await prepare('reads.sh', text, { faults });
+  const job = () => JSON.parse(JSON.stringify({ spec, files: files.data, seeds: ['1', '2', '3'] }));
+  expect(files.data.texts.map(([path]) => path)).toEqual(['/shop.yml']);
+  expect((await runJob(job())).some(({ lackedFiles }) => lackedFiles)).toBe(true);
+  const local = [await run('1'), await run('2'), await run('3')];
+  expect(await runJob(job())).toEqual(local);
+});
+
+test('the ID of a campaign follows its options and the files that it reads', async () => {
+  const idWith = async (image: string, options = {}) => {
+    writeFileSync(join(folder, 'id.yml'), `services:\n  web: { image: ${image} }\n`);
+    return (
+      await prepare(
+        'id.sh',
+        'lab cluster --managers 1 --workers 0\ndocker stack deploy -c id.yml shop',
+        options,
+      )
+    ).id;
+  };
+  const ids = [
+    await idWith('nginx'),
+    await idWith('httpd'),
+    await idWith('nginx', { faults: { rounds: 1 } }),
+  ];
+  expect(new Set(ids).size).toBe(3);
+  expect(await idWith('nginx')).toBe(ids[0]);
 });

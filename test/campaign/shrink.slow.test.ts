@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
-import { withFaults } from '../../src/campaign/seed-plan.ts';
 import { shrink } from '../../src/campaign/shrink.ts';
 import { passesAfter, smaller } from '../../src/campaign/shrink-passes.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
@@ -93,7 +92,7 @@ test('a shorter plan that would run for a day is given up early, and the search 
   expect(Math.max(...stopped)).toBeLessThan(10_000);
 });
 
-test("the user's setup stays as it is, and only the faults shrink", async () => {
+test("in a result of release 0.3.0, the user's setup stays as it is, and only the faults shrink", async () => {
   const setup = checkPlan({
     swarmlab: 'plan',
     seed: '1',
@@ -105,7 +104,15 @@ test("the user's setup stays as it is, and only the faults shrink", async () => 
       "lab property 'web.running >= 3'",
     ].map((type) => ({ at: '1.5s', type })),
   });
-  const found = await runAndCheck(withFaults(setup, '1'));
+  const repair = 'lab repair; lab wait converged';
+  const rounds = [
+    'lab clock worker2 --offset 30s --percent 90; sleep 7',
+    repair,
+    'lab pause worker1; sleep 3',
+    repair,
+  ];
+  const lines = [...setup.lines, ...rounds.map((type) => ({ at: '1.5s', type }))];
+  const found = await runAndCheck({ ...setup, lines });
   const { plan } = await shrink(found, runAndCheck, () => true);
   expect(plan.cluster).toEqual(setup.cluster);
   expect(plan.lines).toEqual([

@@ -71,7 +71,7 @@ test('the help has a section for each kind of check, and hides the old flag name
   expect(sections).toEqual([
     'Options: --property --json --junit --help',
     'Stack file options: --name --env-file --survive --swarm --show --fixed --diff --markdown',
-    'Campaign options: --seeds --for --workers --shard --queue',
+    'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --by --invariants --workers --shard --queue',
   ]);
 });
 

@@ -1,10 +1,10 @@
 // The process that runs seeds for `checked.ts`, with the same functions as `swarmlab check`.
 
 import process from 'node:process';
+import { generatedPlan } from '../../src/campaign/job.ts';
 import { reportOf } from '../../src/campaign/report.ts';
 import type { Result } from '../../src/campaign/result.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
-import { plansOf } from '../../src/campaign/setup.ts';
 import { shrink } from '../../src/campaign/shrink.ts';
 import { runWithVariations } from '../../src/campaign/vary.ts';
 import { embeddedPlan } from '../../src/session/export/embedded.ts';
@@ -41,8 +41,7 @@ async function run({ seed, cpuLimit, shrinks }: SeedRequest): Promise<SeedRun> {
   limitCpuTime(cpuLimit);
   resetProbes();
   const start = cpuTime();
-  const planOf = await plansOf(undefined, [], () => {});
-  const result = await runWithVariations(planOf(String(seed)));
+  const result = await runWithVariations(generatedPlan(String(seed)));
   const { broken, digest, events, time } = result;
   return {
     digest: `${digest} ${events} ${time}`,

@@ -1,7 +1,7 @@
 // Generated plans are deterministic, use every template, and settle.
 
 import { expect, test } from 'vitest';
-import { firstUnexplained, runBaseline } from '../../src/campaign/failed-commands.ts';
+import { firstUnexplained } from '../../src/campaign/failed-commands.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { generatePlan, generateWorkloadPlan, workloads } from '../../src/self-test/generate.ts';
 import {
@@ -15,6 +15,7 @@ import { actions, initCommands, services, setupCommands, tables } from '../../sr
 import { featureWorkloads } from '../../src/self-test/workloads/features.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
 import { withProperties } from '../../src/session/properties/lines.ts';
+import { failedCommandsOf } from '../campaign/harness.ts';
 
 test('a plan depends only on its seed', () => {
   expect(generatePlan('7')).toEqual(generatePlan('7'));
@@ -49,8 +50,8 @@ test.each([...workloads, ...featureWorkloads])(
   async (workload) => {
     const { until: _, ...plan } = generateWorkloadPlan('1', workload, () => {});
     const setup = { ...plan, lines: plan.lines.slice(0, workload.setup.length) };
-    const { failed } = await runBaseline(setup);
-    expect(await firstUnexplained(setup, failed)).toBeUndefined();
+    const { test, failed } = await failedCommandsOf(setup);
+    expect(await firstUnexplained(test, failed)).toBeUndefined();
   },
 );
 

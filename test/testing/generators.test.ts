@@ -3,16 +3,19 @@
 import fc from 'fast-check';
 import { clusters, faults, type PlanOptions, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
-import { runBaseline } from '../../src/campaign/failed-commands.ts';
 import { type ClusterRequest, namesOf } from '../../src/lab/cluster.ts';
+import { failedCommandsOf } from '../campaign/harness.ts';
 
 const sample = <T>(arbitrary: fc.Arbitrary<T>, numRuns = 300) => fc.sample(arbitrary, { numRuns, seed: 1 });
+
+/** The second group of a partition or a one-way cut, which is not hit. */
+const otherSide = /(?<=lab (?:partition|cut) \S+) \S+/g;
 
 /** The machines that each round hits. */
 const roundsOf = (lines: readonly string[]) =>
   lines
     .filter((line) => !line.startsWith('lab repair'))
-    .map((line) => [...new Set(line.match(/\b(?:manager|worker)\d+/g))]);
+    .map((line) => [...new Set(line.replace(otherSide, '').match(/\b(?:manager|worker)\d+/g))]);
 
 const planRounds = (options: PlanOptions) =>
   sample(plans(options)).map(({ lines }) => roundsOf(lines.map(({ type }) => type)));
@@ -95,7 +98,7 @@ test.each([1, 2, 3])('a failure shrinks to the one fault that causes it (seed %i
 test('no generated command fails, even after all machines were hit', async () => {
   const setup = ['docker service create --name web --replicas 2 nginx'];
   const swarms = plans({ managers: [1, 2, 3], workers: [0, 1], setup, faults: { concurrent: 4 } });
-  for (const plan of sample(swarms, 20)) expect((await runBaseline(plan)).failed).toEqual([]);
+  for (const plan of sample(swarms, 20)) expect((await failedCommandsOf(plan)).failed).toEqual([]);
 });
 
 // As from JavaScript, where no compiler checks the options.
@@ -104,7 +107,10 @@ test.each([
     '{"faults":{"kinds":[]}}',
     'plans.faults.kinds is empty: list at least one value, or leave the option out',
   ],
-  ['{"trouble":{"kinds":["crahs"]}}', /^plans\.trouble\.kinds\[0\] must be crash, .* or drain, not "crahs"/],
+  [
+    '{"trouble":{"kinds":["crahs"]}}',
+    /^plans\.trouble\.kinds\[0\] must be crash, .* or torn-write, not "crahs"/,
+  ],
   ['{"faults":{"atOnce":0}}', /atOnce must be .* not 0: for a plan without faults, use planOf\(\)$/],
   ['{"faults":{"rounds":0}}', /rounds must be .* not 0: for a plan without faults, use planOf\(\)$/],
   ['{"faults":{"rounds":1.5}}', 'plans.faults.rounds must be a whole number from 1 to 10000, not 1.5'],

@@ -178,7 +178,11 @@ describe('the generators', () => {
     fc.assert(
       fc.property(drawn, ([{ managers, workers = 0 }, lines]) => {
         for (const line of lines) {
-          const hit = new Set(line.includes('repair') ? [] : line.match(/\b(?:manager|worker)\d+/g));
+          const hit = new Set(
+            line.includes('repair')
+              ? []
+              : line.replace(/(?<=lab (?:partition|cut) \S+) \S+/g, '').match(/\b(?:manager|worker)\d+/g),
+          );
           expect(hit.size).toBeLessThanOrEqual((managers + workers - 1) / 2);
           const hitManagers = [...hit].filter((name) => name.startsWith('manager'));
           expect(hitManagers.length).toBeLessThanOrEqual((managers - 1) / 2);

@@ -6,7 +6,8 @@ import { setTimeout } from 'node:timers/promises';
 import type { Queue, QueueEvents } from 'bullmq';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
-import type { Plan } from '../../session/plan/plan.ts';
+import type { Job } from '../job.ts';
+import type { Work } from '../local.ts';
 import { readOutcomes, type SeedOutcome } from '../outcome.ts';
 import { aborted, type Link, type LinkOptions, openLink, queueName, releasesAt } from './link.ts';
 
@@ -14,7 +15,7 @@ import { aborted, type Link, type LinkOptions, openLink, queueName, releasesAt }
  * The most shards on the queue at once: enough for many workers, while other campaigns still get their turn.
  */
 const maxPending = 256;
-/** The most characters of all plans on the queue, since a user's script may be long. */
+/** The most characters of all jobs on the queue, since a user's files may be long. */
 const maxCharacters = 32 * 1024 * 1024;
 /** This many shards at the start have one seed each, so that a short campaign is spread over many workers. */
 const singleSeedShards = 100;
@@ -29,24 +30,16 @@ const maxEvents = 1_000;
  */
 const resubmitInterval = 60_000;
 
-/** A job on the queue: a few seeds, each with its whole plan. */
-export interface Shard {
-  readonly plans: readonly Plan[];
-}
-
-export interface Campaign extends LinkOptions {
-  readonly plans: Iterable<Plan>;
-  readonly onOutcome: (outcome: SeedOutcome) => void;
+/** A stopped campaign removes the shards that no worker has started. */
+export interface Campaign extends Work, Omit<LinkOptions, 'stop'> {
   /** Gets messages about the state of the queue. */
   readonly onMessage: (text: string) => void;
-  /** Stops the campaign, and removes the shards that no worker has started. */
-  readonly stop: AbortSignal;
   /** How long a stopped campaign waits for the shards in progress, milliseconds. Default: 10 seconds. */
   readonly grace?: number;
 }
 
 /**
- * Runs plans on the workers of a queue.
+ * Runs seeds on the workers of a queue.
  * @throws ScenarioFailure when some of them have no outcome
  */
 export async function runOnQueue(address: string, campaign: Campaign): Promise<void> {
@@ -75,10 +68,10 @@ async function checkWorkers(link: Link, onMessage: (text: string) => void): Prom
 class QueuedCampaign {
   readonly #link: Link;
   readonly #campaign: Campaign;
-  readonly #queue: Queue<Shard, string>;
-  readonly #shards: Iterator<readonly Plan[]>;
+  readonly #queue: Queue<Job, string>;
+  readonly #shards: Iterator<readonly string[]>;
   /** The shards that wait or are in progress, by job ID. */
-  readonly #pending = new Map<string, readonly Plan[]>();
+  readonly #pending = new Map<string, Job>();
   /** Characters of the longest shard. */
   #longest = 0;
   /** Why some seeds have no outcome. */
@@ -95,8 +88,8 @@ class QueuedCampaign {
   constructor(link: Link, campaign: Campaign) {
     this.#link = link;
     this.#campaign = campaign;
-    this.#shards = shardsOf(campaign.plans);
-    this.#queue = new link.bullmq.Queue<Shard, string>(queueName, {
+    this.#shards = shardsOf(campaign.seeds);
+    this.#queue = new link.bullmq.Queue<Job, string>(queueName, {
       ...link.settings,
       // The events have the outcomes, and a campaign that was killed leaves nothing.
       defaultJobOptions: { removeOnComplete: true, removeOnFail: true, attempts: maxAttempts },
@@ -166,16 +159,15 @@ class QueuedCampaign {
 
   /** @param text the worker's outcomes, as lines of JSON */
   #end(id: string, text: string, reason = 'the result is damaged'): void {
-    const plans = this.#pending.get(id);
+    const job = this.#pending.get(id);
     // The job may belong to another campaign, or may have run twice.
-    if (plans === undefined) return;
+    if (job === undefined) return;
     this.#pending.delete(id);
     const outcomes = outcomesIn(text);
-    const lost = plans.filter(({ seed }) => !outcomes.some((outcome) => outcome.seed === seed));
+    const lost = job.seeds.filter((seed) => !outcomes.some((outcome) => outcome.seed === seed));
     outcomes.forEach(this.#campaign.onOutcome);
     if (lost.length === 0) return;
-    const seeds = lost.map(({ seed }) => seed).join();
-    this.#errors.push(`${this.#link.place}: ${reason}: run again with --seeds ${seeds}`);
+    this.#errors.push(`${this.#link.place}: ${reason}: run again with --seeds ${lost}`);
   }
 
   get #hasRoom(): boolean {
@@ -198,15 +190,16 @@ class QueuedCampaign {
     if (this.#needsResubmit) {
       this.#needsResubmit = false;
       // BullMQ ignores a job whose ID it already has.
-      for (const [jobId, plans] of this.#pending) await this.#queue.add('shard', { plans }, { jobId });
+      for (const [jobId, job] of this.#pending) await this.#queue.add('shard', job, { jobId });
     }
     while (this.#hasRoom && !this.#isOver && !this.#campaign.stop.aborted) {
-      const { value: plans, done } = this.#shards.next();
+      const { value: seeds, done } = this.#shards.next();
       if (done === true) return;
       const jobId = randomUUID();
-      this.#pending.set(jobId, plans);
-      this.#longest = Math.max(this.#longest, JSON.stringify(plans).length);
-      await this.#queue.add('shard', { plans }, { jobId });
+      const job = this.#campaign.jobOf(seeds);
+      this.#pending.set(jobId, job);
+      this.#longest = Math.max(this.#longest, JSON.stringify(job).length);
+      await this.#queue.add('shard', job, { jobId });
     }
   }
 
@@ -225,12 +218,12 @@ function outcomesIn(text: string): readonly SeedOutcome[] {
   }
 }
 
-/** Groups plans into shards. */
-function* shardsOf(plans: Iterable<Plan>): Generator<readonly Plan[]> {
-  let shard: Plan[] = [];
+/** Groups seeds into shards. */
+function* shardsOf(seeds: Iterable<string>): Generator<readonly string[]> {
+  let shard: string[] = [];
   let count = 0;
-  for (const plan of plans) {
-    shard.push(plan);
+  for (const seed of seeds) {
+    shard.push(seed);
     if (shard.length < (count < singleSeedShards ? 1 : maxSeedsPerShard)) continue;
     yield shard;
     shard = [];

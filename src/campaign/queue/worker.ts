@@ -5,10 +5,9 @@ import { exitCodes } from '../../base/exit-codes.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
 import { print, printError } from '../../io/output.ts';
-import { checkPlan } from '../../session/plan/read.ts';
 import { assert } from '../../sim/assert.ts';
+import { type Job, requireOwnScenario } from '../job.ts';
 import { SeedProcess } from '../seed-process.ts';
-import type { Shard } from './campaign.ts';
 import { aborted, type Link, type LinkOptions, openLink, queueName } from './link.ts';
 
 export interface WorkerFlags {
@@ -67,18 +66,21 @@ async function takeShards(
   // Seeds run in other processes, so that this one can always renew its locks.
   const processes = Array.from({ length: workers }, () => new SeedProcess());
   const free = [...processes];
-  const run = async ({ data: { plans } }: { readonly data: Shard }): Promise<string> => {
+  /** A process keeps the modules that it has loaded, so it runs only one version of one scenario. */
+  const scenarios = new Map<SeedProcess, string>();
+  const run = async ({ data: job }: { readonly data: Job }): Promise<string> => {
+    const { workload } = job.spec;
+    if (workload?.kind === 'scenario') requireOwnScenario(workload);
     const process = free.pop();
     assert(process !== undefined, 'there are as many processes as shards at a time');
-    const lines: string[] = [];
-    try {
-      for (const plan of plans) lines.push(JSON.stringify(await process.run(checkPlan(plan))));
-    } finally {
-      free.push(process);
+    if (workload?.kind === 'scenario' && scenarios.get(process) !== workload.hash) {
+      process.end();
+      scenarios.set(process, workload.hash);
     }
-    return lines.join('\n');
+    const outcomes = await process.run(job).finally(() => free.push(process));
+    return outcomes.map((outcome) => JSON.stringify(outcome)).join('\n');
   };
-  const worker = new bullmq.Worker<Shard, string>(queueName, run, {
+  const worker = new bullmq.Worker<Job, string>(queueName, run, {
     ...settings,
     concurrency: workers,
     lockDuration,

@@ -183,7 +183,7 @@ function isLine(data: unknown): data is PlanLine {
   return isRecord(data) && typeof data.at === 'string' && typeof data.type === 'string';
 }
 
-function isCluster(data: unknown): data is ClusterRequest {
+export function isCluster(data: unknown): data is ClusterRequest {
   return isRecord(data) && typeof data.managers === 'number';
 }
 

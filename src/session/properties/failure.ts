@@ -17,6 +17,8 @@ export interface PropertyFailure {
   readonly at: number;
   /** What was observed, or why the property was not tested. */
   readonly found: string;
+  /** The line of the user's file that failed, for an assertion or the workload itself. */
+  readonly location?: string;
   /** Set if the condition of an `always` property was never true. */
   readonly never?: true;
   /** The subject to pass to `lab explain`. */
@@ -36,6 +38,7 @@ export function isSameFailure(one: PropertyFailure | undefined, other: PropertyF
   return (
     one?.promise === other.promise &&
     one.never === other.never &&
+    one.location === other.location &&
     (one.verdict ?? 'violated') === (other.verdict ?? 'violated')
   );
 }

@@ -2,31 +2,34 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { QueueEvents, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { release } from '../../../src/base/release.ts';
-import { outcomeOf, type SeedOutcome } from '../../../src/campaign/outcome.ts';
+import { type CampaignSpec, runJob } from '../../../src/campaign/job.ts';
+import type { SeedOutcome } from '../../../src/campaign/outcome.ts';
 import { type Campaign, runOnQueue } from '../../../src/campaign/queue/campaign.ts';
 import { runWorker } from '../../../src/campaign/queue/worker.ts';
-import { runWithVariations } from '../../../src/campaign/vary.ts';
-import { generatePlan } from '../../../src/self-test/generate.ts';
-import type { Plan } from '../../../src/session/plan/plan.ts';
-import { withProperties } from '../../../src/session/properties/lines.ts';
+import { scenarioHash } from '../../../src/run/workload-file.ts';
 import { cli } from '../../built.ts';
+import { defaults, noFiles } from '../harness.ts';
 import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 
-const drawn = (from: number, to: number) =>
-  Array.from({ length: to - from + 1 }, (_, i) => generatePlan(String(from + i)));
+const drawn = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => String(from + i));
 
-/** A property that is violated. */
-const broken = withProperties(generatePlan('9'), ['web.running >= 99']);
+const jobOf = (spec: CampaignSpec) => (seeds: readonly string[]) => ({ spec, files: noFiles, seeds });
 
-async function locally(plans: readonly Plan[]): Promise<readonly SeedOutcome[]> {
-  const outcomes = [];
-  for (const plan of plans) outcomes.push(outcomeOf(plan.seed, await runWithVariations(plan)));
-  return outcomes;
-}
+const locally = (seeds: readonly string[], spec = defaults) => runJob(jobOf(spec)(seeds));
+
+/** A script whose property is violated. */
+const broken: CampaignSpec = {
+  ...defaults,
+  workload: { kind: 'script', file: 'not/on/the/worker.sh', text: 'docker service create --name web nginx' },
+  properties: ['web.running >= 99'],
+};
 
 const bySeed = (one: SeedOutcome, other: SeedOutcome) => Number(one.seed) - Number(other.seed);
 
@@ -43,11 +46,12 @@ describe.skipIf(!hasRedis)('a queue', () => {
   });
 
   /** Collects the outcomes and messages of a campaign; `heard` is called with each outcome. */
-  async function run(plans: readonly Plan[], options: Partial<Campaign> = {}) {
+  async function run(seeds: readonly string[], options: Partial<Campaign> = {}) {
     const outcomes: SeedOutcome[] = [];
     const said: string[] = [];
     const trouble = await runOnQueue(redis.address, {
-      plans,
+      seeds,
+      jobOf: jobOf(defaults),
       onMessage: (text) => said.push(text),
       stop: new AbortController().signal,
       ...options,
@@ -64,12 +68,12 @@ describe.skipIf(!hasRedis)('a queue', () => {
 
   test('two campaigns at once have the outcomes of local ones', async () => {
     const one = drawn(1, 5);
-    const other = [...drawn(6, 8), broken];
-    const runs = [run(one), run(other)];
+    const other = drawn(6, 9);
+    const runs = [run(one), run(other, { jobOf: jobOf(broken) })];
     await startWorker(redis.address, 2);
     const [first, second] = await Promise.all(runs);
     expect(first?.outcomes).toEqual(await locally(one));
-    expect(second?.outcomes).toEqual(await locally(other));
+    expect(second?.outcomes).toEqual(await locally(other, broken));
     expect(second?.outcomes.at(-1)).toMatchObject({
       passed: false,
       broken: { promise: 'web.running >= 99' },
@@ -78,31 +82,50 @@ describe.skipIf(!hasRedis)('a queue', () => {
     expect(first?.said.join()).toMatch(/^no worker waits at redis:.* yet: start some with /);
   });
 
+  test('a worker runs a scenario only from its own folder, and only the same version', async () => {
+    await startWorker(redis.address);
+    const file = 'sim-scenarios/leader-election.ts';
+    const spec = (file: string, hash: string): CampaignSpec => ({
+      ...defaults,
+      workload: { kind: 'scenario', file, hash },
+    });
+    const own = spec(file, scenarioHash(file));
+    expect((await run(['1'], { jobOf: jobOf(own) })).outcomes).toEqual(await locally(['1'], own));
+    expect((await run(['1'], { jobOf: jobOf(spec(file, 'other')) })).trouble).toContain(
+      `a worker has another version of ${file}`,
+    );
+    const outside = join(mkdtempSync(join(tmpdir(), 'swarmlab-outside-')), 'scenario.ts');
+    copyFileSync(file, outside);
+    const { trouble } = await run(['1'], { jobOf: jobOf(spec(outside, scenarioHash(outside))) });
+    rmSync(dirname(outside), { recursive: true });
+    expect(trouble).toContain('is not below the folder in which a worker or merge runs');
+  });
+
   test('the shard of a worker that is killed is taken up by another, and counts once', async () => {
     const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
     await events.waitUntilReady();
     const begun = new Promise((resolve) => events.once('active', resolve));
     const victim = await startWorker(redis.address);
-    const plans = drawn(1, 3);
-    const running = run(plans);
+    const seeds = drawn(1, 3);
+    const running = run(seeds);
     await begun;
     await kill(victim);
     await events.close();
     await startWorker(redis.address);
-    expect(await running).toEqual({ outcomes: await locally(plans), said: [], trouble: undefined });
+    expect(await running).toEqual({ outcomes: await locally(seeds), said: [], trouble: undefined });
   });
 
   test('Redis may come back, even if it has forgotten everything', async () => {
     await startWorker(redis.address);
-    const plans = drawn(1, 6);
+    const seeds = drawn(1, 6);
     let isHit = false;
     const hear = () => {
       if (isHit) return;
       isHit = true;
       void redis.stop().then(() => redis.start());
     };
-    const { outcomes, said, trouble } = await run(plans, { onOutcome: hear });
-    expect(outcomes).toEqual(await locally(plans));
+    const { outcomes, said, trouble } = await run(seeds, { onOutcome: hear });
+    expect(outcomes).toEqual(await locally(seeds));
     expect(trouble).toBeUndefined();
     expect(said).toEqual([expect.stringContaining('does not answer'), expect.stringMatching(/ is back$/)]);
   });
@@ -215,7 +238,8 @@ describe.skipIf(!hasRedis)('a queue', () => {
       const said: string[] = [];
       const say = (text: string) => said.push(text);
       await runOnQueue(`${redis.address}/${database}`, {
-        plans: [],
+        seeds: [],
+        jobOf: jobOf(defaults),
         onOutcome: () => {},
         onMessage: say,
         stop,

@@ -1,0 +1,123 @@
+// Gives the faults of one round their machines, within the limits of the options.
+
+import { faultKindRecords } from '../faults/kinds.ts';
+import {
+  groupsBy,
+  type Layout,
+  type Machine,
+  requireLabel,
+  selectMachines,
+} from '../session/faults/layout.ts';
+import { concurrentOf, type FaultOptions } from './fault-options.ts';
+import type { FaultPick } from './fault-rounds.ts';
+
+/** The most machines in one round, unless the user asks for more, or a whole zone fails. */
+const defaultMaxMachines = 5;
+
+export function minorityOf(count: number): number {
+  return Math.floor((count - 1) / 2);
+}
+
+/** The most faults in one round. */
+export function maxPicksOf(machines: number, options: FaultOptions): number {
+  const usual = options.by === undefined ? Math.min(minorityOf(machines), defaultMaxMachines) : 1;
+  return Math.max(1, Math.min(concurrentOf(options) ?? usual, machines));
+}
+
+/** @throws ScenarioFailure if the options name a machine or label that the swarm does not have */
+export function checkTargets(layout: Layout, { targets = [], by }: FaultOptions): void {
+  for (const selector of targets) selectMachines(layout, selector);
+  if (by !== undefined) requireLabel(layout, by);
+}
+
+/** A round hits a machine at most once. */
+export class RoundTargets {
+  readonly #options: FaultOptions;
+  readonly #hit = new Set<string>();
+
+  constructor(options: FaultOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * @param serviceHosts the machines that run the services of the properties
+   * @returns the machines of the next fault; none if the round is full
+   * @throws ScenarioFailure as `checkTargets`
+   */
+  pick(pick: FaultPick, layout: Layout, serviceHosts: ReadonlySet<string>): readonly string[] {
+    const { targets, by } = this.#options;
+    checkTargets(layout, this.#options);
+    const allowed = new Set(
+      targets?.flatMap((selector) => selectMachines(layout, selector)) ?? layout.machines,
+    );
+    const free = [...allowed].filter(({ name, isAlive }) => isAlive && !this.#hit.has(name));
+    const chosen =
+      by === undefined
+        ? (this.#domain(pick, layout, free) ?? this.#machines(pick, layout, free, serviceHosts))
+        : (nth([...groupsBy(free, by).values()], pick.index) ?? []);
+    for (const { name } of chosen) this.#hit.add(name);
+    return chosen.map(({ name }) => name);
+  }
+
+  /** All machines of a zone or rack, if they are no more than the swarm may lose. */
+  #domain(
+    { aim, index }: FaultPick,
+    layout: Layout,
+    free: readonly Machine[],
+  ): readonly Machine[] | undefined {
+    if (aim !== 'domain' || this.#hit.size > 0) return undefined;
+    const most = concurrentOf(this.#options) ?? minorityOf(layout.machines.length);
+    const groups = layout.domains.flatMap((key) => [...groupsBy(free, key).values()]);
+    const spare = this.#spareManagers(layout);
+    return nth(
+      groups.filter((group) => group.length <= most && group.filter(isManager).length <= spare),
+      index,
+    );
+  }
+
+  #machines(
+    { kind, aim, index }: FaultPick,
+    layout: Layout,
+    free: readonly Machine[],
+    serviceHosts: ReadonlySet<string>,
+  ): readonly Machine[] {
+    const running = layout.machines.filter(({ name, isAlive }) => isAlive || this.#hit.has(name)).length;
+    const room = Math.min(maxPicksOf(running, this.#options) - this.#hit.size, free.length);
+    // A group is a partition, which needs a machine on its other side.
+    const isGroup = faultKindRecords[kind].targets === 'group';
+    const size = Math.min(room, isGroup ? Math.max(1, running - 1) : 1);
+    const fits = ({ name, role }: Machine): boolean =>
+      aim === role ||
+      (aim === 'leader' && name === layout.leader) ||
+      (aim === 'service' && serviceHosts.has(name));
+    const chosen: Machine[] = [];
+    let spare = this.#spareManagers(layout);
+    while (chosen.length < size) {
+      const left = free.filter((machine) => !chosen.includes(machine) && (spare > 0 || !isManager(machine)));
+      const machine = nth(left.filter(fits), index) ?? nth(left, index);
+      if (machine === undefined) break;
+      chosen.push(machine);
+      if (isManager(machine)) spare -= 1;
+    }
+    return chosen;
+  }
+
+  /** How many more managers the round may hit. By default the swarm keeps its quorum. */
+  #spareManagers({ machines }: Layout): number {
+    if (concurrentOf(this.#options) !== undefined) return Number.POSITIVE_INFINITY;
+    const managers = machines.filter(isManager);
+    const lost = managers.filter(({ name, isAlive }) => !isAlive || this.#hit.has(name)).length;
+    // One or two managers have no minority. They are hit if the user names them, or if there is nothing else.
+    const isOnlyChoice =
+      this.#options.targets !== undefined || machines.every((each) => isManager(each) || !each.isAlive);
+    return Math.max(minorityOf(managers.length) - lost, isOnlyChoice && this.#hit.size === 0 ? 1 : 0);
+  }
+}
+
+function isManager({ role }: Machine): boolean {
+  return role === 'manager';
+}
+
+function nth<T>(items: readonly T[], index: number): T | undefined {
+  return items[index % items.length];
+}

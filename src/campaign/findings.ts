@@ -1,0 +1,112 @@
+// Prints a shrunk counterexample for each property that a campaign has found violated.
+
+import process from 'node:process';
+import { quoted } from '../base/shell-words.ts';
+import { Progress, print } from '../io/output.ts';
+import { runCommandLine } from '../run/command-line.ts';
+import { selfTestName } from '../self-test/self-test.ts';
+import { parseSchedule, scheduleLines, scheduleText } from '../session/faults/schedule.ts';
+import type { Plan } from '../session/plan/plan.ts';
+import type { PropertyFailure } from '../session/properties/failure.ts';
+import { counterexampleOf } from './counterexample.ts';
+import { noFaults } from './fault-counts.ts';
+import { findings, type SeedOutcome } from './outcome.ts';
+import type { Subject } from './random-run.ts';
+import { reportOf } from './report.ts';
+import { briefReport, scheduleReport } from './report-text.ts';
+import { runAndCheck } from './run-plan.ts';
+import type { RunRecord } from './shard.ts';
+import { shrink } from './shrink.ts';
+
+/** How long one counterexample is shrunk, milliseconds. */
+const shrinkTime = 60_000;
+
+export class Findings {
+  readonly #run: Pick<RunRecord, 'file' | 'test'> | undefined;
+  readonly #subject: Subject | undefined;
+  /** The schedules that have been shrunk, by seed. */
+  readonly #shrunk = new Map<string, string>();
+
+  /** @param subject the user's workload; undefined for generated swarms, or if its file is not at hand */
+  constructor(run: Pick<RunRecord, 'file' | 'test'> | undefined, subject: Subject | undefined) {
+    this.#run = run;
+    this.#subject = subject;
+  }
+
+  /** The command that repeats a failed seed; undefined for a result of an earlier release. */
+  readonly replayOf = ({ seed, schedule = 'none' }: SeedOutcome): string | undefined => {
+    const { file, test } = this.#run ?? {};
+    if (test === undefined) return undefined;
+    if (file === undefined)
+      return [
+        'swarmlab',
+        'check',
+        '--seeds',
+        seed,
+        ...test.properties.flatMap((text) => ['--property', text]),
+      ]
+        .map(quoted)
+        .join(' ');
+    const { properties: property, invariants } = test;
+    return runCommandLine(file, { seed, property, faults: this.#shrunk.get(seed) ?? schedule, invariants });
+  };
+
+  /** @param skipsShrinking reports counterexamples as they were found. So does Ctrl-C. */
+  async print(outcomes: readonly SeedOutcome[], skipsShrinking: boolean): Promise<void> {
+    let isInterrupted = skipsShrinking;
+    const interrupt = (): void => {
+      isInterrupted = true;
+    };
+    process.once('SIGINT', interrupt);
+    for (const outcome of findings(outcomes)) {
+      const { seed, broken } = outcome;
+      if (broken === undefined) continue;
+      const start = performance.now();
+      const progress = new Progress(1);
+      const mayContinue = async (): Promise<boolean> => {
+        // Lets the event loop deliver Ctrl-C.
+        await new Promise(setImmediate);
+        const share = (performance.now() - start) / shrinkTime;
+        progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
+        return share < 1 && !isInterrupted;
+      };
+      const text =
+        outcome.schedule === undefined
+          ? outcome.plan && (await planText({ ...outcome, plan: outcome.plan, broken }, mayContinue))
+          : await this.#scheduleText(outcome, broken, mayContinue);
+      progress.end();
+      print(`seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n`);
+    }
+    process.off('SIGINT', interrupt);
+  }
+
+  async #scheduleText(
+    outcome: SeedOutcome,
+    failure: PropertyFailure,
+    mayContinue: () => Promise<boolean>,
+  ): Promise<string> {
+    const { seed } = outcome;
+    const schedule = parseSchedule('schedule', outcome.schedule ?? 'none');
+    const found =
+      this.#subject && (await counterexampleOf(this.#subject, { seed, schedule, failure }, mayContinue));
+    if (found !== undefined) this.#shrunk.set(seed, scheduleText(found.schedule));
+    const replay = this.replayOf(outcome) ?? `swarmlab check FILE --seeds ${quoted(seed)}`;
+    if (found !== undefined) return scheduleReport(found, replay);
+    return briefReport(failure, scheduleLines(schedule, this.#run?.test?.inventory?.machines ?? []), replay);
+  }
+}
+
+async function planText(
+  outcome: SeedOutcome & { readonly plan: Plan; readonly broken: PropertyFailure },
+  mayContinue: () => Promise<boolean>,
+): Promise<string | undefined> {
+  const { plan, broken } = outcome;
+  // Shrinking would remove the setup, in which a reader looks for the misspelled name. A step of a round
+  // trip also fails without the steps before it, but then shows no bug.
+  const keepsPlan =
+    broken.verdict === 'not tested' || (broken.promise === 'lab expect' && selfTestName(plan) !== undefined);
+  const smallest = keepsPlan
+    ? outcome
+    : await shrink({ faults: noFaults, ...outcome }, runAndCheck, mayContinue);
+  return await reportOf(smallest.plan, broken, 'swarmlab run');
+}
