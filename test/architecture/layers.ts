@@ -31,6 +31,7 @@ export const layers: readonly string[] = [
   'self-test',
   'campaign',
   'stack-check',
+  'tolerance',
   'lessons',
   'serve',
   'web',
