@@ -136,7 +136,7 @@ export function gapsOf(
 ): Gaps {
   const faults = schedules.flatMap((schedule) => schedule.faults);
   const hit = new Set(faults.flatMap(({ targets }) => targets));
-  const together = schedules.flatMap(({ faults }) => faults.map(({ start }) => hitAt(faults, start)));
+  const together = schedules.flatMap(hitTogether);
   const longestFault = faults.reduce((longest, { duration = 0 }) => Math.max(longest, duration), 0);
   const names = (test: (property: PropertyEvidence) => boolean) =>
     properties.filter(test).map(({ property }) => property);
@@ -157,6 +157,11 @@ export function gapsOf(
       (down) => 2 * managers.filter((name) => down.has(name)).length >= managers.length,
     ),
   };
+}
+
+/** For the start of each fault, the machines that had a fault at that moment. */
+export function hitTogether({ faults }: FaultSchedule): readonly ReadonlySet<string>[] {
+  return faults.map(({ start }) => hitAt(faults, start));
 }
 
 function hitAt(faults: readonly ScheduledFault[], time: number): ReadonlySet<string> {
@@ -196,7 +201,7 @@ export function counted(count: number, noun: string): string {
 }
 
 /** To a tenth of a second, and a shorter time to a millisecond. */
-function rounded(time: number): string {
+export function rounded(time: number): string {
   const unit = time < second ? millisecond : 100 * millisecond;
   return timeText(Math.max(1, Math.round(time / unit)) * unit);
 }

@@ -21,11 +21,25 @@ import { shrink } from './shrink.ts';
 /** How long one counterexample is shrunk, milliseconds. */
 const shrinkTime = 60_000;
 
+/** The first seed that failed a property. */
+export interface Finding {
+  readonly seed: string;
+  readonly failure: PropertyFailure;
+  /** The faults that hit a user's workload, as `swarmlab run --faults` takes them. */
+  readonly schedule: string | undefined;
+  /** The record of the run; for a generated swarm, its shrunk plan. */
+  readonly plan: Plan | undefined;
+  readonly isShrunk: boolean;
+  readonly replay: string;
+}
+
 export class Findings {
   readonly #run: Pick<RunRecord, 'file' | 'test'> | undefined;
   readonly #subject: Subject | undefined;
   /** The schedules that have been shrunk, by seed. */
   readonly #shrunk = new Map<string, string>();
+  /** The same for the plans of generated swarms. */
+  readonly #shrunkPlans = new Map<string, Plan>();
 
   /** @param subject the user's workload; undefined for generated swarms, or if its file is not at hand */
   constructor(run: Pick<RunRecord, 'file' | 'test'> | undefined, subject: Subject | undefined) {
@@ -51,6 +65,26 @@ export class Findings {
     return runCommandLine(file, { seed, property, faults: this.#shrunk.get(seed) ?? schedule, invariants });
   };
 
+  /** The counterexamples as data. They are shrunk only if they have been printed. */
+  list(outcomes: readonly SeedOutcome[]): readonly Finding[] {
+    return findings(outcomes).flatMap((outcome) => {
+      const { seed, broken: failure } = outcome;
+      if (failure === undefined) return [];
+      return {
+        seed,
+        failure,
+        schedule: this.#shrunk.get(seed) ?? outcome.schedule,
+        plan: this.#shrunkPlans.get(seed) ?? outcome.plan,
+        isShrunk: this.#shrunk.has(seed) || this.#shrunkPlans.has(seed),
+        replay: this.#replayOrHint(outcome),
+      };
+    });
+  }
+
+  #replayOrHint(outcome: SeedOutcome): string {
+    return this.replayOf(outcome) ?? `swarmlab check FILE --seeds ${quoted(outcome.seed)}`;
+  }
+
   /** @param skipsShrinking reports counterexamples as they were found. So does Ctrl-C. */
   async print(outcomes: readonly SeedOutcome[], skipsShrinking: boolean): Promise<void> {
     let isInterrupted = skipsShrinking;
@@ -72,7 +106,7 @@ export class Findings {
       };
       const text =
         outcome.schedule === undefined
-          ? outcome.plan && (await planText({ ...outcome, plan: outcome.plan, broken }, mayContinue))
+          ? outcome.plan && (await this.#planText({ ...outcome, plan: outcome.plan, broken }, mayContinue))
           : await this.#scheduleText(outcome, broken, mayContinue);
       progress.end();
       print(`seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n`);
@@ -90,23 +124,25 @@ export class Findings {
     const found =
       this.#subject && (await counterexampleOf(this.#subject, { seed, schedule, failure }, mayContinue));
     if (found !== undefined) this.#shrunk.set(seed, scheduleText(found.schedule));
-    const replay = this.replayOf(outcome) ?? `swarmlab check FILE --seeds ${quoted(seed)}`;
+    const replay = this.#replayOrHint(outcome);
     if (found !== undefined) return scheduleReport(found, replay);
     return briefReport(failure, scheduleLines(schedule, this.#run?.test?.inventory?.machines ?? []), replay);
   }
-}
 
-async function planText(
-  outcome: SeedOutcome & { readonly plan: Plan; readonly broken: PropertyFailure },
-  mayContinue: () => Promise<boolean>,
-): Promise<string | undefined> {
-  const { plan, broken } = outcome;
-  // Shrinking would remove the setup, in which a reader looks for the misspelled name. A step of a round
-  // trip also fails without the steps before it, but then shows no bug.
-  const keepsPlan =
-    broken.verdict === 'not tested' || (broken.promise === 'lab expect' && selfTestName(plan) !== undefined);
-  const smallest = keepsPlan
-    ? outcome
-    : await shrink({ faults: noFaults, ...outcome }, runAndCheck, mayContinue);
-  return await reportOf(smallest.plan, broken, 'swarmlab run');
+  async #planText(
+    outcome: SeedOutcome & { readonly plan: Plan; readonly broken: PropertyFailure },
+    mayContinue: () => Promise<boolean>,
+  ): Promise<string | undefined> {
+    const { plan, broken } = outcome;
+    // Shrinking would remove the setup, in which a reader looks for the misspelled name. A step of a round
+    // trip also fails without the steps before it, but then shows no bug.
+    const keepsPlan =
+      broken.verdict === 'not tested' ||
+      (broken.promise === 'lab expect' && selfTestName(plan) !== undefined);
+    const smallest = keepsPlan
+      ? outcome
+      : await shrink({ faults: noFaults, ...outcome }, runAndCheck, mayContinue);
+    if (!keepsPlan) this.#shrunkPlans.set(outcome.seed, smallest.plan);
+    return await reportOf(smallest.plan, broken, 'swarmlab run');
+  }
 }

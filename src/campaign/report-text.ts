@@ -78,7 +78,8 @@ function section(heading: string, text: string): string {
   return `${heading}:\n\n${indented(text)}`;
 }
 
-function explained({ swarm }: Session, subject: string): string | undefined {
+/** What `lab explain` says about a subject, if it can say anything. */
+export function explained({ swarm }: Session, subject: string): string | undefined {
   try {
     return explanationText(explain(swarm.world, subject));
   } catch (error) {

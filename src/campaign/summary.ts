@@ -8,9 +8,10 @@ import { painter, print, printError } from '../io/output.ts';
 import { coveragePoints } from '../self-test/coverage.ts';
 import { exemptionCountsText } from '../self-test/self-test.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
+import type { FailedVerdict } from '../session/properties/failure.ts';
 import { counted, evidenceOf, evidenceText, gapLines, gapsOf, type PropertyEvidence } from './evidence.ts';
 import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './fault-counts.ts';
-import { Findings } from './findings.ts';
+import { type Finding, Findings } from './findings.ts';
 import { junitText, type Problem, type SeedOutcome } from './outcome.ts';
 import type { Subject } from './random-run.ts';
 import { compareSeeds, type RunRecord, seedsText } from './shard.ts';
@@ -34,11 +35,31 @@ export interface CampaignResult {
   readonly skipsShrinking?: boolean;
 }
 
+/** The content of the report, for other formats. */
+export interface CampaignSummary extends Pick<CampaignResult, 'outcomes' | 'problems' | 'run' | 'subject'> {
+  readonly verdict: 'held' | FailedVerdict;
+  /** Such as `98 passed, 2 failed`. */
+  readonly counts: string;
+  /** The seeds, the faults and the coverage, a line for each. */
+  readonly facts: readonly string[];
+  readonly properties: readonly PropertyEvidence[];
+  /** Failures other than those of properties, under their headings. A list may be empty. */
+  readonly lists: readonly (readonly [heading: string, lines: readonly string[]])[];
+  /** What the faults have left out; undefined if that is not known, as for generated swarms. */
+  readonly notTested: readonly string[] | undefined;
+  readonly findings: readonly Finding[];
+}
+
 /**
  * Prints the report, and writes it as JUnit XML if the flags ask for that.
+ * @param onSummary called with its content once it is printed
  * @returns the exit code
  */
-export async function printSummary(result: CampaignResult, { json, junit }: ReportFlags): Promise<number> {
+export async function printSummary(
+  result: CampaignResult,
+  { json, junit }: ReportFlags,
+  onSummary?: (summary: CampaignSummary) => Promise<void>,
+): Promise<number> {
   const { run, wall } = result;
   const outcomes = result.outcomes.toSorted((one, other) => compareSeeds(one.seed, other.seed));
   const failed = outcomes.filter(({ passed }) => !passed);
@@ -77,6 +98,23 @@ export async function printSummary(result: CampaignResult, { json, junit }: Repo
   const passed = untested === undefined ? outcomes.length - failed.length : 0;
   const events = sum(outcomes, ({ events }) => events);
   const time = sum(outcomes, ({ time }) => time);
+  const counts = [
+    `${passed} passed, ${failed.length} failed`,
+    ...(untested === undefined ? [] : [`${outcomes.length} not tested`]),
+    ...(result.problems.length > 0 ? ['INCOMPLETE'] : []),
+  ].join(', ');
+  const facts = [
+    ...faultLines(outcomes, faults),
+    ...(run?.file === undefined ? coverageLines(outcomes) : []),
+  ];
+  const lists: CampaignSummary['lists'] = [
+    ['Other failures', tally(failed.flatMap(({ broken }) => otherFailure(broken, properties)))],
+    [
+      'Commands that failed while the workload went on',
+      tally(outcomes.flatMap((each) => each.failedCommands ?? [])),
+    ],
+  ];
+  const notTested = inventory && gaps && gapLines(gaps, inventory);
   if (json === true) {
     const wallMilliseconds = wall === undefined ? undefined : Math.round(wall);
     const seeds = { seeds: outcomes.length, passed, failed: failed.map(({ seed }) => seed) };
@@ -85,33 +123,25 @@ export async function printSummary(result: CampaignResult, { json, junit }: Repo
   } else if (outcomes.length > 0) {
     await findings.print(outcomes, result.skipsShrinking ?? false);
     writeJunit();
-    const counts = [
-      `${passed} passed, ${failed.length} failed`,
-      ...(untested === undefined ? [] : [`${outcomes.length} not tested`]),
-      ...(result.problems.length > 0 ? ['INCOMPLETE'] : []),
-    ];
-    const painted = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts.join(', '));
+    const painted = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts);
     const speed =
       wall === undefined
         ? []
         : [`${(wall / 1000).toFixed(1)} s`, `${((outcomes.length * 1000) / wall).toFixed(1)} seeds a second`];
-    const facts = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
-    print(`${counted(outcomes.length, 'seed')}: ${painted} (${facts})`);
-    printFaults(outcomes, faults);
-    if (run?.file === undefined) printCoverage(outcomes);
+    const figures = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
+    print(`${counted(outcomes.length, 'seed')}: ${painted} (${figures})`);
+    for (const line of facts) print(line);
     printList('Properties', properties.map(evidenceText));
-    printList('Other failures', tally(failed.flatMap(({ broken }) => otherFailure(broken, properties))));
-    printList(
-      'Commands that failed while the workload went on',
-      tally(outcomes.flatMap((each) => each.failedCommands ?? [])),
-    );
-    if (inventory !== undefined && gaps !== undefined) printList('Not tested', gapLines(gaps, inventory));
+    for (const [heading, lines] of lists) printList(heading, lines);
+    printList('Not tested', notTested ?? []);
   }
   for (const { message } of problems) printError(message);
   for (const { property } of isPart ? properties.filter((each) => unreached(each).length > 0) : [])
     printError(
       `note: no seed of this shard satisfied ${JSON.stringify(property)}; \`swarmlab check merge\` gives its verdict`,
     );
+  const content = { outcomes, problems, verdict, counts, facts, properties, lists, notTested } as const;
+  await onSummary?.({ ...result, ...content, findings: findings.list(outcomes) });
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 
@@ -146,8 +176,7 @@ function otherFailure(
   return [broken.location ?? broken.promise];
 }
 
-function printFaults(outcomes: readonly SeedOutcome[], faults: FaultCounts): void {
-  print(`Seeds run: ${seedsText(outcomes.map(({ seed }) => seed))}`);
+function faultLines(outcomes: readonly SeedOutcome[], faults: FaultCounts): readonly string[] {
   const unrecorded = outcomes.filter((outcome) => outcome.faults === undefined).length;
   const faultless = outcomes.filter((outcome) => outcome.faults?.total === 0).length;
   const injected = [
@@ -155,15 +184,21 @@ function printFaults(outcomes: readonly SeedOutcome[], faults: FaultCounts): voi
     ...(faults.total > 0 && faultless > 0 ? [`none in ${counted(faultless, 'seed')}`] : []),
     ...(unrecorded > 0 ? [`not recorded for ${counted(unrecorded, 'seed')}`] : []),
   ];
-  print(`Faults injected: ${injected.join('; ')}`);
+  return [
+    `Seeds run: ${seedsText(outcomes.map(({ seed }) => seed))}`,
+    `Faults injected: ${injected.join('; ')}`,
+  ];
 }
 
-function printCoverage(outcomes: readonly SeedOutcome[]): void {
+function coverageLines(outcomes: readonly SeedOutcome[]): readonly string[] {
   const reached = new Set(outcomes.flatMap((outcome) => outcome.marks));
   const missed = coveragePoints.filter((point) => !reached.has(point));
-  if (missed.length > 0) print(`Coverage points that no seed reached: ${missed.join('; ')}`);
-  if (outcomes.some(({ exemptions }) => exemptions !== undefined))
-    print(exemptionCountsText(outcomes.flatMap(({ exemptions = [] }) => exemptions)));
+  return [
+    ...(missed.length > 0 ? [`Coverage points that no seed reached: ${missed.join('; ')}`] : []),
+    ...(outcomes.some(({ exemptions }) => exemptions !== undefined)
+      ? [exemptionCountsText(outcomes.flatMap(({ exemptions = [] }) => exemptions))]
+      : []),
+  ];
 }
 
 const maxListed = 20;
