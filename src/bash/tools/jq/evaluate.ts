@@ -26,8 +26,8 @@ export type Closure = (input: Item) => Iterable<Item>;
 export type JqFunction = (input: Item, args: readonly Closure[]) => Iterable<Item>;
 
 /**
- * In `yq`, `.[]` of a scalar is empty and `.[key]` of the wrong type is null, because the keys of a stack file are
- * optional and have several forms. Its items keep their paths, for `parent`.
+ * In `yq`, `.[]` of a scalar is empty, and `.[key]` of the wrong type and arithmetic on null are null, because the keys of
+ * a stack file are optional and have several forms. Its items keep their paths, for `parent`.
  */
 export type Dialect = 'jq' | 'yq';
 
@@ -250,9 +250,14 @@ export class Evaluator {
     } else if (/^(?:[-+*/%|]|\/\/)?=$/.test(operator)) yield* this.#assign(node, input, scope);
     else {
       for (const b of this.#values(right, input, scope)) {
-        for (const a of this.#values(left, input, scope)) yield { value: applyOperator(operator, a, b) };
+        for (const a of this.#values(left, input, scope)) yield { value: this.#apply(operator, a, b) };
       }
     }
+  }
+
+  #apply(operator: string, a: Json, b: Json): Json {
+    const isMissing = this.#dialect === 'yq' && (a === null || b === null) && '-*/%'.includes(operator);
+    return isMissing ? null : applyOperator(operator, a, b);
   }
 
   *#assign(
@@ -265,9 +270,12 @@ export class Evaluator {
       const deleted: JsonArray[] = [];
       let { value } = input;
       for (const path of pathsOf((item) => this.#run(left, item, scope), input.value)) {
-        const changed = change(getPath(value, path));
+        const old = getPath(value, path);
+        const changed = change(old);
+        const staysMissing =
+          this.#dialect === 'yq' && old === null && /^[-*/%]/.test(operator) && operator !== '//=';
         if (changed === undefined) deleted.push(path);
-        else value = setPath(value, path, changed);
+        else if (!staysMissing) value = setPath(value, path, changed);
       }
       return { value: deletePaths(value, deleted) };
     };
@@ -280,7 +288,7 @@ export class Evaluator {
     for (const given of this.#values(right, input, scope)) {
       if (operator === '=') yield update(() => given);
       else if (operator === '//=') yield update((old) => (isTruthy(old) ? old : given));
-      else yield update((old) => applyOperator(operator.slice(0, -1), old, given));
+      else yield update((old) => this.#apply(operator.slice(0, -1), old, given));
     }
   }
 }

@@ -100,7 +100,9 @@ export function compileFilter(call: ToolCall, source: string): (document: Json) 
     ['_depth/0', ({ path }) => [{ value: path?.length ?? 0 }]],
   ]);
   definitions ??= new Parser([ownFunctions, ...lenientFunctions].join('\n'), evaluator.names).definitions();
-  const program = parse(new Parser(source, [...evaluator.names, ...definitions.map(({ name }) => name)]));
+  const program = parse(
+    new Parser(withoutUnknownEscapes(source), [...evaluator.names, ...definitions.map(({ name }) => name)]),
+  );
   const filter = definitions.reduceRight<Filter>(
     (rest, definition) => ({ kind: 'define', definition, rest }),
     program,
@@ -109,6 +111,13 @@ export function compileFilter(call: ToolCall, source: string): (document: Json) 
     root = document;
     return [...evaluator.results(filter, document)];
   };
+}
+
+/** `"\."` is a dot. jq rejects it. */
+function withoutUnknownEscapes(source: string): string {
+  return source.replace(/\\(.)/gs, (sequence, character: string) =>
+    '"\\/bfnrtu('.includes(character) ? sequence : character,
+  );
 }
 
 function parse(parser: Parser): Filter {
