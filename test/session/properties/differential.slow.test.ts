@@ -92,6 +92,14 @@ function countRelapses({ states }: Timeline): number {
   return (states.at(-1)?.replies ?? []).filter((isGood, i, all) => !isGood && all[i - 1]).length;
 }
 
+/** Random plans seldom end while a health check is still starting. */
+const whileStarting = {
+  seed: '1',
+  behaviour: '--healthy-after 4s',
+  steps: [{ action: 'lab repair', gap: 2 }],
+  within: 2,
+};
+
 const seen = new Set<string>();
 
 test.each(Object.entries(conditions))(
@@ -152,9 +160,11 @@ test.each(Object.entries(conditions))(
         }
       },
     );
+    const entries = Object.entries(forms);
     await fc.assert(check, {
-      numRuns: 1 + Object.keys(forms).length,
+      numRuns: 1 + entries.length,
       endOnFailure: true,
+      examples: kind === 'running' ? entries.slice(0, 1).map((form) => [whileStarting, form]) : [],
     });
   },
 );
