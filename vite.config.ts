@@ -25,7 +25,7 @@ export default defineConfig({
         index: 'src/index.ts',
         testing: 'src/testing.ts',
         'raft/index': 'src/raft/index.ts',
-        'campaign/seed-program': 'src/campaign/seed-program.ts',
+        'cli/seed-program': 'src/cli/seed-program.ts',
         'io/just-bash-program': 'src/io/just-bash-program.ts',
         'serve/lab-client': 'src/serve/lab-client.ts',
       },

@@ -10,7 +10,7 @@ import { generateSelfTest, selfTestProperty } from '../self-test/self-test.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { withProperties } from '../session/properties/lines.ts';
 import type { FaultOptions } from './fault-options.ts';
-import { outcomeOf, outcomeOfRun, type SeedOutcome } from './outcome.ts';
+import { outcomeOf, outcomeOfRun, readOutcomes, type SeedOutcome } from './outcome.ts';
 import { runUnderFaults, type Subject } from './random-run.ts';
 import { runWithVariations } from './vary.ts';
 
@@ -22,12 +22,29 @@ export interface CampaignSpec {
   readonly invariants: boolean;
 }
 
-/** A few seeds of a campaign, with the files that its workload has read so far. */
-export interface Job {
-  readonly spec: CampaignSpec;
+/** A few runs of a campaign or of a tolerance search, with the files that its workload has read so far. */
+export interface Job<Spec = { readonly workload?: WorkloadSpec }> {
+  readonly spec: Spec;
   readonly files: FilesData;
-  readonly seeds: readonly string[];
+  /** Their names. In a campaign, a run is named by its seed. */
+  readonly runs: readonly string[];
 }
+
+/** How the outcomes of jobs come back from a queue. */
+export interface QueueResults<Outcome> {
+  /**
+   * @param text lines of JSON
+   * @throws if it is damaged
+   */
+  readonly read: (text: string) => readonly Outcome[];
+  /** What the user should do about runs without an outcome. */
+  readonly remedy: (runs: readonly string[]) => string;
+}
+
+export const seedResults: QueueResults<SeedOutcome> = {
+  read: (text) => readOutcomes(text, ''),
+  remedy: (seeds) => `run again with --seeds ${seeds}`,
+};
 
 export type SeedRunner = (seed: string) => Promise<SeedOutcome>;
 
@@ -59,13 +76,25 @@ export function generatedPlan(seed: string, properties: readonly string[] = []):
 }
 
 /** Runs a job away from the folder of its workload. */
-export async function runJob({ spec, files: data, seeds }: Job): Promise<readonly SeedOutcome[]> {
+export async function runJob({
+  spec,
+  files: data,
+  runs,
+}: Job<CampaignSpec>): Promise<readonly SeedOutcome[]> {
   const files = new WorkloadFiles(data);
-  const run = seedRunner(spec, files);
-  const outcomes: SeedOutcome[] = [];
-  for (const seed of seeds) {
+  return await runEach(runs, files, seedRunner(spec, files));
+}
+
+/** Marks the outcome of each run that has asked for a file which its job does not have. */
+export async function runEach<Outcome>(
+  runs: readonly string[],
+  files: WorkloadFiles,
+  run: (name: string) => Promise<Outcome>,
+): Promise<readonly Outcome[]> {
+  const outcomes: Outcome[] = [];
+  for (const name of runs) {
     files.isIncomplete = false;
-    const outcome = await run(seed);
+    const outcome = await run(name);
     outcomes.push(files.isIncomplete ? { ...outcome, lackedFiles: true } : outcome);
   }
   return outcomes;

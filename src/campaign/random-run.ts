@@ -9,18 +9,20 @@ import { type FaultWindow, type Round, randomRounds } from './fault-rounds.ts';
 import { afterWorkload, fromRounds, type Rounds } from './fault-source.ts';
 
 /** A test without its seed and its faults: what the runs of a campaign have in common. */
-export interface Subject extends Pick<Test, 'workload' | 'properties'> {
+export interface Subject
+  extends Pick<Test, 'workload' | 'properties'>,
+    Pick<CheckOptions, 'keepsGoing' | 'skipsRepair' | 'isOverdue'> {
   /** Checks the simulator's invariants too. Default: false. */
   readonly invariants?: boolean;
 }
 
 /** Another run may satisfy a `sometimes` property. */
 export function checkSubject(
-  { invariants = false, ...subject }: Subject,
+  { workload, properties, ...settings }: Subject,
   run: Pick<Test, 'seed' | 'faults'>,
   options: CheckOptions = {},
 ): Promise<CheckedRun> {
-  return checkTest({ ...subject, ...run }, { ...options, invariants, sharesSometimes: true });
+  return checkTest({ workload, properties, ...run }, { ...options, ...settings, sharesSometimes: true });
 }
 
 /**

@@ -1,4 +1,4 @@
-// Child processes that run the seeds of a campaign.
+// Child processes that run the jobs of a campaign or a tolerance search.
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -7,10 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../base/failure.ts';
 import { assert } from '../sim/assert.ts';
 import type { Job } from './job.ts';
-import type { SeedOutcome } from './outcome.ts';
 
-/** Next to this file in a checkout, and a separate entry point in the package. */
-const program = ['./seed-program.ts', './campaign/seed-program.js']
+/** A source file in a checkout, and a separate entry point in the package. */
+const program = ['../cli/seed-program.ts', './cli/seed-program.js']
   .map((path) => fileURLToPath(new URL(path, import.meta.url)))
   .find((path) => existsSync(path));
 
@@ -19,19 +18,19 @@ const program = ['./seed-program.ts', './campaign/seed-program.js']
  */
 const youngGeneration = '--max-semi-space-size=64';
 
-export type JobReply = { readonly outcomes: readonly SeedOutcome[] } | { readonly error: string };
+export type JobReply<Outcome> = { readonly outcomes: readonly Outcome[] } | { readonly error: string };
 
 /** Runs jobs one after the other. The child process starts with the first. */
-export class SeedProcess {
+export class SeedProcess<Outcome> {
   #child: ChildProcess | undefined;
   /** The jobs that the child has been sent and has not answered, oldest first. */
-  readonly #waiting: { readonly seeds: string; readonly settle: (reply: JobReply) => void }[] = [];
+  readonly #waiting: { readonly runs: string; readonly settle: (reply: JobReply<Outcome>) => void }[] = [];
 
   /** @throws ScenarioFailure if the job cannot run, or the process exits; the next job starts a new one */
-  async run(job: Job): Promise<readonly SeedOutcome[]> {
-    const reply = await new Promise<JobReply>((settle) => {
+  async run(job: Job): Promise<readonly Outcome[]> {
+    const reply = await new Promise<JobReply<Outcome>>((settle) => {
       this.#child ??= this.#start();
-      this.#waiting.push({ seeds: job.seeds.join(), settle });
+      this.#waiting.push({ runs: job.runs.join(), settle });
       // A send error means that the process has exited, which `exit` reports.
       this.#child.send(job, () => {});
     });
@@ -45,12 +44,12 @@ export class SeedProcess {
       execArgv: [...process.execArgv, youngGeneration],
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
-    child.on('message', (reply: JobReply) => this.#waiting.shift()?.settle(reply));
+    child.on('message', (reply: JobReply<Outcome>) => this.#waiting.shift()?.settle(reply));
     child.once('exit', (code, signal) => {
       if (this.#child !== child) return;
       this.#child = undefined;
-      for (const { seeds, settle } of this.#waiting.splice(0))
-        settle({ error: `the process of seed ${seeds} exited with ${signal ?? code}` });
+      for (const { runs, settle } of this.#waiting.splice(0))
+        settle({ error: `the process of seed ${runs} exited with ${signal ?? code}` });
     });
     return child;
   }

@@ -1,7 +1,6 @@
 // `swarmlab check` for a stack file or a real swarm: reads the files, runs the check and prints the report.
 
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -14,8 +13,8 @@ import { clusterFromFile } from '../io/swarm-file.ts';
 import { bytesOfText, textOfBytes } from '../model/bytes.ts';
 import { checkProperty } from '../session/conditions/parse.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../stack-check/check.ts';
-import { readEnvFile } from '../stack-check/env-file.ts';
 import { inSwarm } from '../stack-check/existing-swarm.ts';
+import { readBytes, settingsBeside, stackFileOf } from '../stack-check/files.ts';
 import { fixStack, fixSwarm } from '../stack-check/fixes/check-with-fixes.ts';
 import { fenced, fixesText, unifiedDiff } from '../stack-check/fixes/fix-report.ts';
 import type { ResultWithFixes } from '../stack-check/fixes/fixed-result.ts';
@@ -27,18 +26,8 @@ import { errorJunit, reportJunit } from '../stack-check/report/junit.ts';
 import { reportMarkdown } from '../stack-check/report/markdown.ts';
 import { closingText, findingsSummary, findingsText, type TextOptions } from '../stack-check/report/text.ts';
 import { type StackResult, verdictOf } from '../stack-check/result.ts';
-import { noSettings, readSettings, type Settings } from '../stack-check/settings.ts';
+import { readSettings, type Settings } from '../stack-check/settings.ts';
 import { showFinding } from '../stack-check/show.ts';
-import type { StackFile } from '../stack-check/stack-file.ts';
-import { defaultStackName } from '../stack-check/stack-name.ts';
-
-/** Recognizes a stack file by its extension, or else by a top-level `services` key. */
-export function isStackFile(file: string): boolean {
-  if (/\.(?:[cm]?[jt]sx?|json|sh|bash)$/.test(file)) return false;
-  if (/\.ya?ml$/i.test(file)) return true;
-  if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
-  return /^(?:"services"|'services'|services)\s*:/m.test(fileText(readFileSync(file)));
-}
 
 export interface StackFlags {
   readonly property?: readonly string[];
@@ -105,40 +94,6 @@ export async function stackCommand(file: string, flags: StackFlags): Promise<num
       fix: (result, settings) => fixStack(stack, result, { ...settings, ...swarm }),
     };
   });
-}
-
-function stackFileOf(file: string, text: string, { name, envFile = [] }: StackFlags): StackFile {
-  const exported = Object.entries(process.env).flatMap(([key, value]) =>
-    value === undefined ? [] : [[key, value] as const],
-  );
-  const env = envFile.reduce<ReadonlyMap<string, string>>(
-    (variables, path) => readEnvFile(readText(path, `--env-file ${path}`), path, variables),
-    new Map(exported),
-  );
-  if (name !== undefined && !/^[A-Za-z0-9][\w-]*$/.test(name))
-    throw new ScenarioFailure(`--name ${quoted(name)} is not a stack name: use letters, digits, - and _`);
-  return {
-    stack: name ?? defaultStackName(basename(file), basename(dirname(resolve(file))), { text, env }),
-    text,
-    env,
-  };
-}
-
-/** @param what names the file in an error message */
-function readText(path: string, what: string): string {
-  return fileText(readBytes(path, what));
-}
-
-function readBytes(path: string, what: string): Uint8Array {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    if (!(error instanceof Error && 'code' in error)) throw error;
-    const [, reason = error.message] = /^\w+: ([^,]*)/.exec(error.message) ?? [];
-    throw new ScenarioFailure(
-      `cannot read ${what}: ${error.code === 'EISDIR' ? 'it is a directory' : reason}`,
-    );
-  }
 }
 
 /**
@@ -267,8 +222,7 @@ function warnIgnored(condition: string, values: Readonly<Record<string, unknown>
 /** Merges the flags into the settings of the `swarmlab.yml` next to the file. */
 function settingsFor(file: string, { property = [], survive = [], swarm }: StackFlags): Settings {
   for (const line of property) checkProperty('--property', line);
-  const path = join(dirname(file), 'swarmlab.yml');
-  const saved = existsSync(path) ? readSettings(readText(path, path), path) : noSettings;
+  const saved = readSettings(...settingsBeside(file));
   if (swarm !== undefined) {
     const { managers, workers, labels } = saved;
     warnIgnored('with --swarm', {

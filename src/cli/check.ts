@@ -1,13 +1,12 @@
 // `swarmlab check`: picks the stack check or a campaign by the type of the file, and runs campaigns. A
 // campaign runs one seed after another, and reports each violated property with a shrunk counterexample.
 
-import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { oneOf } from '../base/validate.ts';
 import { type FaultOptions, parseDurationRange } from '../campaign/fault-options.ts';
 import { InOrder } from '../campaign/in-order.ts';
-import { seedRunner, subjectOf } from '../campaign/job.ts';
+import { seedResults, seedRunner, subjectOf } from '../campaign/job.ts';
 import { runLocally, type Work } from '../campaign/local.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
 import { Tally } from '../campaign/progress.ts';
@@ -17,7 +16,9 @@ import { printSummary, type ReportFlags } from '../campaign/summary.ts';
 import { faultKinds, isFaultKind } from '../faults/kinds.ts';
 import { Progress, print, printError } from '../io/output.ts';
 import { checkWritable } from '../io/session-file.ts';
-import { isStackFile, type StackFlags, stackCommand, swarmCommand } from './check-stack.ts';
+import { isStackFile } from '../stack-check/files.ts';
+import { type StackFlags, stackCommand, swarmCommand } from './check-stack.ts';
+import { createStopControl } from './stop.ts';
 
 export type { Shard } from '../campaign/shard.ts';
 
@@ -115,8 +116,8 @@ async function runCampaign(
   const run = seedRunner(spec, files);
   const reruns: Promise<void>[] = [];
   const work: Work = {
-    seeds: inOrder.handOut(time === undefined ? seeds : endlessSeeds(shard)),
-    jobOf: (some) => ({ spec, files: files.data, seeds: some }),
+    runs: inOrder.handOut(time === undefined ? seeds : endlessSeeds(shard)),
+    jobOf: (some) => ({ spec, files: files.data, runs: some }),
     onOutcome: (outcome) => {
       if (outcome.lackedFiles) reruns.push(run(outcome.seed).then(work.onOutcome));
       else inOrder.add(outcome);
@@ -134,7 +135,11 @@ async function runCampaign(
   try {
     if (flags.queue === undefined) await runLocally(work, { run, workers: flags.workers, timeLeft });
     else
-      await (await import('../campaign/queue/campaign.ts')).runOnQueue(flags.queue, { ...work, onMessage });
+      await (await import('../campaign/queue/campaign.ts')).runOnQueue(flags.queue, {
+        ...work,
+        ...seedResults,
+        onMessage,
+      });
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     problems.push(error.message);
@@ -175,38 +180,4 @@ async function runCampaign(
 
 function* endlessSeeds({ number, of }: Shard): Generator<string> {
   for (let seed = number; ; seed += of) yield String(seed);
-}
-
-/** The longest timeout that Node.js accepts, milliseconds: 24 days. */
-const maxTimeout = 2 ** 31 - 1;
-
-interface StopControl {
-  readonly signal: AbortSignal;
-  /** The process signal that interrupted the campaign, if any. */
-  readonly received: () => NodeJS.Signals | undefined;
-  readonly end: () => void;
-}
-
-/**
- * Stops a campaign after the seeds in progress: on SIGINT, on SIGTERM, or when the time is up.
- *
- * @param time wall-clock milliseconds
- */
-function createStopControl(time?: number): StopControl {
-  const stop = new AbortController();
-  let received: NodeJS.Signals | undefined;
-  const interrupt = (signal: NodeJS.Signals): void => {
-    received = signal;
-    stop.abort();
-  };
-  process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
-  const timer = time === undefined ? undefined : setTimeout(() => stop.abort(), Math.min(time, maxTimeout));
-  return {
-    signal: stop.signal,
-    received: () => received,
-    end: () => {
-      process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
-      clearTimeout(timer);
-    },
-  };
 }

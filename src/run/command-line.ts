@@ -9,18 +9,29 @@ export interface ReplayFlags {
   readonly property?: readonly string[];
   readonly faults?: string;
   readonly invariants?: boolean;
+  readonly keepGoing?: boolean;
+  /** False for `--no-repair`. */
+  readonly repair?: boolean;
+  /** These three only for a stack file or a real swarm. */
+  readonly swarm?: string | undefined;
+  readonly name?: string | undefined;
+  readonly envFile?: readonly string[] | undefined;
 }
 
-export function runCommandLine(
-  file: string,
-  { seed, cluster, property = [], faults, invariants }: ReplayFlags,
-): string {
+/** @param file absent for a real swarm without a stack file */
+export function runCommandLine(file: string | undefined, flags: ReplayFlags): string {
+  const { seed, cluster, property = [], faults, invariants, swarm, name, envFile = [] } = flags;
   return [
-    ...['swarmlab', 'run', file, '--seed', seed],
+    ...['swarmlab', 'run', ...(file === undefined ? [] : [file]), '--seed', seed],
+    ...(swarm === undefined ? [] : ['--swarm', swarm]),
+    ...(name === undefined ? [] : ['--name', name]),
+    ...envFile.flatMap((path) => ['--dotenv', path]),
     ...(cluster === undefined ? [] : ['--cluster', cluster]),
     ...property.flatMap((text) => ['--property', text]),
     ...(faults === undefined ? [] : ['--faults', faults]),
     ...(invariants === true ? ['--invariants'] : []),
+    ...(flags.keepGoing === true ? ['--keep-going'] : []),
+    ...(flags.repair === false ? ['--no-repair'] : []),
   ]
     .map(quoted)
     .join(' ');

@@ -13,6 +13,7 @@ import {
   errorLine,
   type Fill,
   firstSignalStatus,
+  mustStop,
   type Workload,
   type WorkloadIo,
 } from './workload.ts';
@@ -47,7 +48,7 @@ function typing(plan: Lines, session: Session, io: WorkloadIo, fill: Fill | unde
     location: () => undefined,
     run: async () => {
       try {
-        await typeLines(plan, session, terminals);
+        await typeLines(plan, session, terminals, io);
       } catch (error) {
         if (!(error instanceof ScenarioFailure)) throw error;
         return { exitCode: 1, message: error.message, wasStopped: true };
@@ -91,10 +92,15 @@ function hooksOf({ out, onFailure }: WorkloadIo): Pick<TerminalOptions, 'print' 
  *
  * @throws ScenarioFailure if a line cannot be run or does not end
  */
-export async function typeLines(plan: Lines, session: Session, terminals: Terminals): Promise<void> {
+export async function typeLines(
+  plan: Lines,
+  session: Session,
+  terminals: Terminals,
+  io: WorkloadIo = {},
+): Promise<void> {
   const end = plan.until === undefined ? maxPlanTime : parseDuration(plan.until);
   const { properties } = session;
-  const mayContinue = () => !properties.hasFailed;
+  const mayContinue = () => !mustStop(session, io);
   for (const { at, on, type } of timedLines(plan, session.swarm.machines[0]?.name ?? '')) {
     if (at > end) break;
     await terminals.advance(at, mayContinue);

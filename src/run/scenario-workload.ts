@@ -5,7 +5,7 @@ import { storyText } from '../observe/story-text.ts';
 import { ScenarioRecorder } from '../session/plan/scenario-recorder.ts';
 import { isSimulatorError } from '../session/simulator-error.ts';
 import { failureText, limitsOf, playScenario } from './scenario.ts';
-import type { Workload } from './workload.ts';
+import { mustStop, type Workload } from './workload.ts';
 
 /** Ends the script once a property is violated. */
 class Violation extends Error {}
@@ -21,16 +21,17 @@ export function scenarioWorkload(
   const limits = limitsOf(scenario);
   return {
     setup: { cluster: scenario.cluster, fresh: false },
-    start: (session, { out }) => ({
+    start: (session, io) => ({
       location: () => locate(undefined),
       run: () => {
-        const { swarm, properties, history, faults } = session;
+        const { swarm, history, faults } = session;
+        const { out } = io;
         if (out !== undefined) session.listen((line) => out(`${storyText(line, (_, text) => text)}\n`));
         let isRunning = true;
         const recorder = new ScenarioRecorder(swarm.world, history, () => !isRunning || faults.isActing);
         swarm.watch({
           handled: () => {
-            if (isRunning && properties.hasFailed && !faults.isActing) throw new Violation();
+            if (isRunning && mustStop(session, io) && !faults.isActing) throw new Violation();
           },
         });
         try {
@@ -39,7 +40,7 @@ export function scenarioWorkload(
           return undefined;
         } catch (error) {
           if (isSimulatorError(error)) throw error;
-          if (properties.hasFailed) return undefined;
+          if (mustStop(session, io)) return undefined;
           const location = locate(error instanceof Error ? error.stack : undefined);
           return { exitCode: 1, message: failureText(error, swarm), location, wasStopped: true };
         } finally {

@@ -24,6 +24,7 @@ import {
   errorLine,
   type Fill,
   firstSignalStatus,
+  mustStop,
   type Workload,
   type WorkloadFailure,
   type WorkloadIo,
@@ -135,7 +136,7 @@ class ScriptExecution implements Execution {
       return runShellToExit(shell, () => runMainScript(shell, text, session));
     });
     try {
-      drive(session, system, this.#tools, main);
+      drive(session, system, this.#tools, main, this.#io);
     } catch (error) {
       return { exitCode: 1, message: limitText(error, session), wasStopped: true };
     }
@@ -180,7 +181,7 @@ function nameOf(file: string): string {
 }
 
 /** Advances virtual time as fast as possible, until `main` has ended and no other process is runnable. */
-function drive(session: Session, system: LabSystem, tools: Tools, main: Process): void {
+function drive(session: Session, system: LabSystem, tools: Tools, main: Process, io: WorkloadIo): void {
   let lastActiveAt = 0;
   let commandsAtPause = 0;
   let lastChange = { version: 0, at: 0, commands: 0 };
@@ -207,7 +208,7 @@ function drive(session: Session, system: LabSystem, tools: Tools, main: Process)
       lastActiveAt = now;
       continue;
     }
-    if (main.status !== undefined || session.properties.hasFailed) return;
+    if (main.status !== undefined || mustStop(session, io)) return;
     // A step skips cancelled events. It must not skip past the current microsecond, whose end `lab wait to`
     // may be waiting for.
     if ((session.swarm.world.nextAt ?? timeLimit) <= now && now < timeLimit) session.fibers.step(now);

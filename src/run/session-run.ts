@@ -15,7 +15,7 @@ import { runTest, type Test, type TestOptions } from './test.ts';
 
 export interface ScriptOptions
   extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onStart' | 'onPlan'>,
-    Pick<TestOptions, 'onSession' | 'sharesSometimes'> {
+    Pick<TestOptions, 'onSession' | 'sharesSometimes' | 'keepsGoing' | 'skipsRepair'> {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** The subject to explain once the run has ended. */

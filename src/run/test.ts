@@ -23,6 +23,8 @@ export interface TestOptions
   extends WorkloadIo,
     FinishOptions,
     Pick<SessionOptions, 'invariants' | 'trace' | 'onStart'> {
+  /** Every property gets its verdict, also after another is violated or the workload has failed. Default: false. */
+  readonly keepsGoing?: boolean;
   /** Called before the workload starts. */
   readonly onSession?: (session: Session) => void;
 }
@@ -49,6 +51,8 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     { ...setup, fresh: setup.fresh || replacesWorld, seed: workload.seed ?? test.seed },
     { ...options, faults, keepsSeed: faults !== undefined && workload.seed === undefined },
   );
+  const { keepsGoing = false } = options;
+  session.properties.keepsGoing = keepsGoing;
   options.onSession?.(session);
   const parsed = properties.map((each) => (typeof each === 'string' ? parseProperty(each) : each));
   const stateAll = (): void => {
@@ -65,10 +69,10 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
   try {
     failure = await execution.run();
     workloadEnd = now();
-    if (failure === undefined) session.faults.finish();
+    if (failure === undefined || keepsGoing) session.faults.finish();
     // A replay evaluates the properties again.
     planEnd = now();
-    if (failure === undefined || failure.isComplete) session.properties.finish(options);
+    if (failure === undefined || failure.isComplete || keepsGoing) session.properties.finish(options);
   } catch (thrown) {
     error = thrown;
   }

@@ -24,6 +24,13 @@ export interface WorkloadIo {
   readonly onFailure?: (failure: CommandError) => void;
   /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
   readonly skipsLab?: (args: readonly string[]) => boolean;
+  /** Abandons the workload once it is true, as when a command waits for ever because of a fault that lasts. */
+  readonly isOverdue?: (session: Session) => boolean;
+}
+
+/** Whether a workload has to end before its last line. */
+export function mustStop(session: Session, { isOverdue }: WorkloadIo): boolean {
+  return session.properties.endsRun || isOverdue?.(session) === true;
 }
 
 export interface CommandError {

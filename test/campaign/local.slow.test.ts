@@ -18,8 +18,8 @@ const spec = {
   ...defaults,
   workload: { kind: 'script', file: 'a.sh', text: 'lab cluster --managers 1 --workers 1' },
 } as const;
-const jobOf = (seeds: readonly string[]) => ({ spec, files: noFiles, seeds });
-const work = { seeds: ['1', '2', '3', '4', '5'], jobOf, stop: new AbortController().signal };
+const jobOf = (seeds: readonly string[]) => ({ spec, files: noFiles, runs: seeds });
+const work = { runs: ['1', '2', '3', '4', '5'], jobOf, stop: new AbortController().signal };
 const notHere = () => Promise.reject(new Error('a seed ran in this process'));
 
 test('the seeds whose processes are killed are named, and the others have their outcomes', async () => {
@@ -45,7 +45,7 @@ test.each([
     return outcome ?? notHere();
   };
   await runLocally({ ...work, onOutcome: ({ seed }) => all.push(seed) }, { run, timeLeft: () => left });
-  expect(all.sort()).toEqual(work.seeds);
+  expect(all.sort()).toEqual(work.runs);
   expect(here.length).toBeLessThanOrEqual(most);
   expect(here.length === 5).toBe(most === 5);
 });

@@ -137,7 +137,7 @@ sleep 5
 docker node ls || cat rare*`;
   const faults = { kinds: ['crash'], duration: '1m' } as const;
   const { spec, files, run } = await prepare('reads.sh', text, { faults });
-  const job = () => JSON.parse(JSON.stringify({ spec, files: files.data, seeds: ['1', '2', '3'] }));
+  const job = () => JSON.parse(JSON.stringify({ spec, files: files.data, runs: ['1', '2', '3'] }));
   expect(files.data.texts.map(([path]) => path)).toEqual(['/shop.yml']);
   expect((await runJob(job())).some(({ lackedFiles }) => lackedFiles)).toBe(true);
   const local = [await run('1'), await run('2'), await run('3')];

@@ -1,4 +1,4 @@
-// Runs a campaign through a Redis queue, from which `swarmlab worker` takes its shards.
+// Runs a campaign or a tolerance search through a Redis queue, from which `swarmlab worker` takes its shards.
 
 import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
@@ -6,9 +6,9 @@ import { setTimeout } from 'node:timers/promises';
 import type { Queue, QueueEvents } from 'bullmq';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
-import type { Job } from '../job.ts';
+import type { Job, QueueResults } from '../job.ts';
 import type { Work } from '../local.ts';
-import { readOutcomes, type SeedOutcome } from '../outcome.ts';
+import type { SeedOutcome } from '../outcome.ts';
 import { aborted, type Link, type LinkOptions, openLink, queueName, releasesAt } from './link.ts';
 
 /**
@@ -31,7 +31,10 @@ const maxEvents = 1_000;
 const resubmitInterval = 60_000;
 
 /** A stopped campaign removes the shards that no worker has started. */
-export interface Campaign extends Work, Omit<LinkOptions, 'stop'> {
+export interface Campaign<Outcome = SeedOutcome>
+  extends Work<Outcome>,
+    QueueResults<Outcome>,
+    Omit<LinkOptions, 'stop'> {
   /** Gets messages about the state of the queue. */
   readonly onMessage: (text: string) => void;
   /** How long a stopped campaign waits for the shards in progress, milliseconds. Default: 10 seconds. */
@@ -42,7 +45,7 @@ export interface Campaign extends Work, Omit<LinkOptions, 'stop'> {
  * Runs seeds on the workers of a queue.
  * @throws ScenarioFailure when some of them have no outcome
  */
-export async function runOnQueue(address: string, campaign: Campaign): Promise<void> {
+export async function runOnQueue<Outcome>(address: string, campaign: Campaign<Outcome>): Promise<void> {
   const link = await openLink(address, campaign.onMessage, campaign);
   try {
     await new QueuedCampaign(link, campaign).run();
@@ -65,9 +68,9 @@ async function checkWorkers(link: Link, onMessage: (text: string) => void): Prom
   );
 }
 
-class QueuedCampaign {
+class QueuedCampaign<Outcome> {
   readonly #link: Link;
-  readonly #campaign: Campaign;
+  readonly #campaign: Campaign<Outcome>;
   readonly #queue: Queue<Job, string>;
   readonly #shards: Iterator<readonly string[]>;
   /** The shards that wait or are in progress, by job ID. */
@@ -85,10 +88,10 @@ class QueuedCampaign {
   #isOver = false;
   #events: QueueEvents | undefined;
 
-  constructor(link: Link, campaign: Campaign) {
+  constructor(link: Link, campaign: Campaign<Outcome>) {
     this.#link = link;
     this.#campaign = campaign;
-    this.#shards = shardsOf(campaign.seeds);
+    this.#shards = shardsOf(campaign.runs);
     this.#queue = new link.bullmq.Queue<Job, string>(queueName, {
       ...link.settings,
       // The events have the outcomes, and a campaign that was killed leaves nothing.
@@ -163,11 +166,11 @@ class QueuedCampaign {
     // The job may belong to another campaign, or may have run twice.
     if (job === undefined) return;
     this.#pending.delete(id);
-    const outcomes = outcomesIn(text);
-    const lost = job.seeds.filter((seed) => !outcomes.some((outcome) => outcome.seed === seed));
+    const outcomes = outcomesIn(text, this.#campaign);
+    const lost = job.runs.slice(outcomes.length);
     outcomes.forEach(this.#campaign.onOutcome);
     if (lost.length === 0) return;
-    this.#errors.push(`${this.#link.place}: ${reason}: run again with --seeds ${lost}`);
+    this.#errors.push(`${this.#link.place}: ${reason}: ${this.#campaign.remedy(lost)}`);
   }
 
   get #hasRoom(): boolean {
@@ -210,9 +213,9 @@ class QueuedCampaign {
 }
 
 /** None if the text is damaged. */
-function outcomesIn(text: string): readonly SeedOutcome[] {
+function outcomesIn<Outcome>(text: string, { read }: QueueResults<Outcome>): readonly Outcome[] {
   try {
-    return readOutcomes(text, '');
+    return read(text);
   } catch {
     return [];
   }

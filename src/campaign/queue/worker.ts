@@ -64,10 +64,10 @@ async function takeShards(
   { workers, stop, onReady }: WorkerOptions,
 ): Promise<void> {
   // Seeds run in other processes, so that this one can always renew its locks.
-  const processes = Array.from({ length: workers }, () => new SeedProcess());
+  const processes = Array.from({ length: workers }, () => new SeedProcess<unknown>());
   const free = [...processes];
   /** A process keeps the modules that it has loaded, so it runs only one version of one scenario. */
-  const scenarios = new Map<SeedProcess, string>();
+  const scenarios = new Map<SeedProcess<unknown>, string>();
   const run = async ({ data: job }: { readonly data: Job }): Promise<string> => {
     const { workload } = job.spec;
     if (workload?.kind === 'scenario') requireOwnScenario(workload);

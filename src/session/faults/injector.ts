@@ -119,7 +119,7 @@ export class FaultInjector {
     if (this.#source === undefined) return;
     properties.endTornDown();
     this.begin(false);
-    while (this.isRunning && !properties.hasFailed) fibers.step(Number.POSITIVE_INFINITY);
+    while (this.isRunning && !properties.endsRun) fibers.step(Number.POSITIVE_INFINITY);
   }
 
   /**

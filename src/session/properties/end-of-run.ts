@@ -50,17 +50,20 @@ export class EndOfRun {
    *
    * @returns the first moment at which all properties were met
    */
-  run(): RunPosition | undefined {
-    const eventually = this.#stated.filter(({ property }) => property.operator === 'eventually');
+  run(skipsRepair: boolean): RunPosition | undefined {
+    const eventually = this.#stated.filter(
+      ({ property, monitor }) => property.operator === 'eventually' && !monitor.hasFailed,
+    );
     if (eventually.length > 0) {
       // Without a fault there is nothing to wait for, and the wait would add to the `within` of `eventually`.
-      if (this.#active().length > 0 && hasFaults(this.#session.swarm)) this.#awaitEffects(() => {});
-      if (this.#session.properties.hasFailed) return undefined;
+      if (!skipsRepair && this.#active().length > 0 && hasFaults(this.#session.swarm))
+        this.#awaitEffects(() => {});
+      if (this.#session.properties.endsRun) return undefined;
       const { now, handled } = this.#session.swarm.world;
       const { time = now, events = handled } = this.#allMetAt ?? {};
       this.#uncounted = { time: now - time, events: handled - events };
       this.#allMetAt = undefined;
-      this.#repair();
+      if (!skipsRepair) this.#repair();
       for (const { monitor } of eventually) monitor.start();
       this.#awaitSettling(eventually);
     }
@@ -112,7 +115,7 @@ export class EndOfRun {
       const isSettled =
         isFinal || (quiescence.isReached() && (monitor.probe.measurement?.isCurrent() ?? true));
       const since = monitor.metSince;
-      if (since === undefined) return false;
+      if (since === undefined) return monitor.hasFailed;
       const isEndless =
         swarm.world.now - since >= eventuallyHorizon && quiescence.withoutProgressFor >= effectHorizon;
       if (isSettled || isEndless) monitor.stop();
@@ -123,7 +126,7 @@ export class EndOfRun {
   #simulateUntilEach<T>(items: readonly T[], isDone: (item: T) => boolean): void {
     const { properties, fibers, swarm } = this.#session;
     const open = new Set(items);
-    while (!properties.hasFailed) {
+    while (!properties.endsRun) {
       if (this.#allMetAt === undefined && this.#stated.every(({ monitor }) => isMet(monitor)))
         this.#allMetAt = positionOf(swarm.world);
       for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#session);

@@ -46,6 +46,10 @@ export class Monitor {
     return this.#startedAt !== undefined;
   }
 
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
   /** When the property last became met; undefined while it is not. */
   get metSince(): number | undefined {
     return this.#metSince;

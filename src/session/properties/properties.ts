@@ -33,6 +33,8 @@ export interface StatedProperty {
 export interface FinishOptions {
   /** A `sometimes` property that was never true is no failure, because another run may satisfy it. Default: false. */
   readonly sharesSometimes?: boolean;
+  /** `eventually` properties must come true while the faults stay in force. Default: false. */
+  readonly skipsRepair?: boolean;
 }
 
 /** Defaults of `within`. A swarm of healthy services stays inside them when it loses a machine. */
@@ -55,6 +57,8 @@ export class Properties {
   readonly #abandoned = new Map<string, PropertyFailure>();
   readonly #failures: PropertyFailure[] = [];
   #end: RunPosition | undefined;
+  /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
+  keepsGoing = false;
 
   constructor(session: Session) {
     this.#session = session;
@@ -73,6 +77,19 @@ export class Properties {
 
   get hasFailed(): boolean {
     return this.#failures.length > 0;
+  }
+
+  /** Whether the violations so far end the run. */
+  get endsRun(): boolean {
+    return this.hasFailed && (!this.keepsGoing || this.#stated.every(({ monitor }) => monitor.hasFailed));
+  }
+
+  /** The properties that are still to get their verdicts. */
+  get inForce(): readonly StatedProperty[] {
+    return this.#stated.filter(
+      ({ monitor, property }) =>
+        monitor.isActive || (property.operator === 'eventually' && !monitor.hasFailed),
+    );
   }
 
   get isEmpty(): boolean {
@@ -170,8 +187,7 @@ export class Properties {
 
   /** Notes that a fault has hit the swarm while the current properties apply. */
   noteFault(): void {
-    for (const { monitor, property } of this.#stated)
-      if (monitor.isActive || property.operator === 'eventually') monitor.result.sawFault = true;
+    for (const { monitor } of this.inForce) monitor.result.sawFault = true;
   }
 
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
@@ -181,13 +197,13 @@ export class Properties {
   }
 
   /** Gives every property its verdict after the last command. Lets virtual time pass as needed. */
-  finish({ sharesSometimes = false }: FinishOptions = {}): void {
+  finish({ sharesSometimes = false, skipsRepair = false }: FinishOptions = {}): void {
     this.#sample();
-    if (this.hasFailed) return;
+    if (this.endsRun) return;
     for (const failure of this.#abandoned.values()) this.#fail(failure);
     for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
-    const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#session).run();
-    if (this.hasFailed) return;
+    const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#session).run(skipsRepair);
+    if (this.endsRun) return;
     for (const each of this.#stated) this.#close(each);
     if (!sharesSometimes) for (const fail of this.#unmet) fail();
     if (this.hasFailed) return;

@@ -9,7 +9,7 @@ import { QueueEvents, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { release } from '../../../src/base/release.ts';
-import { type CampaignSpec, runJob } from '../../../src/campaign/job.ts';
+import { type CampaignSpec, runJob, seedResults } from '../../../src/campaign/job.ts';
 import type { SeedOutcome } from '../../../src/campaign/outcome.ts';
 import { type Campaign, runOnQueue } from '../../../src/campaign/queue/campaign.ts';
 import { runWorker } from '../../../src/campaign/queue/worker.ts';
@@ -20,7 +20,7 @@ import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 
 const drawn = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => String(from + i));
 
-const jobOf = (spec: CampaignSpec) => (seeds: readonly string[]) => ({ spec, files: noFiles, seeds });
+const jobOf = (spec: CampaignSpec) => (seeds: readonly string[]) => ({ spec, files: noFiles, runs: seeds });
 
 const locally = (seeds: readonly string[], spec = defaults) => runJob(jobOf(spec)(seeds));
 
@@ -50,7 +50,8 @@ describe.skipIf(!hasRedis)('a queue', () => {
     const outcomes: SeedOutcome[] = [];
     const said: string[] = [];
     const trouble = await runOnQueue(redis.address, {
-      seeds,
+      ...seedResults,
+      runs: seeds,
       jobOf: jobOf(defaults),
       onMessage: (text) => said.push(text),
       stop: new AbortController().signal,
@@ -238,7 +239,8 @@ describe.skipIf(!hasRedis)('a queue', () => {
       const said: string[] = [];
       const say = (text: string) => said.push(text);
       await runOnQueue(`${redis.address}/${database}`, {
-        seeds: [],
+        ...seedResults,
+        runs: [],
         jobOf: jobOf(defaults),
         onOutcome: () => {},
         onMessage: say,

@@ -1,11 +1,11 @@
-// The entry point of the child processes of `seed-process.ts`: runs each job that it is sent, in order.
+// The entry point of the child processes of `campaign/seed-process.ts`: runs each job that it is sent, in order.
 
 import process from 'node:process';
 import { ScenarioFailure } from '../base/failure.ts';
-import { type Job, runJob } from './job.ts';
-import type { JobReply } from './seed-process.ts';
+import { type CampaignSpec, type Job, runJob } from '../campaign/job.ts';
+import type { JobReply } from '../campaign/seed-process.ts';
 
-async function replyTo(job: Job): Promise<JobReply> {
+async function replyTo(job: Job<CampaignSpec>): Promise<JobReply<unknown>> {
   try {
     return { outcomes: await runJob(job) };
   } catch (error) {
@@ -15,7 +15,7 @@ async function replyTo(job: Job): Promise<JobReply> {
 }
 
 let previous = Promise.resolve();
-process.on('message', (job: Job) => {
+process.on('message', (job: Job<CampaignSpec>) => {
   previous = previous.then(async () => {
     const reply = await replyTo(job);
     // The parent process may be gone.

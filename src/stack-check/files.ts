@@ -1,0 +1,68 @@
+// Reads a user's stack file, its variables and its settings from the disk.
+
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import process from 'node:process';
+import { ScenarioFailure } from '../base/failure.ts';
+import { fileText } from '../base/file-text.ts';
+import { quoted } from '../base/shell-words.ts';
+import { readEnvFile } from './env-file.ts';
+import type { StackFile } from './stack-file.ts';
+import { defaultStackName } from './stack-name.ts';
+
+export interface StackOptions {
+  /** The file of docker output that describes a real swarm. */
+  readonly swarm?: string | undefined;
+  /** The name of the stack. */
+  readonly name?: string | undefined;
+  /** Files with the values of variables. */
+  readonly envFile?: readonly string[] | undefined;
+}
+
+/** Recognizes a stack file by its extension, or else by a top-level `services` key. */
+export function isStackFile(file: string): boolean {
+  if (/\.(?:[cm]?[jt]sx?|json|sh|bash)$/.test(file)) return false;
+  if (/\.ya?ml$/i.test(file)) return true;
+  if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
+  return /^(?:"services"|'services'|services)\s*:/m.test(fileText(readFileSync(file)));
+}
+
+/** The text and the path of the `swarmlab.yml` next to a file. The text is empty if there is none. */
+export function settingsBeside(file: string): readonly [text: string, path: string] {
+  const path = join(dirname(file), 'swarmlab.yml');
+  return [existsSync(path) ? readText(path, path) : '', path];
+}
+
+export function stackFileOf(file: string, text: string, { name, envFile = [] }: StackOptions): StackFile {
+  const exported = Object.entries(process.env).flatMap(([key, value]) =>
+    value === undefined ? [] : [[key, value] as const],
+  );
+  const env = envFile.reduce<ReadonlyMap<string, string>>(
+    (variables, path) => readEnvFile(readText(path, `--env-file ${path}`), path, variables),
+    new Map(exported),
+  );
+  if (name !== undefined && !/^[A-Za-z0-9][\w-]*$/.test(name))
+    throw new ScenarioFailure(`--name ${quoted(name)} is not a stack name: use letters, digits, - and _`);
+  return {
+    stack: name ?? defaultStackName(basename(file), basename(dirname(resolve(file))), { text, env }),
+    text,
+    env,
+  };
+}
+
+/** @param what names the file in an error message */
+function readText(path: string, what: string): string {
+  return fileText(readBytes(path, what));
+}
+
+export function readBytes(path: string, what: string): Uint8Array {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    if (!(error instanceof Error && 'code' in error)) throw error;
+    const [, reason = error.message] = /^\w+: ([^,]*)/.exec(error.message) ?? [];
+    throw new ScenarioFailure(
+      `cannot read ${what}: ${error.code === 'EISDIR' ? 'it is a directory' : reason}`,
+    );
+  }
+}
