@@ -13,6 +13,8 @@ started=()
 export CI=true
 # The tests use the build that `step_install` makes.
 export TEST_DIST=true
+# The browser tests need a third less CPU time than with the whole browser.
+export CHROMIUM=${CHROMIUM:-/usr/bin/chromium-headless-shell}
 export npm_config_audit=false npm_config_fund=false npm_config_update_notifier=false
 
 swarmlab() { node --max-semi-space-size=64 "$checkout/dist/cli.js" "$@"; }
@@ -37,7 +39,8 @@ step_programs() {
   command -v script >/dev/null || missing+=(bsdutils)
   command -v column >/dev/null || missing+=(bsdextrautils)
   command -v envsubst >/dev/null || missing+=(gettext-base)
-  for program in chromium redis-server jq gawk; do
+  [ -x "$CHROMIUM" ] || missing+=(chromium-headless-shell)
+  for program in redis-server jq gawk; do
     command -v "$program" >/dev/null || missing+=("$program")
   done
   if ((${#missing[@]} == 0)); then return; fi

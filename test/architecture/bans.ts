@@ -97,7 +97,8 @@ const exactMath = ['abs', 'ceil', 'clz32', 'floor', 'fround', 'imul', 'max', 'mi
 /** Matches a global name, but not a property or an object key. A colon after `? name` belongs to a conditional. */
 function bare(words: readonly string[]): RegExp {
   const word = `(?<![\\w$#])(?<!(?<!\\.\\.)\\.)(?:${words.join('|')})(?![\\w$])`;
-  return new RegExp(`${word}(?!\\s*\\??\\s*:)|(?<=\\?\\s*)${word}`, 'g');
+  // The first lookahead spares the slow lookbehinds at all other positions.
+  return new RegExp(`(?=${words.join('|')})(?:${word}(?!\\s*\\??\\s*:)|(?<=\\?\\s*)${word})`, 'g');
 }
 
 const bans: readonly (readonly [pattern: RegExp, why: string])[] = [

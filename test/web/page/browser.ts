@@ -8,8 +8,8 @@ import { delimiter, extname, join } from 'node:path';
 export function findChromium(): string | undefined {
   const named = process.env.CHROMIUM;
   const folders = (process.env.PATH ?? '').split(delimiter);
-  const candidates = ['chromium', 'chromium-browser', 'google-chrome'].flatMap((name) =>
-    folders.map((folder) => join(folder, name)),
+  const candidates = ['chromium', 'chromium-browser', 'google-chrome', 'chromium-headless-shell'].flatMap(
+    (name) => folders.map((folder) => join(folder, name)),
   );
   return [...(named === undefined ? [] : [named]), ...candidates].find((path) => {
     try {

@@ -50,7 +50,11 @@ export function describePage(
 
     beforeAll(async () => {
       ({ address, server } = await serveFolder(folder));
-      browser = await chromium.launch({ ...(executablePath !== undefined && { executablePath }) });
+      browser = await chromium.launch({
+        // Without a graphics card, emulating one costs more than drawing in software.
+        args: ['--disable-gpu', '--disable-software-rasterizer'],
+        ...(executablePath !== undefined && { executablePath }),
+      });
     }, 120_000);
 
     afterEach(async () => {
