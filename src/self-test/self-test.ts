@@ -84,7 +84,7 @@ export function selfTestName({ lines }: Plan): string | undefined {
 /** @param applied the names of the exemptions that each seed needed */
 export function exemptionCountsText(applied: readonly string[]): string {
   const counts = [...new Set(applied)]
-    .sort()
+    .sort((a, b) => (a < b ? -1 : 1))
     .map((name) => `${name} ${applied.filter((other) => other === name).length}`);
   return `Seeds that needed an exemption: ${counts.join('; ') || 'none'}`;
 }
