@@ -33,26 +33,22 @@ export interface Route {
 }
 
 export function json(value: unknown, status = 200): Reply {
-  return { status, type: 'application/json', body: `${encodeJson(value)}\n` };
+  return encodedJson(encodeJson(value), status);
 }
 
 /** A JSON reply encoded with the schema of an API type. */
 export function typedJson<T>(type: Schema<T>, value: NoInfer<T>, status = 200): Reply {
-  return { status, type: 'application/json', body: `${encodeAs(type, value)}\n` };
+  return encodedJson(encodeAs(type, value), status);
 }
 
-/** Like `typedJson` for a list that may be long: each item is converted and encoded before the next. */
-export function typedJsonList<Item, T>(
-  type: Schema<T>,
-  items: readonly Item[],
-  convert: (item: Item) => NoInfer<T>,
-): Reply {
-  return jsonList(items.map((item) => encodeAs(type, convert(item))));
+/** A reply with JSON that is already encoded. */
+export function encodedJson(text: string, status = 200): Reply {
+  return { status, type: 'application/json', body: `${text}\n` };
 }
 
-/** A JSON reply with a list of items that are already encoded. */
-export function jsonList(encoded: readonly string[]): Reply {
-  return { status: 200, type: 'application/json', body: `[${encoded.join(',')}]\n` };
+/** A reply with a list of items that are already encoded. */
+export function jsonList(items: readonly string[]): Reply {
+  return encodedJson(`[${items.join(',')}]`);
 }
 
 export function empty(status = 200): Reply {

@@ -16,10 +16,11 @@ import {
   valuesFor,
 } from '../filters.ts';
 import { encodeAs } from '../json.ts';
+import { cachedJson } from '../json-cache.ts';
 import { find } from '../lookup.ts';
 import { type Engine, mutate, queryTables, requireManager, type Tables } from '../node.ts';
 import { boolParameter, parseVersion } from '../query.ts';
-import { empty, jsonList, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
+import { empty, encodedJson, jsonList, type Reply, type Route, type RouteCall } from '../route.ts';
 import { fromNodeSpec, toNode } from '../wire/node.ts';
 import { toTlsInfo } from '../wire/tls.ts';
 
@@ -35,30 +36,18 @@ export function findNode(key: string, nodes: readonly Node[]): Node {
   return find('node', key, nodes, ({ description }) => description?.hostname);
 }
 
-/** Returns a converter to API nodes. All nodes share the swarm's TLS info, which is computed once. */
-function nodeConverter(engine: Engine, { cluster, managers }: Tables): (node: Node) => api.Node {
-  const tlsInfo = toTlsInfo(cluster[0]?.rootCaDigest ?? '');
+/** Returns an encoder of nodes. All nodes share the swarm's TLS info, which is computed at most once. */
+function nodeEncoder(engine: Engine, { cluster, managers }: Tables): (record: Node) => string {
+  const rootCa = cluster[0]?.rootCaDigest ?? '';
+  const epoch = engine.epoch();
   const views = new Map(managers);
-  return (node) => toNode(node, views.get(node.id), tlsInfo, engine.epoch());
-}
-
-/**
- * The JSON of each node record, with the other inputs that it was made from. Nodes are large and rarely change,
- * and a command that waits for a service lists them at every poll.
- */
-const encodedNodes = new WeakMap<Node, { readonly inputs: string; readonly json: string }>();
-
-function nodeEncoder(engine: Engine, tables: Tables): (record: Node) => string {
-  const views = new Map(tables.managers);
-  let convert: ((node: Node) => api.Node) | undefined;
+  let tlsInfo: api.TlsInfo | undefined;
   return (record) => {
-    const inputs = JSON.stringify([engine.epoch(), tables.cluster[0]?.rootCaDigest, views.get(record.id)]);
-    const known = encodedNodes.get(record);
-    if (known?.inputs === inputs) return known.json;
-    convert ??= nodeConverter(engine, tables);
-    const json = encodeAs(node, convert(record));
-    encodedNodes.set(record, { inputs, json });
-    return json;
+    const view = views.get(record.id);
+    return cachedJson(record, [epoch, rootCa, view && JSON.stringify(view)], () => {
+      tlsInfo ??= toTlsInfo(rootCa);
+      return encodeAs(node, toNode(record, view, tlsInfo, epoch));
+    });
   };
 }
 
@@ -106,7 +95,7 @@ function membershipOf(word: string): 'accepted' | 'pending' {
 
 function* inspect(engine: Engine, { params: [key = ''] }: RouteCall): Fiber<Reply> {
   const tables = yield* queryTables(engine, 'node', 'cluster');
-  return typedJson(node, nodeConverter(engine, tables)(findNode(key, tables.node)));
+  return encodedJson(nodeEncoder(engine, tables)(findNode(key, tables.node)));
 }
 
 function* update(engine: Engine, { request, query, params: [key = ''] }: RouteCall): Fiber<Reply> {

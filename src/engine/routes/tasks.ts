@@ -15,8 +15,10 @@ import {
   parseFilters,
   valuesFor,
 } from '../filters.ts';
+import { encodeAs } from '../json.ts';
+import { cachedJson } from '../json-cache.ts';
 import { type Engine, queryTables, requireManager } from '../node.ts';
-import { type Reply, type Route, type RouteCall, typedJson, typedJsonList } from '../route.ts';
+import { jsonList, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { readerOf } from '../tables.ts';
 import { toTask } from '../wire/task.ts';
 import { findService, findTask } from './find.ts';
@@ -34,6 +36,9 @@ export function byId<R extends { readonly id: string }>(records: readonly R[]): 
 }
 
 const accepted = ['name', 'id', 'label', 'service', 'node', 'desired-state', '_up-to-date', 'runtime'];
+
+/** The JSON of longer lists is not cached: the Raft log would keep it alive for every version of each task. */
+const maxCachedTasks = 100;
 
 function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
   const filters = parseFilters(query);
@@ -60,7 +65,11 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
     );
   });
   const networks = byId(tables.network);
-  return typedJsonList(taskType, found, (task) => toTask(task, networks, engine.epoch()));
+  const epoch = engine.epoch();
+  const encode = (task: Task): string => encodeAs(taskType, toTask(task, networks, epoch));
+  if (found.length > maxCachedTasks) return jsonList(found.map(encode));
+  const inputs = [epoch, ...tables.network];
+  return jsonList(found.map((task) => cachedJson(task, inputs, () => encode(task))));
 }
 
 /** Network attachments are listed only on request. */
