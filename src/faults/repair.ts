@@ -10,9 +10,14 @@ export function clearFaults(swarm: Swarm): void {
   if (swarm.isRegistryDown) swarm.setRegistryDown(false);
 }
 
-/** Whether `clearFaults` would change anything. */
+/** Whether a fault is still in force. Links may have been restored one by one, which the journal does not sum up. */
 export function hasFaults(swarm: Swarm): boolean {
-  return swarm.isRegistryDown || !dueRepairs(swarm).next().done;
+  const { world, isRegistryDown } = swarm;
+  const isNeeded = (repair: Fault): boolean => {
+    if (repair.kind === 'heal') return world.hasCutLink();
+    return repair.kind !== 'link' || recordOf(repair).setting?.disturbs(repair, world) === true;
+  };
+  return isRegistryDown || [...dueRepairs(swarm)].some(isNeeded);
 }
 
 /** Lazy, because one repair can make another unnecessary. */

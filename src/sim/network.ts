@@ -148,6 +148,10 @@ export class Network {
     return this.#links.get(from)?.get(to)?.state.settings ?? localNetwork();
   }
 
+  hasCutLink(): boolean {
+    return this.save().some(({ cut }) => cut);
+  }
+
   /** Restores every cut link. Link settings are unchanged. */
   heal(): void {
     for (const row of this.#links.values()) for (const link of row.values()) link.state.cut = false;

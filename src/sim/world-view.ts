@@ -78,6 +78,10 @@ export class WorldView<T extends WorldTypes> {
     return this.network.isCut(from, to);
   }
 
+  hasCutLink(): boolean {
+    return this.network.hasCutLink();
+  }
+
   /** The settings of the link from one host to the other. */
   linkOf(from: string, to: string): LinkSettings {
     return this.network.settingsOf(from, to);

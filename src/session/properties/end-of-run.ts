@@ -97,10 +97,10 @@ export class EndOfRun {
     const neverTrue = this.#active('always').flatMap((monitor) =>
       monitor.hasEvidence ? [] : monitor.prepareNoEvidence(),
     );
-    const { struck } = swarm.world;
+    const hadFaults = hasFaults(swarm);
     this.#session.addStoryLine('say', '', 'All faults are repaired.');
     clearFaults(swarm);
-    if (swarm.world.struck === struck) return;
+    if (!hadFaults) return;
     this.#effects = new Quiescence(swarm, this.#recently);
     for (const fail of neverTrue) fail();
   }

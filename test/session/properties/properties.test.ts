@@ -166,6 +166,18 @@ describe('eventually', () => {
   });
 });
 
+test.each([
+  ['lab cut worker1 manager1', 'lab heal worker1 manager1'],
+  ['lab link worker1 manager1 --loss 100', 'lab link worker1 manager1 --loss 0'],
+])('a link that was restored by hand gives `eventually` no extra time: %s', async (fault, repair) => {
+  const properties = ['has quorum', 'eventually node worker1 ready within 1ms'];
+  const lines: Line[] = [
+    ['5s', fault],
+    ['60s', repair],
+  ];
+  expect(await verdict(properties, lines, { ...small, until: '60s' })).toContain('within 1ms" is violated');
+});
+
 test('the order of properties does not change a verdict', async () => {
   const properties = ['all back', 'in the end web.running = 3 within 1s', 'eventually tasks web 9 within 1s'];
   const lines: Line[] = [web, ['20s', 'lab crash manager1 worker1; sleep 30']];
