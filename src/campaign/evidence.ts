@@ -15,18 +15,18 @@ export interface Observation {
   readonly wasTrue: boolean;
   /** Whether a fault of the schedule came while the property applied. */
   readonly sawFault: boolean;
-  /** How long each outage lasted. For `eventually`, the time to become true after the last repair. */
+  /** How long each outage lasted that has ended. For `eventually`, the time to become true after the last repair. */
   readonly outages: readonly number[];
 }
 
-export function observationsOf({ properties, swarm }: Session): readonly Observation[] {
+export function observationsOf({ properties }: Session): readonly Observation[] {
   return properties.results.map(({ text, operator, within, wasTrue, sawFault = false, outages }) => ({
     property: text,
     operator,
     within,
     wasTrue,
     sawFault,
-    outages: outages.map(({ from, to = swarm.world.now }) => to - from).filter((time) => time > 0),
+    outages: outages.flatMap(({ from, to = from }) => (to > from ? to - from : [])),
   }));
 }
 
@@ -78,7 +78,7 @@ export function evidenceOf(runs: readonly ObservedRun[]): readonly PropertyEvide
   });
 }
 
-/** Such as `has quorum: 31 outages; median 14.2s, 90% within 18s, longest 19.6s (seed 7)`. */
+/** Such as `has quorum: 31 outages ended (median 14.2s, 90% within 18s, longest 19.6s in seed 7)`. */
 export function evidenceText({
   property,
   operator,
@@ -88,21 +88,16 @@ export function evidenceText({
   recovery,
 }: PropertyEvidence): string {
   if (operator === 'sometimes') return `${property}: ${wasTrue ? 'reached' : 'never reached'}`;
-  const parts = failed > 0 ? [`failed in ${counted(failed, 'seed')}`] : [];
-  if (recovery === undefined) {
-    if (failed === 0)
-      parts.push(operator === 'eventually' ? 'true at once after the last repair' : 'no outage');
-  } else {
-    const { median, p90, longest, seed } = recovery;
-    const spread = outages > 1 ? `median ${rounded(median)}, 90% within ${rounded(p90)}, ` : '';
-    parts.push(
-      operator === 'eventually'
-        ? `not yet true after the last repair in ${counted(outages, 'seed')}`
-        : counted(outages, 'outage'),
-      `${spread}longest ${rounded(longest)} (seed ${seed})`,
-    );
-  }
-  return `${property}: ${parts.join('; ')}`;
+  const failures = failed > 0 ? [`failed in ${counted(failed, 'seed')}`] : [];
+  const isFinal = operator === 'eventually';
+  if (recovery === undefined)
+    return `${property}: ${failures[0] ?? (isFinal ? 'true as soon as the faults were over' : 'no outage')}`;
+  const { median, p90, longest, seed } = recovery;
+  const spread = outages > 1 ? `median ${rounded(median)}, 90% within ${rounded(p90)}, ` : '';
+  const what = isFinal
+    ? `${counted(outages, 'seed')} took time after the last repair`
+    : `${counted(outages, 'outage')} ended`;
+  return `${property}: ${[...failures, what].join('; ')} (${spread}longest ${rounded(longest)} in seed ${seed})`;
 }
 
 /** The machines of the swarm, and those of each zone or rack by its label, such as `zone=a`. */

@@ -127,7 +127,7 @@ export function scheduleLines(
   let now = 0;
   for (const { at, line } of steps) {
     const next = Math.min(at, Math.max(now, end));
-    if (next > now) lines.push(`sleep ${next / second}`);
+    if (next > now) lines.push(`sleep ${(next - now) / second}`);
     now = next;
     if (at > end) break;
     if (line !== undefined) lines.push(line);
