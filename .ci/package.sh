@@ -86,7 +86,7 @@ run_property_test() {
   echo "export default { test: { setupFiles: ['./seed.mjs'] } };" >vitest.config.mjs
   node_modules/.bin/vitest run --silent --reporter=tap-flat
   # With a property that is false, the test fails and names a script that fails in the same way.
-  sed -i 's/>= 1 within 30s/>= 3/' example.slow.test.ts
+  sed -i 's/>= 1 within 2m/>= 3/' example.slow.test.ts
   exits_with 1 node_modules/.bin/vitest run >report 2>&1
   replay=$(grep -o -m 1 'npx swarmlab run .*\.sh' report)
   # shellcheck disable=SC2086

@@ -1,9 +1,11 @@
 // The counterexample of a campaign: the smallest fault schedule under which the user's workload still fails in
 // the same way.
 
+import type { SwarmWorld } from '../cluster/types.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
 import type { FaultSchedule } from '../session/faults/schedule.ts';
 import { isSameFailure, type PropertyFailure } from '../session/properties/failure.ts';
+import type { Session } from '../session/session.ts';
 import type { CheckedRun } from './check-test.ts';
 import { checkSubject, type Subject } from './random-run.ts';
 import { shrinkSchedule } from './shrink-schedule.ts';
@@ -13,6 +15,11 @@ export interface Counterexample {
   readonly failure: PropertyFailure;
   /** The run under that schedule. */
   readonly checked: CheckedRun;
+  /**
+   * The world just before the last repair that came too late for the property. A shrunk fault ends as early as it
+   * can, so by the time of the violation the world shows the recovery, and no longer the cause.
+   */
+  readonly beforeRepair?: SwarmWorld;
 }
 
 export interface FailedRun {
@@ -31,11 +38,21 @@ export async function counterexampleOf(
   mayContinue: () => Promise<boolean> | boolean,
 ): Promise<Counterexample | undefined> {
   const attempt = async (schedule: FaultSchedule, limit = {}): Promise<Counterexample | undefined> => {
-    const checked = await checkSubject(subject, { seed: found.seed, faults: fromSchedule(schedule) }, limit);
-    const { broken } = checked;
-    return broken && isSameFailure(broken, found.failure)
-      ? { schedule, failure: broken, checked }
-      : undefined;
+    let last: SwarmWorld | undefined;
+    const onSession = (session: Session): void => {
+      session.faults.onLine = (_, isRepair) => {
+        if (isRepair && outageOf(session, found.failure) !== undefined) last = session.swarm.world.fork();
+      };
+    };
+    const checked = await checkSubject(
+      subject,
+      { seed: found.seed, faults: fromSchedule(schedule) },
+      { ...limit, onSession },
+    );
+    const { broken, run } = checked;
+    if (broken === undefined || !isSameFailure(broken, found.failure)) return undefined;
+    const since = outageOf(run.session, broken) ?? Number.POSITIVE_INFINITY;
+    return { schedule, failure: broken, checked, ...(last && last.now >= since && { beforeRepair: last }) };
   };
   let smallest = await attempt(found.schedule);
   if (smallest === undefined) return undefined;
@@ -48,4 +65,10 @@ export async function counterexampleOf(
   };
   await shrinkSchedule(found.schedule, fails, mayContinue);
   return smallest;
+}
+
+/** When the property's current outage began; undefined if it has none. */
+function outageOf({ properties }: Session, { promise }: PropertyFailure): number | undefined {
+  const outage = properties.results.find(({ text }) => text === promise)?.outages.at(-1);
+  return outage?.to === undefined ? outage?.from : undefined;
 }

@@ -1,11 +1,13 @@
 // The report of a property that did not hold: what causes it, the last events, why, and the replay command.
 
 import { formatTime } from '../base/time.ts';
+import type { SwarmWorld } from '../cluster/types.ts';
 import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
+import { second } from '../model/duration.ts';
 import { storyFormatter } from '../observe/story-text.ts';
 import { scriptText } from '../session/export/script-text.ts';
-import { scheduleLines } from '../session/faults/schedule.ts';
+import { stepLines } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { Session } from '../session/session.ts';
@@ -22,7 +24,7 @@ export function planReport(failure: PropertyFailure, plan: Plan, session: Sessio
 
 /** The report of a workload under a fault schedule. */
 export function scheduleReport(counterexample: Counterexample, replay: string): string {
-  const { failure, checked } = counterexample;
+  const { failure, checked, beforeRepair } = counterexample;
   const { session } = checked.run;
   const { isDuringWorkload, beganAt = 0 } = session.faults;
   const lines = faultLinesOf(counterexample);
@@ -31,16 +33,17 @@ export function scheduleReport(counterexample: Counterexample, replay: string): 
     lines.length === 0
       ? 'It needs no fault.'
       : section(`The faults, ${start} (${formatTime(beganAt)})`, lines.join('\n'));
-  return report(failure, cause, session, replay);
+  return report(failure, cause, session, replay, beforeRepair);
 }
 
 /** The schedule as `lab` lines, as far as its run has come. */
 export function faultLinesOf({ schedule, checked: { run } }: Counterexample): readonly string[] {
-  const { swarm, faults } = run.session;
-  if (faults.beganAt === undefined) return [];
-  const machines = swarm.machines.map(({ name }) => name);
-  // A violation stops the run within the microsecond, before a repair that is due in it.
-  return scheduleLines(schedule, machines, faults.isRunning ? faults.elapsed : undefined);
+  const { steps, isRunning, elapsed } = run.session.faults;
+  const last = steps.at(-1)?.at ?? 0;
+  return stepLines(
+    steps,
+    isRunning ? last + Math.ceil((elapsed - last) / second) * second : (schedule.until ?? 0),
+  );
 }
 
 /** The report of a run that cannot be repeated here. */
@@ -58,18 +61,20 @@ function report(
   cause: string,
   session: Session | undefined,
   replay: string,
+  beforeRepair?: SwarmWorld,
 ): string {
   const { promise, invariant, verdict = 'violated', at, found, subject } = failure;
   const name = invariant === undefined ? promise : `${promise} (${invariant})`;
   const again = section('Run it again', replay);
   if (verdict === 'not tested') return [`${name}: not tested: ${found}`, cause, again].join('\n\n');
   const story = session?.story.slice(-storyLines).map(storyFormatter((_, text) => text));
-  const why = session && explained(session, subject);
+  const why = session && explained(beforeRepair ?? session.swarm.world, subject);
+  const when = beforeRepair === undefined ? '' : `, before the repair at ${formatTime(beforeRepair.now)}`;
   return [
     `${name}: violated at ${formatTime(at)}: ${found}`,
     cause,
     ...(story === undefined ? [] : [section('The last events', story.join('\n'))]),
-    ...(why === undefined ? [] : [section(`\`lab explain ${subject}\` says`, why)]),
+    ...(why === undefined ? [] : [section(`\`lab explain ${subject}\` says${when}`, why)]),
     again,
   ].join('\n\n');
 }
@@ -79,9 +84,9 @@ function section(heading: string, text: string): string {
 }
 
 /** What `lab explain` says about a subject, if it can say anything. */
-export function explained({ swarm }: Session, subject: string): string | undefined {
+export function explained(world: SwarmWorld, subject: string): string | undefined {
   try {
-    return explanationText(explain(swarm.world, subject));
+    return explanationText(explain(world, subject));
   } catch (error) {
     // A world that violated an invariant cannot be replayed to its end, and an unknown subject has no
     // explanation.

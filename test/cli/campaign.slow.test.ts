@@ -48,7 +48,7 @@ test('the replay command shows the same violation, and JUnit and merge have it t
     1,
     expect.stringContaining("--faults 'pause worker1 at 0s for 2m1s'"),
   ]);
-  expect(out).toContain('\n    lab pause worker1\n    sleep 120');
+  expect(out).toContain('\n    lab pause worker1\n    sleep 121\n');
   expect(replay(out)).toMatchObject({
     code: 1,
     out: expect.stringContaining('fault: lab pause worker1'),
@@ -75,6 +75,11 @@ test('the replay command shows the same violation, and JUnit and merge have it t
     out: expect.stringContaining('The faults, not shrunk'),
     err: 'note: counterexamples are not shrunk: gone.sh: there is no such file\n',
   });
+});
+
+test('the explanation is about the fault, not about a repair that came too late', () => {
+  const { out } = swarmlab('check', ...campaign.map((word) => (word === 'pause' ? 'crash' : word)));
+  expect(out).toMatch(/lab restart worker1\n.*says, before the repair at .*worker1 loses power.*\[fault\]/s);
 });
 
 test('an assertion counts with every seed', () => {

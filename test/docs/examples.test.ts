@@ -35,6 +35,10 @@ test.each([
   expect([status, stderr]).toEqual([0, expect.stringMatching(/^example\.sh: passed/)]);
 });
 
+test('the script of docs/campaigns.md passes without faults', () => {
+  expect(swarmlab('run', 'example.sh', blocks('docs/campaigns.md', 'sh')[1]).status).toBe(0);
+});
+
 test("the README's commands lose the quorum and explain it", () => {
   const { status, stdout, stderr } = swarmlab('run', 'example.sh', blocks('README.md', 'bash')[0]);
   expect(status).toBe(0);

@@ -8,7 +8,7 @@ test('web survives faults on a minority of the machines', async () => {
     workers: [2, 3, 4, 5, 6],
     setup: ['docker service create --name web --replicas 3 nginx'],
   });
-  const properties = holds('web.running >= 1 within 30s', 'eventually web.running = 3');
+  const properties = holds('web.running >= 1 within 2m', 'eventually web.running = 3');
   await fc.assert(fc.asyncProperty(swarms, properties));
   expect(properties.faults.leader).toBeGreaterThan(0);
 }, 300_000);

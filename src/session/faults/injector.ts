@@ -16,7 +16,7 @@ import { assert } from '../../sim/assert.ts';
 import { limitsOutages } from '../properties/result.ts';
 import type { Session } from '../session.ts';
 import { layoutOf, selectMachines } from './layout.ts';
-import { endOf, type FaultSchedule, type ScheduledFault, scheduleText } from './schedule.ts';
+import { endOf, type FaultSchedule, type ScheduledFault, type Step, scheduleText } from './schedule.ts';
 
 /** Decides the faults of a run. It starts when faults begin, and hands them to `injector.play`. */
 export type FaultSource = (injector: FaultInjector, session: Session) => Fiber<void>;
@@ -28,14 +28,14 @@ export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
 
 /** The source of a given schedule. Its targets may be selectors (`selectMachines`), and each must hit a machine. */
 export function fromSchedule({ faults, until = 0 }: FaultSchedule): FaultSource {
-  return function* (injector, { swarm }) {
+  return function* (injector, { swarm, properties }) {
     const select = (selector: string) => selectMachines(layoutOf(swarm), selector).map(({ name }) => name);
     const hits = yield* injector.play(
       faults.map((fault) => ({ ...fault, targets: () => [...new Set(fault.targets.flatMap(select))] })),
     );
     yield* injector.waitUntil(until);
     const missed = faults.filter((_, i) => hits[i] === undefined);
-    if (missed.length > 0)
+    if (missed.length > 0 && !properties.endsRun)
       throw new ScenarioFailure(`"${scheduleText({ faults: missed })}" changed nothing at that moment`);
   };
 }
@@ -63,8 +63,10 @@ export class FaultInjector {
   isDuringWorkload = false;
   /** True while the injector itself changes the world. */
   isActing = false;
-  /** Called with the command line that does what the injector has just done. */
-  onLine: (line: string) => void = () => {};
+  /** What the injector has done so far. It does nothing more once a property is violated. */
+  steps: Step[] = [];
+  /** Called after each injection, and before each repair, with the command line that does the same. */
+  onLine: (line: string, isRepair: boolean) => void = () => {};
   /** Why the source could not do what it was asked to. */
   problem: string | undefined;
 
@@ -74,7 +76,7 @@ export class FaultInjector {
     // Faults begin again in the new world.
     session.onWorldReplaced(() => {
       [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
-      [this.#injected, this.#active] = [[], []];
+      [this.#injected, this.#active, this.steps] = [[], [], []];
     });
   }
 
@@ -153,7 +155,7 @@ export class FaultInjector {
   }
 
   *#play({ kind, targets, start, duration }: PlannedFault): Fiber<ScheduledFault | undefined> {
-    const { swarm } = this.#session;
+    const { swarm, properties } = this.#session;
     yield* this.#sleepUntil(start);
     swarm.advance(0);
     const wanted = { kind, targets: targets() };
@@ -163,17 +165,18 @@ export class FaultInjector {
       // A replay wakes at a time, not at an event.
       yield* sleepUntil(swarm.world.now + 1);
     }
+    if (properties.endsRun) return undefined;
     const hit = this.#act(() => injectFault(swarm, wanted));
     if (hit === undefined) return undefined;
     const fault = { ...hit, start: this.elapsed, ...(duration !== undefined && lasts(kind) && { duration }) };
     this.#injected.push(fault);
-    this.#session.properties.noteFault();
-    this.#record(fault, injectionLine(fault, this.#machines));
+    properties.noteFault();
+    this.#record(fault, injectionLine(fault, this.#machines), false);
     if (!lasts(kind)) return fault;
     this.#active = [...this.#active, fault];
     if (duration === undefined) return fault;
     yield* this.#sleepUntil(fault.start + duration);
-    yield* this.#repair(fault);
+    if (!properties.endsRun) yield* this.#repair(fault);
     return fault;
   }
 
@@ -183,7 +186,7 @@ export class FaultInjector {
       (other) => other.duration === undefined || endOf(other) > this.elapsed,
     );
     const deadline = swarm.world.now + repairTimeout;
-    this.#record(fault, repairLine(fault, this.#machines, this.#active));
+    this.#record(fault, repairLine(fault, this.#machines, this.#active), true);
     while (!this.#act(() => repairFault(swarm, fault, this.#active)) && swarm.world.now < deadline)
       yield* sleepUntil(swarm.world.now + second);
   }
@@ -201,11 +204,12 @@ export class FaultInjector {
     return this.#session.swarm.machines.map(({ name }) => name);
   }
 
-  #record({ kind }: TargetedFault, line: string | undefined): void {
+  #record({ kind }: TargetedFault, line: string | undefined, isRepair: boolean): void {
     if (line === undefined) return;
     const { swarm, history } = this.#session;
     const leader = kind === 'drain' ? swarm.leader() : undefined;
     history?.add(swarm.world.now, leader ?? this.#terminal, line);
-    this.onLine(line);
+    this.steps.push({ at: this.elapsed, line });
+    this.onLine(line, isRepair);
   }
 }

@@ -103,34 +103,41 @@ export function parseTime(what: string, text: unknown): number {
   throw new ScenarioFailure(`${what}: a time must be from 0s to ${timeText(maxTime)}, not ${String(text)}`);
 }
 
-/**
- * The schedule as command lines, with `sleep` between them.
- * @param end the lines stop at this time, such as that of a violation
- */
+/** An injection or a repair, as a command line. */
+export interface Step {
+  /** Microseconds since faults began. */
+  readonly at: number;
+  readonly line: string;
+}
+
+/** The schedule as command lines, with `sleep` between them. */
 export function scheduleLines(
   { faults, until = 0 }: FaultSchedule,
   machines: readonly string[],
-  end = Number.POSITIVE_INFINITY,
 ): readonly string[] {
   const isActive = (time: number) => (fault: ScheduledFault) =>
     fault.start <= time && (fault.duration === undefined || endOf(fault) > time);
-  const steps = faults
-    .flatMap((fault) => [
+  const steps = faults.flatMap((fault) => {
+    const repair =
+      fault.duration === undefined
+        ? undefined
+        : repairLine(fault, machines, faults.filter(isActive(endOf(fault))));
+    return [
       { at: fault.start, line: injectionLine(fault, machines) },
-      ...(fault.duration === undefined
-        ? []
-        : [{ at: endOf(fault), line: repairLine(fault, machines, faults.filter(isActive(endOf(fault)))) }]),
-    ])
-    .concat({ at: until, line: undefined })
-    .sort((one, other) => one.at - other.at);
-  const lines: string[] = [];
-  let now = 0;
-  for (const { at, line } of steps) {
-    const next = Math.min(at, Math.max(now, end));
-    if (next > now) lines.push(`sleep ${(next - now) / second}`);
-    now = next;
-    if (at > end) break;
-    if (line !== undefined) lines.push(line);
-  }
-  return lines;
+      ...(repair === undefined ? [] : [{ at: endOf(fault), line: repair }]),
+    ];
+  });
+  return stepLines(
+    steps.sort((one, other) => one.at - other.at),
+    until,
+  );
+}
+
+/** @param until the lines last at least until then */
+export function stepLines(steps: readonly Step[], until: number): readonly string[] {
+  const sleep = (from = 0, to = 0): readonly string[] => (to > from ? [`sleep ${(to - from) / second}`] : []);
+  return [
+    ...steps.flatMap(({ at, line }, i) => [...sleep(steps[i - 1]?.at, at), line]),
+    ...sleep(steps.at(-1)?.at, until),
+  ];
 }

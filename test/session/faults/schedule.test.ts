@@ -49,7 +49,7 @@ test.each([
   expect(() => parse(text)).toThrow(message);
 });
 
-test('the lines have the time between the steps, and stop at the end', () => {
+test('the lines have the time between the steps', () => {
   const schedule = parse('crash a at 3s for 8s;\n pause b , c at 5.5s for 1m; wait until 2m');
   const lines = ['sleep 3', 'lab crash a', 'sleep 2.5', 'lab pause b c', 'sleep 5.5', 'lab restart a'];
   expect(scheduleLines(schedule, ['a', 'b', 'c'])).toEqual([
@@ -58,7 +58,6 @@ test('the lines have the time between the steps, and stop at the end', () => {
     'lab resume b c',
     'sleep 54.5',
   ]);
-  expect(scheduleLines(schedule, ['a', 'b', 'c'], 20 * second)).toEqual([...lines, 'sleep 9']);
 });
 
 async function run(workload: Workload, schedule: string, ...properties: string[]) {
