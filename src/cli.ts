@@ -14,6 +14,7 @@ import type { LearnFlags } from './cli/learn.ts';
 import type { PlayFlags } from './cli/play.ts';
 import type { RunFlags } from './cli/run-common.ts';
 import type { ServeFlags } from './cli/serve.ts';
+import type { ToleranceFlags } from './cli/tolerance.ts';
 import { fileKindOf } from './io/file-kind.ts';
 import type { Speed } from './serve/pacer.ts';
 
@@ -122,6 +123,22 @@ function warnAboutIgnoredFlags(command: Command, kind: keyof typeof checkSection
   }
 }
 
+/** The flags with which `run` and `tolerance` read a stack file or a real swarm. */
+function addStackOptions(command: Command): void {
+  command
+    .option(
+      '--swarm <file>',
+      'use a real swarm, described by saved docker output; without a stack file, its own services',
+    )
+    .option('--name <stack>', 'the name of the stack of a stack file')
+    .option(
+      '--env-file <file>',
+      'read the variables of a stack file from a .env file; repeatable. Also --dotenv',
+      collect,
+    )
+    .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect));
+}
+
 const program = new Command('swarmlab')
   .description('A deterministic Docker Swarm simulator in one process. Without a command, it runs the tour.')
   .version(release, '--version', 'print the version')
@@ -130,10 +147,13 @@ const program = new Command('swarmlab')
 
 let exitCode: number = exitCodes.passed;
 
-program
+const run = program
   .command('run')
   .description('run a scenario, a script or a plan')
-  .argument('<file>', 'a .ts or .js module that exports one or more scenarios, a .sh script, or a .json plan')
+  .argument(
+    '[file]',
+    'a .ts or .js module that exports one or more scenarios, a .sh script, or a .json plan; with --faults, also a stack file',
+  )
   .option('--seed <seed>', 'seed for all random choices', seedText, '1')
   .addOption(
     new Option('--seeds <range>', 'run many seeds, such as 1..200 or 3,7,11, and report those that fail')
@@ -151,14 +171,22 @@ program
     '--cluster <json>',
     'the swarm of a script without `lab cluster`, such as {"managers":5,"workers":2}',
   )
+  .option('--keep-going', 'go on after a violation, so that every property gets its verdict')
+  .option('--no-repair', 'leave the faults in force for the `eventually` properties')
   .option('--invariants', "check the simulator's invariants after every event")
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
   .option('--json', 'print the event log and the outcome as lines of JSON')
   .option('--quiet', 'print only the outcome')
-  .action(async (file: string, flags: RunFlags, command: Command) => {
-    const kind = fileKindOf(file);
+  .action(async (file: string | undefined, flags: RunFlags, command: Command) => {
+    const { faults, property, cluster, keepGoing, repair, swarm, name, envFile } = flags;
+    if ((file ?? swarm) === undefined) command.error("error: missing required argument 'file'");
+    const kind = file && fileKindOf(file);
     const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
-    if ((flags.faults ?? flags.property ?? flags.cluster) !== undefined) {
+    if (
+      file === undefined ||
+      !repair ||
+      (faults ?? property ?? cluster ?? keepGoing ?? swarm ?? name ?? envFile) !== undefined
+    ) {
       const { testCommand } = await import('./cli/run-test.ts');
       exitCode = await testCommand(file, { ...flags, seed });
     } else if (kind === 'script') {
@@ -172,6 +200,7 @@ program
       exitCode = await runCommand(file, flags);
     }
   });
+addStackOptions(run);
 
 const check = program
   .command('check')
@@ -268,6 +297,68 @@ check
     const { mergeCommand } = await import('./cli/merge.ts');
     exitCode = exitCodes.failed;
     exitCode = await mergeCommand(paths, merge.optsWithGlobals<CheckFlags>());
+  });
+
+const tolerance = program
+  .command('tolerance')
+  .description('try every set of machine failures, and say how many are tolerated and which sets break what')
+  .argument('[files...]', 'scripts, scenarios, plans, saved sessions or stack files; several are compared')
+  .option(
+    '--property <line>',
+    "a property that must hold; repeatable (default: the file's own, or else the quorum and one running task of each service)",
+    collect,
+  )
+  .option('--up-to <number>', 'the size of the largest sets (default: 3)', wholeNumber(1, 100))
+  .option('--by <label>', 'fail all machines with one value of a label together, such as zone')
+  .addOption(
+    new Option('--fault <kind>', 'what happens to them, for good (default: crash)').choices([
+      'crash',
+      'isolate',
+      'drain',
+    ]),
+  )
+  .option('--seeds <range>', 'the seeds with which each set is tried (default: 1..5)', seedList)
+  .option(
+    '--moment-seeds <number>',
+    'with how many of those seeds each moment after `lab faults begin` is tried (default: 1)',
+    wholeNumber(0, maxSeeds),
+  )
+  .option('--require <number>', 'exit with 1 unless this many failures are tolerated', wholeNumber(0, 100))
+  .option('--json', 'print the answer as one line of JSON')
+  .option(
+    '--max-runs <number>',
+    'refuse a search that may need more runs (default: 10000)',
+    wholeNumber(1, maxSeeds),
+  )
+  .option(
+    '--workers <number>',
+    'number of processes (default: one per core, once that pays)',
+    wholeNumber(1, 256),
+  )
+  .option('--shard <n/total>', 'do one shard of the runs, such as 3/16', shard)
+  .addOption(
+    new Option(
+      '--queue <address>',
+      'distribute the runs to `swarmlab worker` processes through Redis',
+    ).conflicts('workers'),
+  )
+  .action(async (files: readonly string[], flags: ToleranceFlags, command: Command) => {
+    if (files.length === 0 && flags.swarm === undefined) command.error('error: give a file, or --swarm');
+    const { toleranceCommand } = await import('./cli/tolerance.ts');
+    // A search whose output is cut off, as by `| head`, has not passed.
+    exitCode = exitCodes.failed;
+    exitCode = await toleranceCommand(files, flags);
+  });
+addStackOptions(tolerance);
+
+tolerance
+  .command('merge')
+  .description('combine the --json output of shards; fail if a shard is missing or unfinished')
+  .argument('<paths...>', 'result files, or folders that contain them')
+  .action(async (paths: readonly string[], _: object, merge: Command) => {
+    const { toleranceMergeCommand } = await import('./cli/tolerance.ts');
+    exitCode = exitCodes.failed;
+    exitCode = await toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>());
   });
 
 program

@@ -21,6 +21,10 @@ export type { FaultKind } from './faults/kinds.ts';
 export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
 export type { Plan, PlanLine } from './session/plan/plan.ts';
+export type { ToleranceOptions } from './tolerance/prepare.ts';
+export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tolerance/result.ts';
+export { reportText as toleranceText } from './tolerance/text.ts';
+export { tolerance } from './tolerance/tolerance.ts';
 
 /** @deprecated Use {@link LabProperty}. */
 export type LabPromise = LabProperty;

@@ -50,6 +50,6 @@ export function sourceOf({ file: _, ...content }: WorkloadSpec): string {
   return hashOf(content);
 }
 
-function hashOf(data: unknown): string {
+export function hashOf(data: unknown): string {
   return createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 12);
 }

@@ -1,7 +1,7 @@
 // `swarmlab check merge`: reads the results of shards and reports them as one campaign.
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
@@ -12,6 +12,7 @@ import type { Subject } from '../campaign/random-run.ts';
 import { sourceOf } from '../campaign/setup.ts';
 import type { RunRecord } from '../campaign/shard.ts';
 import { printSummary, type ReportFlags } from '../campaign/summary.ts';
+import { filesBelow } from '../io/folder.ts';
 import { printError } from '../io/output.ts';
 import { checkWritable, messageOf } from '../io/session-file.ts';
 import { filesBeside, readWorkload } from '../run/workload-file.ts';
@@ -85,19 +86,14 @@ function filesAt(source: string): readonly ShardFile[] {
   const stats = statSync(source, { throwIfNoEntry: false });
   if (stats === undefined) throw new ScenarioFailure('there is no such file or folder');
   if (!stats.isDirectory()) return [{ name: source, ...readOutput(fileText(readFileSync(source))) }];
-  const files = readdirSync(source, { recursive: true, encoding: 'utf8' })
-    .map((name) => join(source, name))
-    .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile() === true)
-    .sort((one, other) => (one < other ? -1 : 1))
-    .flatMap((name) => {
-      const bytes = readFileSync(name);
-      const output = readOutput(fileText(bytes));
-      // The folder may hold other things, such as a JUnit report or `.gitkeep`.
-      const hasResults = output.outcomes.length + output.summaries.length + output.damaged.length > 0;
-      const looksLikeShard =
-        !basename(name).startsWith('.') && (bytes.length === 0 || /\.jsonl?$/.test(name));
-      return hasResults || looksLikeShard ? [{ name, ...output }] : [];
-    });
+  const files = filesBelow(source).flatMap((name) => {
+    const bytes = readFileSync(name);
+    const output = readOutput(fileText(bytes));
+    // The folder may hold other things, such as a JUnit report or `.gitkeep`.
+    const hasResults = output.outcomes.length + output.summaries.length + output.damaged.length > 0;
+    const looksLikeShard = !basename(name).startsWith('.') && (bytes.length === 0 || /\.jsonl?$/.test(name));
+    return hasResults || looksLikeShard ? [{ name, ...output }] : [];
+  });
   if (files.length === 0) throw new ScenarioFailure('there is no result of `swarmlab check --json` in it');
   return files;
 }

@@ -7,10 +7,10 @@ import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { painter, print, printError } from '../io/output.ts';
-import { runCommandLine } from '../run/command-line.ts';
+import { type ReplayFlags, runCommandLine } from '../run/command-line.ts';
 import type { RunOptions } from '../run/scenario.ts';
 
-export interface RunFlags {
+export interface RunFlags extends Pick<ReplayFlags, 'keepGoing' | 'repair' | 'swarm' | 'name' | 'envFile'> {
   readonly seed: string;
   readonly seeds?: readonly string[];
   /** The file to write the trace to. Not with `seeds`. */
@@ -56,7 +56,7 @@ function openTrace(path: string): number {
 }
 
 export function printReplayCommand(file: string, seed: string, flags: RunFlags): void {
-  printError(`  replay: ${runCommandLine(file, { ...flags, seed })}`);
+  printError(`  replay: ${runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed })}`);
 }
 
 /** The result of `--seeds`, as `--json` prints it. */

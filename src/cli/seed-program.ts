@@ -4,10 +4,14 @@ import process from 'node:process';
 import { ScenarioFailure } from '../base/failure.ts';
 import { type CampaignSpec, type Job, runJob } from '../campaign/job.ts';
 import type { JobReply } from '../campaign/seed-process.ts';
+import type { SearchSpec } from '../tolerance/runs.ts';
 
-async function replyTo(job: Job<CampaignSpec>): Promise<JobReply<unknown>> {
+async function replyTo(job: Job<CampaignSpec | SearchSpec>): Promise<JobReply<unknown>> {
   try {
-    return { outcomes: await runJob(job) };
+    const { spec } = job;
+    if (!('judged' in spec)) return { outcomes: await runJob({ ...job, spec }) };
+    const { runSearchJob } = await import('../tolerance/runs.ts');
+    return { outcomes: await runSearchJob({ ...job, spec }) };
   } catch (error) {
     if (error instanceof ScenarioFailure) return { error: error.message };
     throw error;
@@ -15,7 +19,7 @@ async function replyTo(job: Job<CampaignSpec>): Promise<JobReply<unknown>> {
 }
 
 let previous = Promise.resolve();
-process.on('message', (job: Job<CampaignSpec>) => {
+process.on('message', (job: Job<CampaignSpec | SearchSpec>) => {
   previous = previous.then(async () => {
     const reply = await replyTo(job);
     // The parent process may be gone.

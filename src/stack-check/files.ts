@@ -6,9 +6,12 @@ import process from 'node:process';
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import { quoted } from '../base/shell-words.ts';
+import { clusterFromFile } from '../io/swarm-file.ts';
 import { readEnvFile } from './env-file.ts';
-import type { StackFile } from './stack-file.ts';
+import { inSwarm } from './existing-swarm.ts';
+import { openStack, type StackFile } from './stack-file.ts';
 import { defaultStackName } from './stack-name.ts';
+import type { StackSpec } from './workload.ts';
 
 export interface StackOptions {
   /** The file of docker output that describes a real swarm. */
@@ -25,6 +28,33 @@ export function isStackFile(file: string): boolean {
   if (/\.ya?ml$/i.test(file)) return true;
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
   return /^(?:"services"|'services'|services)\s*:/m.test(fileText(readFileSync(file)));
+}
+
+/**
+ * @param path a stack file; without one, the services of `options.swarm` are used
+ * @throws ScenarioFailure if a file cannot be read, or docker rejects the stack
+ */
+export function readStackSpec(path: string | undefined, { swarm, name, envFile }: StackOptions): StackSpec {
+  const options = { swarm, name, envFile };
+  const common = { options, settings: settingsBeside(path ?? swarm ?? '') };
+  const real = swarm === undefined ? undefined : clusterFromFile(swarm, '--swarm');
+  if (path === undefined) {
+    if (real === undefined) throw new ScenarioFailure('give a file, or a real swarm with --swarm');
+    return { ...common, cluster: real };
+  }
+  const own = stackFileOf(path, readText(path, 'the stack file'), options);
+  const { file, ...cluster } = real === undefined ? { file: own } : inSwarm(own, real, name !== undefined);
+  const { config, variables } = openStack(file);
+  if (config.services.size === 0)
+    throw new ScenarioFailure('it has no services, so there is nothing to test: name a stack file');
+  const env = [...variables].filter(([variable]) => file.env.has(variable));
+  return { ...common, ...cluster, file: { ...file, path, env } };
+}
+
+/** @throws ScenarioFailure if one of the options is given, for a file that is no stack file */
+export function rejectStackOptions({ swarm, name, envFile }: StackOptions): void {
+  if ((swarm ?? name ?? envFile) !== undefined)
+    throw new ScenarioFailure('only a stack file takes --swarm, --name and --env-file: remove them');
 }
 
 /** The text and the path of the `swarmlab.yml` next to a file. The text is empty if there is none. */

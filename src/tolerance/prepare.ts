@@ -1,0 +1,231 @@
+// Prepares a search: reads the user's file, runs it without faults, and plans what to try.
+
+import { ScenarioFailure } from '../base/failure.ts';
+import { listOf } from '../explain/explanation.ts';
+import type { WorkloadFiles } from '../run/workload-files.ts';
+import { checkProperty, parseProperty } from '../session/conditions/parse.ts';
+import { groupsBy, type Layout, requireLabel } from '../session/faults/layout.ts';
+import { scheduleText } from '../session/faults/schedule.ts';
+import type { StackOptions } from '../stack-check/files.ts';
+import type { Baseline } from './baseline.ts';
+import { isStateless } from './fork.ts';
+import { compareNames, countAllSets, countRuns, type PropertyPlan, type SearchPlan } from './plan.ts';
+import type { ToleranceFault } from './result.ts';
+import { Runner, type SearchSpec } from './runs.ts';
+import { openSource, readSource, type Source, type SourceSpec } from './source.ts';
+import { assertions } from './verdicts.ts';
+
+export interface ToleranceOptions extends StackOptions {
+  /** Default: the file's own; without those, the quorum and one running task of each service. */
+  readonly properties?: readonly string[] | undefined;
+  /** The size of the largest sets. Default: 3. */
+  readonly upTo?: number | undefined;
+  /** A label, such as `zone`: all machines with one of its values fail together. */
+  readonly by?: string | undefined;
+  /** Default: `crash`. */
+  readonly fault?: ToleranceFault | undefined;
+  /** Each set is tried with each of them. Default: 1 to 5. */
+  readonly seeds?: readonly string[] | undefined;
+  /** With how many of the seeds the moments after `lab faults begin` are tried. Default: 1. */
+  readonly momentSeeds?: number | undefined;
+  /** A search that may need more runs is refused. Default: 10,000. */
+  readonly maxRuns?: number | undefined;
+}
+
+export const defaultUpTo = 3;
+const defaultSeeds = ['1', '2', '3', '4', '5'];
+const defaultMaxRuns = 10_000;
+
+export interface PreparedSearch {
+  readonly plan: SearchPlan;
+  readonly spec: SearchSpec;
+  readonly files: WorkloadFiles;
+  readonly runner: Runner;
+}
+
+/**
+ * @param file absent for the services of `options.swarm`
+ * @param watchdog as in `workloadOf`
+ * @throws ScenarioFailure for a file or an option with which the search would test nothing, or take too long
+ */
+export async function prepareSearch(
+  file: string | undefined,
+  options: ToleranceOptions,
+  watchdog = false,
+): Promise<PreparedSearch> {
+  for (const text of options.properties ?? []) {
+    checkProperty('--property', text);
+    if (parseProperty(text).operator === 'sometimes')
+      throw new ScenarioFailure(
+        `no failure can break ${JSON.stringify(text)}: remove "sometimes", or use swarmlab check`,
+      );
+  }
+  const name = file ?? options.swarm ?? '';
+  try {
+    const { spec, files } = readSource(file, options);
+    const source = openSource(spec, files, watchdog);
+    const { plan, added, runner } = await planSearch(source, spec, options);
+    const judged = plan.properties.map(({ text }) => text);
+    return {
+      plan: { ...plan, name, ...(file !== undefined && { file }) },
+      spec: { ...spec, added, judged },
+      files,
+      runner,
+    };
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure) || error.message.startsWith(`${name}:`)) throw error;
+    throw new ScenarioFailure(`${name}: ${error.message}`);
+  }
+}
+
+async function planSearch(
+  source: Source,
+  spec: SourceSpec,
+  options: ToleranceOptions,
+): Promise<{ readonly plan: SearchPlan; readonly added: readonly string[]; readonly runner: Runner }> {
+  const { by, fault = 'crash', momentSeeds = 1 } = options;
+  const given = [...new Set(options.properties)];
+  let runner = new Runner(source.subject(given));
+  const wanted = [...new Set(options.seeds ?? defaultSeeds)];
+  const isRecording = runner.subject.workload.seed !== undefined || spec.workload?.kind === 'session';
+  const seeds = isRecording ? [runner.subject.workload.seed ?? '1'] : wanted;
+  const first = await runner.baseline(seeds[0] ?? '1');
+  const hasDefaultProperties = given.length === 0 && ownProperties(first).length === 0;
+  const added = hasDefaultProperties ? await defaultProperties(source, first) : given;
+  if (hasDefaultProperties) runner = new Runner(source.subject(added));
+  const scopeOf = (layouts: readonly Layout[]): Pick<SearchPlan, 'candidates' | 'upTo'> => {
+    const candidates = [...new Set(layouts.flatMap((layout) => [...candidatesIn(layout, by).keys()]))];
+    if (candidates.length === 0)
+      throw new ScenarioFailure('no machine that could fail is running at its end');
+    return {
+      candidates: candidates.sort(compareNames),
+      upTo: Math.min(options.upTo ?? defaultUpTo, candidates.length),
+    };
+  };
+  requireFewRuns(countAllSets(scopeOf([first.layout])) * seeds.length, options, false);
+  const baselines: (Baseline & { readonly seed: string })[] = [];
+  for (const seed of seeds) baselines.push({ ...(await runner.baseline(seed)), seed });
+  const scope = scopeOf(baselines.map(({ layout }) => layout));
+  const own = given.length > 0 ? [] : baselines.flatMap(ownProperties);
+  const hasAssertions = given.length === 0 && baselines.some((each) => each.hasAssertions);
+  const judged = [...new Set([...added, ...own, ...(hasAssertions ? [assertions] : [])])];
+  const plan: SearchPlan = {
+    name: '',
+    fault,
+    ...(by !== undefined && { by }),
+    ...scope,
+    hasDefaultProperties,
+    seeds: baselines.map(({ seed, start, layout, moments }, i) => ({
+      seed,
+      start,
+      machines: scope.candidates.map((name) => candidatesIn(layout, by).get(name) ?? []),
+      ...(moments !== undefined && i < momentSeeds && { moments }),
+    })),
+    properties: judged.map((text) => propertyPlan(text, baselines, added, spec)),
+    notes: [
+      ...(isRecording ? ['The file is a recording, so it has one placement and one seed.'] : []),
+      ...notesOn(first, judged, by),
+    ],
+  };
+  requireFewRuns(countRuns(plan), options, first.moments !== undefined);
+  return { plan, added, runner };
+}
+
+/** Those that a failure can break. One that is violated in the setup has ended too, but must be reported. */
+function ownProperties({ judged, ended }: Baseline): readonly string[] {
+  return judged.checked.run.session.properties.results
+    .filter((each) => each.operator !== 'sometimes')
+    .filter((each) => !ended.includes(each) || judged.verdictOf(each.text).verdict !== 'held')
+    .map(({ text }) => text);
+}
+
+async function defaultProperties(source: Source, { judged }: Baseline): Promise<readonly string[]> {
+  const services = await source.longRunning(judged.checked.run.session);
+  return [
+    'has quorum within 1m',
+    ...[...services].sort(compareNames).map((name) => `${name}.running >= 1 within 2m`),
+  ];
+}
+
+/** The running machines of each candidate. */
+function candidatesIn(layout: Layout, by: string | undefined): ReadonlyMap<string, readonly string[]> {
+  const machines = layout.machines.filter(({ isAlive }) => isAlive);
+  if (by === undefined) return new Map(machines.map(({ name }) => [name, [name]]));
+  requireLabel(layout, by);
+  return new Map(
+    Array.from(groupsBy(machines, by), ([value, members]) => [value, members.map(({ name }) => name)]),
+  );
+}
+
+function propertyPlan(
+  text: string,
+  baselines: readonly (Baseline & { readonly seed: string })[],
+  added: readonly string[],
+  { stack }: SourceSpec,
+): PropertyPlan {
+  const results = baselines.flatMap(({ judged }) => judged.checked.run.session.properties.results);
+  const isEventual = results.some(({ operator }) => operator === 'eventually');
+  // The others are left out of a replay unless they change the run: by their requests, or by making it longer.
+  const isAlone =
+    !isEventual &&
+    added.includes(text) &&
+    added.every((each) => isStateless({ property: parseProperty(each) }));
+  const property = isAlone ? [text] : added;
+  const hasOthers =
+    property.length > 1 || results.some((each) => each.text !== text && !added.includes(each.text));
+  const keepGoing = hasOthers || baselines.some(({ moments }) => moments !== undefined);
+  const [baseline] = baselines.flatMap(({ seed, start, judged, ended }) => {
+    const { session } = judged.checked.run;
+    const run = { seed, faults: scheduleText({ faults: [], ...(start > 0 && { until: start }) }) };
+    const verdict = judged.verdictOf(text);
+    if (verdict.verdict !== 'held') return [{ ...verdict, ...run }];
+    const applies =
+      text === assertions ||
+      session.properties.results.some((each) => each.text === text && !ended.includes(each));
+    const at = session.swarm.world.now;
+    return applies
+      ? []
+      : [{ verdict: 'not tested', at, cause: 'it ends before faults begin', ...run } as const];
+  });
+  return {
+    text,
+    within: results.find((each) => each.text === text)?.within ?? 0,
+    flags: { ...stack?.options, property, keepGoing, repair: !isEventual },
+    ...(baseline && { baseline }),
+  };
+}
+
+function notesOn(
+  { judged, layout }: Baseline,
+  texts: readonly string[],
+  by: string | undefined,
+): readonly string[] {
+  const stated = judged.checked.run.session.properties.results.map(({ text }) => text);
+  const leftOut = [...new Set(stated)]
+    .filter((text) => !texts.includes(text))
+    .map((text) => JSON.stringify(text));
+  const hit = [...candidatesIn(layout, by).values()].flat();
+  const spared = layout.machines.filter(({ name }) => !hit.includes(name));
+  const names = (isAlive: boolean) =>
+    spared.filter((each) => each.isAlive === isAlive).map(({ name }) => name);
+  const note = (start: string, items: readonly string[]) =>
+    items.length === 0 ? [] : [`${start}: ${listOf(items, 10)}.`];
+  return [
+    ...note('Properties of the file that are not part of this answer', leftOut),
+    ...note('Off or frozen before any fault', names(false)),
+    ...note(`Never failed, for lack of the label ${by}`, names(true)),
+  ];
+}
+
+/** @throws ScenarioFailure above the limit */
+function requireFewRuns(
+  runs: number,
+  { maxRuns = defaultMaxRuns }: ToleranceOptions,
+  hasMoments: boolean,
+): void {
+  if (runs <= maxRuns) return;
+  const moments = hasMoments ? ', lower --moment-seeds' : '';
+  throw new ScenarioFailure(
+    `this needs up to ${runs} runs, and the limit is ${maxRuns}: lower --up-to, give fewer --seeds${moments}, fail whole zones with --by, or raise --max-runs and use --shard or --queue`,
+  );
+}

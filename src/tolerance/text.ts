@@ -1,0 +1,251 @@
+// The report of a tolerance search, for people.
+
+import { countSets } from '../campaign/failure-sets.ts';
+import { count, listOf } from '../explain/explanation.ts';
+import { millisecond, second } from '../model/duration.ts';
+import { timeText } from '../session/faults/schedule.ts';
+import { printable } from '../stack-check/report/format.ts';
+import { countAllSets, countMoments, countRuns, type SearchPlan } from './plan.ts';
+import type {
+  Answer,
+  Counterexample,
+  FailureSet,
+  FileTolerance,
+  PropertyTolerance,
+  SearchScope,
+  ToleranceFault,
+  ToleranceReport,
+} from './result.ts';
+
+export function reportText({ files }: ToleranceReport): string {
+  const parts = files.map((each): readonly string[] => [
+    ...(files.length > 1 ? [`== ${each.file} ==`] : []),
+    ...fileLines(each),
+  ]);
+  if (files.length > 1) parts.push(comparisonLines(files));
+  return parts.map((lines) => lines.map(printable).join('\n')).join('\n\n');
+}
+
+/** What is printed before a search starts. */
+export function announcement(plan: SearchPlan): string {
+  const moments = countMoments(plan);
+  const more = moments === 0 ? '' : `, and each ${unitOf(plan)} at ${count(moments, 'moment')}`;
+  return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), 'set')} with ${count(plan.seeds.length, 'seed')}${more})`;
+}
+
+function fileLines({ search, properties, notes }: FileTolerance): readonly string[] {
+  const heads = aligned(
+    properties.map((each) => [each.property, toleratesText(each, search), recoveryText(each)]),
+  );
+  return [
+    scopeText(search),
+    ...(search.hasDefaultProperties
+      ? ['No property was given, so these are the default ones. Set others with --property.']
+      : []),
+    '',
+    ...properties.flatMap((each, i) => [
+      heads[i] ?? '',
+      ...failureLines(each, search),
+      ...momentLines(each, search),
+    ]),
+    '',
+    certaintyText(search),
+    ...notes,
+  ];
+}
+
+const faultTexts: Record<ToleranceFault, string> = {
+  crash: 'a crash',
+  isolate: 'an isolation',
+  drain: 'a drain',
+};
+
+function unitOf({ by }: Pick<SearchScope, 'by'>): string {
+  return by ?? 'machine';
+}
+
+export function scopeText(search: SearchScope): string {
+  const { sets, upTo, candidates, fault, seeds } = search;
+  const which = `up to ${upTo} of ${count(candidates.length, unitOf(search))} as ${faultTexts[fault]} that lasts`;
+  const each = `${seeds.length === 1 ? '' : 'each '}with ${count(seeds.length, 'seed')}`;
+  const skipped = sets.skipped === 0 ? '' : ` Skipped ${count(sets.skipped, 'superset')} of failing sets.`;
+  if (sets.tried + sets.skipped === sets.total)
+    return `Tried every set of ${which}: ${count(sets.tried, 'set')}, ${each}.${skipped}`;
+  return `Incomplete: tried ${sets.tried} of ${count(sets.total, 'set')} of ${which}, ${each}.${skipped}`;
+}
+
+export function certaintyText(search: SearchScope): string {
+  const { moments } = search;
+  const when =
+    moments &&
+    `, and when a single one does (${count(moments.count, 'moment')}, with ${count(moments.seeds.length, 'seed')})`;
+  return `Enumerated: which ${unitOf(search)}s fail${when ?? ''}. Sampled: placement and message timing.`;
+}
+
+/** Such as `tolerates any 2 machines`. */
+export function toleratesText({ tolerates, minimalFailures }: Answer, search: SearchScope): string {
+  if (tolerates < 0) return 'tolerates nothing';
+  const unit = unitOf(search);
+  const isExact = minimalFailures.some(({ length }) => length === tolerates + 1);
+  if (tolerates === 0) return isExact ? `does not tolerate every single ${unit}` : 'no tolerance was shown';
+  const beyond = tolerates < search.upTo ? ' (more is not shown)' : ' (no more were tried)';
+  return `tolerates any ${count(tolerates, unit)}${isExact || tolerates === search.candidates.length ? '' : beyond}`;
+}
+
+/** Tenths of a second, rounded up. */
+export function secondsText(time: number): string {
+  return `${Math.ceil(time / (second / 10)) / 10} s`;
+}
+
+function recoveryText({ slowestRecovery: slowest }: PropertyTolerance): string {
+  return slowest === undefined
+    ? ''
+    : `slowest recovery ${secondsText(slowest.time)} (${slowest.set.join(', ')})`;
+}
+
+/** Minimal sets that read as one. */
+export interface SetGroup {
+  /** Such as `any 2 of manager1, manager2, manager3`. */
+  readonly text: string;
+  readonly sets: readonly FailureSet[];
+}
+
+/** @param sets of one size */
+export function groupSets(sets: readonly FailureSet[], candidates: readonly string[]): readonly SetGroup[] {
+  const groups: SetGroup[] = [];
+  for (let left = sets; left[0] !== undefined; ) {
+    const [first] = left;
+    // Either all members vary, or all but one, or only one.
+    const fixed = [
+      [],
+      ...first.map((name) => [name]),
+      ...first.map((name) => first.filter((other) => other !== name)),
+    ];
+    const group = fixed
+      .filter(({ length }) => length < first.length)
+      .map((names) => widen(first, names, left, candidates))
+      .reduce((best, each) => (each.sets.length > best.sets.length ? each : best));
+    groups.push(group);
+    left = left.filter((set) => !group.sets.includes(set));
+  }
+  return groups;
+}
+
+/** The group around `first` in which the members other than `fixed` come from a pool that is as large as possible. */
+function widen(
+  first: FailureSet,
+  fixed: readonly string[],
+  sets: readonly FailureSet[],
+  candidates: readonly string[],
+): SetGroup {
+  const size = first.length - fixed.length;
+  const from = (pool: readonly string[]): readonly FailureSet[] =>
+    sets.filter(
+      (set) =>
+        fixed.every((name) => set.includes(name)) &&
+        set.every((name) => fixed.includes(name) || pool.includes(name)),
+    );
+  let pool = first.filter((name) => !fixed.includes(name));
+  for (const name of candidates.filter((each) => !first.includes(each)))
+    if (from([...pool, name]).length === countSets(pool.length + 1, size)) pool = [...pool, name];
+  if (pool.length === size) return { text: first.join(', '), sets: [first] };
+  const any = `any ${size} of ${candidates.filter((name) => pool.includes(name)).join(', ')}`;
+  return { text: fixed.length === 0 ? any : `${fixed.join(', ')} and ${any}`, sets: from(pool) };
+}
+
+/** The most groups that are listed for a property. */
+const maxGroups = 8;
+
+function failureLines(
+  { counterexamples }: PropertyTolerance,
+  { candidates }: SearchScope,
+): readonly string[] {
+  const [first] = counterexamples;
+  if (first?.set.length === 0)
+    return [`  ${first.verdict} even without a fault: ${first.cause}`, `    ${first.replay}`];
+  const kinds = new Map<string, Counterexample[]>();
+  for (const each of counterexamples) {
+    const key = `${each.set.length}${conditionText(each)} ${withoutNames(each.cause, candidates)}`;
+    kinds.set(key, [...(kinds.get(key) ?? []), each]);
+  }
+  const groups = [...kinds.values()].flatMap((examples) =>
+    groupSets(
+      examples.map(({ set }) => set),
+      candidates,
+    ).flatMap((group) =>
+      examples.filter(({ set }) => set === group.sets[0]).map((example) => ({ ...group, example })),
+    ),
+  );
+  const more = groups.slice(maxGroups).flatMap(({ sets }) => sets).length;
+  return [
+    ...groups
+      .slice(0, maxGroups)
+      .flatMap(({ text, example }) => [
+        `  breaks with ${example.set.length}: ${text}${conditionText(example)}`,
+        `    ${example.cause}`,
+        `    ${example.replay}`,
+      ]),
+    ...(more === 0 ? [] : [`  and ${count(more, 'more set')}; --json lists them all`]),
+  ];
+}
+
+/** Causes that differ only in machines and numbers are the same. */
+function withoutNames(cause: string, candidates: readonly string[]): string {
+  return cause
+    .split(/[\s,:]+/)
+    .filter((word) => !candidates.includes(word) && !/\d/.test(word))
+    .join(' ');
+}
+
+function conditionText({ dependsOnPlacement, dependsOnMoment }: Counterexample): string {
+  const conditions = [
+    ...(dependsOnPlacement ? ['placement'] : []),
+    ...(dependsOnMoment ? ['the moment'] : []),
+  ];
+  return conditions.length === 0 ? '' : ` (depends on ${listOf(conditions)})`;
+}
+
+function momentLines(
+  { moments, tolerates, minimalFailures }: PropertyTolerance,
+  search: SearchScope,
+): readonly string[] {
+  if (moments === undefined || tolerates < 0) return [];
+  if (tolerates > 0) return [`  no moment at which one ${unitOf(search)} breaks it`];
+  const at = (start: number): string => timeText(start - (start % millisecond));
+  return minimalFailures.flatMap((set) => {
+    const own = moments.filter((moment) => moment.set === set);
+    const [first, last] = [own[0], own.at(-1)];
+    if (first === undefined || last === undefined) return [];
+    const end = first === last ? '' : ` to ${at(last.start)} (${last.after})`;
+    return `  ${set.join()} breaks it at ${own.length} of ${count(search.moments?.count ?? 0, 'moment')}: ${end && 'from '}${at(first.start)} (${first.after})${end}`;
+  });
+}
+
+/** One row for each property, and one column for each file. */
+function comparisonLines(files: readonly FileTolerance[]): readonly string[] {
+  const texts = [...new Set(files.flatMap(({ properties }) => properties.map(({ property }) => property)))];
+  const cell = (answer: Answer | undefined): string => {
+    if (answer === undefined) return '-';
+    if (answer.tolerates < 0) return 'nothing';
+    const isExact = answer.minimalFailures.some(({ length }) => length === answer.tolerates + 1);
+    return `${isExact ? '' : 'at least '}${answer.tolerates}`;
+  };
+  return aligned([
+    ['Failures tolerated', ...files.map(({ file }) => file)],
+    ...texts.map((text) => [
+      text,
+      ...files.map(({ properties }) => cell(properties.find(({ property }) => property === text))),
+    ]),
+    ['all properties', ...files.map(cell)],
+  ]);
+}
+
+function aligned(rows: readonly (readonly string[])[]): readonly string[] {
+  const width = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  return rows.map((row) =>
+    row
+      .map((text, i) => text.padEnd(width(i)))
+      .join('   ')
+      .trimEnd(),
+  );
+}
