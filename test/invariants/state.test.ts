@@ -1,5 +1,6 @@
 // Violates each invariant about stored state on purpose.
 
+import { expect, test } from 'vitest';
 import type { Swarm } from '../../src/cluster/swarm.ts';
 import { promptReplication } from '../../src/invariants/raft/prompt-replication.ts';
 import { agentDisk } from '../../src/invariants/state/agent-disk.ts';
@@ -10,6 +11,7 @@ import type { ControlChange } from '../../src/model/calls.ts';
 import { second } from '../../src/model/duration.ts';
 import { apply, reader, snapshot } from '../../src/store/store.ts';
 import { Client } from '../cluster/client.ts';
+import { assembledSwarm } from '../cluster/helpers.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { breakEach, managerOf, write } from './tampering.ts';
 
@@ -130,3 +132,19 @@ breakEach(
   ],
   6 * second,
 );
+
+test('a deposed leader that still waits for its disk may forward calls, but must answer those that it has taken', () => {
+  const run = (dropsCall: boolean) => {
+    const swarm = assembledSwarm(3, 0);
+    swarm.fault({ kind: 'slow-disk', host: 'manager1', syncLatency: 40 * second });
+    queueCall(swarm);
+    if (dropsCall) managerOf(swarm, 'manager1').leadership?.queue.shift();
+    swarm.advance(35 * second);
+    const { raft, leadership } = managerOf(swarm, 'manager1');
+    expect([raft.role, leadership !== undefined]).toEqual(['follower', true]);
+    new Client(swarm, 'manager1').nodes();
+    swarm.advance(120 * second);
+  };
+  run(false);
+  expect(() => run(true)).toThrow(/manager1 has not answered/);
+});

@@ -26,6 +26,8 @@ export const controlApi: Invariant = {
       open.set(manager, calls);
       return calls;
     };
+    /** The calls that arrived at a manager in the leader role. A deposed leader that waits for its disk forwards the rest. */
+    const taken = new WeakSet<Call>();
     /** The change that each leader has in flight. */
     const inFlight = new WeakMap<
       ManagerState,
@@ -33,7 +35,9 @@ export const controlApi: Invariant = {
     >();
     return {
       controlCall(call, manager) {
-        if (call.method !== 'raft.join') openAt(manager).set(call.id, call);
+        if (call.method === 'raft.join') return;
+        openAt(manager).set(call.id, call);
+        if (manager.raft.role === 'leader') taken.add(call);
       },
       controlAnswer(reply, manager, host) {
         const write = inFlight.get(manager);
@@ -63,8 +67,10 @@ export const controlApi: Invariant = {
         const isHeld = (id: number): boolean => manager.waiting.some(({ message }) => message.call.id === id);
         for (const id of calls.keys()) if (!isHeld(id)) calls.delete(id);
         const checkAnswered = (): void => {
-          for (const [id, { method }] of calls)
-            assert(isHeld(id), () => `${host} has not answered ${method}`);
+          for (const [id, call] of calls) {
+            const mayBeForwarded = manager.raft.role !== 'leader' && !taken.has(call);
+            assert(mayBeForwarded || isHeld(id), () => `${host} has not answered ${call.method}`);
+          }
         };
         return {
           proposed({ reactor, job, actions }) {
