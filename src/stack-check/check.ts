@@ -3,6 +3,7 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { ContainerTracker } from '../observe/running.ts';
+import { layoutOf } from '../session/faults/layout.ts';
 import {
   imageAssumptions,
   labelAssumptions,
@@ -91,11 +92,10 @@ async function runTrials(
     leader: session.swarm.leader() ?? '',
     services: base.services,
   };
-  const { nodes } = session.beginning.cluster;
   const isWanted = (group: TrialGroup): boolean => settings.groups?.has(group) ?? true;
   const trials = [
     ...trialsOf(topology),
-    ...settings.survive.flatMap((line) => survivalTrials(line, topology, nodes)),
+    ...settings.survive.flatMap((line) => survivalTrials(line, layoutOf(session.swarm).machines)),
   ].filter(({ group }) => isWanted(group));
   const properties = userProperties(settings.properties, up);
   const baseline = properties.length > 0 ? [(await runTrial(baselineTrial, base, properties)).result] : [];

@@ -1,26 +1,21 @@
-// Parses `--survive` into additional trials: `any 2 workers`, `rack a`, `worker1 and worker2`, `cut worker1`,
+// Parses `--survive` into additional trials: `any 2 workers`, `any 1 zone`, `rack a`, `worker1 and worker2`, `cut worker1`,
 // `registry down`.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { listOf } from '../explain/explanation.ts';
-import type { ClusterRequest } from '../lab/cluster.ts';
-import type { Topology, Trial } from './trials.ts';
+import { countSets, setsOf } from '../campaign/failure-sets.ts';
+import { compareStrings, listOf } from '../explain/explanation.ts';
+import { groupsBy, type Machine } from '../session/faults/layout.ts';
+import type { Trial } from './trials.ts';
 
 /** More trials than this would take minutes, and are probably a mistake. */
 const maxTrials = 100;
 
-/**
- * @param nodes the settings of the machines, by name
- * @throws ScenarioFailure if the line is invalid
- */
-export function survivalTrials(
-  line: string,
-  { machines, managers }: Pick<Topology, 'machines' | 'managers'>,
-  nodes: NonNullable<ClusterRequest['nodes']> = {},
-): readonly Trial[] {
+/** @throws ScenarioFailure if the line is invalid */
+export function survivalTrials(line: string, all: readonly Machine[]): readonly Trial[] {
+  const machines = all.map(({ name }) => name);
   const words = line.trim().split(/\s+/);
   const [first = '', second = '', third = ''] = words;
-  if (first === 'any') return anyOf(Number(second), third, line, { machines, managers });
+  if (first === 'any') return anyOf(Number(second), third, line, all);
   if (first === 'cut') return words.slice(1).map((name) => cut(checkMachine(name, line, machines), machines));
   if (first === 'registry' && second === 'down')
     return machines.map((machine) =>
@@ -30,7 +25,7 @@ export function survivalTrials(
   if (named.every((name) => machines.includes(name)))
     return [lost(named, `${listOf(named)} are lost`, machines)];
   const [label = '', value = second] = first.split('=');
-  const labelled = machines.filter((name) => nodes[name]?.labels?.[label] === value);
+  const labelled = (groupsBy(all, label).get(value) ?? []).map(({ name }) => name);
   if (labelled.length > 0 && labelled.length < machines.length)
     return [lost(labelled, `all machines with ${label}=${value} are lost`, machines)];
   throw new ScenarioFailure(
@@ -45,36 +40,46 @@ function checkMachine(name: string, line: string, machines: readonly string[]): 
   );
 }
 
-function anyOf(
-  count: number,
-  kind: string,
-  line: string,
-  { machines, managers }: Pick<Topology, 'machines' | 'managers'>,
-): readonly Trial[] {
-  const [, role = ''] = /^(manager|worker|machine)s?$/.exec(kind) ?? [];
-  const pool = machines.filter(
-    (name) => role === 'machine' || managers.includes(name) === (role === 'manager'),
-  );
-  if (role === '' || !(count >= 1 && count < machines.length && count <= pool.length))
+/** @param kind `machines`, `managers`, `workers`, or a label such as `zones` */
+function anyOf(count: number, kind: string, line: string, all: readonly Machine[]): readonly Trial[] {
+  const machines = all.map(({ name }) => name);
+  const pool = unitsOf(kind, all);
+  if (!(Number.isInteger(count) && count >= 1 && count <= pool.length))
     throw new ScenarioFailure(
-      `--survive ${JSON.stringify(line)} must be like 'any 2 workers', with fewer machines than there are`,
+      `--survive ${JSON.stringify(line)} must be like 'any 2 workers' or 'any 1 zone', with no more than there are`,
     );
-  let ways = 1;
-  for (let i = 0; i < count; i++) ways = (ways * (pool.length - i)) / (i + 1);
+  const ways = countSets(pool.length, count);
   if (ways > maxTrials)
     throw new ScenarioFailure(
       `--survive ${JSON.stringify(line)}: this needs ${ways} trials, and the limit is ${maxTrials}: lower the number, or name the machines`,
     );
-  return combinations(pool, count).map((group) =>
-    lost(group, `${listOf(group)} ${group.length === 1 ? 'is' : 'are'} lost`, machines),
-  );
+  return Array.from(setsOf(pool, count), (set) => {
+    const touched = set.flatMap((unit) => unit.machines);
+    if (touched.length === machines.length)
+      throw new ScenarioFailure(`--survive ${JSON.stringify(line)} leaves no machine: lower the number`);
+    return lost(
+      touched,
+      `${listOf(set.map(({ name }) => name))} ${count === 1 ? 'is' : 'are'} lost`,
+      machines,
+    );
+  });
 }
 
-function combinations(pool: readonly string[], count: number): readonly (readonly string[])[] {
-  if (count === 0) return [[]];
-  return pool.flatMap((first, i) =>
-    combinations(pool.slice(i + 1), count - 1).map((others) => [first, ...others]),
-  );
+/** What fails as one: a machine, or all machines with one value of a label. */
+function unitsOf(
+  kind: string,
+  all: readonly Machine[],
+): readonly { readonly name: string; readonly machines: readonly string[] }[] {
+  const singular = kind.replace(/s$/, '');
+  if (['machine', 'manager', 'worker'].includes(singular))
+    return all.flatMap(({ name, role }) =>
+      [role, 'machine'].includes(singular) ? { name, machines: [name] } : [],
+    );
+  const label = groupsBy(all, kind).size > 0 ? kind : singular;
+  return Array.from(groupsBy(all, label), ([value, members]) => ({
+    name: `${label} ${value}`,
+    machines: members.map(({ name }) => name),
+  })).sort((one, other) => compareStrings(one.name, other.name));
 }
 
 /** Commands run on a machine that the trial does not affect. */

@@ -1,13 +1,22 @@
 // Parsing `--survive` into trials.
 
 import { expect, test } from 'vitest';
+import { initialLayout } from '../../src/session/faults/layout.ts';
+import { generateSetup } from '../../src/stack-check/cluster/cluster.ts';
+import { readSettings } from '../../src/stack-check/settings.ts';
+import { openStack } from '../../src/stack-check/stack-file.ts';
 import { survivalTrials } from '../../src/stack-check/survive.ts';
 
 const managers = ['manager1', 'manager2', 'manager3'];
 const machines = [...managers, 'worker1', 'worker2', 'worker3'];
-const swarm = { machines, managers };
-const nodes = { worker1: { labels: { rack: 'a' } }, manager2: { labels: { rack: 'a' } } };
-const touched = (line: string) => survivalTrials(line, swarm, nodes).map((each) => each.touched.join(' '));
+const nodes = {
+  manager1: { labels: { zone: 'b' } },
+  manager2: { labels: { rack: 'a', zone: 'a' } },
+  worker1: { labels: { rack: 'a', zone: 'b' } },
+  worker2: { engineLabels: { zone: 'c' } },
+};
+const swarm = initialLayout({ managers: 3, workers: 3, nodes }).machines;
+const touched = (line: string) => survivalTrials(line, swarm).map((each) => each.touched.join(' '));
 
 test.each([
   ['any 2 workers', ['worker1 worker2', 'worker1 worker3', 'worker2 worker3']],
@@ -16,6 +25,8 @@ test.each([
   ['worker1, worker2, worker3', ['worker1 worker2 worker3']],
   ['rack a', ['manager2 worker1']],
   ['rack=a', ['manager2 worker1']],
+  ['any 1 zone', ['manager2', 'manager1 worker1', 'worker2']],
+  ['any 2 zones', ['manager2 manager1 worker1', 'manager2 worker2', 'manager1 worker1 worker2']],
   ['cut worker1', ['worker1']],
   ['registry down', machines],
 ])('%s', (line, expected) => {
@@ -31,15 +42,26 @@ test.each([
   ['rack b', 'no machine or label has this name'],
   ['any 9 workers', "must be like 'any 2 workers'"],
   ['any workers', "must be like 'any 2 workers'"],
+  ['any 1 region', "must be like 'any 2 workers' or 'any 1 zone'"],
+  ['any 1.5 workers', "must be like 'any 2 workers'"],
+  ['any 6 machines', 'leaves no machine'],
   ['cut worker9', 'there is no machine worker9'],
   ['', 'no machine or label has this name'],
 ])('%s is refused', (line, complaint) => {
-  expect(() => survivalTrials(line, swarm, nodes)).toThrow(complaint);
+  expect(() => survivalTrials(line, swarm)).toThrow(complaint);
 });
 
 test('too many combinations are rejected at once', () => {
-  const many = Array.from({ length: 60 }, (_, i) => `worker${i + 1}`);
-  expect(() => survivalTrials('any 20 workers', { machines: many, managers: [] })).toThrow(
-    'the limit is 100',
-  );
+  const many = initialLayout({ managers: 1, workers: 60 }).machines;
+  expect(() => survivalTrials('any 20 workers', many)).toThrow('the limit is 100');
+});
+
+test('the labels of swarmlab.yml exist although no constraint needs them, on workers first', () => {
+  const stack = openStack({ stack: 'shop', text: 'services: {web: {image: nginx}}', env: new Map() });
+  const settings = readSettings('{workers: 3, labels: {zone=a: 2, zone=b: 2}}', 'swarmlab.yml');
+  const zones = survivalTrials('any 1 zone', initialLayout(generateSetup(stack, settings).cluster).machines);
+  expect(zones.map(({ name, touched }) => [name, touched])).toEqual([
+    ['zone a is lost', ['worker1', 'worker2']],
+    ['zone b is lost', ['manager1', 'worker3']],
+  ]);
 });

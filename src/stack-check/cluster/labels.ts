@@ -1,4 +1,4 @@
-// Assigns the labels that placement constraints require to machines.
+// Assigns the labels that placement constraints require, and those of the user's settings, to machines.
 
 import type { MachineRequest } from '../../lab/cluster.ts';
 import type { Constraint } from '../../model/constraint.ts';
@@ -56,6 +56,15 @@ export function labelsFor(
         chosen.add(machine);
     }
     assigned.set(each, [...chosen]);
+  }
+  // The user's other labels, such as zones, go on the workers first.
+  for (const [pair, wanted] of counts) {
+    const [, label = pair, value = ''] = /^([^=]*)=(.*)$/.exec(pair) ?? [];
+    if (required.some((each) => each.label === label && each.value.toLowerCase() === value.toLowerCase()))
+      continue;
+    const free = machines.filter((machine) => !labelsOn(machine).some((other) => other.label === label));
+    const ordered = [...new Set([...preferred(free), ...free])];
+    assigned.set({ kind: 'labels', label, value, users: [] }, ordered.slice(0, wanted));
   }
   return new Map(machines.map((machine) => [machine.name, requestFor(labelsOn(machine))]));
 }
