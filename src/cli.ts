@@ -217,6 +217,7 @@ const check = program
     'print JSON: the report of a stack file, or one line per seed and a summary, without shrinking',
   )
   .option('--junit <file>', 'write a JUnit XML report')
+  .option('--html <file>', 'write a self-contained HTML report')
   .helpOption('-h, --help', 'display help for command')
   .optionsGroup(checkSections.stack)
   .option('--name <stack>', 'the name of the stack (default: from the name of the file or its folder)')

@@ -28,8 +28,9 @@ import { closingText, findingsSummary, findingsText, type TextOptions } from '..
 import { type StackResult, verdictOf } from '../stack-check/result.ts';
 import { readSettings, type Settings } from '../stack-check/settings.ts';
 import { showFinding } from '../stack-check/show.ts';
+import { HtmlFile, type HtmlFlags } from './html-file.ts';
 
-export interface StackFlags {
+export interface StackFlags extends HtmlFlags {
   readonly property?: readonly string[];
   readonly survive?: readonly string[];
   /** The name of the stack. */
@@ -113,13 +114,16 @@ async function runCheck(
       '--json': json,
       '--markdown': markdown,
       '--junit': junit,
+      '--html': flags.html,
       '--fixed': fixed,
       '--diff': diff,
     });
   else if (json === true) warnIgnored('with --json', { '--markdown': markdown, '--diff': diff });
   const progress = new TrialProgress();
   let junitPath: string | undefined;
+  let html: HtmlFile | undefined;
   try {
+    if (show === undefined) html = HtmlFile.of(flags);
     if (junit !== undefined) checkWritable(junit, '--junit');
     if (show === undefined) junitPath = junit;
     if (fixed !== undefined) checkWritable(fixed, '--fixed');
@@ -143,6 +147,7 @@ async function runCheck(
     progress.end();
     const edited = encodeLike(original ?? new Uint8Array(), withFixes.mended);
     if (fixed !== undefined) writeFileSync(fixed, edited);
+    html?.write((await import('../report/stack.ts')).stackHtml(withFixes, options));
     if (!isText) print(json === true ? reportJson(withFixes) : reportMarkdown(withFixes, path));
     else if (result.weaknesses.length > 0)
       print(`\n${fixesText(withFixes, options)}\n\n${closingText(result, options)}`);
@@ -155,6 +160,7 @@ async function runCheck(
     printError(message.split('\n').map(printable).join('\n'));
     if (json === true && show === undefined) print(errorJson(message));
     if (junitPath !== undefined) writeFileSync(junitPath, errorJunit(path, message));
+    await html?.writeError(`swarmlab check ${path}`, message);
     return exitCodes.failed;
   }
 }

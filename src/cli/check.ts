@@ -18,6 +18,7 @@ import { Progress, print, printError } from '../io/output.ts';
 import { checkWritable } from '../io/session-file.ts';
 import { isStackFile } from '../stack-check/files.ts';
 import { type StackFlags, stackCommand, swarmCommand } from './check-stack.ts';
+import { HtmlFile } from './html-file.ts';
 import { createStopControl } from './stop.ts';
 
 export type { Shard } from '../campaign/shard.ts';
@@ -51,7 +52,9 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
   if (file === undefined && flags.swarm !== undefined) return await swarmCommand(flags.swarm, flags);
   if (file !== undefined && isStackFile(file)) return await stackCommand(file, flags);
   let campaign: PreparedCampaign;
+  let html: HtmlFile | undefined;
   try {
+    html = HtmlFile.of(flags);
     if (flags.junit !== undefined) checkWritable(flags.junit, '--junit');
     const faults = faultOptionsOf(flags);
     if (file === undefined && Object.keys(faults).length > 0)
@@ -63,12 +66,13 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
+    await html?.writeError(`swarmlab check ${file ?? ''}`, error.message);
     return exitCodes.failed;
   }
   const { workload } = campaign.spec;
   if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
     printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
-  return await runCampaign(campaign, flags);
+  return await runCampaign(campaign, flags, html);
 }
 
 /** @throws ScenarioFailure for an unknown kind or a malformed duration */
@@ -89,6 +93,7 @@ function faultOptionsOf(flags: FaultFlags): FaultOptions {
 async function runCampaign(
   { spec, files, id: campaign, inventory }: PreparedCampaign,
   flags: CheckFlags,
+  html: HtmlFile | undefined,
 ): Promise<number> {
   const { shard = wholeCampaign, for: time } = flags;
   const { workload, properties, invariants } = spec;
@@ -175,6 +180,7 @@ async function runCampaign(
       skipsShrinking: signal === 'SIGTERM',
     },
     flags,
+    html?.writeCampaign,
   );
 }
 

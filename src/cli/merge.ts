@@ -16,13 +16,20 @@ import { filesBelow } from '../io/folder.ts';
 import { printError } from '../io/output.ts';
 import { checkWritable, messageOf } from '../io/session-file.ts';
 import { filesBeside, readWorkload } from '../run/workload-file.ts';
+import { HtmlFile, type HtmlFlags } from './html-file.ts';
 
 /**
  * @param paths result files, or folders that contain them
  * @returns the exit code
  */
-export async function mergeCommand(paths: readonly string[], { junit }: ReportFlags): Promise<number> {
+export async function mergeCommand(
+  paths: readonly string[],
+  flags: ReportFlags & HtmlFlags,
+): Promise<number> {
+  const { junit } = flags;
+  let html: HtmlFile | undefined;
   try {
+    html = HtmlFile.of(flags);
     if (junit !== undefined) checkWritable(junit, '--junit');
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
@@ -55,6 +62,7 @@ export async function mergeCommand(paths: readonly string[], { junit }: ReportFl
       subject: run && hasSchedules ? subjectIn(run) : undefined,
     },
     junit === undefined ? {} : { junit },
+    html?.writeCampaign,
   );
 }
 

@@ -20,6 +20,10 @@ export function publishedRoute(host: string, { publishedPort: port, protocol }: 
   return { from: clientName, target: { kind: 'port', host, port, protocol } };
 }
 
+export function isFailedRequest(ending: RequestOutcome): boolean {
+  return ending.kind !== 'response' || ending.status >= 400;
+}
+
 export interface RequestFailure {
   /** Undefined if there was nowhere to send the request. */
   readonly target: Target | undefined;
@@ -126,8 +130,7 @@ export class Client {
   #end(stream: number, ending: RequestOutcome, time: number): void {
     const batch = this.#pending.find(({ open }) => open.has(stream));
     if (batch === undefined) return;
-    if (ending.kind !== 'response' || ending.status >= 400)
-      batch.failure ??= { target: batch.open.get(stream)?.target, ending, time };
+    if (isFailedRequest(ending)) batch.failure ??= { target: batch.open.get(stream)?.target, ending, time };
     batch.open.delete(stream);
     this.#report();
   }

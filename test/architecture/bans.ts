@@ -18,6 +18,8 @@ export const mayAwait: readonly string[] = [
   'src/lessons/campaign-program.ts',
   'src/lessons/check.ts',
   'src/lessons/player.ts',
+  'src/report/campaign.ts',
+  'src/report/rerun.ts',
   'src/run/plan-workload.ts',
   'src/run/plan.ts',
   'src/run/script.ts',

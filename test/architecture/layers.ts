@@ -32,6 +32,7 @@ export const layers: readonly string[] = [
   'campaign',
   'stack-check',
   'tolerance',
+  'report',
   'lessons',
   'serve',
   'web',

@@ -38,16 +38,31 @@ export function fixesText({ weaknesses }: ResultWithFixes, options: TextOptions)
     .join('\n\n');
 }
 
+export interface FixPart {
+  readonly heading: string;
+  readonly code?: { readonly language: string; readonly lines: readonly string[] };
+}
+
+/** What the user has to do, step by step. */
+export function fixParts(fix: Fix): readonly FixPart[] {
+  const code = (heading: string, language: string, lines: readonly string[]): readonly FixPart[] =>
+    lines.length === 0 ? [] : [{ heading, code: { language, lines } }];
+  return [
+    ...code('Run on a manager:', 'sh', fix.commands),
+    ...code('Merge into the file, and keep its other keys and list items:', 'yaml', yamlLines(fix)),
+    ...removals(fix).map((text) => ({ heading: `Remove ${text}.` })),
+  ];
+}
+
 /** The paragraphs below one finding. */
 export function fixMarkdown({ mend, holds, advice }: FindingWithFix): string {
   if (mend === undefined)
     return `No verified fix.${advice === undefined ? '' : ` Advice: ${escapeMarkdown(advice)}.`}`;
-  const code = (heading: string, language: string, lines: readonly string[]): readonly string[] =>
-    lines.length === 0 ? [] : [heading, fenced(language, lines.map(printable).join('\n'))];
   return [
-    ...code('Run on a manager:', 'sh', mend.commands),
-    ...code('Merge into the file, and keep its other keys and list items:', 'yaml', yamlLines(mend)),
-    ...removals(mend).map((text) => `Remove ${escapeMarkdown(text)}.`),
+    ...fixParts(mend).flatMap(({ heading, code }) => [
+      escapeMarkdown(heading),
+      ...(code === undefined ? [] : [fenced(code.language, code.lines.map(printable).join('\n'))]),
+    ]),
     ...(holds === undefined ? [] : [`Then ${escapeMarkdown(holds)}.`]),
     ...(mend.price === undefined ? [] : [`But ${escapeMarkdown(mend.price)}.`]),
   ].join('\n\n');

@@ -2,6 +2,7 @@
 
 import type { SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
 import { millisecond } from '../../model/duration.ts';
+import { isFailedRequest } from '../../observe/client.ts';
 import type { Watcher } from '../../sim/world.ts';
 
 /** Requests that end within this time are counted together. */
@@ -31,7 +32,7 @@ export class RequestCounter implements Watcher<SwarmTypes> {
       this.#counts.push(count);
     }
     count.ended += 1;
-    if (note.ending.kind !== 'response' || note.ending.status >= 400) count.lost += 1;
+    if (isFailedRequest(note.ending)) count.lost += 1;
   }
 
   /** The counts between two times. */

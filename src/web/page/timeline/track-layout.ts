@@ -1,5 +1,6 @@
 // The layout of the timeline. It is computed for each width, so that nothing is scaled.
 
+import { tickStep } from '../../../base/time-axis.ts';
 import type { Marks, TimelineEvent } from '../../protocol.ts';
 import { moment, second } from './format-time.ts';
 import { notableEvents } from './notable-events.ts';
@@ -66,8 +67,6 @@ export function rangeOf(end: number): number {
   while (end > range * 0.94) range *= 1.25;
   return range;
 }
-
-const steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 43_200, 86_400];
 
 /** The approximate width of a text. Chinese characters are as wide as they are high. */
 export function widthOf(text: string): number {
@@ -180,8 +179,7 @@ function flagsOf(
 }
 
 function ticksOf(range: number, width: number, xOf: (at: number) => number): Tick[] {
-  const most = Math.max(2, width / 88);
-  const step = (steps.find((each) => range / (each * second) <= most) ?? 172_800) * second;
+  const step = tickStep(range, Math.max(2, width / 88));
   return Array.from({ length: Math.floor(range / step) + 1 }, (_, i) => ({
     x: xOf(i * step),
     text: moment(i * step),

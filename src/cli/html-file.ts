@@ -1,0 +1,49 @@
+// The file of `--html`. The code that draws a report is loaded only when one is written.
+
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { ScenarioFailure } from '../base/failure.ts';
+import type { CampaignSummary } from '../campaign/summary.ts';
+import { checkWritable } from '../io/session-file.ts';
+
+export interface HtmlFlags {
+  /** Where to write the HTML report. */
+  readonly html?: string;
+}
+
+export class HtmlFile {
+  readonly #path: string;
+
+  /**
+   * @returns undefined without the flag
+   * @throws ScenarioFailure if the file cannot be written, or is something else: `--html stack.yml` must not
+   * replace the stack file
+   */
+  static of({ html: path }: HtmlFlags): HtmlFile | undefined {
+    if (path === undefined) return undefined;
+    if (path === '') throw new ScenarioFailure('--html is empty: name a file, such as report.html');
+    checkWritable(path, '--html');
+    const isTaken = !/\.html?$/i.test(path) && statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+    if (isTaken && !/^(?:<!doctype html>|$)/.test(readFileSync(path, 'utf8')))
+      throw new ScenarioFailure(
+        `--html ${path}: that file is not a report; name the file to write, such as report.html`,
+      );
+    return new HtmlFile(path);
+  }
+
+  private constructor(path: string) {
+    this.#path = path;
+  }
+
+  write(text: string): void {
+    writeFileSync(this.#path, text);
+  }
+
+  readonly writeCampaign = async (summary: CampaignSummary): Promise<void> => {
+    this.write(await (await import('../report/campaign.ts')).campaignHtml(summary));
+  };
+
+  /** For a command that could not run. The report of an earlier run must not stay in its place. */
+  async writeError(title: string, message: string): Promise<void> {
+    this.write((await import('../report/page.ts')).errorHtml(title, message));
+  }
+}

@@ -1,0 +1,239 @@
+// The HTML report of a campaign.
+
+import { checkTest } from '../campaign/check-test.ts';
+import { evidenceText, hitTogether, type PropertyEvidence, rounded } from '../campaign/evidence.ts';
+import type { Finding } from '../campaign/findings.ts';
+import type { SeedOutcome } from '../campaign/outcome.ts';
+import { explained } from '../campaign/report-text.ts';
+import type { CampaignSummary } from '../campaign/summary.ts';
+import { count } from '../explain/explanation.ts';
+import { planWorkload } from '../run/plan-workload.ts';
+import { scriptText } from '../session/export/script-text.ts';
+import { parseSchedule } from '../session/faults/schedule.ts';
+import { isSameFailure } from '../session/properties/failure.ts';
+import { histogram } from './histogram.ts';
+import { type Content, type Html, html } from './html.ts';
+import {
+  badge,
+  command,
+  folded,
+  list,
+  listSection,
+  note,
+  notMeasured,
+  page,
+  plate,
+  preformatted,
+  rows,
+  section,
+  table,
+} from './page.ts';
+import { type PairCell, pairGrid, pairKey } from './pair-grid.ts';
+import { type Run, rerun, underSchedule } from './rerun.ts';
+
+const maxCounterexamples = 20;
+
+export async function campaignHtml(summary: CampaignSummary): Promise<string> {
+  const { run, verdict, counts, facts, outcomes, problems, properties, findings } = summary;
+  const counterexamples: Html[] = [];
+  for (const finding of findings.slice(0, maxCounterexamples))
+    counterexamples.push(await counterexample(finding, summary));
+  const shard = run !== undefined && 'shard' in run && run.shard.of > 1 ? run.shard : undefined;
+  const title = ['swarmlab check', run?.file, shard && `--shard ${shard.number}/${shard.of}`];
+  return page(
+    {
+      title: title.filter((word) => word !== undefined).join(' '),
+      verdict,
+      headline: `${count(outcomes.length, 'seed')}: ${counts}`,
+      facts: outcomes.length > 0 ? facts : [],
+    },
+    [
+      listSection(
+        'Why this campaign cannot pass',
+        problems.map(({ message }) => message),
+      ),
+      properties.length > 0 && section('Properties', plate(propertyTable(summary))),
+      summary.lists.map(([heading, lines]) => listSection(heading, lines)),
+      section('Not tested', plate(list(notTested(summary)))),
+      findings.length > 0 &&
+        section(
+          'Counterexamples',
+          note(
+            `The first seed that failed in each way${findings.length > maxCounterexamples ? `; ${maxCounterexamples} of ${findings.length} are shown` : ''}.`,
+          ),
+          counterexamples,
+        ),
+      pairSection(summary),
+      recoverySection(summary),
+    ],
+  );
+}
+
+function notTested({ notTested: gaps }: CampaignSummary): readonly string[] {
+  return [
+    ...(gaps ?? ['which machines and limits the faults have left out is not recorded for this campaign']),
+    'other faults, times and placements than those of these seeds: a campaign is a sample',
+  ];
+}
+
+/** A run stops at its first failure, so only a campaign that passed shows a property to hold in every seed. */
+function propertyTable({ properties, outcomes, verdict }: CampaignSummary): Html {
+  const verdictOf = (evidence: PropertyEvidence): Content => {
+    const { property, operator, wasTrue, sawFault } = evidence;
+    const failures = outcomes.flatMap(({ broken }) => (broken?.promise === property ? broken : []));
+    if (failures.some((failure) => failure.verdict !== 'not tested')) return badge('violated');
+    const passed = outcomes.filter(
+      (outcome) => outcome.passed && outcome.properties?.some((each) => each.property === property),
+    );
+    if (operator === 'sometimes') return badge(wasTrue ? 'held' : 'not tested');
+    if (failures.length > 0 || !sawFault || passed.length === 0) return badge('not tested');
+    return [badge('held'), verdict !== 'held' && ` in ${count(passed.length, 'seed')}`];
+  };
+  return table(
+    ['Property', 'Verdict', 'Observed'],
+    properties.map((each) => [
+      html`<code>${each.property}</code>`,
+      verdictOf(each),
+      evidenceText(each).slice(`${each.property}: `.length),
+    ]),
+  );
+}
+
+async function counterexample(finding: Finding, summary: CampaignSummary): Promise<Html> {
+  const { seed, schedule, plan, isShrunk, replay } = finding;
+  const { chart, repeated } = await rerun(runOf(finding, summary), (each) =>
+    isSameFailure(each, finding.failure),
+  );
+  const { promise, verdict = 'violated', found, subject } = repeated?.failure ?? finding.failure;
+  const why =
+    verdict === 'violated' && repeated !== undefined ? explained(repeated.session, subject) : undefined;
+  const shrunk = isShrunk ? 'shrunk' : 'not shrunk';
+  return plate(
+    html`<h3>${badge(verdict)} ${promise}</h3><p>Seed ${seed}: ${found}</p>`,
+    chart,
+    why !== undefined && folded(`What lab explain ${subject} says`, preformatted(why)),
+    schedule === undefined &&
+      plan !== undefined &&
+      folded(`The script, ${shrunk}`, preformatted(scriptText(plan))),
+    rows([
+      [`Faults, ${shrunk}`, schedule !== undefined && preformatted(schedule.replaceAll('; ', '\n'))],
+      ['Run it again', command(replay)],
+    ]),
+  );
+}
+
+function runOf({ seed, schedule, plan, failure }: Finding, { subject }: CampaignSummary): Run | undefined {
+  if (schedule !== undefined) return subject && underSchedule(subject, seed, schedule);
+  if (plan === undefined) return undefined;
+  const invariants = failure.invariant !== undefined;
+  return (options) =>
+    checkTest({ workload: planWorkload(plan), seed: plan.seed }, { ...options, invariants });
+}
+
+interface PairCount {
+  readonly names: readonly [string, string];
+  seeds: number;
+  failed: number;
+}
+
+/** For each pair of machines, the seeds in which both had a fault at the same time. A machine is also paired with itself. */
+export function countPairs(
+  outcomes: readonly Pick<SeedOutcome, 'schedule' | 'passed'>[],
+): ReadonlyMap<string, Readonly<PairCount>> {
+  const rowsByName = new Map<string, Map<string, PairCount & { last: number }>>();
+  for (const [index, { schedule = 'none', passed }] of outcomes.entries()) {
+    for (const together of hitTogether(parseSchedule('schedule', schedule))) {
+      for (const one of together) {
+        const row = rowsByName.get(one) ?? new Map<string, PairCount & { last: number }>();
+        rowsByName.set(one, row);
+        for (const other of together) {
+          if (other < one) continue;
+          const pair = row.get(other) ?? { names: [one, other], seeds: 0, failed: 0, last: -1 };
+          if (pair.last === index) continue;
+          pair.last = index;
+          pair.seeds += 1;
+          if (!passed) pair.failed += 1;
+          row.set(other, pair);
+        }
+      }
+    }
+  }
+  return new Map(
+    [...rowsByName.values()].flatMap((row) =>
+      Array.from(row.values(), (pair) => [pairKey(...pair.names), pair] as const),
+    ),
+  );
+}
+
+function pairSection({ run, outcomes }: CampaignSummary): Html {
+  const heading = 'Machines that had faults together';
+  const names = run?.test?.inventory?.machines;
+  if (names === undefined)
+    return section(heading, plate(notMeasured('the seeds share no swarm, or its machines are not recorded')));
+  const pairs = countPairs(outcomes);
+  const cellOf = (one: string, other: string): PairCell => {
+    const { seeds = 0, failed = 0 } = pairs.get(pairKey(one, other)) ?? {};
+    if (seeds === 0) return { tone: 'unknown' };
+    return failed > 0 ? { tone: 'bad', figure: `${failed}/${seeds}` } : { tone: 'good', figure: `${seeds}` };
+  };
+  const tried = [...pairs.values()].filter(({ names: [one, other] }) => one !== other);
+  const failing = tried.filter(({ failed }) => failed > 0);
+  const total = (names.length * (names.length - 1)) / 2;
+  return section(
+    heading,
+    note(
+      'A cell counts the seeds in which both machines had a fault of any kind at the same time; on the diagonal, in which one machine had a fault. A seed counts for all its pairs, whichever fault made it fail.',
+    ),
+    plate(
+      html`<h3>${tried.length} of ${count(total, 'pair')} had faults together, ${failing.length} in a seed that failed</h3>`,
+      pairGrid({
+        names,
+        noun: 'machines',
+        cellOf,
+        meanings: { good: 'no seed failed', bad: 'seeds failed (failed/all)', unknown: 'not tested' },
+        rankOf: (name) => pairs.get(pairKey(name, name))?.failed ?? 0,
+      }),
+    ),
+  );
+}
+
+function recoverySection({ properties, outcomes }: CampaignSummary): Html {
+  const limited = properties.filter(({ operator }) => operator !== 'sometimes');
+  if (limited.length === 0)
+    return section('Recovery times', plate(notMeasured('no property with a time limit was recorded')));
+  return section(
+    'Recovery times',
+    note(
+      'How long each outage lasted, in the seeds that passed. A seed that fails stops there, so it has no recovery time.',
+    ),
+    html`<div class="columns">${limited.map((each) => plate(html`<h3>${each.property}</h3>`, recoveries(each, outcomes)))}</div>`,
+  );
+}
+
+function recoveries(
+  { property, operator, within, sawFault }: PropertyEvidence,
+  outcomes: readonly SeedOutcome[],
+): Content {
+  const observed = outcomes.flatMap(({ passed, properties = [] }) =>
+    passed ? properties.filter((each) => each.property === property) : [],
+  );
+  const times = observed.flatMap(({ outages }) => outages);
+  const violated = outcomes.filter(
+    ({ broken }) => broken?.promise === property && broken.verdict !== 'not tested',
+  ).length;
+  const failures = violated > 0 ? ` It was violated in ${count(violated, 'seed')}.` : '';
+  if (times.length > 0) {
+    const longest = times.reduce((most, time) => Math.max(most, time));
+    const from = operator === 'eventually' ? ', counted from the last repair' : '';
+    return [
+      histogram({ times, limit: within, violated }),
+      note(
+        `${count(times.length, 'outage')}${from}. The longest took ${rounded(longest)} of the ${rounded(within)} allowed.${failures}`,
+      ),
+    ];
+  }
+  if (observed.length === 0)
+    return notMeasured(`no seed passed with it${violated > 0 ? `, and ${violated} violated it` : ''}`);
+  if (!sawFault) return notMeasured('no fault came while it applied');
+  return html`<p>No outage in the ${count(observed.length, 'seed')} that passed.${failures}</p>`;
+}

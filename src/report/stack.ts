@@ -1,0 +1,88 @@
+// The HTML report of a stack check.
+
+import { fixParts } from '../stack-check/fixes/fix-report.ts';
+import type { FindingWithFix, ResultWithFixes } from '../stack-check/fixes/fixed-result.ts';
+import { findingRows, headline, resultTable, sections, shownCells } from '../stack-check/report/content.ts';
+import type { TextOptions } from '../stack-check/report/text.ts';
+import { type Cell, verdictOf } from '../stack-check/result.ts';
+import { type Content, type Html, html } from './html.ts';
+import {
+  command,
+  listSection,
+  note,
+  page,
+  plate,
+  preformatted,
+  rows,
+  scrolling,
+  section,
+  signs,
+  tones,
+} from './page.ts';
+
+type Source = Pick<TextOptions, 'file' | 'args'>;
+
+export function stackHtml(result: ResultWithFixes, source: Source): string {
+  const [verdict, summary] = headline(result);
+  const findings = result.weaknesses.map((finding, i) => findingPlate(finding, i + 1, source));
+  return page(
+    {
+      title: `swarmlab check ${source.args}`,
+      verdict: verdictOf(result),
+      headline: verdict,
+      facts: [summary],
+    },
+    [
+      section('Results', plate(resultGrid(result))),
+      findings.length > 0 && section('Findings', findings),
+      sections(result).map(({ title, lines }) => listSection(title, lines)),
+    ],
+  );
+}
+
+function resultGrid(result: ResultWithFixes): Content {
+  const { headings, rows: texts, legend } = resultTable(result);
+  const cells = shownCells(result);
+  const services = [...new Set(cells.map(({ service }) => service))];
+  const body = texts.map(([name, ...row], i) => {
+    const own = cells.filter(({ service }) => service === services[i]);
+    return html`<tr><th scope="row">${name}</th>${own.map((cell, column) => gridCell(cell, row[column]))}</tr>`;
+  });
+  const head = headings.map((lines) => html`<th scope="col">${lines.join(' ').trim()}</th>`);
+  return [
+    scrolling(
+      'The result of each service in each kind of trial',
+      html`<table class="grid wide"><thead><tr><td></td>${head}</tr></thead><tbody>${body}</tbody></table>`,
+    ),
+    legend !== '' && note(legend),
+  ];
+}
+
+function gridCell({ verdict, accepted }: Cell, text: string | undefined): Html {
+  if (verdict === 'not applicable') return html`<td>${text}</td>`;
+  if (verdict === 'not tested') return html`<td class="unknown">${text}</td>`;
+  const tone = tones[verdict];
+  return html`<td class="${tone === 'bad' && accepted ? 'implied' : tone}">${signs[tone]} ${text}</td>`;
+}
+
+function findingPlate(finding: FindingWithFix, number: number, { file, args }: Source): Html {
+  const { breaks, name, mend, holds, advice } = finding;
+  const fix =
+    mend === undefined
+      ? 'No verified fix.'
+      : fixParts(mend).map(({ heading, code }) => [
+          html`<p>${heading}</p>`,
+          code && preformatted(code.lines.join('\n')),
+        ]);
+  return plate(
+    html`<h3><span class="badge bad">${signs.bad} ${number}</span> ${breaks} <code>(${name})</code></h3>`,
+    rows([
+      ...findingRows(finding, file),
+      ['fix', fix],
+      ['then', holds],
+      ['but', mend?.price],
+      ['advice', advice],
+      ['replay', command(`swarmlab check ${args} --show ${number}`)],
+    ]),
+  );
+}

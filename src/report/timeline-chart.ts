@@ -1,0 +1,353 @@
+// Draws the timeline of a counterexample: a lane each for faults, the leader, replicas and requests, on one time
+// axis. Positions are percentages, so the chart fits any width without a script, and its text keeps its size.
+
+import { formatTime } from '../base/time.ts';
+import { tickStep } from '../base/time-axis.ts';
+import { rounded } from '../campaign/evidence.ts';
+import { count, listOf } from '../explain/explanation.ts';
+import { lasts } from '../faults/inject.ts';
+import { faultKindRecords } from '../faults/kinds.ts';
+import { second } from '../model/duration.ts';
+import { endOf, type ScheduledFault } from '../session/faults/schedule.ts';
+import type { FailedVerdict } from '../session/properties/failure.ts';
+import type { PropertyResult } from '../session/properties/result.ts';
+import { type Content, type Html, html, percent } from './html.ts';
+import { folded, legend, note, notMeasured, preformatted, swatch } from './page.ts';
+import type { Leader, Replicas, RequestCounts, Step, Timeline, TimelineEvent } from './timeline.ts';
+
+export interface Violation {
+  readonly verdict: FailedVerdict;
+  /** Microseconds. */
+  readonly at: number;
+  /** Absent if an assertion, an invariant or the workload has failed. */
+  readonly property: PropertyResult | undefined;
+}
+
+interface Span<T> {
+  readonly from: number;
+  readonly to: number;
+  readonly value: T;
+}
+
+/** The part of the run that is drawn. The axis goes on to the next tick. */
+interface Axis {
+  readonly from: number;
+  readonly to: number;
+  readonly step: number;
+  readonly range: number;
+}
+
+interface Lane {
+  readonly label: string;
+  /** What the lane shows, in a few words. */
+  readonly summary: string;
+  readonly content: Content;
+}
+
+/** Of faults, of services and of request targets. */
+const maxLanes = 8;
+/** Changes that are closer than this share of the axis are merged. */
+const resolution = 1 / 200;
+const maxEvents = 30;
+
+export function timelineChart(timeline: Timeline, violation: Violation): Html {
+  const axis = axisOf(timeline, violation);
+  const events = timeline.events.filter(({ at }) => at >= axis.from && at <= axis.to);
+  const leaders = spansOf(timeline.leaders, axis);
+  const services = servicesOf(timeline, violation.property?.service, axis);
+  const requests = requestLanes(timeline, axis);
+  const lanes = [
+    ...faultLanes(timeline.faults, axis),
+    ...(events.length > 0 ? [workloadLane(events, axis)] : []),
+    leaderLane(leaders, axis),
+    ...services.slice(0, maxLanes).map(([name, spans]) => replicaLane(name, spans, axis)),
+    ...requests.slice(0, maxLanes),
+    ...outageLane(violation, axis),
+  ];
+  const at = shareOf(violation.at, axis);
+  const ticks = Array.from({ length: axis.range / axis.step + 1 }, (_, i) => {
+    const time = axis.from + i * axis.step;
+    return html`<span class="tick${i % 2 === 1 && ' minor'}" style="left:${percent(shareOf(time, axis))}">${formatTime(time).slice(0, -4)}</span>`;
+  });
+  const omitted = [
+    ...services.slice(maxLanes).map(([name]) => `the replicas of ${name}`),
+    ...requests.slice(maxLanes).map(({ label }) => label.replace('R', 'the r')),
+  ];
+  return html`<figure class="timeline" style="--at:${percent(at)};--step:${percent(axis.step / axis.range)};--end:${percent(shareOf(axis.to, axis))}">
+      <div class="lane axis"><p></p><div class="track"><span class="moment${at < 0.5 && ' early'}">${violation.verdict} at ${formatTime(violation.at)}</span></div></div>
+      ${lanes.map(({ label, summary, content }) => html`<div class="lane"><p>${label} <small>${summary}</small></p><div class="track" aria-hidden="true">${content}</div></div>`)}
+      <div class="lane axis" aria-hidden="true"><p></p><div class="track">${ticks}</div></div>
+    </figure>
+    ${legendOf(timeline, events)}
+    ${omitted.length > 0 && note(`Not drawn: ${listOf(omitted)}.`)}
+    ${folded('The timeline as text', preformatted(eventLines(timeline.faults, events, leaders, services.slice(0, maxLanes), axis).join('\n')))}`;
+}
+
+/** From shortly before the first fault to shortly after the violation, if the run went on. */
+function axisOf({ start, end, faults, events }: Timeline, { at, property }: Violation): Axis {
+  const causes = [
+    ...faults.map((fault) => fault.start),
+    ...events
+      .filter(({ kind }) => kind === 'fault')
+      .slice(0, 1)
+      .map((event) => event.at),
+  ].filter((time) => time <= at);
+  const first = causes.length === 0 ? start : Math.min(...causes, property?.outages.at(-1)?.from ?? at);
+  const margin = Math.max(2 * second, (at - first) / 20);
+  const [earliest, to] = [Math.max(start, first - margin), Math.max(at, Math.min(end, at + margin))];
+  const step = tickStep(to - earliest, 9);
+  const from = Math.floor(earliest / step) * step;
+  return { from, to, step, range: Math.max(1, Math.ceil((to - from) / step)) * step };
+}
+
+function shareOf(time: number, { from, range }: Axis): number {
+  return Math.max(0, time - from) / range;
+}
+
+function bar(
+  kind: string,
+  { from, to }: Omit<Span<unknown>, 'value'>,
+  axis: Axis,
+  text = '',
+  style = '',
+): Html {
+  const [left, right] = [shareOf(from, axis), shareOf(Math.min(to, axis.to), axis)];
+  const label = text !== '' && html`<span${text.length > 5 && html` class="long"`}>${text}</span>`;
+  return html`<div class="bar ${kind}" style="left:${percent(left)};width:${percent(right - left)}${style}">${label}</div>`;
+}
+
+/** A value that lasts no time is kept: it may be the one that violates a property. */
+function spansOf<T>(steps: readonly Step<T>[], axis: Axis): readonly Span<T>[] {
+  return steps
+    .map(({ at, value }, i) => ({
+      from: Math.max(at, axis.from),
+      to: Math.min(steps[i + 1]?.at ?? axis.to, axis.to),
+      value,
+    }))
+    .filter(({ from, to }) => from <= to);
+}
+
+/** Merges spans that are too short to see. The worst value stays, so that no trouble is hidden. */
+function merged<T>(spans: readonly Span<T>[], axis: Axis, badness: (value: T) => number): readonly Span<T>[] {
+  const isShort = ({ from, to }: Span<T>) => to - from < axis.range * resolution;
+  const result: Span<T>[] = [];
+  for (const span of spans) {
+    const last = result.at(-1);
+    if (last === undefined || !isShort(last) || !isShort(span)) result.push(span);
+    else
+      result[result.length - 1] = {
+        ...(badness(span.value) > badness(last.value) ? span : last),
+        from: last.from,
+        to: span.to,
+      };
+  }
+  return result;
+}
+
+function totalTime(spans: readonly Span<unknown>[]): number {
+  return spans.reduce((total, { from, to }) => total + to - from, 0);
+}
+
+function faultLabel({ kind, targets }: ScheduledFault): string {
+  return faultKindRecords[kind].text(listOf(targets));
+}
+
+function faultLanes(all: readonly ScheduledFault[], axis: Axis): readonly Lane[] {
+  const faults = all.filter(({ start }) => start <= axis.to);
+  const draw = (fault: ScheduledFault): Html => {
+    if (!lasts(fault.kind)) return mark('fault', fault.start, axis);
+    const to = fault.duration === undefined ? axis.to : endOf(fault);
+    return bar('fault', { from: fault.start, to }, axis, `${marks.fault} ${fault.kind}`);
+  };
+  const length = (fault: ScheduledFault): string => {
+    if (!lasts(fault.kind)) return '';
+    return fault.duration === undefined || endOf(fault) >= axis.to
+      ? ' to the end'
+      : ` for ${rounded(fault.duration)}`;
+  };
+  const own = faults.length > maxLanes ? faults.slice(1 - maxLanes) : faults;
+  const earlier = faults.slice(0, faults.length - own.length);
+  return [
+    ...(earlier.length > 0
+      ? [
+          {
+            label: count(earlier.length, 'earlier fault'),
+            summary: '',
+            content: earlier.slice(-1 / resolution).map(draw),
+          },
+        ]
+      : []),
+    ...own.map((fault) => ({
+      label: faultLabel(fault).replace(/^./, (letter) => letter.toUpperCase()),
+      summary: `${lasts(fault.kind) ? 'from' : 'at'} ${formatTime(fault.start).slice(0, -2)}${length(fault)}`,
+      content: draw(fault),
+    })),
+  ];
+}
+
+const marks: Readonly<Record<TimelineEvent['kind'], string>> = { fault: '✕', repair: '○', command: '▾' };
+
+function mark(kind: TimelineEvent['kind'], at: number, axis: Axis): Html {
+  return html`<span class="mark" style="left:${percent(shareOf(at, axis))}">${marks[kind]}</span>`;
+}
+
+function workloadLane(events: readonly TimelineEvent[], axis: Axis): Lane {
+  const apart = new Map(
+    events.map((each) => [`${each.kind} ${Math.floor(shareOf(each.at, axis) / resolution)}`, each]),
+  );
+  const summary = Object.keys(marks).flatMap((kind) => {
+    const { length } = events.filter((each) => each.kind === kind);
+    return length > 0 ? count(length, kind) : [];
+  });
+  return {
+    label: 'Workload',
+    summary: summary.join(', '),
+    content: Array.from(apart.values(), ({ kind, at }) => mark(kind, at, axis)),
+  };
+}
+
+function leaderText(leader: Leader): string {
+  if (leader === undefined) return 'no leader';
+  return leader.hasQuorum ? leader.machine : `${leader.machine}, without a quorum`;
+}
+
+function leaderLane(spans: readonly Span<Leader>[], axis: Axis): Lane {
+  const isMissing = (leader: Leader) => leader?.hasQuorum !== true;
+  const missing = spans.filter(({ value }) => isMissing(value));
+  const machines = [...new Set(spans.flatMap(({ value }) => value?.machine ?? []))];
+  return {
+    label: 'Leader',
+    summary: missing.length > 0 ? `none with a quorum for ${rounded(totalTime(missing))}` : listOf(machines),
+    content: merged(spans, axis, (leader) => Number(isMissing(leader))).map((span) =>
+      bar(isMissing(span.value) ? 'trouble' : 'steady', span, axis, leaderText(span.value)),
+    ),
+  };
+}
+
+type ServiceSpans = readonly [service: string, spans: readonly Span<Replicas>[]];
+
+function shortfall({ running, desired }: Replicas): number {
+  return desired === 0 ? 0 : Math.max(0, 1 - running / desired);
+}
+
+function worstOf(spans: readonly Span<Replicas>[]): Replicas {
+  return spans.reduce(
+    (worst, { value }) => (shortfall(value) > shortfall(worst) ? value : worst),
+    spans.at(-1)?.value ?? { running: 0, desired: 0 },
+  );
+}
+
+/** The service of the property comes first, then those that lost the most. */
+function servicesOf({ replicas }: Timeline, first: string | undefined, axis: Axis): readonly ServiceSpans[] {
+  const rank = ([name, spans]: ServiceSpans) => (name === first ? 2 : shortfall(worstOf(spans)));
+  return Array.from(replicas, ([name, steps]): ServiceSpans => [name, spansOf(steps, axis)])
+    .filter(([, spans]) => spans.some(({ value }) => value.desired + value.running > 0))
+    .sort((one, other) => rank(other) - rank(one));
+}
+
+function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Axis): Lane {
+  const worst = worstOf(spans);
+  const draw = (span: Span<Replicas>): Html => {
+    const text = `${span.value.running}/${span.value.desired}`;
+    const missing = shortfall(span.value);
+    return missing === 0
+      ? bar('steady', span, axis, text)
+      : bar('trouble level', span, axis, text, `;--level:${percent(1 - missing)}`);
+  };
+  return {
+    label: `Replicas of ${service}`,
+    summary:
+      shortfall(worst) === 0
+        ? 'never fewer than desired'
+        : `down to ${worst.running} of ${worst.desired} running`,
+    content: merged(spans, axis, shortfall).map(draw),
+  };
+}
+
+/** Those with the most failures come first. */
+function requestLanes({ requests }: Timeline, axis: Axis): readonly Lane[] {
+  const width = Math.ceil((axis.range * resolution) / second) * second;
+  const lanes = [...requests].flatMap(([target, seconds]) => {
+    const columns = new Map<number, RequestCounts>();
+    const total = { sent: 0, failed: 0 };
+    for (const [at, { sent, failed }] of seconds) {
+      if (at < axis.from || at > axis.to) continue;
+      const from = at - ((at - axis.from) % width);
+      const column = columns.get(from) ?? { sent: 0, failed: 0 };
+      columns.set(from, { sent: column.sent + sent, failed: column.failed + failed });
+      total.sent += sent;
+      total.failed += failed;
+    }
+    const content = Array.from(columns, ([from, { sent, failed }]) =>
+      failed === 0
+        ? bar('served', { from, to: from + width }, axis)
+        : bar('lost', { from, to: from + width }, axis, '', `;--share:${(failed / sent).toFixed(2)}`),
+    );
+    const summary = `${total.failed} of ${total.sent} failed`;
+    return total.sent === 0 ? [] : { label: `Requests to ${target}`, summary, content, failed: total.failed };
+  });
+  if (lanes.length > 0) return lanes.sort((one, other) => other.failed - one.failed);
+  return [{ label: 'Requests', summary: 'not measured', content: notMeasured('no requests were sent') }];
+}
+
+function outageLane({ at, property }: Violation, axis: Axis): readonly Lane[] {
+  const spans = (property?.outages ?? [])
+    .map(({ from, to = at }) => ({ from, to, value: undefined }))
+    .filter(({ from, to }) => to >= axis.from && from <= Math.min(to, axis.to));
+  if (property === undefined || spans.length === 0) return [];
+  const length = ({ from, to }: Span<unknown>) => (to > from ? rounded(to - from) : '');
+  return [
+    {
+      label: 'Outages of the property',
+      summary: property.within === 0 ? 'none is allowed' : `each may last ${rounded(property.within)}`,
+      content: spans.map((span) => bar('trouble', span, axis, length(span))),
+    },
+  ];
+}
+
+function legendOf({ requests }: Timeline, events: readonly TimelineEvent[]): Html {
+  const kinds = new Set(events.map(({ kind }) => kind));
+  return legend([
+    [swatch('steady'), 'as desired'],
+    [swatch('trouble'), 'missing; replicas are running/desired'],
+    ...(requests.size === 0
+      ? []
+      : ([
+          [swatch('served'), 'all requests succeed'],
+          [swatch('lost'), 'requests fail; the height is their share'],
+        ] as const)),
+    ...Array.from(kinds, (kind) => [swatch('', marks[kind]), kind] as const),
+  ]);
+}
+
+/** The last changes, as a story. */
+function eventLines(
+  faults: readonly ScheduledFault[],
+  events: readonly TimelineEvent[],
+  leaders: readonly Span<Leader>[],
+  services: readonly ServiceSpans[],
+  axis: Axis,
+): readonly string[] {
+  const all = [
+    ...faults.flatMap((fault) => [
+      { at: fault.start, text: faultLabel(fault) },
+      ...(fault.duration === undefined
+        ? []
+        : [{ at: endOf(fault), text: `end of the ${faultLabel(fault)}` }]),
+    ]),
+    ...events,
+    ...leaders.map(({ from: at, value }) => ({ at, text: `${value ? 'leader: ' : ''}${leaderText(value)}` })),
+    ...services.flatMap(([name, spans]) =>
+      spans.map(({ from: at, value }) => ({
+        at,
+        text: `${name}: ${value.running} of ${value.desired} running`,
+      })),
+    ),
+  ]
+    .filter(({ at }) => at <= axis.to)
+    .sort((one, other) => one.at - other.at);
+  return [
+    ...(all.length > maxEvents ? [`(${count(all.length - maxEvents, 'earlier line')} left out)`] : []),
+    ...all.slice(-maxEvents).map(({ at, text }) => `${formatTime(at)}  ${text}`),
+  ];
+}
