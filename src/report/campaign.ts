@@ -106,7 +106,9 @@ async function counterexample(finding: Finding, summary: CampaignSummary): Promi
   );
   const { promise, verdict = 'violated', found, subject } = repeated?.failure ?? finding.failure;
   const why =
-    verdict === 'violated' && repeated !== undefined ? explained(repeated.session, subject) : undefined;
+    verdict === 'violated' && repeated !== undefined
+      ? explained(repeated.session.swarm.world, subject)
+      : undefined;
   const shrunk = isShrunk ? 'shrunk' : 'not shrunk';
   return plate(
     html`<h3>${badge(verdict)} ${promise}</h3><p>Seed ${seed}: ${found}</p>`,
@@ -174,7 +176,9 @@ function pairSection({ run, outcomes }: CampaignSummary): Html {
   const cellOf = (one: string, other: string): PairCell => {
     const { seeds = 0, failed = 0 } = pairs.get(pairKey(one, other)) ?? {};
     if (seeds === 0) return { tone: 'unknown' };
-    return failed > 0 ? { tone: 'bad', figure: `${failed}/${seeds}` } : { tone: 'good', figure: `${seeds}` };
+    return failed > 0
+      ? { tone: failed === seeds ? 'bad' : 'partial', figure: `${failed}/${seeds}` }
+      : { tone: 'good', figure: `${seeds}` };
   };
   const tried = [...pairs.values()].filter(({ names: [one, other] }) => one !== other);
   const failing = tried.filter(({ failed }) => failed > 0);
@@ -190,7 +194,12 @@ function pairSection({ run, outcomes }: CampaignSummary): Html {
         names,
         noun: 'machines',
         cellOf,
-        meanings: { good: 'no seed failed', bad: 'seeds failed (failed/all)', unknown: 'not tested' },
+        meanings: {
+          good: 'no seed failed',
+          partial: 'some failed (failed/all)',
+          bad: 'all failed',
+          unknown: 'not tested',
+        },
         rankOf: (name) => pairs.get(pairKey(name, name))?.failed ?? 0,
       }),
     ),

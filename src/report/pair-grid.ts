@@ -3,8 +3,8 @@
 import { type Content, type Html, html } from './html.ts';
 import { legend, note, scrolling, signs, swatch, type Tone } from './page.ts';
 
-/** `implied`: the pair was skipped, because a part of it already fails. */
-export type PairTone = Tone | 'implied';
+/** `partial`: it fails only in some runs. `implied`: the pair was skipped, because a part of it already fails. */
+export type PairTone = Tone | 'partial' | 'implied';
 
 export interface PairCell {
   readonly tone: PairTone;
@@ -23,12 +23,15 @@ export interface PairGrid {
   rankOf(name: string): number;
 }
 
-const pairSigns: Readonly<Record<PairTone, string>> = { ...signs, implied: '↳' };
-const pairTones: readonly PairTone[] = ['good', 'bad', 'implied', 'unknown'];
+const pairSigns: Readonly<Record<PairTone, string>> = { ...signs, partial: '!', implied: '↳' };
+const pairTones: readonly PairTone[] = ['good', 'partial', 'bad', 'implied', 'unknown'];
 
 /** What fits on a sheet of paper, with figures and without. */
 const maxWithFigures = 10;
 const maxShown = 30;
+const maxBesideChart = 7;
+/** Longer headings are turned upright. */
+const maxHeadingLength = 50;
 
 export function pairGrid({ names, noun, cellOf, meanings, rankOf }: PairGrid): Html {
   const ranks = new Map(names.map((name) => [name, rankOf(name)]));
@@ -37,11 +40,11 @@ export function pairGrid({ names, noun, cellOf, meanings, rankOf }: PairGrid): H
   );
   const shown = names.filter((name) => chosen.has(name));
   const isDense = shown.length > maxWithFigures;
-  const isTurned = isDense || shown.join('  ').length > 56;
+  const isTurned = isDense || shown.join('  ').length > maxHeadingLength;
   const cells = shown.map((name, i) => shown.slice(0, i + 1).map((other) => cellOf(other, name)));
   const cell = ({ tone, figure }: PairCell) =>
     html`<td class="${tone}">${pairSigns[tone]}${!isDense && figure !== undefined && ` ${figure}`}</td>`;
-  const grid = html`<table class="grid${isTurned && ' turned'}${isDense && ' dense'}">
+  const grid = html`<table class="grid${isTurned && ' turned'}${isDense && ' dense'}${shown.length > maxBesideChart && ' crowded'}">
     <thead><tr><td></td>${shown.map((name) => html`<th scope="col"><span>${name}</span></th>`)}</tr></thead>
     <tbody>${cells.map((row, i) => html`<tr><th scope="row">${shown[i]}</th>${row.map(cell)}</tr>`)}</tbody>
   </table>`;

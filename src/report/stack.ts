@@ -62,7 +62,7 @@ function gridCell({ verdict, accepted }: Cell, text: string | undefined): Html {
   if (verdict === 'not applicable') return html`<td>${text}</td>`;
   if (verdict === 'not tested') return html`<td class="unknown">${text}</td>`;
   const tone = tones[verdict];
-  return html`<td class="${tone === 'bad' && accepted ? 'implied' : tone}">${signs[tone]} ${text}</td>`;
+  return html`<td class="${tone === 'bad' && accepted ? 'partial' : tone}">${signs[tone]} ${text}</td>`;
 }
 
 function findingPlate(finding: FindingWithFix, number: number, { file, args }: Source): Html {

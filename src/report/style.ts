@@ -48,6 +48,10 @@ h2 + .note { margin-top: -4px; break-after: avoid; }
 pre { white-space: pre-wrap; }
 dd > pre { padding-top: 2px; }
 .command { padding: 8px 12px; border-radius: 7px; background: var(--sunk); user-select: all; -webkit-user-select: all; }
+.plate:has(> .columns) { padding-bottom: 4px; }
+.plate > .columns { column-gap: 32px; }
+.plate > .columns > div { min-width: 0; margin-bottom: 12px; }
+.plate > .columns > div:has(.crowded) { grid-column: 1 / -1; }
 .plate { min-width: 0; margin-bottom: 12px; padding: 16px 20px; border-radius: 12px; background: var(--surface); }
 .columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 420px), 1fr)); column-gap: 12px; }
 dl { display: grid; grid-template-columns: 180px minmax(0, 1fr); gap: 8px 12px; margin-top: 12px; align-items: baseline; }
@@ -58,7 +62,8 @@ summary { padding: 4px 0; cursor: pointer; }
 .good { background: var(--h1); color: var(--ink); }
 .bad { background: var(--bad); color: var(--surface); font-weight: 650; }
 .unknown, .absent { outline: 1px dashed var(--edge); outline-offset: -1px; color: var(--ink-2); }
-.implied { background: var(--bad-soft); color: var(--bad); }
+.implied, .partial { background: var(--bad-soft); color: var(--bad); }
+.partial { outline: 1px solid var(--bad); outline-offset: -1px; font-weight: 650; }
 .absent { padding: 4px 8px; border-radius: 4px; font-size: 13px; }
 .badge { display: inline-block; margin-right: 4px; padding: 1px 8px; border-radius: 7px; font-size: max(13px, .75em); font-weight: 650;
   vertical-align: .08em; white-space: nowrap; }
@@ -75,7 +80,7 @@ summary { padding: 4px 0; cursor: pointer; }
 const grid = `
 .grid { border-spacing: 2px; font-size: 12px; }
 .grid th { max-width: 180px; padding: 0 6px 0 0; overflow: hidden; font-weight: 400; text-align: right; text-overflow: ellipsis; white-space: nowrap; }
-.grid td { min-width: 52px; height: 32px; padding: 0 4px; border-radius: 4px; text-align: center; white-space: nowrap; }
+.grid td { min-width: 48px; height: 32px; padding: 0 4px; border-radius: 4px; text-align: center; white-space: nowrap; }
 .grid thead th { padding: 0 2px 4px; text-align: center; vertical-align: bottom; color: var(--ink); }
 .grid tbody th { position: sticky; left: 0; background: var(--surface); }
 .grid.turned thead span { display: inline-block; max-height: 140px; overflow: hidden; text-overflow: ellipsis; vertical-align: bottom; writing-mode: vertical-rl; rotate: 180deg; }
@@ -127,7 +132,8 @@ const timeline = `
 .bar.lost { top: auto; bottom: calc(50% - 13px); height: max(8px, 26px * var(--share)); border-radius: 0; }
 .lost { background: var(--bad); }
 .swatch.lost { min-width: 6px; border-radius: 0; }
-.mark { position: absolute; top: 50%; translate: -50% -50%; font-size: 13px; }
+.mark { position: absolute; top: 50%; translate: -50% -50%; font-size: 16px; }
+.fault-mark { color: var(--bad); font-weight: 650; }
 `;
 
 const media = `

@@ -13,7 +13,15 @@ import type { FailedVerdict } from '../session/properties/failure.ts';
 import type { PropertyResult } from '../session/properties/result.ts';
 import { type Content, type Html, html, percent } from './html.ts';
 import { folded, legend, note, notMeasured, preformatted, swatch } from './page.ts';
-import type { Leader, Replicas, RequestCounts, Step, Timeline, TimelineEvent } from './timeline.ts';
+import {
+  type Leader,
+  type Replicas,
+  type RequestCounts,
+  requestPeriod,
+  type Step,
+  type Timeline,
+  type TimelineEvent,
+} from './timeline.ts';
 
 export interface Violation {
   readonly verdict: FailedVerdict;
@@ -33,13 +41,15 @@ interface Span<T> {
 interface Axis {
   readonly from: number;
   readonly to: number;
+  /** The first fault. The summaries of the lanes count from here, because a service may just have started. */
+  readonly first: number;
   readonly step: number;
   readonly range: number;
 }
 
 interface Lane {
   readonly label: string;
-  /** What the lane shows, in a few words. */
+  /** What the lane shows, in a few words. Screen readers get it instead of the content, unless it is empty. */
   readonly summary: string;
   readonly content: Content;
 }
@@ -52,7 +62,7 @@ const maxEvents = 30;
 
 export function timelineChart(timeline: Timeline, violation: Violation): Html {
   const axis = axisOf(timeline, violation);
-  const events = timeline.events.filter(({ at }) => at >= axis.from && at <= axis.to);
+  const events = timeline.events.filter(({ at }) => at >= axis.first && at <= axis.to);
   const leaders = spansOf(timeline.leaders, axis);
   const services = servicesOf(timeline, violation.property?.service, axis);
   const requests = requestLanes(timeline, axis);
@@ -75,7 +85,7 @@ export function timelineChart(timeline: Timeline, violation: Violation): Html {
   ];
   return html`<figure class="timeline" style="--at:${percent(at)};--step:${percent(axis.step / axis.range)};--end:${percent(shareOf(axis.to, axis))}">
       <div class="lane axis"><p></p><div class="track"><span class="moment${at < 0.5 && ' early'}">${violation.verdict} at ${formatTime(violation.at)}</span></div></div>
-      ${lanes.map(({ label, summary, content }) => html`<div class="lane"><p>${label} <small>${summary}</small></p><div class="track" aria-hidden="true">${content}</div></div>`)}
+      ${lanes.map(({ label, summary, content }) => html`<div class="lane"><p>${label} <small>${summary}</small></p><div class="track" aria-hidden="${String(summary !== '')}">${content}</div></div>`)}
       <div class="lane axis" aria-hidden="true"><p></p><div class="track">${ticks}</div></div>
     </figure>
     ${legendOf(timeline, events)}
@@ -97,7 +107,7 @@ function axisOf({ start, end, faults, events }: Timeline, { at, property }: Viol
   const [earliest, to] = [Math.max(start, first - margin), Math.max(at, Math.min(end, at + margin))];
   const step = tickStep(to - earliest, 9);
   const from = Math.floor(earliest / step) * step;
-  return { from, to, step, range: Math.max(1, Math.ceil((to - from) / step)) * step };
+  return { from, to, first, step, range: Math.max(1, Math.ceil((to - from) / step)) * step };
 }
 
 function shareOf(time: number, { from, range }: Axis): number {
@@ -144,6 +154,12 @@ function merged<T>(spans: readonly Span<T>[], axis: Axis, badness: (value: T) =>
   return result;
 }
 
+function sinceFirstFault<T>(spans: readonly Span<T>[], axis: Axis): readonly Span<T>[] {
+  return spans
+    .filter(({ to }) => to >= axis.first)
+    .map((span) => ({ ...span, from: Math.max(span.from, axis.first) }));
+}
+
 function totalTime(spans: readonly Span<unknown>[]): number {
   return spans.reduce((total, { from, to }) => total + to - from, 0);
 }
@@ -152,15 +168,19 @@ function faultLabel({ kind, targets }: ScheduledFault): string {
   return faultKindRecords[kind].text(listOf(targets));
 }
 
+function isInstant({ kind, duration }: ScheduledFault): boolean {
+  return !lasts(kind) || duration === 0;
+}
+
 function faultLanes(all: readonly ScheduledFault[], axis: Axis): readonly Lane[] {
   const faults = all.filter(({ start }) => start <= axis.to);
   const draw = (fault: ScheduledFault): Html => {
-    if (!lasts(fault.kind)) return mark('fault', fault.start, axis);
+    if (isInstant(fault)) return mark('fault', fault.start, axis);
     const to = fault.duration === undefined ? axis.to : endOf(fault);
     return bar('fault', { from: fault.start, to }, axis, `${marks.fault} ${fault.kind}`);
   };
   const length = (fault: ScheduledFault): string => {
-    if (!lasts(fault.kind)) return '';
+    if (isInstant(fault)) return '';
     return fault.duration === undefined || endOf(fault) >= axis.to
       ? ' to the end'
       : ` for ${rounded(fault.duration)}`;
@@ -172,14 +192,14 @@ function faultLanes(all: readonly ScheduledFault[], axis: Axis): readonly Lane[]
       ? [
           {
             label: count(earlier.length, 'earlier fault'),
-            summary: '',
+            summary: `from ${formatTime(earlier[0]?.start ?? 0).slice(0, -2)}`,
             content: earlier.slice(-1 / resolution).map(draw),
           },
         ]
       : []),
     ...own.map((fault) => ({
       label: faultLabel(fault).replace(/^./, (letter) => letter.toUpperCase()),
-      summary: `${lasts(fault.kind) ? 'from' : 'at'} ${formatTime(fault.start).slice(0, -2)}${length(fault)}`,
+      summary: `${isInstant(fault) ? 'at' : 'from'} ${formatTime(fault.start).slice(0, -2)}${length(fault)}`,
       content: draw(fault),
     })),
   ];
@@ -188,7 +208,7 @@ function faultLanes(all: readonly ScheduledFault[], axis: Axis): readonly Lane[]
 const marks: Readonly<Record<TimelineEvent['kind'], string>> = { fault: '✕', repair: '○', command: '▾' };
 
 function mark(kind: TimelineEvent['kind'], at: number, axis: Axis): Html {
-  return html`<span class="mark" style="left:${percent(shareOf(at, axis))}">${marks[kind]}</span>`;
+  return html`<span class="mark ${kind}-mark" style="left:${percent(shareOf(at, axis))}">${marks[kind]}</span>`;
 }
 
 function workloadLane(events: readonly TimelineEvent[], axis: Axis): Lane {
@@ -213,7 +233,7 @@ function leaderText(leader: Leader): string {
 
 function leaderLane(spans: readonly Span<Leader>[], axis: Axis): Lane {
   const isMissing = (leader: Leader) => leader?.hasQuorum !== true;
-  const missing = spans.filter(({ value }) => isMissing(value));
+  const missing = sinceFirstFault(spans, axis).filter(({ value }) => isMissing(value));
   const machines = [...new Set(spans.flatMap(({ value }) => value?.machine ?? []))];
   return {
     label: 'Leader',
@@ -239,14 +259,15 @@ function worstOf(spans: readonly Span<Replicas>[]): Replicas {
 
 /** The service of the property comes first, then those that lost the most. */
 function servicesOf({ replicas }: Timeline, first: string | undefined, axis: Axis): readonly ServiceSpans[] {
-  const rank = ([name, spans]: ServiceSpans) => (name === first ? 2 : shortfall(worstOf(spans)));
+  const rank = ([name, spans]: ServiceSpans) =>
+    name === first ? 2 : shortfall(worstOf(sinceFirstFault(spans, axis)));
   return Array.from(replicas, ([name, steps]): ServiceSpans => [name, spansOf(steps, axis)])
     .filter(([, spans]) => spans.some(({ value }) => value.desired + value.running > 0))
     .sort((one, other) => rank(other) - rank(one));
 }
 
 function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Axis): Lane {
-  const worst = worstOf(spans);
+  const worst = worstOf(sinceFirstFault(spans, axis));
   const draw = (span: Span<Replicas>): Html => {
     const text = `${span.value.running}/${span.value.desired}`;
     const missing = shortfall(span.value);
@@ -266,28 +287,46 @@ function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Ax
 
 /** Those with the most failures come first. */
 function requestLanes({ requests }: Timeline, axis: Axis): readonly Lane[] {
-  const width = Math.ceil((axis.range * resolution) / second) * second;
-  const lanes = [...requests].flatMap(([target, seconds]) => {
-    const columns = new Map<number, RequestCounts>();
-    const total = { sent: 0, failed: 0 };
-    for (const [at, { sent, failed }] of seconds) {
-      if (at < axis.from || at > axis.to) continue;
-      const from = at - ((at - axis.from) % width);
-      const column = columns.get(from) ?? { sent: 0, failed: 0 };
-      columns.set(from, { sent: column.sent + sent, failed: column.failed + failed });
-      total.sent += sent;
-      total.failed += failed;
-    }
-    const content = Array.from(columns, ([from, { sent, failed }]) =>
-      failed === 0
-        ? bar('served', { from, to: from + width }, axis)
-        : bar('lost', { from, to: from + width }, axis, '', `;--share:${(failed / sent).toFixed(2)}`),
+  const lanes = [...requests].flatMap(([target, counts]) => {
+    const spans = requestSpans(counts, axis);
+    const total = (key: keyof RequestCounts) => spans.reduce((sum, { value }) => sum + value[key], 0);
+    const [sent, failed] = [total('sent'), total('failed')];
+    const content = spans.map(({ value, ...span }) =>
+      value.failed === 0
+        ? bar('served', span, axis)
+        : bar('lost', span, axis, '', `;--share:${(value.failed / value.sent).toFixed(2)}`),
     );
-    const summary = `${total.failed} of ${total.sent} failed`;
-    return total.sent === 0 ? [] : { label: `Requests to ${target}`, summary, content, failed: total.failed };
+    return sent === 0
+      ? []
+      : { label: `Requests to ${target}`, summary: `${failed} of ${sent} failed`, content, failed };
   });
   if (lanes.length > 0) return lanes.sort((one, other) => other.failed - one.failed);
-  return [{ label: 'Requests', summary: 'not measured', content: notMeasured('no requests were sent') }];
+  return [{ label: 'Requests', summary: '', content: notMeasured('no requests were sent') }];
+}
+
+/** Conditions send requests every second, so a column reaches to the next one. A longer pause stays empty. */
+function requestSpans(
+  counts: ReadonlyMap<number, RequestCounts>,
+  axis: Axis,
+): readonly Span<RequestCounts>[] {
+  const width = Math.max(requestPeriod, axis.range * resolution);
+  const spans: Span<RequestCounts>[] = [];
+  for (const [from, value] of [...counts].sort(([one], [other]) => one - other)) {
+    if (from < axis.from || from > axis.to) continue;
+    const last = spans.pop();
+    const next = { from, to: from + width, value };
+    if (last === undefined) spans.push(next);
+    else if (from > last.to + second) spans.push(last, next);
+    else if (from - last.from >= width && last.value.failed + value.failed > 0)
+      spans.push({ ...last, to: from }, next);
+    else
+      spans.push({
+        ...next,
+        from: last.from,
+        value: { sent: last.value.sent + value.sent, failed: last.value.failed + value.failed },
+      });
+  }
+  return spans;
 }
 
 function outageLane({ at, property }: Violation, axis: Axis): readonly Lane[] {
@@ -309,7 +348,7 @@ function legendOf({ requests }: Timeline, events: readonly TimelineEvent[]): Htm
   const kinds = new Set(events.map(({ kind }) => kind));
   return legend([
     [swatch('steady'), 'as desired'],
-    [swatch('trouble'), 'missing; replicas are running/desired'],
+    [swatch('trouble'), 'outage, or replicas missing (running/desired)'],
     ...(requests.size === 0
       ? []
       : ([

@@ -5,7 +5,7 @@ import type { Target } from '../cluster/requests.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
 import { faultText, isFault, recordOf } from '../faults/records.ts';
-import { second } from '../model/duration.ts';
+import { millisecond } from '../model/duration.ts';
 import { equalData } from '../model/equal.ts';
 import { countTasks } from '../model/service-counts.ts';
 import { isFailedRequest } from '../observe/client.ts';
@@ -31,6 +31,9 @@ export interface Replicas {
   readonly desired: number;
 }
 
+/** Requests that are sent within this time are counted together. */
+export const requestPeriod = 100 * millisecond;
+
 export interface RequestCounts {
   sent: number;
   failed: number;
@@ -53,7 +56,7 @@ export interface Timeline {
   readonly leaders: readonly Step<Leader>[];
   /** By service. Jobs are left out. */
   readonly replicas: ReadonlyMap<string, readonly Step<Replicas>[]>;
-  /** The requests that have ended: by their service or port, and by the whole second in which they were sent. */
+  /** The requests that have ended: by their service or port, and by the period in which they were sent. */
   readonly requests: ReadonlyMap<string, ReadonlyMap<number, Readonly<RequestCounts>>>;
 }
 
@@ -113,7 +116,7 @@ class Recorder implements Watcher<SwarmTypes> {
     if (note.kind !== 'request.ended') return;
     const target = this.#streams.get(`${host} ${note.stream}`) ?? 'other targets';
     const seconds = this.requests.get(target) ?? new Map<number, RequestCounts>();
-    const sentAt = Math.floor((this.#swarm.world.now - note.time) / second) * second;
+    const sentAt = Math.floor((this.#swarm.world.now - note.time) / requestPeriod) * requestPeriod;
     const counts = seconds.get(sentAt) ?? { sent: 0, failed: 0 };
     counts.sent += 1;
     if (isFailedRequest(note.ending)) counts.failed += 1;
