@@ -58,6 +58,7 @@ export class EndOfRun {
       // Without a fault there is nothing to wait for, and the wait would add to the `within` of `eventually`.
       if (!skipsRepair && this.#active().length > 0 && hasFaults(this.#session.swarm))
         this.#awaitEffects(() => {});
+      if (!skipsRepair) this.#awaitStops();
       if (this.#session.properties.endsRun) return undefined;
       const { now, handled } = this.#session.swarm.world;
       const { time = now, events = handled } = this.#allMetAt ?? {};
@@ -89,6 +90,15 @@ export class EndOfRun {
       if (isDone) onDone(monitor);
       return isDone;
     });
+  }
+
+  /** The repair would miss an engine that is still stopping, which would then stay down. */
+  #awaitStops(): void {
+    const { swarm } = this.#session;
+    this.#simulateUntilEach(
+      swarm.machines,
+      ({ name }) => swarm.memoryOf(name)?.shutdown?.restart !== false || swarm.world.isPaused(name),
+    );
   }
 
   /** Clears all faults. An `always` property that only the repair could make true has not held under any fault. */
