@@ -63,18 +63,19 @@ function report(
   replay: string,
   beforeRepair?: SwarmWorld,
 ): string {
-  const { promise, invariant, verdict = 'violated', at, found, subject } = failure;
+  const { promise, invariant, verdict = 'violated', at, found, subject, location } = failure;
   const name = invariant === undefined ? promise : `${promise} (${invariant})`;
   const again = section('Run it again', replay);
   if (verdict === 'not tested') return [`${name}: not tested: ${found}`, cause, again].join('\n\n');
   const story = session?.story.slice(-storyLines).map(storyFormatter((_, text) => text));
-  const why = session && explained(beforeRepair ?? session.swarm.world, subject);
+  // A line that failed has its own message.
+  const why = session && location === undefined && explained(beforeRepair ?? session.swarm.world, subject);
   const when = beforeRepair === undefined ? '' : `, before the repair at ${formatTime(beforeRepair.now)}`;
   return [
     `${name}: violated at ${formatTime(at)}: ${found}`,
     cause,
     ...(story === undefined ? [] : [section('The last events', story.join('\n'))]),
-    ...(why === undefined ? [] : [section(`\`lab explain ${subject}\` says${when}`, why)]),
+    ...(why ? [section(`\`lab explain ${subject}\` says${when}`, why)] : []),
     again,
   ].join('\n\n');
 }

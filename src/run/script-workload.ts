@@ -107,8 +107,10 @@ class ScriptExecution implements Execution {
   /** The file and line of the last command that ran, which may be in a script that this one calls. */
   location(): string {
     const { file } = this.#script;
-    const { at } = this.system;
-    return at === undefined ? file : `${at.source === nameOf(file) ? file : at.source}: line ${at.line}`;
+    const place = this.system.at?.place;
+    return place === undefined
+      ? file
+      : `${place.file === nameOf(file) ? file : place.file}: line ${place.line}`;
   }
 
   run(): WorkloadFailure | undefined {

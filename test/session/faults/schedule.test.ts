@@ -104,6 +104,11 @@ describe('a script', () => {
     });
   });
 
+  test('is reported with the line that called ssh', async () => {
+    const text = `${small}\nlab faults begin\nsleep 2\nssh manager1 docker service create -q --name web --network none nginx`;
+    expect((await run(script(text), 'clock worker1 for 1m')).broken?.location).toBe('test.sh: line 4');
+  });
+
   test('may remove its service at the end while a fault still lasts, but not lose it before', async () => {
     const text = (time: number) => `${small}\n${web}\nlab faults begin\nsleep ${time}\ndocker service rm web`;
     expect((await run(script(text(3)), 'crash worker2 for 1m', 'web.running >= 1')).broken).toBeUndefined();
