@@ -96,6 +96,11 @@ export class ProcessStream implements Stream {
     this.onClose();
   }
 
+  isPassive(): boolean {
+    const { followsLog, streams, container } = this.#attachment;
+    return (followsLog && (!streams.stdin || container.phase !== 'running')) || this.#isAwaited();
+  }
+
   #hasNewLines(): boolean {
     const { followsLog, container } = this.#attachment;
     return followsLog && container.written > this.#written;

@@ -16,7 +16,16 @@ import type { FiberRunner } from './pacer.ts';
 /** The response header that carries the exit code of a command. */
 export const exitCodeHeader = 'lab-exit-code';
 
+export interface LabRoute {
+  readonly method: 'GET' | 'POST';
+  serve(request: IncomingMessage, body: string, response: ServerResponse): void;
+}
+
 export class LabRoutes {
+  readonly byPath = new Map<string, LabRoute>([
+    ['/lab/command', { method: 'POST', serve: (_, body, response) => this.#command(body, response) }],
+    ['/lab/story', { method: 'GET', serve: (request, _, response) => this.#story(request, response) }],
+  ]);
   readonly #session: Session;
   readonly #clockwork: FiberRunner;
   /** Files that commands wrote. They stay in memory, because no request may touch the disk. */
@@ -28,7 +37,7 @@ export class LabRoutes {
   }
 
   /** @param line a command line, with or without the word `lab` */
-  command(line: string, response: ServerResponse): void {
+  #command(line: string, response: ServerResponse): void {
     let output = '';
     const print = (text: string): void => {
       output += text;
@@ -65,7 +74,7 @@ export class LabRoutes {
     response.on('close', () => task.cancel());
   }
 
-  story(request: IncomingMessage, response: ServerResponse): void {
+  #story(request: IncomingMessage, response: ServerResponse): void {
     const json = request.headers.accept === 'application/x-ndjson';
     response.writeHead(200, {
       'content-type': json ? 'application/x-ndjson' : 'text/plain; charset=utf-8',

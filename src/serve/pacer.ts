@@ -17,8 +17,11 @@ const tickInterval = 10;
 
 /** Runs fibers, and decides how virtual time passes for them. */
 export interface FiberRunner {
-  /** Starts a fiber at the current time. */
-  start<R>(fiber: Fiber<R>, onEnd: (end: FiberEnd<R>) => void): FiberHandle<R>;
+  /**
+   * Starts a fiber at the current time.
+   * @param isPassive as in `Stream`
+   */
+  start<R>(fiber: Fiber<R>, onEnd: (end: FiberEnd<R>) => void, isPassive?: () => boolean): FiberHandle<R>;
 }
 
 /** The wall clock and its timers. */
@@ -41,6 +44,7 @@ export class Pacer implements FiberRunner {
   readonly #session: Session;
   readonly #rate: number;
   readonly #wallClock: WallClock;
+  readonly #step: (limit: number) => boolean;
   /** The swarm at the last tick, to detect that the session has replaced its world. */
   #swarm: Swarm;
   /** The last point at which virtual time and wall-clock time (milliseconds) were synchronized. */
@@ -51,7 +55,14 @@ export class Pacer implements FiberRunner {
   #end: { readonly error: unknown } | 'stopped' | undefined;
   #onFailure: (error: unknown) => void = () => {};
 
-  constructor(session: Session, speed: Speed, wall = realWall) {
+  /** @param step as `Fibers.step`, for a caller that runs more than the session's fibers */
+  constructor(
+    session: Session,
+    speed: Speed,
+    wall = realWall,
+    step = (limit: number): boolean => session.fibers.step(limit),
+  ) {
+    this.#step = step;
     this.#session = session;
     this.#rate = speed === 'max' ? hour / second : speed;
     this.#wallClock = wall;
@@ -108,13 +119,19 @@ export class Pacer implements FiberRunner {
     // A new world has its own clock.
     if (swarm !== this.#swarm) this.#synchronize(swarm.world.now, start);
     this.#swarm = swarm;
-    const due = this.#virtual + Math.floor((start - this.#wall) * this.#rate * 1_000);
-    while (this.#session.fibers.step(due)) {
+    // Someone else has skipped time.
+    if (swarm.world.now > this.#dueAt(start)) this.#synchronize(swarm.world.now, start);
+    const due = this.#dueAt(start);
+    while (this.#step(due)) {
       if (this.#wallClock.now() - start < timeSlice) continue;
       // The simulation cannot keep up: slow virtual time down instead of building a backlog.
       this.#synchronize(this.#session.swarm.world.now, this.#wallClock.now());
       return;
     }
+  }
+
+  #dueAt(wall: number): number {
+    return this.#virtual + Math.floor((wall - this.#wall) * this.#rate * 1_000);
   }
 
   #fail(error: unknown): void {

@@ -1,10 +1,11 @@
 // The HTTP server for the engines of all machines, on one port. `/worker1/v1.50/services` goes to the engine
-// of worker1, and a path without a machine name goes to the first machine.
+// of worker1, and a path without a machine name goes to the machine of the port.
 
 import { type IncomingMessage, Server, type ServerResponse } from 'node:http';
 import type { Duplex, Writable } from 'node:stream';
-import { WorldReplaced } from '../base/fibers.ts';
-import { ConnectionLost, type Request, type Response, type Stream } from '../engine/http.ts';
+import { setImmediate } from 'node:timers';
+import { type FiberEnd, WorldReplaced } from '../base/fibers.ts';
+import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
 import { recordedEngine } from '../session/plan/request-line.ts';
 import type { Session } from '../session/session.ts';
 import { rejectionReason } from './guard.ts';
@@ -30,9 +31,32 @@ class EngineServer extends Server {
   }
 }
 
+export interface PortOptions {
+  /** The machine of the port. Default: the first one. */
+  readonly machine?: string | undefined;
+  /** The ports of one swarm share these. */
+  readonly labRoutes?: LabRoutes;
+  /** Default: `recordedEngine`. */
+  readonly engineOf?: (machine: string) => Endpoint;
+}
+
+/** Everything that a port needs to serve a request. */
+interface Port extends Required<PortOptions> {
+  readonly session: Session;
+  readonly clockwork: FiberRunner;
+}
+
 /** Creates the server. The caller makes it listen. */
-export function createEngineServer(session: Session, clockwork: FiberRunner): Server {
-  const labRoutes = new LabRoutes(session, clockwork);
+export function createEngineServer(
+  session: Session,
+  clockwork: FiberRunner,
+  {
+    machine,
+    labRoutes = new LabRoutes(session, clockwork),
+    engineOf = (name) => recordedEngine(session, name),
+  }: PortOptions = {},
+): Server {
+  const port = { session, clockwork, machine, labRoutes, engineOf };
   const server = new EngineServer({
     requestTimeout,
     headersTimeout: requestTimeout,
@@ -53,7 +77,7 @@ export function createEngineServer(session: Session, clockwork: FiberRunner): Se
         refuse(response, 413, `request body too large: at most ${maxBodyBytes} bytes`);
         return;
       }
-      route(session, clockwork, labRoutes, request, body, response);
+      route(port, request, body, response);
     });
   });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
@@ -73,7 +97,7 @@ export function createEngineServer(session: Session, clockwork: FiberRunner): Se
     socket.on('close', () => server.upgraded.delete(socket));
     socket.on('error', () => socket.destroy());
     readUpgradeBody(socket, Number(length), (body) => {
-      serveEngine(session, clockwork, request, body, socket, (response) => {
+      serveEngine(port, request, body, socket, (response) => {
         writeHead(socket, response);
         const stdin = typeof response.body === 'string' ? undefined : response.body.stdin;
         if (stdin === undefined) socket.resume();
@@ -96,23 +120,16 @@ export function createEngineServer(session: Session, clockwork: FiberRunner): Se
   return server;
 }
 
-function route(
-  session: Session,
-  clockwork: FiberRunner,
-  labRoutes: LabRoutes,
-  request: IncomingMessage,
-  body: string,
-  response: ServerResponse,
-): void {
+function route(port: Port, request: IncomingMessage, body: string, response: ServerResponse): void {
+  const { session, labRoutes } = port;
   const { method = 'GET', url = '/' } = request;
   const [path = ''] = url.split('?');
-  if (path === '/lab/command' || path === '/lab/story') {
-    const needed = path === '/lab/command' ? 'POST' : 'GET';
-    if (method !== needed) {
-      response.setHeader('allow', needed);
-      refuse(response, 405, `${path} takes ${needed}, not ${method}`);
-    } else if (needed === 'POST') labRoutes.command(body, response);
-    else labRoutes.story(request, response);
+  const own = labRoutes.byPath.get(path);
+  if (own !== undefined) {
+    if (method !== own.method) {
+      response.setHeader('allow', own.method);
+      refuse(response, 405, `${path} takes ${own.method}, not ${method}`);
+    } else own.serve(request, body, response);
     return;
   }
   if (path === '/lab/run' && method === 'GET') {
@@ -120,18 +137,19 @@ function route(
     return;
   }
   if (method === 'GET' && servePage(path, { live: './lab/run' }, response)) return;
-  serveEngine(session, clockwork, request, body, response, ({ status, headers, body: content }) => {
+  serveEngine(port, request, body, response, ({ status, headers, body: content }) => {
     response.writeHead(status, Object.fromEntries(headers));
     if (typeof content !== 'string') response.flushHeaders();
   });
 }
 
 /** Splits a URL into the machine name and the path for its engine. */
-function machineOf({ swarm }: Session, url: string): readonly [machine: string, target: string] {
+function machineOf(port: Port, url: string): readonly [machine: string, target: string] {
+  const { swarm } = port.session;
   const [, name = '', rest = ''] = /^\/([^/?]*)(.*)$/s.exec(url) ?? [];
   if (swarm.machines.some((machine) => machine.name === name))
     return [name, rest.startsWith('/') ? rest : `/${rest}`];
-  return [swarm.machines[0]?.name ?? '', url];
+  return [port.machine ?? swarm.machines[0]?.name ?? '', url];
 }
 
 /**
@@ -139,20 +157,25 @@ function machineOf({ swarm }: Session, url: string): readonly [machine: string, 
  * @param onResponse writes the status and the headers
  */
 function serveEngine(
-  session: Session,
-  clockwork: FiberRunner,
+  port: Port,
   { method = 'GET', url = '/', headers: given }: IncomingMessage,
   body: string,
   output: Writable,
   onResponse: (response: Response) => void,
 ): void {
-  const [machine, target] = machineOf(session, url);
+  const { session, clockwork, engineOf } = port;
+  const [machine, target] = machineOf(port, url);
+  // The port of a machine outlives the world that had it.
+  if (!session.swarm.machines.some(({ name }) => name === machine)) {
+    output.destroy();
+    return;
+  }
   const headers = new Map<string, string>();
   for (const [name, value] of Object.entries(given)) {
     if (value !== undefined) headers.set(name, Array.isArray(value) ? value.join(', ') : value);
   }
   const request: Request = { method, target, headers, body };
-  const task = clockwork.start(recordedEngine(session, machine).request(request), (end) => {
+  const task = clockwork.start(engineOf(machine).request(request), (end) => {
     if (output.destroyed) return;
     // A machine that is off refuses connections. This one is already accepted, so it is dropped.
     if ('error' in end && (end.error instanceof ConnectionLost || end.error instanceof WorldReplaced)) {
@@ -183,14 +206,15 @@ function pump(session: Session, clockwork: FiberRunner, stream: Stream, response
       response.destroy();
       return;
     }
-    const task = clockwork.start(stream.next(), (end) => {
+    const onEnd = (end: FiberEnd<Uint8Array | undefined>): void => {
       if (!open) return;
       if ('error' in end) response.destroy();
       else if (end.result === undefined) response.end();
       // setImmediate keeps a burst of chunks from growing the stack.
       else if (response.write(end.result)) setImmediate(next);
       else response.once('drain', next);
-    });
+    };
+    const task = clockwork.start(stream.next(), onEnd, () => stream.isPassive?.() === true);
     cancel = () => task.cancel();
   };
   let cancel = (): void => {};

@@ -5,6 +5,8 @@ import { type Container, isUp } from '../../agent/container.ts';
 import { isRestarting } from '../../agent/lifecycle.ts';
 import type { ContainerCommand } from '../../cluster/types.ts';
 import { notSimulatedExitCode } from '../../container/not-simulated.ts';
+import { awaitsInput } from '../../container/sessions.ts';
+import { mainSession } from '../../container/system.ts';
 import { second } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { isSignal, killSignal, parseSignal } from '../../model/signal.ts';
@@ -250,6 +252,10 @@ function wait(engine: Engine, { params: [key = ''], query, version }: RouteCall)
       const StatusCode = isAbandoned() ? notSimulatedExitCode : container.exitCode;
       return new TextEncoder().encode(`${encodeJson({ StatusCode })}\n`);
     },
+    // A client waits before it starts the container.
+    isPassive: () =>
+      (container.exits === exits && !isUp(container) && !isRunning(container)) ||
+      (container.commands !== undefined && awaitsInput(container.commands.table, mainSession)),
     close: () => {
       closed = true;
     },

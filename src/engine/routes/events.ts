@@ -75,6 +75,7 @@ function streamOf(engine: Engine, first: number, { since, until }: Range, filter
       }
       return undefined;
     },
+    isPassive: () => until === Number.POSITIVE_INFINITY,
     close: () => {
       closed = true;
     },

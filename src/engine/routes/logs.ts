@@ -85,6 +85,7 @@ export function containerLogs(
       }
       return undefined;
     },
+    isPassive: () => follow,
     close: () => {
       closed = true;
     },
@@ -128,7 +129,10 @@ function open(engine: Engine, { query, version }: RouteCall, of: LogRequest['of'
   return {
     status: 200,
     type: streamType(tty, version),
-    body: streamOf(engine, stream, options, boolParameter(query, 'details')),
+    body: {
+      ...streamOf(engine, stream, options, boolParameter(query, 'details')),
+      isPassive: () => request.follow,
+    },
   };
 }
 
