@@ -49,7 +49,6 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
       prepared.push(await prepareSearch(file, { ...flags, upTo, properties: flags.property }, true));
     const id = searchId(prepared);
     const searches = prepared.map((each) => new Search(each, shard));
-    for (const { plan } of searches) printError(announcement(plan));
     const problems = await runSearches(searches, flags);
     const report = reportOf(
       searches.map((search) => answerOf(search.plan, search.outcomes, problems.get(search))),
@@ -95,6 +94,7 @@ async function runSearches(
   flags: ToleranceFlags,
 ): Promise<ReadonlyMap<Search, readonly string[]>> {
   const stop = createStopControl();
+  for (const { plan } of searches) printError(announcement(plan));
   const problems = new Map<Search, readonly string[]>();
   try {
     for (const search of searches) {

@@ -193,5 +193,5 @@ function untestedNotes(
 }
 
 function sentence(text: string): string {
-  return text.replace(/\.?$/, '.');
+  return /[.?!]$/.test(text) ? text : `${text}.`;
 }

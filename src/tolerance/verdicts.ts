@@ -84,13 +84,11 @@ export async function judgeRun(subject: Subject, test: Pick<Test, 'seed' | 'faul
 /** What was observed, and for a service what keeps Swarm from restoring it. */
 function causeOf({ promise, found, verdict }: PropertyFailure, { swarm, properties, lab }: Session): string {
   const { service, within = 0 } = properties.results.find(({ text }) => text === promise) ?? {};
-  if (service === undefined || verdict === 'not tested') return found;
+  if (service === undefined || within === 0 || verdict === 'not tested') return found;
   const quorum = quorumProbe(swarm);
   if (!quorum.holds()) return `${found}, and without a quorum no task is replaced: ${quorum.found()}`;
   const blocker =
     convergenceBlocker(swarm, service) ?? blockingTaskError(swarm, service, (name) => lab.converged(name));
   if (blocker !== undefined) return found.includes(blocker) ? found : `${found}: ${blocker}`;
-  return within === 0
-    ? `${found}, and the property allows no outage`
-    : `${found}, and ${timeText(within)} have passed`;
+  return `${found}, and the limit of ${timeText(within)} is over`;
 }

@@ -14,6 +14,7 @@ import { benchScheduler } from './scheduler.ts';
 import { benchServe } from './serve.ts';
 import { benchStart } from './start.ts';
 import { benchSwarm } from './swarm.ts';
+import { benchTolerance } from './tolerance.ts';
 import { benchTraffic } from './traffic.ts';
 import { benchWaiting } from './waiting.ts';
 import { benchWorld } from './world.ts';
@@ -33,6 +34,7 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ['overlay', benchOverlay],
   ...growthSuites,
   ['campaign', benchCampaign],
+  ['tolerance', benchTolerance],
   ['invariants', benchInvariants],
   ['check', benchCheck],
   ['page', benchPage],
