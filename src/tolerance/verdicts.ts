@@ -18,8 +18,8 @@ export interface Failure {
 /** `recovery` is the longest outage since the fault, in microseconds. */
 export type Verdict = { readonly verdict: 'held'; readonly recovery: number } | Failure;
 
-/** Stands for the `lab expect` lines after `lab faults begin`, among the properties. */
-export const assertions = 'the assertions of the workload';
+/** The property of a workload that makes assertions after `lab faults begin`. */
+export const assertions = 'the workload and its assertions succeed';
 
 export interface JudgedRun {
   readonly checked: CheckedRun;
@@ -69,7 +69,9 @@ export async function judgeRun(subject: Subject, test: Pick<Test, 'seed' | 'faul
       // The assertions of a scenario throw, and those after a failed line never run.
       if (workloadFailure !== undefined)
         return { verdict: 'violated', at: checked.run.workloadEnd, cause: workloadFailure };
-      return properties.endsRun ? notTested('the run ended before them') : { verdict: 'held', recovery: 0 };
+      return properties.endsRun
+        ? notTested('a violation ended the run first')
+        : { verdict: 'held', recovery: 0 };
     }
     const results = properties.results.filter(({ text }) => text === property);
     if (results.length === 0) return notTested('the workload ended before it stated the property');

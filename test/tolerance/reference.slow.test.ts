@@ -77,7 +77,7 @@ test.each([
       }
     },
   );
-  await fc.assert(agrees, { seed: 1, numRuns: Number(process.env.TOL ?? 3), endOnFailure: true });
+  await fc.assert(agrees, { seed: 1, numRuns: 3, endOnFailure: true });
   expect(verdicts).toEqual(new Set(['held', 'violated']));
 });
 

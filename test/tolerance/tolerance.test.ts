@@ -156,7 +156,7 @@ describe('after `lab faults begin`', () => {
     const report = await tolerance(file, { ...once, momentSeeds: 0 });
     expect(report.properties).toMatchObject([
       { property: 'has quorum', tolerates: 0, complete: false },
-      { property: 'the assertions of the workload', minimalFailures: [['manager1'], ['worker2']] },
+      { property: 'the workload and its assertions succeed', minimalFailures: [['manager1'], ['worker2']] },
     ]);
     expect(report.properties[1]?.counterexamples[1]?.cause).toContain('line 3: it still waits');
   });
