@@ -6,7 +6,6 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { print, printError } from '../io/output.ts';
 import { checkWritable, loadSession, messageOf, saveSession } from '../io/session-file.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
-import { ClientClock } from '../serve/clock.ts';
 import { Pacer, type Speed } from '../serve/pacer.ts';
 import { createEngineServer } from '../serve/server.ts';
 import { engineAddress, Session } from '../session/session.ts';
@@ -29,11 +28,10 @@ export interface ServeFlags {
 
 /** Serves until SIGINT or SIGTERM, and returns the exit code. */
 export async function serveCommand(flags: ServeFlags): Promise<number> {
-  const dates = new ClientClock();
   let session: Session;
   try {
     if (flags.save !== undefined) checkWritable(flags.save);
-    session = openSession(flags, dates);
+    session = openSession(flags);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
@@ -75,12 +73,9 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   return exitCode;
 }
 
-function openSession(
-  { seed, managers, workers, from, fresh = false, load }: ServeFlags,
-  dates: ClientClock,
-): Session {
+function openSession({ seed, managers, workers, from, fresh = false, load }: ServeFlags): Session {
   const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
-  const session = new Session({ seed, cluster, fresh }, { epoch: (now) => dates.epoch(now) });
+  const session = new Session({ seed, cluster, fresh });
   if (load !== undefined) loadSession(session, load);
   return session;
 }

@@ -18,6 +18,7 @@ import { hostConfigOf, logDriverOf, networkModeOf, portKey } from './host-config
 import { isRunning, type LocalContainer, labelsOf, stateOf } from './local-containers.ts';
 import { configOf, type Engine, instantOf } from './node.ts';
 import { formatInstant, zeroInstant } from './time.ts';
+import { shownPid } from './view.ts';
 import { toTaskSpec } from './wire/service-spec.ts';
 
 export function detailsOf(engine: Engine, local: LocalContainer): api.ContainerDetails {
@@ -43,7 +44,7 @@ export function detailsOf(engine: Engine, local: LocalContainer): api.ContainerD
       Paused: state === 'paused',
       Restarting: state === 'restarting',
       OOMKilled: container.outOfMemory,
-      Pid: container.pid,
+      Pid: shownPid(engine.view, container.pid),
       ExitCode: container.exitCode,
       Error: container.startError,
       StartedAt: hasRun ? formatInstant(instantOf(engine, container.startedAt)) : zeroInstant,

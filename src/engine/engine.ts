@@ -13,15 +13,11 @@ import { parseQuery, unescapePart } from './query.ts';
 import { findRoute, json, type Reply, type RouteCall } from './route.ts';
 import { routes } from './routes.ts';
 import { apiVersion, checkVersion } from './version.ts';
-
-export interface EngineOptions {
-  /** Microseconds since 1970 at virtual time 0. */
-  readonly epoch: () => number;
-}
+import { standardView, type View } from './view.ts';
 
 /** Creates the engine of a machine, which may be up or down. It has no state of its own. */
-export function createEngine(swarm: Swarm, host: string, { epoch }: EngineOptions): Endpoint {
-  const engine: Engine = { swarm, host, epoch };
+export function createEngine(swarm: Swarm, host: string, view: View = standardView): Endpoint {
+  const engine: Engine = { swarm, host, view };
   return { request: (request) => respond(engine, request) };
 }
 
@@ -29,8 +25,8 @@ export function createEngine(swarm: Swarm, host: string, { epoch }: EngineOption
  * Creates a read-only engine. It responds without advancing virtual time, and throws ReadOnlyViolation for
  * any request that would send a command to the node.
  */
-export function createReadOnlyEngine(swarm: Swarm, host: string, { epoch }: EngineOptions): Endpoint {
-  const engine: Engine = { swarm, host, epoch, readOnly: true };
+export function createReadOnlyEngine(swarm: Swarm, host: string, view: View = standardView): Endpoint {
+  const engine: Engine = { swarm, host, view, readOnly: true };
   return { request: (request) => respond(engine, request) };
 }
 

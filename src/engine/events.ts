@@ -48,9 +48,9 @@ export function addRequestEvent(engine: Engine, event: EngineEvent): void {
 }
 
 /** Records a replay of the run, from its start or from when it was loaded. */
-function recordReplay({ swarm, epoch }: Engine): Recorders {
+function recordReplay({ swarm, view }: Engine): Recorders {
   const replay = swarm.rewound();
-  const replayed = record({ swarm: replay, epoch });
+  const replayed = record({ swarm: replay, view });
   for (const { host, after, event } of requestEvents.get(swarm) ?? []) {
     replay.world.catchUp(swarm.world.journal, after);
     replayed.get(host)?.log.add(event);
@@ -61,11 +61,11 @@ function recordReplay({ swarm, epoch }: Engine): Recorders {
 }
 
 /** Starts a recorder for each node of a swarm, including those that are added later. */
-function record({ swarm, epoch }: Pick<Engine, 'swarm' | 'epoch'>, replayed?: Recorders): Recorders {
+function record({ swarm, view }: Pick<Engine, 'swarm' | 'view'>, replayed?: Recorders): Recorders {
   const all = new Map<string, EventRecorder>();
   const add = (host: string): void => {
     if (swarm.world.configOf(host).role === 'node')
-      all.set(host, new EventRecorder({ swarm, host, epoch }, replayed?.get(host)));
+      all.set(host, new EventRecorder({ swarm, host, view }, replayed?.get(host)));
   };
   for (const host of swarm.world.hostNames()) add(host);
   swarm.watch({

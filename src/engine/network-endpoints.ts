@@ -28,7 +28,7 @@ export function inspectSwarmNetworks(engine: Engine): readonly api.Network[] {
     };
     const key = spec.ingress ? 'ingress-sbox' : `lb-${spec.name}`;
     return {
-      ...toNetwork(network, engine.epoch()),
+      ...toNetwork(network, engine.view),
       Containers: { ...containersOn(engine, id), [key]: balancer },
       Peers: peersOn(engine, agent, id),
     };

@@ -12,13 +12,13 @@ import { assert } from '../sim/assert.ts';
 import { engineFailure, managerFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';
 import { ConnectionLost } from './http.ts';
+import type { View } from './view.ts';
 
 /** The context that every route handler receives. */
 export interface Engine {
   readonly swarm: Swarm;
   readonly host: string;
-  /** Microseconds since 1970 at virtual time 0. */
-  readonly epoch: () => number;
+  readonly view: View;
   /**
    * Requests are answered immediately from the current state. They may not send commands to the node or take
    * virtual time.
@@ -38,7 +38,7 @@ export function requireWritable({ readOnly }: Engine): void {
 
 /** Converts a time on the machine's clock to microseconds since 1970. */
 export function instantOf(engine: Engine, time: number): number {
-  return engine.epoch() + time;
+  return engine.view.calendar.dateOf(time);
 }
 
 /** @throws ConnectionLost when the machine is down */

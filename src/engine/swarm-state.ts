@@ -3,6 +3,7 @@
 import { hasFailedToStart } from '../cluster/certificate.ts';
 import type { NodeMemory } from '../cluster/types.ts';
 import { strftime } from '../text/calendar.ts';
+import type { View } from './view.ts';
 
 export type LocalNodeState = 'inactive' | 'pending' | 'active' | 'error' | 'locked';
 
@@ -23,13 +24,10 @@ export function swarmState(memory: NodeMemory): SwarmState {
   return { state: connected ? 'active' : 'pending', manager: manager !== undefined };
 }
 
-/**
- * The error with which the swarm node failed to start; empty if it did not.
- * @param epoch the start of the run, in microseconds since 1970
- */
-export function startError(memory: NodeMemory, epoch: number): string {
+/** The error with which the swarm node failed to start; empty if it did not. */
+export function startError(memory: NodeMemory, view: View): string {
   const { identity, expiredAt = 0 } = memory;
   if (!hasFailedToStart(memory) || identity?.validity === undefined) return '';
-  const date = (time: number): string => strftime('%a, %d %b %Y %T UTC', epoch + time);
+  const date = (time: number): string => strftime('%a, %d %b %Y %T UTC', view.calendar.dateOf(time));
   return `error while loading TLS certificate in /var/lib/docker/swarm/certificates/swarm-node.crt: certificate (1 - ${identity.nodeId}) not valid after ${date(identity.validity.until)}, and it is currently ${date(expiredAt)}: x509: certificate has expired or is not yet valid: `;
 }

@@ -128,10 +128,10 @@ export class DockerClients {
 
   /** The engine of a machine. */
   engine(host: string): Endpoint {
-    if (this.#isReadOnly) return createReadOnlyEngine(this.swarm, host, { epoch: () => standardEpoch });
+    if (this.#isReadOnly) return createReadOnlyEngine(this.swarm, host);
     let engine = this.#engines.get(host);
     if (engine === undefined) {
-      engine = createEngine(this.swarm, host, { epoch: () => standardEpoch });
+      engine = createEngine(this.swarm, host);
       this.#engines.set(host, engine);
     }
     return engine;

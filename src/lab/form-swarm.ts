@@ -3,7 +3,6 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { Fibers } from '../base/fibers.ts';
-import { standardEpoch } from '../base/time.ts';
 import { assembleSwarm } from '../cluster/bootstrap.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { defaultAddress } from '../docker/address.ts';
@@ -84,7 +83,7 @@ function scriptJobImages(swarm: Swarm, services: readonly api.ServiceSpec[]): vo
 
 function clientOf(swarm: Swarm): Client {
   const [first = { name: '' }] = swarm.machines;
-  const endpoint = createEngine(swarm, first.name, { epoch: () => standardEpoch });
+  const endpoint = createEngine(swarm, first.name);
   return createClient({ address: defaultAddress, endpoint, failure: undefined }, undefined);
 }
 

@@ -3,9 +3,11 @@
 import type { FiberEnd, FiberHandle } from '../base/fibers.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Fiber } from '../engine/fiber.ts';
+import type { Calendar } from '../engine/view.ts';
 import { hour, second } from '../model/duration.ts';
 import type { Session } from '../session/session.ts';
 import { isSimulatorError } from '../session/simulator-error.ts';
+import { WallCalendar } from './clock.ts';
 
 /** Virtual seconds per real second. `max` is as fast as possible, up to an hour per second. */
 export type Speed = number | 'max';
@@ -17,6 +19,8 @@ const tickInterval = 10;
 
 /** Runs fibers, and decides how virtual time passes for them. */
 export interface FiberRunner {
+  /** The dates that clients see in the current world. Default: those of the session. */
+  readonly calendar?: Calendar;
   /**
    * Starts a fiber at the current time.
    * @param isPassive as in `Stream`
@@ -50,6 +54,7 @@ export class Pacer implements FiberRunner {
   /** The last point at which virtual time and wall-clock time (milliseconds) were synchronized. */
   #virtual: number;
   #wall: number;
+  readonly #calendars = new WeakMap<Swarm, WallCalendar>();
   #cancelTick: () => void = () => {};
   /** Why time has stopped; undefined while it runs. */
   #end: { readonly error: unknown } | 'stopped' | undefined;
@@ -69,6 +74,14 @@ export class Pacer implements FiberRunner {
     this.#swarm = session.swarm;
     this.#virtual = session.swarm.world.now;
     this.#wall = wall.now();
+    this.calendar.mark();
+  }
+
+  get calendar(): WallCalendar {
+    const { swarm } = this.#session;
+    const calendar = this.#calendars.get(swarm) ?? new WallCalendar(swarm.world, this.#rate);
+    this.#calendars.set(swarm, calendar);
+    return calendar;
   }
 
   /** Starts the clock. The promise rejects if the simulator fails, and time then stops. */
@@ -87,7 +100,9 @@ export class Pacer implements FiberRunner {
 
   start<R>(fiber: Fiber<R>, onEnd: (end: FiberEnd<R>) => void): FiberHandle<R> {
     this.#catchUp();
+    this.calendar.mark();
     const task = this.#session.fibers.start(fiber, (end) => {
+      this.calendar.mark();
       if ('error' in end && isSimulatorError(end.error)) this.#fail(end.error);
       onEnd(end);
     });

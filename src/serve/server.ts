@@ -6,6 +6,7 @@ import type { Duplex, Writable } from 'node:stream';
 import { setImmediate } from 'node:timers';
 import { type FiberEnd, WorldReplaced } from '../base/fibers.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
+import type { View } from '../engine/view.ts';
 import { recordedEngine } from '../session/plan/request-line.ts';
 import type { Session } from '../session/session.ts';
 import { rejectionReason } from './guard.ts';
@@ -20,6 +21,8 @@ const maxBodyBytes = 4 * 1024 * 1024;
 /** How long a client may take to send a request, milliseconds. */
 const requestTimeout = 30_000;
 const maxConnections = 1_000;
+/** Linux gives out no process ID above 4,194,304, so a client that signals a simulated process hits no real one. */
+export const pidOffset = 5_000_000;
 
 /** Node.js forgets a connection once it is upgraded, and would wait for it on closing. */
 class EngineServer extends Server {
@@ -37,7 +40,7 @@ export interface PortOptions {
   /** The ports of one swarm share these. */
   readonly labRoutes?: LabRoutes;
   /** Default: `recordedEngine`. */
-  readonly engineOf?: (machine: string) => Endpoint;
+  readonly engineOf?: (machine: string, view: View) => Endpoint;
 }
 
 /** Everything that a port needs to serve a request. */
@@ -53,7 +56,7 @@ export function createEngineServer(
   {
     machine,
     labRoutes = new LabRoutes(session, clockwork),
-    engineOf = (name) => recordedEngine(session, name),
+    engineOf = (name, view) => recordedEngine(session, name, view),
   }: PortOptions = {},
 ): Server {
   const port = { session, clockwork, machine, labRoutes, engineOf };
@@ -175,7 +178,8 @@ function serveEngine(
     if (value !== undefined) headers.set(name, Array.isArray(value) ? value.join(', ') : value);
   }
   const request: Request = { method, target, headers, body };
-  const task = clockwork.start(engineOf(machine).request(request), (end) => {
+  const view = { calendar: clockwork.calendar ?? session.view.calendar, pidOffset };
+  const task = clockwork.start(engineOf(machine, view).request(request), (end) => {
     if (output.destroyed) return;
     // A machine that is off refuses connections. This one is already accepted, so it is dropped.
     if ('error' in end && (end.error instanceof ConnectionLost || end.error instanceof WorldReplaced)) {

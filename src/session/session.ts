@@ -3,13 +3,13 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { Fibers, noLimits } from '../base/fibers.ts';
-import { standardEpoch } from '../base/time.ts';
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { type DockerConfig, emptyConfig } from '../docker/process.ts';
 import { createEngine, createReadOnlyEngine } from '../engine/engine.ts';
 import type { Endpoint } from '../engine/http.ts';
 import { ReadOnlyViolation } from '../engine/node.ts';
+import { standardView, type View } from '../engine/view.ts';
 import { listOf } from '../explain/explanation.ts';
 import { watchInvariants, withUnchecked } from '../invariants/harness/watch.ts';
 import { clusterShape } from '../lab/cluster.ts';
@@ -32,11 +32,8 @@ import { openSession, sessionText } from './saved-session.ts';
 export type { WorldSetup as Beginning } from '../lab/world-setup.ts';
 
 export interface SessionOptions {
-  /**
-   * The date of virtual time 0, in microseconds since 1970, as seen by clients at virtual time `now`.
-   * Default: `standardEpoch`.
-   */
-  readonly epoch?: (now: number) => number;
+  /** How the engines of a world show dates and process IDs. Default: `standardView`. */
+  readonly view?: (swarm: Swarm) => View;
   /** Checks the invariants after every event. Default: false. */
   readonly invariants?: boolean;
   /** Called with each line of the trace. */
@@ -50,7 +47,7 @@ export interface SessionOptions {
 }
 
 export class Session {
-  readonly #epoch: (now: number) => number;
+  readonly #view: (swarm: Swarm) => View;
   readonly #invariants: boolean;
   readonly #trace: ((line: string) => void) | undefined;
   readonly #onStart: SessionOptions['onStart'];
@@ -75,7 +72,7 @@ export class Session {
   constructor(
     beginning: WorldSetup,
     {
-      epoch = () => standardEpoch,
+      view = () => standardView,
       invariants = false,
       trace,
       onStart,
@@ -85,7 +82,7 @@ export class Session {
   ) {
     this.#keepsSeed = keepsSeed;
     this.faults = new FaultInjector(this, faults);
-    this.#epoch = epoch;
+    this.#view = view;
     this.#invariants = invariants;
     this.#trace = trace;
     this.#onStart = onStart;
@@ -124,25 +121,27 @@ export class Session {
     return this.#beginning;
   }
 
+  get view(): View {
+    return this.#view(this.#swarm);
+  }
+
   /** The current simulated date, in microseconds since 1970. */
   get date(): number {
-    return this.#epoch(this.#swarm.world.now) + this.#swarm.world.now;
+    return this.view.calendar.dateOf(this.#swarm.world.now);
   }
 
   /**
    * The engine of a machine.
    * @throws ScenarioFailure if there is no such machine
    */
-  engine(host: string): Endpoint {
-    const swarm = this.#swarm;
-    return createEngine(swarm, this.machine(host), { epoch: () => this.#epoch(swarm.world.now) });
+  engine(host: string, view = this.view): Endpoint {
+    return createEngine(this.#swarm, this.machine(host), view);
   }
 
   /** A read-only engine for conditions. Where possible, it responds without advancing virtual time. */
   readOnlyEngine(host: string): Endpoint {
     const engine = this.engine(host);
-    const epoch = () => this.#epoch(this.#swarm.world.now);
-    const readOnly = createReadOnlyEngine(this.#swarm, host, { epoch });
+    const readOnly = createReadOnlyEngine(this.#swarm, host, this.view);
     return {
       *request(request) {
         try {

@@ -6,6 +6,7 @@ import { Swarm } from '../../src/cluster/swarm.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import type { Fiber } from '../../src/engine/fiber.ts';
 import type { Endpoint, Response, Stream } from '../../src/engine/http.ts';
+import { calendarFrom } from '../../src/engine/view.ts';
 import { ordinaryCluster } from '../cluster/shape.ts';
 
 /** 2026-01-05T10:00:00Z, microseconds. */
@@ -51,7 +52,7 @@ export class EngineHarness {
   constructor(swarm: Swarm) {
     this.swarm = swarm;
     for (const { name } of swarm.machines) {
-      this.#engines.set(name, createEngine(swarm, name, { epoch: () => epoch }));
+      this.#engines.set(name, createEngine(swarm, name, { calendar: calendarFrom(epoch), pidOffset: 0 }));
     }
   }
 

@@ -263,7 +263,10 @@ test('the plan of a scenario leads to the same swarm', async () => {
 test('the server: requests of real clients, for objects by name and whatever version they have then', async () => {
   const session = new Session({ seed: '4', cluster: { managers: 1, workers: 2 }, fresh: false });
   const type = (line: string): void => {
-    const host = { ...dockerHost(session, quietTerminal()), endpoint: recordedEngine(session, 'manager1') };
+    const host = {
+      ...dockerHost(session, quietTerminal()),
+      endpoint: recordedEngine(session, 'manager1', session.view),
+    };
     const task = session.fibers.start(docker(line.split(' '), host));
     while (task.end === undefined) session.fibers.step(Number.MAX_SAFE_INTEGER);
     expect(task.end).toEqual({ result: 0 });

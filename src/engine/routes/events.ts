@@ -1,5 +1,6 @@
 // `GET /events`: streams buffered and future events, one JSON object per line (R-D8).
 
+import { second } from '../../model/duration.ts';
 import { attempt, ParseFailure } from '../../model/failure.ts';
 import { repositoryOf } from '../../model/image-behaviour.ts';
 import type { EngineEvent } from '../event-log.ts';
@@ -32,11 +33,7 @@ function follow(engine: Engine, { query }: RouteCall): Reply {
   }
   const filters = parseFilters(query);
   const events = eventLogOf(engine);
-  const epoch = engine.epoch();
-  const range = {
-    since: (since ?? Number.NEGATIVE_INFINITY) - epoch,
-    until: (until ?? Number.POSITIVE_INFINITY) - epoch,
-  };
+  const range = { since: since ?? Number.NEGATIVE_INFINITY, until: until ?? Number.POSITIVE_INFINITY };
   const first = since === undefined && until === undefined ? events.count : 0;
   return { status: 200, type: 'application/json', body: streamOf(engine, first, range, filters) };
 }
@@ -50,15 +47,22 @@ function timeParameter(query: Query, name: string): number | undefined {
   throw new RequestFailure(400, `strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 
-/** Microseconds of virtual time. */
+/** Microseconds since 1970. */
 interface Range {
   readonly since: number;
   readonly until: number;
 }
 
+/** When `until` is reached may only be an estimate, so it is worked out again after this much virtual time. */
+const untilCheckPeriod = 10 * second;
+
 /** @param first the number of initial events to skip, whether or not they match */
 function streamOf(engine: Engine, first: number, { since, until }: Range, filters: Filters): Stream {
-  const { swarm } = engine;
+  const { swarm, view } = engine;
+  const isInRange = ({ at }: EngineEvent): boolean => {
+    const date = instantOf(engine, at);
+    return date >= since && date <= until;
+  };
   const events = eventLogOf(engine);
   let seen = first;
   let closed = false;
@@ -67,11 +71,14 @@ function streamOf(engine: Engine, first: number, { since, until }: Range, filter
     *next(): Fiber<Uint8Array | undefined> {
       while (!closed) {
         if (swarm.memoryOf(engine.host) !== memoryAtOpen) throw new ConnectionLost();
-        const found = events.since(seen).filter((event) => matches(event, filters, { since, until }));
+        const found = events.since(seen).filter((event) => isInRange(event) && matches(event, filters));
         seen = events.count;
         if (found.length > 0) return linesOf(engine, found);
-        if (swarm.world.now >= until) return undefined;
-        yield* waitFor(engine, () => closed || events.count > seen, until);
+        const end = view.calendar.timeOf(until);
+        if (swarm.world.now >= end) return undefined;
+        const deadline =
+          end === Number.POSITIVE_INFINITY ? end : Math.min(end, swarm.world.now + untilCheckPeriod);
+        yield* waitFor(engine, () => closed || events.count > seen, deadline);
       }
       return undefined;
     },
@@ -109,13 +116,11 @@ const prefixActions = ['health_status', 'exec_create', 'exec_start'];
  * Object filters match a prefix of the actor's ID or name, regardless of the event type. Unknown filters are
  * ignored.
  */
-function matches(event: EngineEvent, filters: Filters, range: Range): boolean {
-  const { Type, Action, Actor, scope, at } = event;
+function matches(event: EngineEvent, filters: Filters): boolean {
+  const { Type, Action, Actor, scope } = event;
   const { ID, Attributes } = Actor;
   const byPrefix = valuesFor(filters, 'event').some((action) => prefixActions.includes(action));
   return (
-    at >= range.since &&
-    at <= range.until &&
     (byPrefix ? matchesPrefix : matchesExactly)(filters, 'event', Action) &&
     matchesExactly(filters, 'type', Type) &&
     matchesExactly(filters, 'scope', scope) &&

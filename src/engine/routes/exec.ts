@@ -14,6 +14,7 @@ import { type Engine, requireWritable, sendCommand, waitFor } from '../node.ts';
 import { hijackedReply, ProcessStream } from '../process-stream.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
 import { areDetachKeys, readSize } from '../terminal-options.ts';
+import { shownPid } from '../view.ts';
 
 export const execRoutes: readonly Route[] = [
   { method: 'POST', path: '/containers/{}/exec', handle: create },
@@ -177,7 +178,7 @@ function inspect(engine: Engine, call: RouteCall): Reply {
     ContainerID: container.id,
     DetachKeys: '',
     // The machine's process IDs are not simulated, so this is only distinct and plausible.
-    Pid: hasProcess ? 10_000 + Number.parseInt(id.slice(0, 4), 16) : 0,
+    Pid: hasProcess ? shownPid(engine.view, 10_000 + Number.parseInt(id.slice(0, 4), 16)) : 0,
   });
 }
 

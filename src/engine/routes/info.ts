@@ -51,7 +51,7 @@ function* swarmInfo(engine: Engine): Fiber<api.SwarmInfo> {
     NodeAddr: inSwarm ? advertisedIp(configOf(engine), memory.identity) : '',
     LocalNodeState: state,
     ControlAvailable: manager,
-    Error: summary?.error ?? startError(memory, engine.epoch()),
+    Error: summary?.error ?? startError(memory, engine.view),
     RemoteManagers: inSwarm ? remoteManagers(engine, memory) : null,
     Nodes: summary?.nodes,
     Managers: summary?.managers,
@@ -76,7 +76,7 @@ function* clusterInfo(engine: Engine): Fiber<ClusterSummary> {
       error: '',
       nodes: node.length,
       managers: managers.length,
-      ...(own !== undefined && { cluster: toClusterInfo(own, engine.epoch()) }),
+      ...(own !== undefined && { cluster: toClusterInfo(own, engine.view) }),
     };
   } catch (error) {
     if (error instanceof RequestFailure) return { error: error.message };

@@ -156,7 +156,7 @@ function sinceOf(engine: Engine, query: Query): number {
 
 function machineTime(engine: Engine, text: string): number {
   const instant = parseUnixTime(text);
-  if (instant !== undefined) return instant - engine.epoch();
+  if (instant !== undefined) return engine.view.calendar.timeOf(instant);
   throw new RequestFailure(500, `strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 

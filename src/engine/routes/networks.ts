@@ -58,7 +58,7 @@ export function swarmNetworks(
   const networks = (tables?.network ?? []).filter(
     ({ spec }) => scope === 'swarm' || lookupLabel(spec.labels, predefinedLabel) === undefined,
   );
-  return networks.map((network) => toNetwork(network, engine.epoch()));
+  return networks.map((network) => toNetwork(network, engine.view));
 }
 
 function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {

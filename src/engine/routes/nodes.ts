@@ -39,14 +39,14 @@ export function findNode(key: string, nodes: readonly Node[]): Node {
 /** Returns an encoder of nodes. All nodes share the swarm's TLS info, which is computed at most once. */
 function nodeEncoder(engine: Engine, { cluster, managers }: Tables): (record: Node) => string {
   const rootCa = cluster[0]?.rootCaDigest ?? '';
-  const epoch = engine.epoch();
+  const { view } = engine;
   const views = new Map(managers);
   let tlsInfo: api.TlsInfo | undefined;
   return (record) => {
-    const view = views.get(record.id);
-    return cachedJson(record, [epoch, rootCa, view && JSON.stringify(view)], () => {
+    const manager = views.get(record.id);
+    return cachedJson(record, [view.calendar, rootCa, manager && JSON.stringify(manager)], () => {
       tlsInfo ??= toTlsInfo(rootCa);
-      return encodeAs(node, toNode(record, view, tlsInfo, epoch));
+      return encodeAs(node, toNode(record, manager, tlsInfo, view));
     });
   };
 }

@@ -224,7 +224,7 @@ function* runCommand(engine: Engine, command: Parameters<typeof requestFromNode>
 }
 
 function* inspect(engine: Engine): Fiber<Reply> {
-  return typedJson(swarm, toSwarm(yield* currentCluster(engine), engine.epoch()));
+  return typedJson(swarm, toSwarm(yield* currentCluster(engine), engine.view));
 }
 
 function* currentCluster(engine: Engine): Fiber<Cluster> {

@@ -65,10 +65,10 @@ function* list(engine: Engine, { query }: RouteCall): Fiber<Reply> {
     );
   });
   const networks = byId(tables.network);
-  const epoch = engine.epoch();
-  const encode = (task: Task): string => encodeAs(taskType, toTask(task, networks, epoch));
+  const { view } = engine;
+  const encode = (task: Task): string => encodeAs(taskType, toTask(task, networks, view));
   if (found.length > maxCachedTasks) return jsonList(found.map(encode));
-  const inputs = [epoch, ...tables.network];
+  const inputs = [view.calendar, view.pidOffset, ...tables.network];
   return jsonList(found.map((task) => cachedJson(task, inputs, () => encode(task))));
 }
 
@@ -99,5 +99,5 @@ function desiredState(word: string): TaskState {
 
 function* inspect(engine: Engine, { params: [key = ''] }: RouteCall): Fiber<Reply> {
   const { task, network } = yield* queryTables(engine, 'task', 'network');
-  return typedJson(taskType, toTask(findTask(key, task), byId<Network>(network), engine.epoch()));
+  return typedJson(taskType, toTask(findTask(key, task), byId<Network>(network), engine.view));
 }

@@ -63,7 +63,7 @@ function* list(engine: Engine, { query, version }: RouteCall): Fiber<Reply> {
   );
   const clusterScoped = yield* clusterVolumes(engine, version);
   const response: api.VolumeList = {
-    Volumes: [...here, ...clusterScoped.map((volume) => toClusterVolume(volume, engine.epoch()))],
+    Volumes: [...here, ...clusterScoped.map((volume) => toClusterVolume(volume, engine.view))],
     Warnings: null,
   };
   return typedJson(volumeList, response);
@@ -84,7 +84,7 @@ function* inspect(engine: Engine, { params: [name = ''], version }: RouteCall): 
   if (local !== undefined) return typedJson(volumeType, local);
   const found = findClusterVolume(name, yield* clusterVolumes(engine, version));
   if (found === undefined) throw missing(name);
-  return typedJson(volumeType, toClusterVolume(found, engine.epoch()));
+  return typedJson(volumeType, toClusterVolume(found, engine.view));
 }
 
 function missing(name: string): RequestFailure {
@@ -101,7 +101,7 @@ function* create(engine: Engine, { request, version }: RouteCall): Fiber<Reply> 
     const id = yield* mutate(engine, { method: 'volume.create', spec });
     const created = (yield* queryTables(engine, 'volume')).volume.find((volume) => volume.id === id);
     if (created === undefined) throw missing(Name);
-    return typedJson(volumeType, toClusterVolume(created, engine.epoch()), 201);
+    return typedJson(volumeType, toClusterVolume(created, engine.view), 201);
   }
   if (Driver !== '' && Driver !== 'local') {
     throw new RequestFailure(

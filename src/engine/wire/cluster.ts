@@ -6,13 +6,14 @@ import type { ClusterSpec } from '../../model/spec.ts';
 import { swarmSpec } from '../api/swarm.ts';
 import type * as api from '../api.ts';
 import { RequestFailure } from '../failure.ts';
+import type { View } from '../view.ts';
 import { fromMap, toMap, toMeta } from './common.ts';
 import { exactOf, fromNanoseconds, numberOf, toInt32, toNanoseconds, withExact } from './exact.ts';
 import { toTlsInfo } from './tls.ts';
 
-export function toClusterInfo(cluster: Cluster, epoch: number): api.ClusterInfo {
+export function toClusterInfo(cluster: Cluster, view: View): api.ClusterInfo {
   return {
-    ...toMeta(cluster, epoch),
+    ...toMeta(cluster, view),
     Spec: toSwarmSpec(cluster.spec),
     TLSInfo: toTlsInfo(cluster.rootCaDigest),
     RootRotationInProgress: false,
@@ -22,9 +23,9 @@ export function toClusterInfo(cluster: Cluster, epoch: number): api.ClusterInfo 
   };
 }
 
-export function toSwarm(cluster: Cluster, epoch: number): api.Swarm {
+export function toSwarm(cluster: Cluster, view: View): api.Swarm {
   const { worker, manager } = cluster.joinTokens;
-  return { ...toClusterInfo(cluster, epoch), JoinTokens: { Worker: worker, Manager: manager } };
+  return { ...toClusterInfo(cluster, view), JoinTokens: { Worker: worker, Manager: manager } };
 }
 
 /**

@@ -5,6 +5,7 @@ import type { Meta } from '../../model/objects.ts';
 import type { Driver, GenericResource, Labels } from '../../model/spec.ts';
 import type * as api from '../api.ts';
 import { formatInstant } from '../time.ts';
+import type { View } from '../view.ts';
 import { numberOf } from './exact.ts';
 
 export function toMap(labels: Labels = []): api.StringMap {
@@ -26,13 +27,13 @@ export function fromOptionalMap(map: api.StringMap | undefined): Labels | undefi
   return labels.length === 0 ? undefined : labels;
 }
 
-/** `id`, `Version`, `CreatedAt` and `UpdatedAt` of a stored object; `epoch` in microseconds since 1970. */
-export function toMeta({ id, meta }: { readonly id: string; readonly meta: Meta }, epoch: number): api.Meta {
+/** `id`, `Version`, `CreatedAt` and `UpdatedAt` of a stored object. */
+export function toMeta({ id, meta }: { readonly id: string; readonly meta: Meta }, view: View): api.Meta {
   return {
     ID: id,
     Version: { Index: meta.version },
-    CreatedAt: formatInstant(epoch + meta.createdAt),
-    UpdatedAt: formatInstant(epoch + meta.updatedAt),
+    CreatedAt: formatInstant(view.calendar.dateOf(meta.createdAt)),
+    UpdatedAt: formatInstant(view.calendar.dateOf(meta.updatedAt)),
   };
 }
 

@@ -4,20 +4,21 @@ import { fileSpec } from '../../model/defaults.ts';
 import type { Config, Secret } from '../../model/objects.ts';
 import type { FileSpec } from '../../model/spec.ts';
 import type * as api from '../api.ts';
+import type { View } from '../view.ts';
 import { fromDriver, fromMap, toDriver, toMap, toMeta } from './common.ts';
 
-export function toConfig(config: Config, epoch: number): api.Config {
+export function toConfig(config: Config, view: View): api.Config {
   const { name, labels, data, templating } = config.spec;
   return {
-    ...toMeta(config, epoch),
+    ...toMeta(config, view),
     Spec: { Name: name, Labels: toMap(labels), Data: data, Templating: templating && toDriver(templating) },
   };
 }
 
-export function toSecret(secret: Secret, epoch: number): api.Secret {
+export function toSecret(secret: Secret, view: View): api.Secret {
   const { name, labels, driver: provider, templating } = secret.spec;
   return {
-    ...toMeta(secret, epoch),
+    ...toMeta(secret, view),
     Spec: {
       Name: name,
       Labels: toMap(labels),

@@ -6,6 +6,7 @@ import type { NetworkSpec } from '../../model/spec.ts';
 import { network as networkType } from '../api/network.ts';
 import type * as api from '../api.ts';
 import { formatInstant } from '../time.ts';
+import type { View } from '../view.ts';
 import { fromMap, fromOptionalMap, toMap, toMapOrNull, toMeta } from './common.ts';
 
 const vxlanOption = 'com.docker.network.driver.overlay.vxlanid_list';
@@ -23,7 +24,7 @@ function driverOptions({ spec, ipam }: Network): api.StringMap {
   return toMap(fromMap(Object.fromEntries([...(spec.options ?? []), ...vxlan])));
 }
 
-export function toNetwork(network: Network, epoch: number): api.Network {
+export function toNetwork(network: Network, view: View): api.Network {
   const { id, meta, spec, ipam } = network;
   const [wanted] = spec.subnets;
   const driver = driverOf(spec);
@@ -36,7 +37,7 @@ export function toNetwork(network: Network, epoch: number): api.Network {
     ...networkType.zero(),
     Name: spec.name,
     Id: id,
-    Created: formatInstant(epoch + meta.createdAt),
+    Created: formatInstant(view.calendar.dateOf(meta.createdAt)),
     Scope: 'swarm',
     // An unallocated network has no driver (moby: daemon/cluster/convert/network.go).
     Driver: ipam === undefined && !nodeLocalDrivers.includes(driver) ? '' : driver,
@@ -55,11 +56,11 @@ export function toNetwork(network: Network, epoch: number): api.Network {
   };
 }
 
-export function toSwarmNetwork(network: Network, epoch: number): api.SwarmNetwork {
+export function toSwarmNetwork(network: Network, view: View): api.SwarmNetwork {
   const { spec, ipam } = network;
   const options: api.IpamOptions = { Driver: { Name: spec.ipam?.name } };
   return {
-    ...toMeta(network, epoch),
+    ...toMeta(network, view),
     Spec: {
       Name: spec.name,
       Labels: toMap(spec.labels),

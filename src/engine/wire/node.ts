@@ -6,12 +6,13 @@ import type { Node, NodeDescription } from '../../model/objects.ts';
 import type { NodeSpec } from '../../model/spec.ts';
 import type * as api from '../api.ts';
 import { RequestFailure } from '../failure.ts';
+import type { View } from '../view.ts';
 import { fromMap, toGenericResources, toMap, toMeta } from './common.ts';
 
-export function toNode(node: Node, view: ManagerView | undefined, tls: api.TlsInfo, epoch: number): api.Node {
+export function toNode(node: Node, manager: ManagerView | undefined, tls: api.TlsInfo, view: View): api.Node {
   const { spec, status, description } = node;
   return {
-    ...toMeta(node, epoch),
+    ...toMeta(node, view),
     Spec: {
       Name: spec.name,
       Labels: toMap(spec.labels),
@@ -20,10 +21,10 @@ export function toNode(node: Node, view: ManagerView | undefined, tls: api.TlsIn
     },
     Description: description === undefined ? emptyDescription : toDescription(description, tls),
     Status: { State: status.state, Message: status.message, Addr: status.addr },
-    ManagerStatus: view && {
-      Leader: view.leader,
-      Reachability: view.reachable ? 'reachable' : 'unreachable',
-      Addr: view.addr,
+    ManagerStatus: manager && {
+      Leader: manager.leader,
+      Reachability: manager.reachable ? 'reachable' : 'unreachable',
+      Addr: manager.addr,
     },
   };
 }

@@ -4,22 +4,22 @@ import type { Endpoint, Service, Task, UpdateStatus } from '../../model/objects.
 import { countTasks } from '../../model/service-counts.ts';
 import type * as api from '../api.ts';
 import { formatInstant } from '../time.ts';
+import type { View } from '../view.ts';
 import { toMeta } from './common.ts';
 import { toEndpointSpec, toPort, toServiceSpec } from './service-spec.ts';
 
-/** `epoch`: microseconds since 1970 at virtual time 0. */
-export function toService(service: Service, epoch: number): api.Service {
+export function toService(service: Service, view: View): api.Service {
   const { updateStatus, jobStatus } = service;
   return {
-    ...toMeta(service, epoch),
+    ...toMeta(service, view),
     Spec: toServiceSpec(service.spec),
     PreviousSpec: service.previousSpec && toServiceSpec(service.previousSpec),
     Endpoint: service.endpoint === undefined ? { Spec: {} } : toEndpoint(service.endpoint),
-    UpdateStatus: updateStatus && toUpdateStatus(updateStatus, epoch),
+    UpdateStatus: updateStatus && toUpdateStatus(updateStatus, view),
     ServiceStatus: undefined,
     JobStatus: jobStatus && {
       JobIteration: { Index: jobStatus.iteration },
-      LastExecution: formatInstant(epoch + jobStatus.lastExecution),
+      LastExecution: formatInstant(view.calendar.dateOf(jobStatus.lastExecution)),
     },
   };
 }
@@ -34,12 +34,12 @@ function toEndpoint({ spec, ports, virtualIps }: Endpoint): api.Endpoint {
 
 function toUpdateStatus(
   { state, message, startedAt, completedAt }: UpdateStatus,
-  epoch: number,
+  view: View,
 ): api.UpdateStatus {
   return {
     State: state,
-    StartedAt: startedAt === undefined ? undefined : formatInstant(epoch + startedAt),
-    CompletedAt: completedAt === undefined ? undefined : formatInstant(epoch + completedAt),
+    StartedAt: startedAt === undefined ? undefined : formatInstant(view.calendar.dateOf(startedAt)),
+    CompletedAt: completedAt === undefined ? undefined : formatInstant(view.calendar.dateOf(completedAt)),
     Message: message,
   };
 }

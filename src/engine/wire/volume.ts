@@ -7,15 +7,16 @@ import { clusterVolumeSpec } from '../api/volume.ts';
 import type * as api from '../api.ts';
 import { RequestFailure } from '../failure.ts';
 import { formatInstant } from '../time.ts';
+import type { View } from '../view.ts';
 import { fromMap, toMap, toMapOrNull, toMeta } from './common.ts';
 import { exactOf, numberOf, withExact } from './exact.ts';
 import { parseAvailability } from './node.ts';
 
-export function toClusterVolume(volume: Volume, epoch: number): api.Volume {
+export function toClusterVolume(volume: Volume, view: View): api.Volume {
   const { spec, meta, pluginVolumeId, publish, accessible } = volume;
   return {
     ClusterVolume: {
-      ...toMeta(volume, epoch),
+      ...toMeta(volume, view),
       Spec: toClusterVolumeSpec(spec),
       PublishStatus: publish.map(({ nodeId, state }) => ({ NodeID: nodeId, State: publishStates[state] })),
       Info:
@@ -27,7 +28,7 @@ export function toClusterVolume(volume: Volume, epoch: number): api.Volume {
               AccessibleTopology: accessible?.map((topology) => ({ Segments: toMap(topology) })),
             },
     },
-    CreatedAt: formatInstant(epoch + meta.createdAt),
+    CreatedAt: formatInstant(view.calendar.dateOf(meta.createdAt)),
     Driver: spec.driver,
     Labels: toMapOrNull(spec.labels),
     Mountpoint: '',

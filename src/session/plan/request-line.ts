@@ -1,12 +1,13 @@
 // Records the mutating API requests of real docker clients as plan lines that replay them with curl.
 
 import type { Endpoint, Request } from '../../engine/http.ts';
+import type { View } from '../../engine/view.ts';
 import type { Session } from '../session.ts';
 import { quotedForTerminal } from './input.ts';
 
 /** Wraps a machine's engine so that successful mutating requests are added to the session's history. */
-export function recordedEngine(session: Session, machine: string): Endpoint {
-  const engine = session.engine(machine);
+export function recordedEngine(session: Session, machine: string, view: View): Endpoint {
+  const engine = session.engine(machine, view);
   return {
     *request(request) {
       const { history, swarm } = session;

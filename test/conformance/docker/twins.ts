@@ -7,13 +7,15 @@
 
 import { spawn } from 'node:child_process';
 import type { IncomingMessage, Server } from 'node:http';
+import type { Swarm } from '../../../src/cluster/swarm.ts';
 import { lab } from '../../../src/commands/lab.ts';
 import { docker } from '../../../src/docker/docker.ts';
 import { type DockerConfig, emptyConfig, FileError } from '../../../src/docker/process.ts';
 import type { Fiber } from '../../../src/engine/fiber.ts';
+import { type Calendar, calendarFrom, type View } from '../../../src/engine/view.ts';
 import { millisecond, minute, second } from '../../../src/model/duration.ts';
 import { Pacer } from '../../../src/serve/pacer.ts';
-import { createEngineServer } from '../../../src/serve/server.ts';
+import { createEngineServer, pidOffset } from '../../../src/serve/server.ts';
 import { type Beginning, Session } from '../../../src/session/session.ts';
 import { dockerHost, type Terminal } from '../../../src/session/terminal.ts';
 import { atOnce } from '../../serve/instant-runner.ts';
@@ -50,10 +52,10 @@ export class Twins {
   readonly #docker: string;
   readonly #config: DockerConfig = emptyConfig();
   /**
-   * The date of virtual time 0 for one command, in microseconds since 1970. The real client compares the
+   * The dates for one command. The real client compares the
    * engine's dates with the system clock, so this is set at the first use, however slowly the client starts.
    */
-  #epoch: number | undefined;
+  #calendar: Calendar | undefined;
   /** The real client is between two polls of a service. */
   #machine = '';
   #pacer: Pacer | undefined;
@@ -61,11 +63,11 @@ export class Twins {
 
   /** @param docker the path of the real client */
   constructor(beginning: Beginning, place: Place, docker: string) {
-    const epoch = (now: number): number => {
-      this.#epoch ??= Date.now() * 1_000 - now;
-      return this.#epoch;
+    const view = ({ world }: Swarm): View => {
+      this.#calendar ??= calendarFrom(Date.now() * 1_000 - world.now);
+      return { calendar: this.#calendar, pidOffset };
     };
-    const options = { epoch };
+    const options = { view };
     this.#theirs = new Session(beginning, options);
     this.#ours = new Session(beginning, options);
     this.#place = place;
@@ -115,7 +117,7 @@ export class Twins {
     { stdin = '', machine = '' }: { readonly stdin?: string; readonly machine?: string } = {},
   ): Promise<{ readonly theirs: Printed; readonly ours: Printed }> {
     this.#meet();
-    this.#epoch = undefined;
+    this.#calendar = undefined;
     this.#polling = 'no';
     this.#machine = machine;
     const theirs = await (startsProcess(args) ? this.#runPaced(args, stdin) : this.#runTheirs(args, stdin));
