@@ -326,6 +326,7 @@ const tolerance = program
   )
   .option('--require <number>', 'exit with 1 unless this many failures are tolerated', wholeNumber(0, 100))
   .option('--json', 'print the answer as one line of JSON')
+  .option('--html <file>', 'write a self-contained HTML report')
   .option(
     '--max-runs <number>',
     'refuse a search that may need more runs (default: 10000)',

@@ -31,6 +31,8 @@ export interface Finding {
   readonly plan: Plan | undefined;
   readonly isShrunk: boolean;
   readonly replay: string;
+  /** Its report, if that has been printed. */
+  readonly text: string | undefined;
 }
 
 export class Findings {
@@ -40,6 +42,7 @@ export class Findings {
   readonly #shrunk = new Map<string, string>();
   /** The same for the plans of generated swarms. */
   readonly #shrunkPlans = new Map<string, Plan>();
+  readonly #texts = new Map<string, string | undefined>();
 
   /** @param subject the user's workload; undefined for generated swarms, or if its file is not at hand */
   constructor(run: Pick<RunRecord, 'file' | 'test'> | undefined, subject: Subject | undefined) {
@@ -77,6 +80,7 @@ export class Findings {
         plan: this.#shrunkPlans.get(seed) ?? outcome.plan,
         isShrunk: this.#shrunk.has(seed) || this.#shrunkPlans.has(seed),
         replay: this.#replayOrHint(outcome),
+        text: this.#texts.get(seed),
       };
     });
   }
@@ -109,6 +113,7 @@ export class Findings {
           ? outcome.plan && (await this.#planText({ ...outcome, plan: outcome.plan, broken }, mayContinue))
           : await this.#scheduleText(outcome, broken, mayContinue);
       progress.end();
+      this.#texts.set(seed, text);
       print(`seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n`);
     }
     process.off('SIGINT', interrupt);

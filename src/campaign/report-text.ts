@@ -84,8 +84,7 @@ function section(heading: string, text: string): string {
   return `${heading}:\n\n${indented(text)}`;
 }
 
-/** What `lab explain` says about a subject, if it can say anything. */
-export function explained(world: SwarmWorld, subject: string): string | undefined {
+function explained(world: SwarmWorld, subject: string): string | undefined {
   try {
     return explanationText(explain(world, subject));
   } catch (error) {

@@ -4,6 +4,8 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { ScenarioFailure } from '../base/failure.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
 import { checkWritable } from '../io/session-file.ts';
+import type { ToleranceContext } from '../report/tolerance.ts';
+import type { ToleranceReport } from '../tolerance/result.ts';
 
 export interface HtmlFlags {
   /** Where to write the HTML report. */
@@ -41,6 +43,10 @@ export class HtmlFile {
   readonly writeCampaign = async (summary: CampaignSummary): Promise<void> => {
     this.write(await (await import('../report/campaign.ts')).campaignHtml(summary));
   };
+
+  async writeTolerance(report: ToleranceReport, context: ToleranceContext): Promise<void> {
+    this.write(await (await import('../report/tolerance.ts')).toleranceHtml(report, context));
+  }
 
   /** For a command that could not run. The report of an earlier run must not stay in its place. */
   async writeError(title: string, message: string): Promise<void> {

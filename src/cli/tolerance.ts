@@ -6,7 +6,6 @@ import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import { runLocally } from '../campaign/local.ts';
-import type { Subject } from '../campaign/random-run.ts';
 import type { Shard } from '../campaign/shard.ts';
 import { filesBelow } from '../io/folder.ts';
 import { Progress, print, printError } from '../io/output.ts';
@@ -23,9 +22,10 @@ import { searchResults } from '../tolerance/runs.ts';
 import { Search } from '../tolerance/search.ts';
 import { mergeShards, readShard, type ShardRecord, searchId, shardRecord } from '../tolerance/shards.ts';
 import { announcement, reportText } from '../tolerance/text.ts';
+import { HtmlFile, type HtmlFlags } from './html-file.ts';
 import { createStopControl } from './stop.ts';
 
-export interface ToleranceFlags extends Omit<ToleranceOptions, 'properties'> {
+export interface ToleranceFlags extends Omit<ToleranceOptions, 'properties'>, HtmlFlags {
   readonly property?: readonly string[];
   /** The exit code is 1 unless this many failures are tolerated. */
   readonly require?: number;
@@ -38,7 +38,7 @@ export interface ToleranceFlags extends Omit<ToleranceOptions, 'properties'> {
 
 /** @returns the exit code */
 export function toleranceCommand(files: readonly string[], flags: ToleranceFlags): Promise<number> {
-  return reportingFailure(async () => {
+  return reportingFailure(files, flags, async (html) => {
     const { require: required = 0, upTo = Math.max(defaultUpTo, required), shard } = flags;
     if (required > upTo)
       throw new ScenarioFailure(
@@ -54,12 +54,11 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
       searches.map((search) => answerOf(search.plan, search.outcomes, problems.get(search))),
     );
     const record = shard && shardRecord({ ...shard, id, searches });
-    await printReport(
-      report,
-      flags,
-      searches.map(({ subject }) => subject),
-      record,
-    );
+    printReport(report, flags, record);
+    await html?.writeTolerance(report, {
+      subjects: searches.map(({ subject }) => subject),
+      required: flags.require,
+    });
     // The answer of a shard is never complete, so it is `merge` that passes or fails.
     if (shard === undefined) return exitCodeOf(report, flags);
     return searches.every(({ isFinished }) => isFinished) ? exitCodes.passed : exitCodes.failed;
@@ -71,19 +70,28 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
  * @returns the exit code
  */
 export function toleranceMergeCommand(paths: readonly string[], flags: ToleranceFlags): Promise<number> {
-  return reportingFailure(async () => {
+  return reportingFailure(['merge'], flags, async (html) => {
     const report = mergeShards(paths.flatMap(shardsAt));
-    await printReport(report, flags, []);
+    printReport(report, flags);
+    await html?.writeTolerance(report, { subjects: [], required: flags.require });
     return exitCodeOf(report, flags);
   });
 }
 
-async function reportingFailure(command: () => Promise<number>): Promise<number> {
+/** @param words those of the command line after `tolerance` */
+async function reportingFailure(
+  words: readonly string[],
+  flags: HtmlFlags,
+  command: (html: HtmlFile | undefined) => Promise<number>,
+): Promise<number> {
+  let html: HtmlFile | undefined;
   try {
-    return await command();
+    html = HtmlFile.of(flags);
+    return await command(html);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
+    await html?.writeError(['swarmlab tolerance', ...words].join(' '), error.message);
     return exitCodes.failed;
   }
 }
@@ -159,13 +167,7 @@ async function runSearch(
   }
 }
 
-/** @param _subjects the test of each file; none after a merge */
-async function printReport(
-  report: ToleranceReport,
-  { json }: ToleranceFlags,
-  _subjects: readonly Subject[],
-  shard?: ShardRecord,
-): Promise<void> {
+function printReport(report: ToleranceReport, { json }: ToleranceFlags, shard?: ShardRecord): void {
   print(json === true ? JSON.stringify({ ...report, ...(shard && { shard }) }) : reportText(report));
 }
 

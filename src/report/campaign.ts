@@ -4,11 +4,9 @@ import { checkTest } from '../campaign/check-test.ts';
 import { evidenceText, hitTogether, type PropertyEvidence, rounded } from '../campaign/evidence.ts';
 import type { Finding } from '../campaign/findings.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
-import { explained } from '../campaign/report-text.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
 import { count } from '../explain/explanation.ts';
 import { planWorkload } from '../run/plan-workload.ts';
-import { scriptText } from '../session/export/script-text.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import { isSameFailure } from '../session/properties/failure.ts';
 import { histogram } from './histogram.ts';
@@ -100,23 +98,16 @@ function propertyTable({ properties, outcomes, verdict }: CampaignSummary): Html
 }
 
 async function counterexample(finding: Finding, summary: CampaignSummary): Promise<Html> {
-  const { seed, schedule, plan, isShrunk, replay } = finding;
-  const { chart, repeated } = await rerun(runOf(finding, summary), (each) =>
+  const { seed, schedule, isShrunk, replay, text } = finding;
+  const { chart, failure } = await rerun(runOf(finding, summary), (each) =>
     isSameFailure(each, finding.failure),
   );
-  const { promise, verdict = 'violated', found, subject } = repeated?.failure ?? finding.failure;
-  const why =
-    verdict === 'violated' && repeated !== undefined
-      ? explained(repeated.session.swarm.world, subject)
-      : undefined;
+  const { promise, verdict = 'violated', found } = failure ?? finding.failure;
   const shrunk = isShrunk ? 'shrunk' : 'not shrunk';
   return plate(
     html`<h3>${badge(verdict)} ${promise}</h3><p>Seed ${seed}: ${found}</p>`,
     chart,
-    why !== undefined && folded(`What lab explain ${subject} says`, preformatted(why)),
-    schedule === undefined &&
-      plan !== undefined &&
-      folded(`The script, ${shrunk}`, preformatted(scriptText(plan))),
+    text !== undefined && folded('The last events, and why', preformatted(text)),
     rows([
       [`Faults, ${shrunk}`, schedule !== undefined && preformatted(schedule.replaceAll('; ', '\n'))],
       ['Run it again', command(replay)],

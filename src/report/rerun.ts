@@ -5,7 +5,6 @@ import { checkSubject, type Subject } from '../campaign/random-run.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import type { PropertyFailure } from '../session/properties/failure.ts';
-import type { Session } from '../session/session.ts';
 import type { Html } from './html.ts';
 import { notMeasured } from './page.ts';
 import { recordTimeline, type Timeline } from './timeline.ts';
@@ -15,8 +14,8 @@ export type Run = (options: Pick<CheckOptions, 'onSession'>) => Promise<CheckedR
 
 export interface Rerun {
   readonly chart: Html;
-  /** In its final state. Absent if the run could not be repeated; the chart then says so. */
-  readonly repeated?: { readonly session: Session; readonly failure: PropertyFailure };
+  /** Absent if the run could not be repeated; the chart then says so. */
+  readonly failure?: PropertyFailure;
 }
 
 /** @param schedule as `swarmlab run --faults` takes it */
@@ -33,7 +32,8 @@ export async function rerun(
   run: Run | undefined,
   isExpected: (failure: PropertyFailure) => boolean,
 ): Promise<Rerun> {
-  if (run === undefined) return withoutTimeline('the file that was tested is not here, or has changed');
+  if (run === undefined)
+    return withoutTimeline('the results are merged, and the file that was tested could not be run here');
   let timeline: (() => Timeline) | undefined;
   let checked: CheckedRun;
   try {
@@ -52,7 +52,7 @@ export async function rerun(
     return withoutTimeline('the run did not fail in the same way again');
   const { promise, verdict = 'violated', at } = failure;
   const property = session.properties.results.findLast(({ text }) => text === promise);
-  return { chart: timelineChart(timeline(), { verdict, at, property }), repeated: { session, failure } };
+  return { chart: timelineChart(timeline(), { verdict, at, property }), failure };
 }
 
 function withoutTimeline(reason: string): Rerun {

@@ -52,6 +52,7 @@ dd > pre { padding-top: 2px; }
 .plate > .columns { column-gap: 32px; }
 .plate > .columns > div { min-width: 0; margin-bottom: 12px; }
 .plate > .columns > div:has(.crowded) { grid-column: 1 / -1; }
+li .command { margin: 4px 0 8px; }
 .plate { min-width: 0; margin-bottom: 12px; padding: 16px 20px; border-radius: 12px; background: var(--surface); }
 .columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 420px), 1fr)); column-gap: 12px; }
 dl { display: grid; grid-template-columns: 180px minmax(0, 1fr); gap: 8px 12px; margin-top: 12px; align-items: baseline; }

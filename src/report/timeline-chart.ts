@@ -4,6 +4,7 @@
 import { formatTime } from '../base/time.ts';
 import { tickStep } from '../base/time-axis.ts';
 import { rounded } from '../campaign/evidence.ts';
+import { capitalise } from '../docker/format.ts';
 import { count, listOf } from '../explain/explanation.ts';
 import { lasts } from '../faults/inject.ts';
 import { faultKindRecords } from '../faults/kinds.ts';
@@ -68,7 +69,7 @@ export function timelineChart(timeline: Timeline, violation: Violation): Html {
   const requests = requestLanes(timeline, axis);
   const lanes = [
     ...faultLanes(timeline.faults, axis),
-    ...(events.length > 0 ? [workloadLane(events, axis)] : []),
+    ...(events.length > 0 ? [eventLane(events, axis)] : []),
     leaderLane(leaders, axis),
     ...services.slice(0, maxLanes).map(([name, spans]) => replicaLane(name, spans, axis)),
     ...requests.slice(0, maxLanes),
@@ -81,7 +82,7 @@ export function timelineChart(timeline: Timeline, violation: Violation): Html {
   });
   const omitted = [
     ...services.slice(maxLanes).map(([name]) => `the replicas of ${name}`),
-    ...requests.slice(maxLanes).map(({ label }) => label.replace('R', 'the r')),
+    ...requests.slice(maxLanes).map(({ label }) => `the ${label.toLowerCase().slice(0, 1)}${label.slice(1)}`),
   ];
   return html`<figure class="timeline" style="--at:${percent(at)};--step:${percent(axis.step / axis.range)};--end:${percent(shareOf(axis.to, axis))}">
       <div class="lane axis"><p></p><div class="track"><span class="moment${at < 0.5 && ' early'}">${violation.verdict} at ${formatTime(violation.at)}</span></div></div>
@@ -198,7 +199,7 @@ function faultLanes(all: readonly ScheduledFault[], axis: Axis): readonly Lane[]
         ]
       : []),
     ...own.map((fault) => ({
-      label: faultLabel(fault).replace(/^./, (letter) => letter.toUpperCase()),
+      label: capitalise(faultLabel(fault)),
       summary: `${isInstant(fault) ? 'at' : 'from'} ${formatTime(fault.start).slice(0, -2)}${length(fault)}`,
       content: draw(fault),
     })),
@@ -211,7 +212,7 @@ function mark(kind: TimelineEvent['kind'], at: number, axis: Axis): Html {
   return html`<span class="mark ${kind}-mark" style="left:${percent(shareOf(at, axis))}">${marks[kind]}</span>`;
 }
 
-function workloadLane(events: readonly TimelineEvent[], axis: Axis): Lane {
+function eventLane(events: readonly TimelineEvent[], axis: Axis): Lane {
   const apart = new Map(
     events.map((each) => [`${each.kind} ${Math.floor(shareOf(each.at, axis) / resolution)}`, each]),
   );
@@ -220,7 +221,7 @@ function workloadLane(events: readonly TimelineEvent[], axis: Axis): Lane {
     return length > 0 ? count(length, kind) : [];
   });
   return {
-    label: 'Workload',
+    label: 'Other events',
     summary: summary.join(', '),
     content: Array.from(apart.values(), ({ kind, at }) => mark(kind, at, axis)),
   };

@@ -51,7 +51,7 @@ export interface Timeline {
   readonly end: number;
   /** The faults of the schedule. Their starts count from 0 here, not from when faults began. */
   readonly faults: readonly ScheduledFault[];
-  /** What the workload did itself. */
+  /** The commands, faults and repairs outside the schedule. */
   readonly events: readonly TimelineEvent[];
   readonly leaders: readonly Step<Leader>[];
   /** By service. Jobs are left out. */

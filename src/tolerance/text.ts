@@ -22,7 +22,7 @@ export function reportText({ files }: ToleranceReport): string {
     ...(files.length > 1 ? [`== ${each.file} ==`] : []),
     ...fileLines(each),
   ]);
-  if (files.length > 1) parts.push(comparisonLines(files));
+  if (files.length > 1) parts.push(aligned(comparisonRows(files)));
   return parts.map((lines) => lines.map(printable).join('\n')).join('\n\n');
 }
 
@@ -60,7 +60,7 @@ const faultTexts: Record<ToleranceFault, string> = {
   drain: 'a drain',
 };
 
-function unitOf({ by }: Pick<SearchScope, 'by'>): string {
+export function unitOf({ by }: Pick<SearchScope, 'by'>): string {
   return by ?? 'machine';
 }
 
@@ -153,22 +153,22 @@ function widen(
   return { text: fixed.length === 0 ? any : `${fixed.join(', ')} and ${any}`, sets: from(pool) };
 }
 
-/** The most groups that are listed for a property. */
-const maxGroups = 8;
+/** Minimal sets with the same cause, and the counterexample of the first. */
+export interface FailureGroup extends SetGroup {
+  readonly example: Counterexample;
+}
 
-function failureLines(
+/** Only for a property that holds without faults. */
+export function failureGroups(
   { counterexamples }: PropertyTolerance,
   { candidates }: SearchScope,
-): readonly string[] {
-  const [first] = counterexamples;
-  if (first?.set.length === 0)
-    return [`  ${first.verdict} even without a fault: ${first.cause}`, `    ${first.replay}`];
+): readonly FailureGroup[] {
   const kinds = new Map<string, Counterexample[]>();
   for (const each of counterexamples) {
     const key = `${each.set.length}${conditionText(each)} ${withoutNames(each.cause, candidates)}`;
     kinds.set(key, [...(kinds.get(key) ?? []), each]);
   }
-  const groups = [...kinds.values()].flatMap((examples) =>
+  return [...kinds.values()].flatMap((examples) =>
     groupSets(
       examples.map(({ set }) => set),
       candidates,
@@ -176,6 +176,16 @@ function failureLines(
       examples.filter(({ set }) => set === group.sets[0]).map((example) => ({ ...group, example })),
     ),
   );
+}
+
+/** The most groups that are listed for a property. */
+const maxGroups = 8;
+
+function failureLines(property: PropertyTolerance, search: SearchScope): readonly string[] {
+  const [first] = property.counterexamples;
+  if (first?.set.length === 0)
+    return [`  ${first.verdict} even without a fault: ${first.cause}`, `    ${first.replay}`];
+  const groups = failureGroups(property, search);
   const more = groups.slice(maxGroups).flatMap(({ sets }) => sets).length;
   return [
     ...groups
@@ -197,7 +207,7 @@ function withoutNames(cause: string, candidates: readonly string[]): string {
     .join(' ');
 }
 
-function conditionText({ dependsOnPlacement, dependsOnMoment }: Counterexample): string {
+export function conditionText({ dependsOnPlacement, dependsOnMoment }: Counterexample): string {
   const conditions = [
     ...(dependsOnPlacement ? ['placement'] : []),
     ...(dependsOnMoment ? ['the moment'] : []),
@@ -222,7 +232,7 @@ function momentLines(
 }
 
 /** One row for each property, and one column for each file. */
-function comparisonLines(files: readonly FileTolerance[]): readonly string[] {
+export function comparisonRows(files: readonly FileTolerance[]): readonly (readonly string[])[] {
   const texts = [...new Set(files.flatMap(({ properties }) => properties.map(({ property }) => property)))];
   const cell = (answer: Answer | undefined): string => {
     if (answer === undefined) return '-';
@@ -230,14 +240,14 @@ function comparisonLines(files: readonly FileTolerance[]): readonly string[] {
     const isExact = answer.minimalFailures.some(({ length }) => length === answer.tolerates + 1);
     return `${isExact ? '' : 'at least '}${answer.tolerates}`;
   };
-  return aligned([
+  return [
     ['Failures tolerated', ...files.map(({ file }) => file)],
     ...texts.map((text) => [
       text,
       ...files.map(({ properties }) => cell(properties.find(({ property }) => property === text))),
     ]),
     ['all properties', ...files.map(cell)],
-  ]);
+  ];
 }
 
 function aligned(rows: readonly (readonly string[])[]): readonly string[] {

@@ -20,6 +20,7 @@ export const mayAwait: readonly string[] = [
   'src/lessons/player.ts',
   'src/report/campaign.ts',
   'src/report/rerun.ts',
+  'src/report/tolerance.ts',
   'src/run/plan-workload.ts',
   'src/run/plan.ts',
   'src/run/script.ts',
