@@ -70,7 +70,8 @@ summary { padding: 4px 0; cursor: pointer; }
   vertical-align: .08em; white-space: nowrap; }
 .legend { display: flex; flex-wrap: wrap; gap: 4px 16px; margin-top: 12px; padding: 0; list-style: none; font-size: 12px; color: var(--ink-2); }
 .swatch { display: inline-block; min-width: 20px; height: 16px; padding: 0 3px; border-radius: 4px; line-height: 16px; text-align: center; vertical-align: top; }
-.plain { width: 100%; border-collapse: collapse; }
+.plain { width: 100%; border-collapse: collapse; font-size: .93em; }
+.plain tbody th { width: 26%; }
 .plain th, .plain td { padding: 6px 16px 6px 0; text-align: left; vertical-align: baseline; }
 .plain td, .plain thead th { overflow-wrap: break-word; }
 .plain thead th { padding-top: 0; font-size: 13px; font-weight: 400; }
@@ -89,6 +90,8 @@ const grid = `
 .grid.dense td { min-width: 17px; height: 17px; padding: 0; line-height: 1; }
 .grid.dense thead th { padding: 0 0 4px; }
 .grid.wide { width: 100%; font-size: 13px; }
+.grid.wide td[class] { width: 10%; min-width: 68px; }
+.grid.wide thead th { white-space: normal; overflow-wrap: normal; }
 .grid.wide tbody th { font-weight: 650; text-align: left; }
 `;
 
@@ -109,6 +112,7 @@ const timeline = `
 .timeline { margin: 12px 16px 0 0; font-size: 12px; break-inside: avoid; }
 .lane { display: grid; grid-template-columns: 180px minmax(0, 1fr); column-gap: 12px; }
 .lane > p:first-child { align-self: center; padding: 3px 0; font-size: 13px; line-height: 1.2; }
+.lane > p:first-child::first-letter { text-transform: uppercase; }
 .lane small { display: block; font-size: 12px; color: var(--ink-2); }
 .track { position: relative; min-height: 38px; background: linear-gradient(90deg, var(--line) 1px, transparent 1px) 0 0 / var(--step); }
 .track::after { content: ""; position: absolute; inset-block: 0; left: var(--at); border-left: 2px solid var(--ink); }
@@ -150,7 +154,7 @@ const media = `
   .lane small { display: inline; margin-left: 4px; }
   .track { min-height: 30px; }
   .axis > p:first-child, .tick.minor, .plain thead { display: none; }
-  .plain tr, .plain th, .plain td { display: block; padding: 2px 0; }
+  .plain tr, .plain th, .plain td, .plain tbody th { display: block; width: auto; padding: 2px 0; }
   .plain tr:first-child { border: 0; }
   .plain tr + tr { margin-top: 6px; padding-top: 6px; }
   .plain td::before { content: attr(data-heading) ": "; font-size: 13px; color: var(--ink-2); }
@@ -168,6 +172,7 @@ const media = `
   .scrolling { overflow: visible; }
   .grid td { min-width: 32px; }
   .grid th { max-width: 100px; }
+  .grid.wide td[class] { min-width: 56px; }
   summary { list-style: none; }
   details::details-content { content-visibility: visible; }
 }

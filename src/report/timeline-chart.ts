@@ -4,7 +4,6 @@
 import { formatTime } from '../base/time.ts';
 import { tickStep } from '../base/time-axis.ts';
 import { rounded } from '../campaign/evidence.ts';
-import { capitalise } from '../docker/format.ts';
 import { count, listOf } from '../explain/explanation.ts';
 import { lasts } from '../faults/inject.ts';
 import { faultKindRecords } from '../faults/kinds.ts';
@@ -82,7 +81,7 @@ export function timelineChart(timeline: Timeline, violation: Violation): Html {
   });
   const omitted = [
     ...services.slice(maxLanes).map(([name]) => `the replicas of ${name}`),
-    ...requests.slice(maxLanes).map(({ label }) => `the ${label.toLowerCase().slice(0, 1)}${label.slice(1)}`),
+    ...requests.slice(maxLanes).map(({ label }) => `the ${label}`),
   ];
   return html`<figure class="timeline" style="--at:${percent(at)};--step:${percent(axis.step / axis.range)};--end:${percent(shareOf(axis.to, axis))}">
       <div class="lane axis"><p></p><div class="track"><span class="moment${at < 0.5 && ' early'}">${violation.verdict} at ${formatTime(violation.at)}</span></div></div>
@@ -199,7 +198,7 @@ function faultLanes(all: readonly ScheduledFault[], axis: Axis): readonly Lane[]
         ]
       : []),
     ...own.map((fault) => ({
-      label: capitalise(faultLabel(fault)),
+      label: faultLabel(fault),
       summary: `${isInstant(fault) ? 'at' : 'from'} ${formatTime(fault.start).slice(0, -2)}${length(fault)}`,
       content: draw(fault),
     })),
@@ -221,7 +220,7 @@ function eventLane(events: readonly TimelineEvent[], axis: Axis): Lane {
     return length > 0 ? count(length, kind) : [];
   });
   return {
-    label: 'Other events',
+    label: 'other events',
     summary: summary.join(', '),
     content: Array.from(apart.values(), ({ kind, at }) => mark(kind, at, axis)),
   };
@@ -237,7 +236,7 @@ function leaderLane(spans: readonly Span<Leader>[], axis: Axis): Lane {
   const missing = sinceFirstFault(spans, axis).filter(({ value }) => isMissing(value));
   const machines = [...new Set(spans.flatMap(({ value }) => value?.machine ?? []))];
   return {
-    label: 'Leader',
+    label: 'leader',
     summary: missing.length > 0 ? `none with a quorum for ${rounded(totalTime(missing))}` : listOf(machines),
     content: merged(spans, axis, (leader) => Number(isMissing(leader))).map((span) =>
       bar(isMissing(span.value) ? 'trouble' : 'steady', span, axis, leaderText(span.value)),
@@ -277,7 +276,7 @@ function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Ax
       : bar('trouble level', span, axis, text, `;--level:${percent(1 - missing)}`);
   };
   return {
-    label: `Replicas of ${service}`,
+    label: `replicas of ${service}`,
     summary:
       shortfall(worst) === 0
         ? 'never fewer than desired'
@@ -299,10 +298,10 @@ function requestLanes({ requests }: Timeline, axis: Axis): readonly Lane[] {
     );
     return sent === 0
       ? []
-      : { label: `Requests to ${target}`, summary: `${failed} of ${sent} failed`, content, failed };
+      : { label: `requests to ${target}`, summary: `${failed} of ${sent} failed`, content, failed };
   });
   if (lanes.length > 0) return lanes.sort((one, other) => other.failed - one.failed);
-  return [{ label: 'Requests', summary: '', content: notMeasured('no requests were sent') }];
+  return [{ label: 'requests', summary: '', content: notMeasured('no requests were sent') }];
 }
 
 /** Conditions send requests every second, so a column reaches to the next one. A longer pause stays empty. */
@@ -338,7 +337,7 @@ function outageLane({ at, property }: Violation, axis: Axis): readonly Lane[] {
   const length = ({ from, to }: Span<unknown>) => (to > from ? rounded(to - from) : '');
   return [
     {
-      label: 'Outages of the property',
+      label: 'outages of the property',
       summary: property.within === 0 ? 'none is allowed' : `each may last ${rounded(property.within)}`,
       content: spans.map((span) => bar('trouble', span, axis, length(span))),
     },
@@ -353,7 +352,7 @@ function legendOf({ requests }: Timeline, events: readonly TimelineEvent[]): Htm
     ...(requests.size === 0
       ? []
       : ([
-          [swatch('served'), 'all requests succeed'],
+          [swatch('served'), 'requests succeed; in a gap, none was sent'],
           [swatch('lost'), 'requests fail; the height is their share'],
         ] as const)),
     ...Array.from(kinds, (kind) => [swatch('', marks[kind]), kind] as const),

@@ -2,7 +2,6 @@
 
 import { isProperSubset } from '../campaign/failure-sets.ts';
 import type { Subject } from '../campaign/random-run.ts';
-import { capitalise } from '../docker/format.ts';
 import { count } from '../explain/explanation.ts';
 import { second } from '../model/duration.ts';
 import { timeText } from '../session/faults/schedule.ts';
@@ -70,7 +69,7 @@ export async function toleranceHtml(
   for (const [i, file] of files.entries())
     body.push(await fileSections(file, subjects[i], only === undefined));
   const answer =
-    only === undefined ? `${files.length} files compared` : capitalise(toleratesText(only, only.search));
+    only === undefined ? `${files.length} files compared` : `${only.file}: ${toleratesText(only, only.search)}`;
   const verdict = verdictOf(report, required);
   return page(
     {
@@ -112,7 +111,7 @@ async function fileSections(
   const breaking = properties.filter(({ counterexamples }) => counterexamples.length > 0).length;
   const timelines = Math.max(1, Math.min(maxTimelines, Math.floor(maxTimelinesOfFile / breaking)));
   const details: Html[] = [];
-  for (const property of properties) {
+  for (const property of properties.toSorted((one, other) => one.tolerates - other.tolerates)) {
     const groups = groupsOf(property, search);
     const plates: Html[] = [];
     for (const group of groups.slice(0, timelines))
@@ -182,7 +181,7 @@ function propertyRow(property: PropertyTolerance, search: SearchScope): readonly
   return [
     html`<code>${property.property}</code>`,
     [toleratesText(property, search), !complete && ' (incomplete)'],
-    groups.length === 0 ? 'no set that was tried' : list(groups, 8),
+    groups.length > 1 ? list(groups, maxTimelines) : (groups[0] ?? 'no set that was tried'),
     slowest === undefined ? noRecovery : `${secondsText(slowest.time)} (${slowest.set.join(', ')})`,
   ];
 }
@@ -223,7 +222,7 @@ function pairs({ sets, counterexamples, minimalFailures }: PropertyTolerance, se
           0,
         ),
     }),
-    note(`The diagonal is one ${unit} alone. A time is the slowest recovery.`),
+    note(`The diagonal is one ${unit} alone. A time is the slowest recovery, rounded up.`),
   ];
 }
 

@@ -1,0 +1,54 @@
+// The HTML reports in Chromium. Their files, properties and labels have names that look like markup.
+
+import { type Browser, chromium } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { pinned, reportWriter, weakStack } from '../../report/reports.ts';
+import { barriers, hasBrowser, launchBrowser, phone } from './in-browser.ts';
+
+const hostile = '<img src=x onerror=alert(1)>';
+const { file, check, tolerance } = reportWriter();
+const script = file(
+  `"'${hostile}.sh`,
+  `${pinned}docker service create -q --name web -p 80:80 nginx
+lab property 'web responds within 1m'
+lab property 'has quorum'
+lab property 'never web.image = "${hostile}"'
+for node in manager1 manager2 manager3; do docker node update --label-add "zone=$node${'x'.repeat(80)}" $node; done
+docker node update --label-add 'zone="${hostile}' worker1
+`,
+);
+
+describe.skipIf(!hasBrowser)('the report of', () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await launchBrowser();
+  }, 120_000);
+  afterAll(() => browser?.close());
+
+  test.each([
+    ['a campaign', () => check(script, { seeds: ['1', '2', '3', '4'], targets: ['worker1', 'leader'], json: true }), '.timeline'],
+    ['a tolerance search', () => tolerance([script], { by: 'zone' }), '.timeline'],
+    ['a stack check', () => check(file('shop.yml', weakStack)), '.command'],
+  ])('%s is accessible, fits a phone, loads nothing, and shows names as text', async (_, write, part) => {
+    const { markup } = await write();
+    const page = await browser.newPage();
+    const problems: string[] = [];
+    page.on('request', (request) => problems.push(request.url()));
+    page.on('console', (message) => problems.push(message.text()));
+    await page.setContent(markup);
+    expect(await page.locator(part).count()).toBeGreaterThan(0);
+    expect(await page.locator('script, img, link, [onerror]').count()).toBe(0);
+    expect(await page.locator('main').innerText()).toContain(hostile);
+    for (const summary of await page.locator('summary').all()) await summary.click();
+    expect(await barriers(page)).toEqual([]);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.setViewportSize(phone.viewport ?? { width: 0, height: 0 });
+    expect(await barriers(page)).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBe(0);
+    const ink = () => page.evaluate(() => getComputedStyle(document.body).color);
+    expect(await ink()).toBe('rgb(238, 238, 234)');
+    await page.emulateMedia({ media: 'print' });
+    expect(await ink()).toBe('rgb(26, 28, 30)');
+    expect(problems).toEqual([]);
+  });
+});
