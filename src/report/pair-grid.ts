@@ -45,8 +45,8 @@ export function pairGrid({ names, noun, cellOf, meanings, rankOf }: PairGrid): H
   const cell = ({ tone, figure }: PairCell) =>
     html`<td class="${tone}">${pairSigns[tone]}${!isDense && figure !== undefined && ` ${figure}`}</td>`;
   const grid = html`<table class="grid${isTurned && ' turned'}${isDense && ' dense'}${shown.length > maxBesideChart && ' crowded'}">
-    <thead><tr><td></td>${shown.map((name) => html`<th scope="col"><span>${name}</span></th>`)}</tr></thead>
-    <tbody>${cells.map((row, i) => html`<tr><th scope="row">${shown[i]}</th>${row.map(cell)}</tr>`)}</tbody>
+    <thead><tr><td></td>${shown.map((name) => html`<th scope="col"><span>${name || '""'}</span></th>`)}</tr></thead>
+    <tbody>${cells.map((row, i) => html`<tr><th scope="row">${shown[i] || '""'}</th>${row.map(cell)}</tr>`)}</tbody>
   </table>`;
   const used = pairTones.filter((tone) => cells.flat().some((each) => each.tone === tone));
   const omitted: Content =

@@ -73,7 +73,7 @@ summary { padding: 4px 0; cursor: pointer; }
 .plain { width: 100%; border-collapse: collapse; font-size: .93em; }
 .plain tbody th { width: 26%; }
 .plain th, .plain td { padding: 6px 16px 6px 0; text-align: left; vertical-align: baseline; }
-.plain td, .plain thead th { overflow-wrap: break-word; }
+.plain td { min-width: 9em; }
 .plain thead th { padding-top: 0; font-size: 13px; font-weight: 400; }
 .plain tbody tr { border-top: 1px solid var(--line); }
 .plain ul { padding: 0; list-style: none; }

@@ -69,7 +69,9 @@ export async function toleranceHtml(
   for (const [i, file] of files.entries())
     body.push(await fileSections(file, subjects[i], only === undefined));
   const answer =
-    only === undefined ? `${files.length} files compared` : `${only.file}: ${toleratesText(only, only.search)}`;
+    only === undefined
+      ? `${files.length} files compared`
+      : `${only.file}: ${toleratesText(only, only.search)}`;
   const verdict = verdictOf(report, required);
   return page(
     {

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { evidenceOf } from '../../src/campaign/evidence.ts';
+import { subjectOf } from '../../src/campaign/job.ts';
 import { campaignHtml, countPairs } from '../../src/report/campaign.ts';
 import { binsOf } from '../../src/report/histogram.ts';
 import { html } from '../../src/report/html.ts';
@@ -11,7 +12,6 @@ import { rerun, underSchedule } from '../../src/report/rerun.ts';
 import { colours } from '../../src/report/style.ts';
 import { recordTimeline, type Timeline } from '../../src/report/timeline.ts';
 import { timelineChart } from '../../src/report/timeline-chart.ts';
-import { subjectOf } from '../../src/campaign/job.ts';
 import { filesBeside, readWorkload } from '../../src/run/workload-file.ts';
 import { gridsOf, pinned, reportWriter, textOf } from './reports.ts';
 
@@ -34,7 +34,9 @@ test('strings stay text, in elements and in attributes', () => {
 test('the colours are those of the playground', () => {
   const tokens = readFileSync('src/web/page/styles/tokens.css', 'utf8');
   for (const [name, values] of Object.entries(colours))
-    expect(Array.from(tokens.matchAll(new RegExp(`--${name}: (#\\w+)`, 'g')), ([, value]) => value)).toEqual(values);
+    expect(Array.from(tokens.matchAll(new RegExp(`--${name}: (#\\w+)`, 'g')), ([, value]) => value)).toEqual(
+      values,
+    );
 });
 
 describe('a timeline', () => {
@@ -55,7 +57,10 @@ describe('a timeline', () => {
     expect(crash?.start).toBe((broken?.at ?? 0) - 20 * second);
     expect(replicas?.get('db')?.at(-1)).toEqual({ at: crash?.start, value: { running: 0, desired: 1 } });
     // A frozen leader stays in office until another is elected.
-    expect(leaders.at(-2)).toEqual({ at: pause?.start, value: { machine: pause?.targets[0], hasQuorum: false } });
+    expect(leaders.at(-2)).toEqual({
+      at: pause?.start,
+      value: { machine: pause?.targets[0], hasQuorum: false },
+    });
     expect(leaders.at(-1)?.value?.hasQuorum).toBe(true);
     const failedAt = [...(requests?.get('web') ?? [])].flatMap(([at, { failed }]) => (failed > 0 ? at : []));
     expect(failedAt.length).toBeGreaterThan(0);
@@ -70,16 +75,26 @@ describe('a timeline', () => {
   test('of a long run stays small, and hides no short loss', () => {
     const times = Array.from({ length: 20_000 }, (_, i) => i * second);
     const end = 20_000 * second;
-    const steps = times.map((at, i) => ({ at, value: { running: i === 7_777 ? 0 : 9 + (i % 2), desired: 9 } }));
+    const steps = times.map((at, i) => ({
+      at,
+      value: { running: i === 7_777 ? 0 : 9 + (i % 2), desired: 9 },
+    }));
     const { markup } = timelineChart(
       {
         start: 0,
         end,
-        faults: times.map((start) => ({ kind: 'crash' as const, targets: ['worker1'], start, duration: second })),
+        faults: times.map((start) => ({
+          kind: 'crash' as const,
+          targets: ['worker1'],
+          start,
+          duration: second,
+        })),
         events: times.map((at) => ({ at, kind: 'command', text: 'docker ps' })),
         leaders: times.map((at, i) => ({ at, value: { machine: `manager${i % 3}`, hasQuorum: true } })),
         replicas: new Map(Array.from({ length: 12 }, (_, i) => [`service${i}`, steps])),
-        requests: new Map([['web', new Map(times.map((at, i) => [at, { sent: 1, failed: i === 5 ? 1 : 0 }]))]]),
+        requests: new Map([
+          ['web', new Map(times.map((at, i) => [at, { sent: 1, failed: i === 5 ? 1 : 0 }]))],
+        ]),
       },
       { verdict: 'violated', at: end, property: undefined },
     );
@@ -92,7 +107,10 @@ describe('a timeline', () => {
 
 test('a pair counts once for each seed in which its faults overlap', () => {
   const pairs = countPairs([
-    { passed: false, schedule: 'crash a at 0s for 9s; cut b at 1s for 1s; cut b at 5s for 1s; crash c at 20s for 1s' },
+    {
+      passed: false,
+      schedule: 'crash a at 0s for 9s; cut b at 1s for 1s; cut b at 5s for 1s; crash c at 20s for 1s',
+    },
     { passed: true, schedule: 'partition b,a at 0s for 1s' },
   ]);
   expect(pairs.get(pairKey('b', 'a'))).toMatchObject({ seeds: 2, failed: 1 });
@@ -102,7 +120,10 @@ test('a pair counts once for each seed in which its faults overlap', () => {
 
 test('a histogram counts every time once, and reaches to a limit that is near', () => {
   const times = [1, second, second + 1, 5 * second];
-  expect(binsOf({ times, limit: 7 * second, violated: 0 })).toEqual({ step: second, counts: [2, 1, 0, 0, 1, 0, 0] });
+  expect(binsOf({ times, limit: 7 * second, violated: 0 })).toEqual({
+    step: second,
+    counts: [2, 1, 0, 0, 1, 0, 0],
+  });
   expect(binsOf({ times, limit: 600 * second, violated: 0 }).counts).toEqual([2, 1, 0, 0, 1]);
 });
 
@@ -110,9 +131,22 @@ test('10,000 seeds on 100 machines give a small file, whose grid has the machine
   const machines = Array.from({ length: 100 }, (_, i) => `worker${i + 1}`);
   const outcomes = Array.from({ length: 10_000 }, (_, i) => {
     const targets = [machines[i % 100], machines[Math.floor(i / 100)]];
-    const observation = { property: 'has quorum', operator: 'always', within: 60 * second, wasTrue: true, sawFault: true } as const;
+    const observation = {
+      property: 'has quorum',
+      operator: 'always',
+      within: 60 * second,
+      wasTrue: true,
+      sawFault: true,
+    } as const;
     return {
-      ...{ seed: String(i), passed: !targets.includes('worker99'), time: 0, events: 0, digest: '', marks: [] },
+      ...{
+        seed: String(i),
+        passed: !targets.includes('worker99'),
+        time: 0,
+        events: 0,
+        digest: '',
+        marks: [],
+      },
       schedule: `crash ${targets.join()} at 0s for 1s`,
       properties: [{ ...observation, outages: [i * 1_000] }],
     };
@@ -121,10 +155,17 @@ test('10,000 seeds on 100 machines give a small file, whose grid has the machine
     ...{ verdict: 'violated', counts: '', facts: [], lists: [], notTested: [], problems: [], findings: [] },
     outcomes,
     subject: undefined,
-    properties: evidenceOf(outcomes.map(({ seed, properties }) => ({ seed, failed: undefined, observations: properties }))),
-    run: { file: 'large.sh', test: { properties: [], invariants: false, inventory: { machines, managers: [], domains: [] } } },
+    properties: evidenceOf(
+      outcomes.map(({ seed, properties }) => ({ seed, failed: undefined, observations: properties })),
+    ),
+    run: {
+      file: 'large.sh',
+      test: { properties: [], invariants: false, inventory: { machines, managers: [], domains: [] } },
+    },
   });
   expect(markup.length).toBeLessThan(50_000);
   expect(gridsOf(markup)[0]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);
-  expect(textOf(markup)).toMatch(/4950 of 4950 pairs had faults together, 99 in a seed that failed.*30 of 100 machines/);
+  expect(textOf(markup)).toMatch(
+    /4950 of 4950 pairs had faults together, 99 in a seed that failed.*30 of 100 machines/,
+  );
 });

@@ -23,7 +23,9 @@ describe('a campaign', () => {
     expect(text).toContain('requests Not measured: no requests were sent');
     expect(text).toContain('no fault hit manager1, manager2 and manager3');
     expect(text).toContain('Not measured: no seed passed with it, and 2 violated it');
-    expect(gridsOf(markup)).toEqual([['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?', 'worker1 ? ? ? ✕ 2/2']]);
+    expect(gridsOf(markup)).toEqual([
+      ['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?', 'worker1 ? ? ? ✕ 2/2'],
+    ]);
   });
 
   test('that passes shows its recovery times, and prints the same JSON as without the flag', async () => {
@@ -58,7 +60,10 @@ describe('a campaign', () => {
 
 describe('a tolerance search', () => {
   test('shows the outcome of each pair, and a timeline for each cause', async () => {
-    const { text, markup } = await tolerance([script], { property: ['has quorum'], require: 1 });
+    const { text, markup } = await tolerance([script], {
+      property: ['has quorum', 'db.running >= 1 within 20s'],
+      require: 1,
+    });
     expect(text).toMatch(/violated \S+pinned.sh: does not tolerate/);
     expect(gridsOf(markup).map((rows) => rows.map((row) => row.replace(/ \d+s/g, '')))).toEqual([
       ['manager1 ✓', 'manager2 ✓ ✓', 'manager3 ✓ ✓ ✓', 'worker1 ↳ ↳ ↳ ✕'],
@@ -70,7 +75,9 @@ describe('a tolerance search', () => {
   });
 
   test('compares files, and shows pairs beyond --up-to as not tested', async () => {
-    const files = [1, 3].map((managers) => file(`${managers}.sh`, `lab cluster --managers ${managers} --workers 0\n`));
+    const files = [1, 3].map((managers) =>
+      file(`${managers}.sh`, `lab cluster --managers ${managers} --workers 0\n`),
+    );
     const { text, markup } = await tolerance(files, { property: ['has quorum'], upTo: 1 });
     expect(text).toMatch(/2 files compared.*all properties 0 at least 1/);
     expect(gridsOf(markup)[1]?.[2]).toMatch(/^manager3 \? \? ✓/);
@@ -79,7 +86,9 @@ describe('a tolerance search', () => {
   test('with a missing shard is not tested, and shows no pair as survived that it has not run', async () => {
     const three = file('three.sh', 'lab cluster --managers 3 --workers 0\n');
     const flags = { property: ['has quorum'], upTo: 1, seeds: ['1', '2', '3'], workers: 1, json: true };
-    const { out } = await captured(() => toleranceCommand([three], { ...flags, shard: { number: 1, of: 9 } }));
+    const { out } = await captured(() =>
+      toleranceCommand([three], { ...flags, shard: { number: 1, of: 9 } }),
+    );
     const { text, markup } = await report((html) => toleranceMergeCommand([file('t.json', out)], html));
     expect(text).toMatch(/not tested \S+ no tolerance was shown; the search is incomplete/);
     expect(gridsOf(markup)).toEqual([['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?']]);
@@ -87,7 +96,10 @@ describe('a tolerance search', () => {
 });
 
 describe('a stack check', () => {
-  const stack = file('shop.yml', 'services:\n  db:\n    image: postgres:17\n    environment: [POSTGRES_PASSWORD=x]\n    volumes: [data:/var/lib/postgresql/data]\nvolumes:\n  data:\n');
+  const stack = file(
+    'shop.yml',
+    'services:\n  db:\n    image: postgres:17\n    environment: [POSTGRES_PASSWORD=x]\n    volumes: [data:/var/lib/postgresql/data]\nvolumes:\n  data:\n',
+  );
 
   test('shows its table, and each finding with its fix', async () => {
     const { code, text, markup } = await check(stack);
@@ -98,7 +110,7 @@ describe('a stack check', () => {
   });
 
   test('warns that --show writes no report', async () => {
-    const { err, text } = await check(file('weak.yml', weakStack), { show: 1 });
+    const { err, text } = await check(file('broken.yml', 'services: 3\n'), { show: 1 });
     expect(err).toContain('warning: --html is ignored with --show');
     expect(text).toBe('the report of an earlier run');
   });

@@ -17,9 +17,9 @@ lab property 'db.running >= 1 within 20s'
 export const weakStack = `services:
   web:
     image: nginx
+    volumes: ['/srv/<img/src=x/onerror=alert(1)>:/data']
     deploy:
-      placement:
-        constraints: [node.hostname == worker9, node.labels.x == <img src=x onerror=alert(1)>]
+      resources: {reservations: {memory: 9000G}}
 `;
 
 /** Commands that write into a folder of their own, which is removed after the tests of the calling file. */

@@ -31,7 +31,18 @@ export const phone: BrowserContextOptions = {
 const timeout = 120_000;
 
 const executablePath = findChromium();
-const hasBrowser = isInstalled('chromium (on the path, or named in CHROMIUM)', executablePath !== undefined);
+export const hasBrowser = isInstalled(
+  'chromium (on the path, or named in CHROMIUM)',
+  executablePath !== undefined,
+);
+
+export function launchBrowser(): Promise<Browser> {
+  return chromium.launch({
+    // Without a graphics card, emulating one costs more than drawing in software.
+    args: ['--disable-gpu', '--disable-software-rasterizer'],
+    ...(executablePath !== undefined && { executablePath }),
+  });
+}
 
 /** A suite of browser tests. Each test also fails if the page logs an error or requests another origin. */
 export function describePage(
@@ -50,11 +61,7 @@ export function describePage(
 
     beforeAll(async () => {
       ({ address, server } = await serveFolder(folder));
-      browser = await chromium.launch({
-        // Without a graphics card, emulating one costs more than drawing in software.
-        args: ['--disable-gpu', '--disable-software-rasterizer'],
-        ...(executablePath !== undefined && { executablePath }),
-      });
+      browser = await launchBrowser();
     }, 120_000);
 
     afterEach(async () => {

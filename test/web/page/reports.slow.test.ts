@@ -1,19 +1,19 @@
 // The HTML reports in Chromium. Their files, properties and labels have names that look like markup.
 
-import { type Browser, chromium } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pinned, reportWriter, weakStack } from '../../report/reports.ts';
 import { barriers, hasBrowser, launchBrowser, phone } from './in-browser.ts';
 
-const hostile = '<img src=x onerror=alert(1)>';
+const hostile = '<img/src=x/onerror=alert(1)>';
 const { file, check, tolerance } = reportWriter();
 const script = file(
-  `"'${hostile}.sh`,
+  `"'<script>.sh`,
   `${pinned}docker service create -q --name web -p 80:80 nginx
 lab property 'web responds within 1m'
-lab property 'has quorum'
-lab property 'never web.image = "${hostile}"'
-for node in manager1 manager2 manager3; do docker node update --label-add "zone=$node${'x'.repeat(80)}" $node; done
+lab property 'never image web ${hostile}'
+for node in manager1 manager2; do docker node update --label-add zone=${'x'.repeat(200)} $node; done
+docker node update --label-add zone= manager3
 docker node update --label-add 'zone="${hostile}' worker1
 `,
 );
@@ -26,9 +26,13 @@ describe.skipIf(!hasBrowser)('the report of', () => {
   afterAll(() => browser?.close());
 
   test.each([
-    ['a campaign', () => check(script, { seeds: ['1', '2', '3', '4'], targets: ['worker1', 'leader'], json: true }), '.timeline'],
-    ['a tolerance search', () => tolerance([script], { by: 'zone' }), '.timeline'],
-    ['a stack check', () => check(file('shop.yml', weakStack)), '.command'],
+    [
+      'a campaign',
+      () => check(script, { targets: ['worker1'], faultKinds: ['crash'], faultDuration: '1m', json: true }),
+      '.timeline',
+    ],
+    ['a tolerance search', () => tolerance([script], { by: 'zone', upTo: 1 }), '.timeline'],
+    ['a stack check', () => check(file('<script>.yml', weakStack)), '.command'],
   ])('%s is accessible, fits a phone, loads nothing, and shows names as text', async (_, write, part) => {
     const { markup } = await write();
     const page = await browser.newPage();
@@ -38,7 +42,7 @@ describe.skipIf(!hasBrowser)('the report of', () => {
     await page.setContent(markup);
     expect(await page.locator(part).count()).toBeGreaterThan(0);
     expect(await page.locator('script, img, link, [onerror]').count()).toBe(0);
-    expect(await page.locator('main').innerText()).toContain(hostile);
+    expect(await page.locator('main').textContent()).toContain(hostile);
     for (const summary of await page.locator('summary').all()) await summary.click();
     expect(await barriers(page)).toEqual([]);
     await page.emulateMedia({ colorScheme: 'dark' });
