@@ -6,7 +6,7 @@ import { checkCommand } from '../../src/cli/check.ts';
 import { mergeCommand } from '../../src/cli/merge.ts';
 import { toleranceCommand, toleranceMergeCommand } from '../../src/cli/tolerance.ts';
 import { captured } from '../cli/captured.ts';
-import { gridsOf, pinned, reportWriter, weakStack } from './reports.ts';
+import { gridsOf, pinned, reportWriter } from './reports.ts';
 
 const { file, report, check, tolerance } = reportWriter();
 const script = file('pinned.sh', pinned);
@@ -128,7 +128,10 @@ test.each([
 
 test.each([
   ['check', (html: string) => checkCommand(undefined, { seeds: ['1'], html })],
-  ['check on a stack', (html: string) => checkCommand(file('weak.yml', weakStack), { seeds: [], html })],
+  [
+    'check on a stack',
+    (html: string) => checkCommand(file('web.yml', 'services: {web: {image: nginx}}\n'), { seeds: [], html }),
+  ],
   ['check merge', (html: string) => mergeCommand([script], { html })],
   ['tolerance', (html: string) => toleranceCommand([script], { html })],
 ])('%s refuses a path that cannot or must not be written, before it runs', async (_, run) => {

@@ -14,14 +14,6 @@ docker service create -q --name db --constraint node.hostname==worker1 nginx
 lab property 'db.running >= 1 within 20s'
 `;
 
-export const weakStack = `services:
-  web:
-    image: nginx
-    volumes: ['/srv/<img/src=x/onerror=alert(1)>:/data']
-    deploy:
-      resources: {reservations: {memory: 9000G}}
-`;
-
 /** Commands that write into a folder of their own, which is removed after the tests of the calling file. */
 export function reportWriter() {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-html-'));
