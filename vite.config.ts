@@ -24,6 +24,7 @@ export default defineConfig({
         cli: 'src/cli.ts',
         index: 'src/index.ts',
         testing: 'src/testing.ts',
+        server: 'src/server.ts',
         'raft/index': 'src/raft/index.ts',
         'cli/seed-program': 'src/cli/seed-program.ts',
         'io/just-bash-program': 'src/io/just-bash-program.ts',

@@ -62,6 +62,11 @@ function speed(text: string): Speed {
   throw new InvalidArgumentError('Give a number such as 1, 10 or 60, or max.');
 }
 
+/** A server also holds time, at speed 0. */
+function serverSpeed(text: string): Speed {
+  return text === '0' ? 0 : speed(text);
+}
+
 /** Collects the values of a repeatable flag. */
 function collect(text: string, previous: readonly string[] = []): readonly string[] {
   return [...previous, text];
@@ -423,14 +428,25 @@ program
 program
   .command('serve')
   .description('serve the Docker Engine API of a simulated swarm to real clients')
-  .option('--port <port>', 'port to listen on', wholeNumber(0, 65_535), 2375)
+  .option('--port <port>', 'port to listen on; 0 picks a free one', wholeNumber(0, 65_535), 2375)
   .option('--host <address>', 'address to listen on', '127.0.0.1')
   .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
   .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
   .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
   .option('--fresh', 'start with machines that have not joined a swarm')
   .option('--seed <seed>', 'seed for all random choices', seedText, '1')
-  .option('--speed <rate>', 'virtual seconds per real second, such as 1, 10 or 60, or max', speed, 1)
+  .option(
+    '--speed <rate>',
+    'virtual seconds per real second, such as 1, 10 or 60, or max; 0 holds time',
+    serverSpeed,
+    1,
+  )
+  .option('--property <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', collect)
+  .option('--machine-ports', 'also give each machine a free port of its own')
+  .option(
+    '--json',
+    'print the addresses, and at the end the verdicts, as lines of JSON; implies --machine-ports',
+  )
   .option('--load <file>', 'resume a saved session')
   .option('--save <file>', 'save the session when Ctrl-C stops the server')
   .action(async (flags: ServeFlags) => {

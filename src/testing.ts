@@ -8,18 +8,20 @@ import { evidenceOf, evidenceText, type ObservedRun, observationsOf } from './ca
 import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './campaign/fault-counts.ts';
 import type { FaultOptions } from './campaign/fault-options.ts';
 import type { TestPlan } from './campaign/generators.ts';
-import { testPlan } from './campaign/plan-test.ts';
+import { testPlan, type WithClient } from './campaign/plan-test.ts';
 import type { FaultKind } from './faults/kinds.ts';
+import type { Client } from './run/client.ts';
 import { parseProperty } from './session/conditions/parse.ts';
 
 export type { LabProperty } from './campaign/custom-property.ts';
 export type { FaultCounts } from './campaign/fault-counts.ts';
 export type { FaultOptions } from './campaign/fault-options.ts';
-export type { ClusterOptions, PlanOptions, TestPlan } from './campaign/generators.ts';
+export type { ClusterOptions, PlanOptions, Replay, TestPlan } from './campaign/generators.ts';
 export { clusters, faults, planOf, plans, services } from './campaign/generators.ts';
 export type { FaultKind } from './faults/kinds.ts';
 export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
+export type { Client, ClientRequest, ServedSwarm } from './run/client.ts';
 export type { Plan, PlanLine } from './session/plan/plan.ts';
 export type { ToleranceOptions } from './tolerance/prepare.ts';
 export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tolerance/result.ts';
@@ -81,7 +83,8 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
   const runs: ObservedRun[] = [];
   const run = async (plan: TestPlan): Promise<ObservedRun> => {
-    const { checked, report } = await testPlan(plan, expectations);
+    const withClient = plan.client && (await serving(plan.client));
+    const { checked, report, cause } = await testPlan(plan, expectations, withClient);
     const observed = {
       seed: plan.seed,
       failed: checked.broken?.promise,
@@ -90,7 +93,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
     runs.push(observed);
     predicate.runs += 1;
     predicate.faults = addFaultCounts(predicate.faults, checked.faults);
-    if (report !== undefined) throw new Error(report);
+    if (report !== undefined) throw new Error(report, cause === undefined ? {} : { cause });
     return observed;
   };
   const predicate = Object.assign(
@@ -119,6 +122,12 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
         '\n',
       ),
   });
+}
+
+/** Only a test with a client loads the HTTP server. */
+async function serving(client: Client): Promise<WithClient> {
+  const { clientWorkload } = await import('./serve/client-workload.ts');
+  return (setup) => clientWorkload(setup, client);
 }
 
 function isOptions(given: LabProperty | HoldsOptions): given is HoldsOptions {

@@ -18,7 +18,7 @@ class SlowFirst extends BaseSequencer {
 export default defineConfig({
   resolve: {
     // As an installed package is imported, but from the sources.
-    alias: { 'swarmlab/testing': `${sources}testing.ts` },
+    alias: { 'swarmlab/server': `${sources}server.ts`, 'swarmlab/testing': `${sources}testing.ts` },
   },
   test: {
     include: ['test/**/*.test.ts'],

@@ -142,6 +142,14 @@ export class Processes {
     return this.#running.get(pid);
   }
 
+  get isEmpty(): boolean {
+    return this.#running.size === 0;
+  }
+
+  killAll(): void {
+    for (const proc of this.#running.values()) proc.kill('KILL');
+  }
+
   /** Whether any process can run. */
   get isReady(): boolean {
     for (const proc of this.#running.values()) if (proc.isReady) return true;

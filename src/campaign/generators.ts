@@ -3,10 +3,12 @@
 import fc from 'fast-check';
 import { ScenarioFailure } from '../base/failure.ts';
 import { quoted } from '../base/shell-words.ts';
-import { isRecord, list, options, text } from '../base/validate.ts';
+import { callback, isRecord, list, options, text } from '../base/validate.ts';
 import { type ClusterRequest, clusterShape } from '../lab/cluster.ts';
 import { sizeLimits } from '../model/limits.ts';
+import type { Client } from '../run/client.ts';
 import { initialLayout } from '../session/faults/layout.ts';
+import { parseSchedule } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { faultLines } from './fault-lines.ts';
 import {
@@ -42,16 +44,33 @@ export interface PlanOptions extends ClusterOptions {
    * plan or saved session takes the place of `setup`.
    */
   readonly file?: string;
+  /** A function that talks to the swarm through the Docker Engine API, after the setup. Faults begin when it starts. */
+  readonly client?: Client;
+  /** The one run of a client to generate, as its report gives it. */
+  readonly replay?: Replay;
   readonly faults?: FaultOptions;
   /** @deprecated Use `faults`. */
   readonly trouble?: FaultOptions;
+}
+
+export interface Replay {
+  readonly seed: string;
+  /** With `workers`, the size of the swarm, unless `cluster` gives it. */
+  readonly managers?: number;
+  readonly workers?: number;
+  /** A fault schedule, such as `crash manager1 at 2s for 10s`. */
+  readonly faults: string;
 }
 
 /** A plan, which may have faults that run beside its lines or its file, and that only `holds` injects. */
 export interface TestPlan extends Plan {
   /** A workload that runs in place of the lines. */
   readonly file?: string;
+  /** It runs after the lines or the file. */
+  readonly client?: Client;
   readonly faults?: { readonly options: FaultOptions; readonly rounds: readonly Round[] };
+  /** A fault schedule, in place of `faults`. */
+  readonly schedule?: string;
 }
 
 /** Swarms of several sizes. */
@@ -119,12 +138,14 @@ const stackFile = /\.ya?ml$/i;
 export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
   checkPlanOptions('plans', given);
   const faultOptions = optionOrAlias('plans', given, 'faults', 'trouble') ?? {};
-  const { file: path } = given;
+  const { file: path, client, replay } = given;
   const file = path === undefined || stackFile.test(path) ? undefined : path;
   const ownLines = optionOrAlias('plans', given, 'setup', 'begin') ?? [];
   if (file !== undefined && ownLines.length > 0)
     throw new ScenarioFailure(`plans: ${file} takes the place of \`setup\`: move those lines into it`);
   const setup = [...ownLines, ...(path === undefined || path === file ? [] : deployLines(path))];
+  const workload = { ...(file !== undefined && { file }), ...(client !== undefined && { client }) };
+  if (replay !== undefined) return replayOf(replay, given, setup).map((plan) => ({ ...plan, ...workload }));
   const { managers, workers } = sizesOf(given);
   const machines =
     given.cluster === undefined
@@ -141,7 +162,10 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
   });
   // Faults are lines of the plan, unless they depend on what happens in the run.
   const { targets, by } = faultOptions;
-  if ((file ?? targets ?? by) === undefined && !setup.some((line) => /\blab\s+faults\s+begin\b/.test(line)))
+  if (
+    (file ?? client ?? targets ?? by) === undefined &&
+    !setup.some((line) => /\blab\s+faults\s+begin\b/.test(line))
+  )
     return parts.map(({ cluster, seed, rounds }) =>
       planOf(cluster, seed, [...setup, ...faultLines(cluster, rounds, faultOptions)]),
     );
@@ -149,9 +173,26 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
   return fc.noShrink(
     parts.map(({ cluster, seed, rounds }) => ({
       ...planOf(cluster, seed, setup),
-      ...(file !== undefined && { file }),
+      ...workload,
       faults: { options: faultOptions, rounds },
     })),
+  );
+}
+
+function replayOf(replay: Replay, given: PlanOptions, setup: readonly string[]): fc.Arbitrary<TestPlan> {
+  const { seed, managers, workers, faults: schedule } = replay;
+  if (given.client === undefined)
+    throw new ScenarioFailure(
+      'plans.replay needs `client`: replay other plans with the command in their report',
+    );
+  text('plans.replay.seed', seed);
+  text('plans.replay.faults', schedule);
+  parseSchedule('plans.replay.faults', schedule);
+  if (given.cluster === undefined && (managers === undefined || workers === undefined))
+    throw new ScenarioFailure('plans.replay needs `managers` and `workers`: copy the line from the report');
+  const size = given.cluster === undefined && { managers: [managers ?? 0], workers: [workers ?? 0] };
+  return fc.noShrink(
+    clusters({ ...given, ...size }).map((cluster) => ({ ...planOf(cluster, seed, setup), schedule })),
   );
 }
 
@@ -217,6 +258,8 @@ const checkPlanOptions = options<PlanOptions>({
   nodes: anObject,
   cluster: anObject,
   file: text,
+  client: callback,
+  replay: options<Replay>({ seed: text, managers: wholeNumber(1), workers: wholeNumber(0), faults: text }),
   setup: list(text),
   begin: list(text),
   faults: checkFaultOptions,

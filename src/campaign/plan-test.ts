@@ -4,10 +4,11 @@ import { readFolder } from '../io/folder.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import type { Test } from '../run/test.ts';
+import type { Workload } from '../run/workload.ts';
 import { filesBeside, readWorkload, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
-import { emptySchedule, scheduleText } from '../session/faults/schedule.ts';
+import { emptySchedule, parseSchedule, scheduleText } from '../session/faults/schedule.ts';
 import { quotedForTerminal, withInput } from '../session/plan/input.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { planText } from '../session/plan/read.ts';
@@ -15,10 +16,10 @@ import { type PropertyFailure, verdictText } from '../session/properties/failure
 import { withProperties } from '../session/properties/lines.ts';
 import type { CustomProperty } from '../session/properties/properties.ts';
 import { type CheckedRun, checkTest } from './check-test.ts';
-import { counterexampleOf } from './counterexample.ts';
+import { type Counterexample, counterexampleOf } from './counterexample.ts';
 import { failedCommandText, firstUnexplained } from './failed-commands.ts';
 import type { TestPlan } from './generators.ts';
-import { runUnderFaults } from './random-run.ts';
+import { checkSubject, runUnderFaults } from './random-run.ts';
 import { customNote, reportOf, saveReplay } from './report.ts';
 import { scheduleReport } from './report-text.ts';
 
@@ -32,27 +33,38 @@ export interface PlanVerdict {
   readonly checked: CheckedRun;
   /** Why the plan has not passed. */
   readonly report: string | undefined;
+  /** What a client has thrown in the run of the report. */
+  readonly cause?: unknown;
 }
 
-export async function testPlan(plan: TestPlan, expectations: Expectations): Promise<PlanVerdict> {
+/** Makes a workload go on with a client. */
+export type WithClient = (setup: Workload) => Workload;
+
+type Description = Omit<PlanVerdict, 'checked'>;
+
+export async function testPlan(
+  plan: TestPlan,
+  expectations: Expectations,
+  withClient?: WithClient,
+): Promise<PlanVerdict> {
   const files = plan.file === undefined ? new WorkloadFiles(readFolder('.')) : filesBeside(plan.file);
-  const { test, checked, describe } = await (plan.faults === undefined ? runLines : runBeside)(
-    plan,
-    files,
-    expectations,
-  );
+  const { test, checked, describe } = await ((plan.faults ?? withClient) === undefined
+    ? runLines(plan, files, expectations)
+    : runBeside(plan, files, expectations, withClient));
   const { broken, failed } = checked;
   const command = await firstUnexplained(test, failed);
   if (command !== undefined)
     return { checked, report: `The plan was not tested: ${failedCommandText(command)}.` };
-  return { checked, report: broken && ((await describe(broken)) ?? verdictText(broken)) };
+  if (broken === undefined) return { checked, report: undefined };
+  const { report = verdictText(broken), cause } = await describe(broken);
+  return { checked, report, cause };
 }
 
 interface PlanRun {
   readonly test: Test;
   readonly checked: CheckedRun;
-  /** @returns undefined if the failure does not happen again */
-  describe(failure: PropertyFailure): Promise<string | undefined>;
+  /** Gives no report if the failure does not happen again. */
+  describe(failure: PropertyFailure): Promise<Description>;
 }
 
 /** A plan that has its faults among its lines. fast-check shrinks it. */
@@ -64,12 +76,12 @@ async function runLines(
   const whole = withProperties(plan, lines);
   const test = { workload: planWorkload(whole, files.fill), seed: plan.seed, properties: custom };
   const checked = await checkTest(test, { invariants, sharesSometimes: true });
-  const describe = async (failure: PropertyFailure): Promise<string | undefined> => {
+  const describe = async (failure: PropertyFailure): Promise<Description> => {
     const { history, swarm } = checked.run.session;
     // Lines that never ran are left out of the report, unless the failure needs them.
     const short = { ...whole, lines: whole.lines.slice(0, history?.until(swarm.world.now).length ?? 0) };
     const report = (shown: Plan) => reportOf(withFiles(shown, files), failure, 'npx swarmlab run', custom);
-    return (await report(short)) ?? (await report(whole));
+    return { report: (await report(short)) ?? (await report(whole)) };
   };
   return { test, checked, describe };
 }
@@ -79,23 +91,30 @@ const maxShrinkRuns = 300;
 
 /** A plan or file whose faults run beside it. */
 async function runBeside(
-  { file, faults, ...plan }: TestPlan,
+  { file, faults, client: _, schedule: given, ...plan }: TestPlan,
   files: WorkloadFiles,
   { lines, custom, invariants }: Expectations,
+  withClient: WithClient | undefined,
 ): Promise<PlanRun> {
   const { seed, cluster } = plan;
   const spec = file === undefined ? undefined : readWorkload(file);
-  const workload =
+  const setup =
     spec === undefined
       ? planWorkload(plan, files.fill)
       : workloadOf(spec.kind === 'script' ? { ...spec, cluster } : spec, files);
+  const workload = withClient?.(setup) ?? setup;
   const subject = { workload, properties: [...lines, ...custom], invariants };
-  const checked = await runUnderFaults(subject, seed, faults?.options ?? {}, faults?.rounds);
-  const describe = async (failure: PropertyFailure): Promise<string | undefined> => {
-    let runs = 0;
+  const checked = await (given === undefined
+    ? runUnderFaults(subject, seed, faults?.options ?? {}, faults?.rounds)
+    : checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', given)) }));
+  const describe = async (failure: PropertyFailure): Promise<Description> => {
+    // A schedule that was given is not shrunk.
+    let runs = given === undefined ? 0 : maxShrinkRuns;
     const { schedule } = checked.run.session.faults;
     const found = await counterexampleOf(subject, { seed, schedule, failure }, () => runs++ < maxShrinkRuns);
-    if (found === undefined) return undefined;
+    if (withClient !== undefined)
+      return describeClient(plan, found ?? { schedule, failure, checked }, !found);
+    if (found === undefined) return { report: undefined };
     const saved =
       file === undefined
         ? saveReplay(failure.promise, planText(withFiles(plan, files)), 'json')
@@ -104,9 +123,26 @@ async function runBeside(
     const swarm =
       spec?.kind === 'script' && !/\blab\s+cluster\b/.test(spec.text) ? JSON.stringify(cluster) : undefined;
     const command = `npx ${runCommandLine(saved.path, { ...flags, cluster: swarm })}${saved.remark}`;
-    return scheduleReport(found, customNote(failure.promise, custom) + command);
+    return { report: scheduleReport(found, customNote(failure.promise, custom) + command) };
   };
   return { test: { workload, seed, faults: fromSchedule(emptySchedule) }, checked, describe };
+}
+
+/** @param isFlaky whether the same seed and schedule gave another result the second time */
+function describeClient({ seed, cluster }: Plan, found: Counterexample, isFlaky: boolean): Description {
+  const { managers, workers = 0 } = cluster;
+  const faults = scheduleText(found.schedule);
+  const replay = [
+    ...(isFlaky
+      ? [
+          '// This did not fail again, so its faults are not shrunk. Does the client use real timers, random numbers,',
+          '// concurrent requests, or state from an earlier run?',
+        ]
+      : []),
+    '// Add this to the options of plans():',
+    `replay: { seed: '${seed}', managers: ${managers}, workers: ${workers}, faults: '${faults}' },`,
+  ];
+  return { report: scheduleReport(found, replay.join('\n')), cause: found.checked.run.failure?.cause };
 }
 
 /** The plan first writes the files that it has read, so that it can be replayed in any folder. */

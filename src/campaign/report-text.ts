@@ -25,15 +25,18 @@ export function planReport(failure: PropertyFailure, plan: Plan, session: Sessio
 /** The report of a workload under a fault schedule. */
 export function scheduleReport(counterexample: Counterexample, replay: string): string {
   const { failure, checked, beforeRepair } = counterexample;
-  const { session } = checked.run;
+  const { session, requests } = checked.run;
   const { isDuringWorkload, beganAt = 0 } = session.faults;
   const lines = faultLinesOf(counterexample);
-  const start = isDuringWorkload ? 'from `lab faults begin`' : 'after the last line of the workload';
+  const marker = requests === undefined ? '`lab faults begin`' : 'the start of the client';
+  const start = isDuringWorkload ? `from ${marker}` : 'after the last line of the workload';
   const cause =
     lines.length === 0
       ? 'It needs no fault.'
       : section(`The faults, ${start} (${formatTime(beganAt)})`, lines.join('\n'));
-  return report(failure, cause, session, replay, beforeRepair);
+  const sent =
+    requests === undefined ? [] : [section("The client's requests", requests.join('\n') || 'none')];
+  return report(failure, [cause, ...sent].join('\n\n'), session, replay, beforeRepair);
 }
 
 /** The schedule as `lab` lines, as far as its run has come. */

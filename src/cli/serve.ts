@@ -1,15 +1,20 @@
 // `swarmlab serve`: serves the engines of a simulated swarm to real docker clients.
 
-import type { AddressInfo } from 'node:net';
-import process from 'node:process';
+import { once } from 'node:events';
+import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { print, printError } from '../io/output.ts';
 import { checkWritable, loadSession, messageOf, saveSession } from '../io/session-file.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
-import { Pacer, type Speed } from '../serve/pacer.ts';
-import { createEngineServer } from '../serve/server.ts';
+import type { EngineAddress } from '../run/client.ts';
+import type { Speed } from '../serve/pacer.ts';
+import { dockerHost, SwarmServer } from '../serve/swarm-server.ts';
+import { giveVerdicts } from '../serve/verdicts.ts';
+import { parseProperty } from '../session/conditions/parse.ts';
+import { propertyFailureText } from '../session/properties/failure.ts';
 import { engineAddress, Session } from '../session/session.ts';
 import { simulatorErrorText } from '../session/simulator-error.ts';
+import { createStopControl } from './stop.ts';
 
 export interface ServeFlags {
   readonly port: number;
@@ -21,9 +26,19 @@ export interface ServeFlags {
   /** The file of docker output that describes a real swarm. It replaces `managers` and `workers`. */
   readonly from?: string;
   readonly seed: string;
+  /** 0 holds time. */
   readonly speed: Speed;
+  readonly property?: readonly string[];
+  readonly machinePorts?: boolean;
+  readonly json?: boolean;
   readonly load?: string;
   readonly save?: string;
+}
+
+interface Addresses {
+  readonly main: EngineAddress;
+  /** The `DOCKER_HOST` of each machine that has a port of its own. */
+  readonly machines: Readonly<Record<string, string>>;
 }
 
 /** Serves until SIGINT or SIGTERM, and returns the exit code. */
@@ -37,46 +52,69 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
     printError(error.message);
     return 1;
   }
-  const pacer = new Pacer(session, flags.speed);
-  const server = createEngineServer(session, pacer);
-  const listening = new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(flags.port, flags.host, resolve);
+  const { speed, host, json = false } = flags;
+  const server = new SwarmServer(session, {
+    speed,
+    host,
+    hasMachinePorts: json || flags.machinePorts === true,
   });
+  let addresses: Addresses;
   try {
-    await listening;
+    addresses = { main: await server.listen(flags.port), machines: await server.hosts() };
   } catch (error) {
+    await server.close();
     printError(listenFailure(flags, error));
     return 1;
   }
-  announce(session, server.address(), flags);
-  const interrupted = new Promise<void>((resolve) => {
-    process.once('SIGINT', resolve);
-    process.once('SIGTERM', resolve);
-  });
-  let exitCode = 0;
-  try {
-    await Promise.race([pacer.run(), interrupted]);
-  } catch (error) {
-    printError(
-      simulatorErrorText(error, session) ?? `internal error, which is a bug in swarmlab: ${messageOf(error)}`,
-    );
-    exitCode = 1;
-  }
-  pacer.stop();
-  server.closeAllConnections();
-  server.close();
-  if (flags.save !== undefined) {
-    print('');
-    if (!saveSession(session, flags.save, 'serve')) exitCode = 1;
-  }
-  return exitCode;
+  // A program may send its signal as soon as it has read the addresses.
+  const stop = createStopControl();
+  if (json) printAddresses(addresses);
+  else announce(session, addresses, flags);
+  const failure = await Promise.race([server.failure, once(stop.signal, 'abort').then(() => undefined)]);
+  stop.end();
+  await server.close();
+  if (failure !== undefined) printBug(failure.error, session);
+  // The verdicts let time pass and repair faults, so the session is saved before them.
+  if (flags.save !== undefined && !json) print('');
+  const isSaved =
+    flags.save === undefined || saveSession(session, flags.save, 'serve', json ? printError : print);
+  const isPassed = failure === undefined && reportVerdicts(session, json);
+  return isSaved && isPassed ? exitCodes.passed : exitCodes.failed;
 }
 
-function openSession({ seed, managers, workers, from, fresh = false, load }: ServeFlags): Session {
+function printBug(error: unknown, session: Session): void {
+  printError(
+    simulatorErrorText(error, session) ?? `internal error, which is a bug in swarmlab: ${messageOf(error)}`,
+  );
+}
+
+/** @returns whether every property held */
+function reportVerdicts(session: Session, json: boolean): boolean {
+  const { digest } = session.swarm.world;
+  const verdicts = giveVerdicts(session);
+  const passed = !session.properties.hasFailed;
+  for (const failure of session.properties.failures) printError(propertyFailureText(failure));
+  if (json) print(JSON.stringify({ passed, verdicts, digest }));
+  else
+    for (const { property, verdict } of verdicts)
+      if (verdict === 'held') print(`the property ${JSON.stringify(property)} held`);
+  return passed;
+}
+
+function openSession({
+  seed,
+  managers,
+  workers,
+  from,
+  fresh = false,
+  load,
+  property = [],
+}: ServeFlags): Session {
+  const properties = property.map((line) => parseProperty(line));
   const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
   const session = new Session({ seed, cluster, fresh });
   if (load !== undefined) loadSession(session, load);
+  for (const each of properties) session.properties.add(each, true);
   return session;
 }
 
@@ -88,8 +126,12 @@ function listenFailure({ host, port }: ServeFlags, error: unknown): string {
   return `${host}:${port}: ${messageOf(error)}`;
 }
 
-function announce({ swarm }: Session, address: string | AddressInfo | null, flags: ServeFlags): void {
-  const port = typeof address === 'object' && address !== null ? address.port : flags.port;
+function printAddresses({ main, machines }: Addresses): void {
+  const host = dockerHost(main);
+  print(JSON.stringify({ host, url: host.replace(/^tcp/, 'http'), machines }));
+}
+
+function announce({ swarm }: Session, { main: { port }, machines }: Addresses, flags: ServeFlags): void {
   const names = swarm.machines.map(({ name }) => name);
   const [first = ''] = names;
   const other = names.includes('worker1') ? 'worker1' : (names.at(-1) ?? first);
@@ -98,10 +140,10 @@ function announce({ swarm }: Session, address: string | AddressInfo | null, flag
   print(`    export DOCKER_HOST=tcp://127.0.0.1:${port}`);
   print(`\nTo create a context for each machine, as in \`docker --context ${other} ps\`:\n`);
   for (const name of names)
-    print(`    docker context create ${name} --docker host=${engineAddress(name, port)}`);
+    print(`    docker context create ${name} --docker host=${machines[name] ?? engineAddress(name, port)}`);
   print(`\nTo inject a fault: curl -d 'crash ${other}' 127.0.0.1:${port}/lab/command`);
   print(`To follow events:  curl -N 127.0.0.1:${port}/lab/story`);
-  print(
-    `\nSpeed: ${flags.speed === 'max' ? 'max' : `${flags.speed}x`}. Press Ctrl-C to stop${flags.save === undefined ? '' : ` and save to ${flags.save}`}.`,
-  );
+  const pace =
+    flags.speed === 0 ? 'Time is held' : `Speed: ${flags.speed === 'max' ? 'max' : `${flags.speed}x`}`;
+  print(`\n${pace}. Press Ctrl-C to stop${flags.save === undefined ? '' : ` and save to ${flags.save}`}.`);
 }

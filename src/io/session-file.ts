@@ -66,14 +66,19 @@ export function loadSession(session: Session, path: string): void {
  * @param command the subcommand to suggest for resuming it
  * @returns whether it was saved
  */
-export function saveSession(session: Session, path: string, command: 'serve' | 'shell'): boolean {
+export function saveSession(
+  session: Session,
+  path: string,
+  command: 'serve' | 'shell',
+  say = print,
+): boolean {
   try {
     writeSessionFile(path, session.save());
   } catch (error) {
     printError(`--save ${path}: ${messageOf(error)}`);
     return false;
   }
-  print(`saved to ${path}; resume with swarmlab ${command} --load ${path}`);
+  say(`saved to ${path}; resume with swarmlab ${command} --load ${path}`);
   return true;
 }
 

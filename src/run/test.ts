@@ -37,6 +37,8 @@ export interface TestRun {
   readonly error: unknown;
   /** Where the workload was when it ended. */
   readonly location: string | undefined;
+  /** As in `Execution`; undefined unless the workload is a client. */
+  readonly requests: readonly string[] | undefined;
   /** When the workload ended, in microseconds. */
   readonly workloadEnd: number;
   /** The record of the run; undefined if its world was saved without commands. */
@@ -81,6 +83,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     failure,
     error,
     location: failure?.location ?? execution.location(),
+    requests: execution.requests?.(),
     workloadEnd: workloadEnd ?? now(),
     plan: () => session.history?.plan(session.beginning, planEnd ?? now()),
   };

@@ -51,6 +51,8 @@ export interface Execution {
   run(): Promise<WorkloadFailure | undefined> | WorkloadFailure | undefined;
   /** Where the workload is now, such as `shop.sh: line 3`; undefined for a plan. */
   location(): string | undefined;
+  /** The requests that a client has sent, as lines of a report. */
+  requests?(): readonly string[];
 }
 
 export interface WorkloadFailure {
@@ -62,6 +64,8 @@ export interface WorkloadFailure {
   readonly wasStopped?: true;
   /** The workload has run to its last line, so its properties still get their verdicts. */
   readonly isComplete?: true;
+  /** What a client has thrown. */
+  readonly cause?: unknown;
 }
 
 /** Statuses from here on mean that a signal ended the command, such as Ctrl-C. */

@@ -1,5 +1,6 @@
-// The server's own routes. `POST /lab/command` runs a `lab` command. `GET /lab/story` streams the event log:
-// first the past lines, then each new one.
+// The server's own routes. `POST /lab/command` runs a `lab` command, and `POST /lab/shell` a line of the shell.
+// `GET /lab/hosts` lists the ports of the machines. `GET /lab/story` streams the event log: first the past lines,
+// then each new one.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -7,8 +8,10 @@ import { noColour } from '../base/screen.ts';
 import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { lab } from '../commands/lab.ts';
 import { FileError } from '../docker/process.ts';
+import { messageOf } from '../io/session-file.ts';
 import type { StoryLine } from '../observe/story.ts';
 import { storyText } from '../observe/story-text.ts';
+import type { LineResult } from '../run/client.ts';
 import type { Session } from '../session/session.ts';
 import type { Terminal } from '../session/terminal.ts';
 import type { FiberRunner } from './pacer.ts';
@@ -21,6 +24,13 @@ export interface LabRoute {
   serve(request: IncomingMessage, body: string, response: ServerResponse): void;
 }
 
+/** What a server with a shell and several ports adds. */
+export interface Abilities {
+  /** @param signal kills the line */
+  run(line: string, signal: AbortSignal): Promise<LineResult>;
+  hosts(): Promise<Readonly<Record<string, string>>>;
+}
+
 export class LabRoutes {
   readonly byPath = new Map<string, LabRoute>([
     ['/lab/command', { method: 'POST', serve: (_, body, response) => this.#command(body, response) }],
@@ -31,9 +41,12 @@ export class LabRoutes {
   /** Files that commands wrote. They stay in memory, because no request may touch the disk. */
   readonly #files = new Map<string, string>();
 
-  constructor(session: Session, clockwork: FiberRunner) {
+  constructor(session: Session, clockwork: FiberRunner, abilities?: Abilities) {
     this.#session = session;
     this.#clockwork = clockwork;
+    if (abilities === undefined) return;
+    this.byPath.set('/lab/shell', jsonRoute('POST', abilities.run));
+    this.byPath.set('/lab/hosts', jsonRoute('GET', abilities.hosts));
   }
 
   /** @param line a command line, with or without the word `lab` */
@@ -109,6 +122,29 @@ export class LabRoutes {
       isShared: true,
     };
   }
+}
+
+/** @param answer its signal aborts when the client disconnects */
+function jsonRoute(
+  method: LabRoute['method'],
+  answer: (body: string, signal: AbortSignal) => Promise<object>,
+): LabRoute {
+  return {
+    method,
+    serve: (_, body, response) => {
+      const disconnected = new AbortController();
+      response.on('close', () => disconnected.abort());
+      const send = (status: number, value: object): void => {
+        if (response.destroyed) return;
+        response.writeHead(status, { 'content-type': 'application/json' });
+        response.end(`${JSON.stringify(value)}\n`);
+      };
+      answer(body, disconnected.signal).then(
+        (value) => send(200, value),
+        (error: unknown) => send(500, { message: messageOf(error) }),
+      );
+    },
+  };
 }
 
 /** Commands that are not recorded in the plan. */

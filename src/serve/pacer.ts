@@ -12,6 +12,8 @@ import { WallCalendar } from './clock.ts';
 /** Virtual seconds per real second. `max` is as fast as possible, up to an hour per second. */
 export type Speed = number | 'max';
 
+export const maxSpeed = hour / second;
+
 /** How long the simulation may run before it yields to the event loop, in wall-clock milliseconds. */
 const timeSlice = 10;
 /** How often time advances while there are no requests, in wall-clock milliseconds. */
@@ -69,7 +71,7 @@ export class Pacer implements FiberRunner {
   ) {
     this.#step = step;
     this.#session = session;
-    this.#rate = speed === 'max' ? hour / second : speed;
+    this.#rate = speed === 'max' ? maxSpeed : speed;
     this.#wallClock = wall;
     this.#swarm = session.swarm;
     this.#virtual = session.swarm.world.now;

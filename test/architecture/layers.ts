@@ -37,6 +37,7 @@ export const layers: readonly string[] = [
   'serve',
   'web',
   'index',
+  'server',
   'testing',
   'cli',
 ];

@@ -28,6 +28,11 @@ test('the command line is read without the lab', () => {
   ]);
 });
 
+test('property tests load no server until they have a client', () => {
+  const loaded = [...loadedBy('src/testing.ts')];
+  expect(loaded.filter((name) => /^(?:node:http$|src\/serve\/)/.test(name))).toEqual([]);
+});
+
 test('a scenario runs without bash, the server and the loader of TypeScript', () => {
   const loaded = [...loadedBy('src/cli/run-scenario.ts')];
   expect(loaded).toContain('src/sim/world.ts');

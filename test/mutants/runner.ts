@@ -55,7 +55,10 @@ export async function runTests(cpuLimits: ReadonlyMap<string, number>, edited: F
   const vitest = await createVitest('test', {
     root,
     config: false,
-    alias: { 'swarmlab/testing': join(root, 'src/testing.ts') },
+    alias: {
+      'swarmlab/server': join(root, 'src/server.ts'),
+      'swarmlab/testing': join(root, 'src/testing.ts'),
+    },
     server: { deps: { external: [new RegExp(`^${join(root, 'src/').replace(/\W/g, '\\$&')}`)] } },
     execArgv: [`--import=${new URL('load-sources.js', import.meta.url)}`, ...heapFlags],
     env: { MUTANT_SOURCES: modules },

@@ -211,6 +211,15 @@ export class Properties {
     for (const text of this.#held) this.#session.addStoryLine('kept', '', text);
   }
 
+  /** Forgets all properties and their verdicts. Call it just before the world is replaced. */
+  clear(): void {
+    this.#stated = [];
+    for (const list of [this.#held, this.#unmet, this.#failures]) list.length = 0;
+    this.#results.clear();
+    this.#abandoned.clear();
+    this.#end = undefined;
+  }
+
   #sample(): void {
     for (const { monitor } of this.#stated) monitor.sample();
   }

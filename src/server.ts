@@ -1,0 +1,128 @@
+// `swarmlab/server`: a simulated swarm on real ports, as a test double for tools that use the Docker Engine API
+// (docs/server.md).
+
+/// <reference lib="esnext.disposable" preserve="true" />
+
+import { ScenarioFailure } from './base/failure.ts';
+import { boolean, list, options, rejectMisspelt, text } from './base/validate.ts';
+import type { ClusterRequest } from './lab/cluster.ts';
+import type { ServedSwarm } from './run/client.ts';
+import { maxSpeed } from './serve/pacer.ts';
+import { SwarmServer } from './serve/swarm-server.ts';
+import { giveVerdicts, type Verdict } from './serve/verdicts.ts';
+import { parseProperty } from './session/conditions/parse.ts';
+import { propertyFailureText } from './session/properties/failure.ts';
+import { openSession } from './session/saved-session.ts';
+import { Session } from './session/session.ts';
+
+export type { ClientRequest, EngineAddress, LineOptions, LineResult, ServedSwarm } from './run/client.ts';
+export type { Verdict } from './serve/verdicts.ts';
+
+interface Settings {
+  /** Default: `1`. */
+  readonly seed?: string;
+  /** The machines have not joined a swarm. Default: false. */
+  readonly fresh?: boolean;
+  /** Virtual seconds per real second, or `max`. Default: 0, which holds time. */
+  readonly speed?: number | 'max';
+  /** Properties such as `web.running >= 2 within 30s`. They apply from the start, and again after each reset. */
+  readonly properties?: readonly string[];
+  /** What `save` has returned, or the text of a saved session. It takes the place of the machines and the seed. */
+  readonly state?: string;
+}
+
+/** Default: 3 managers and 3 workers. */
+export interface SwarmOptions extends Settings, Partial<ClusterRequest> {}
+
+export interface Swarm extends ServedSwarm, AsyncDisposable {
+  /** The state of the world, for `reset` and the option `state`. */
+  readonly save: () => string;
+  /**
+   * Ends what is pending, gives the verdicts as `close` does, and goes back to a saved state, by default the first one.
+   * The machines keep their ports.
+   */
+  readonly reset: (state?: string) => Promise<readonly Verdict[]>;
+  /**
+   * Closes the ports, and gives each property its verdict. It rejects if one did not hold. A second call does nothing.
+   */
+  readonly close: () => Promise<readonly Verdict[]>;
+}
+
+const checkSettings = options<Settings>({
+  seed: text,
+  fresh: boolean,
+  speed: (what, value) => {
+    if (value === 'max' || (typeof value === 'number' && value >= 0 && value <= maxSpeed)) return;
+    throw new ScenarioFailure(`${what} must be a number from 0 to ${maxSpeed}, or 'max'`);
+  },
+  properties: list(text),
+  state: text,
+});
+
+/** Starts a swarm in this process, with a free port of the loopback interface for each machine. */
+export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
+  const { seed = '1', fresh = false, speed, properties = [], state: first, ...machines } = given;
+  const settings = { seed, fresh, speed, properties, state: first };
+  rejectMisspelt('startSwarm', machines, Object.keys(settings));
+  checkSettings('startSwarm', settings);
+  const parsed = properties.map((line) => parseProperty(line));
+  const { managers = 3, workers = 3 } = machines;
+  const setup = { seed, cluster: { ...machines, managers, workers }, fresh };
+  const session = new Session({ ...setup, fresh: fresh || first !== undefined });
+  if (first !== undefined) session.load(first);
+  const stateProperties = (): void => {
+    for (const property of parsed) session.properties.add(property, true);
+  };
+  stateProperties();
+  const server = new SwarmServer(session, { speed });
+  let failure: { readonly error: unknown } | undefined;
+  void server.failure.then((found) => {
+    failure = found;
+  });
+  let isClosed = false;
+  const close = async (): Promise<readonly Verdict[]> => {
+    if (isClosed) return [];
+    isClosed = true;
+    await server.close();
+    if (failure !== undefined) throw failure.error;
+    return judge(session)();
+  };
+  const reset = async (state = first): Promise<readonly Verdict[]> => {
+    if (isClosed) throw new ScenarioFailure('the swarm is closed');
+    // The verdicts change the world, so a bad state is refused before them.
+    if (state !== undefined) {
+      text('reset: the state', state);
+      if (!session.properties.isEmpty) openSession(state);
+    }
+    server.abort(new ScenarioFailure('the swarm was reset'));
+    const outcome = judge(session);
+    session.properties.clear();
+    if (state === undefined) session.reset(setup);
+    else session.load(state);
+    stateProperties();
+    await server.openMachinePorts();
+    return outcome();
+  };
+  try {
+    await server.openMachinePorts();
+  } catch (error) {
+    await server.close();
+    throw error;
+  }
+  return Object.assign(server.swarm, {
+    save: () => session.save(),
+    reset,
+    close,
+    [Symbol.asyncDispose]: async () => void (await close()),
+  });
+}
+
+/** Gives the verdicts now. The returned function returns them, or throws if a property did not hold. */
+function judge(session: Session): () => readonly Verdict[] {
+  const verdicts = giveVerdicts(session);
+  const problems = session.properties.failures.map(propertyFailureText);
+  return () => {
+    if (problems.length > 0) throw new ScenarioFailure(problems.join('\n'));
+    return verdicts;
+  };
+}
