@@ -123,7 +123,7 @@ async function runCheck(
   let junitPath: string | undefined;
   let html: HtmlFile | undefined;
   try {
-    if (show === undefined) html = HtmlFile.of(flags);
+    if (show === undefined) html = await HtmlFile.open(flags, ['check', path]);
     if (junit !== undefined) checkWritable(junit, '--junit');
     if (show === undefined) junitPath = junit;
     if (fixed !== undefined) checkWritable(fixed, '--fixed');
@@ -160,7 +160,7 @@ async function runCheck(
     printError(message.split('\n').map(printable).join('\n'));
     if (json === true && show === undefined) print(errorJson(message));
     if (junitPath !== undefined) writeFileSync(junitPath, errorJunit(path, message));
-    await html?.writeError(`swarmlab check ${path}`, message);
+    await html?.writeError(message);
     return exitCodes.failed;
   }
 }

@@ -54,7 +54,7 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
   let campaign: PreparedCampaign;
   let html: HtmlFile | undefined;
   try {
-    html = HtmlFile.of(flags);
+    html = await HtmlFile.open(flags, ['check', file ?? '']);
     if (flags.junit !== undefined) checkWritable(flags.junit, '--junit');
     const faults = faultOptionsOf(flags);
     if (file === undefined && Object.keys(faults).length > 0)
@@ -66,7 +66,7 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
-    await html?.writeError(`swarmlab check ${file ?? ''}`, error.message);
+    await html?.writeError(error.message);
     return exitCodes.failed;
   }
   const { workload } = campaign.spec;

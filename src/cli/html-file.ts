@@ -14,13 +14,16 @@ export interface HtmlFlags {
 
 export class HtmlFile {
   readonly #path: string;
+  readonly #title: string;
 
   /**
+   * Replaces the report of an earlier run at once, because the process may be killed before it has its own.
+   * @param words those of the command line after `swarmlab`, without flags
    * @returns undefined without the flag
    * @throws ScenarioFailure if the file cannot be written, or is something else: `--html stack.yml` must not
    * replace the stack file
    */
-  static of({ html: path }: HtmlFlags): HtmlFile | undefined {
+  static async open({ html: path }: HtmlFlags, words: readonly string[]): Promise<HtmlFile | undefined> {
     if (path === undefined) return undefined;
     if (path === '') throw new ScenarioFailure('--html is empty: name a file, such as report.html');
     checkWritable(path, '--html');
@@ -29,10 +32,13 @@ export class HtmlFile {
       throw new ScenarioFailure(
         `--html ${path}: that file is not a report; name the file to write, such as report.html`,
       );
-    return new HtmlFile(path);
+    const file = new HtmlFile(path, ['swarmlab', ...words].join(' '));
+    await file.writeError('The command has not finished.');
+    return file;
   }
 
-  private constructor(path: string) {
+  private constructor(path: string, title: string) {
+    this.#title = title;
     this.#path = path;
   }
 
@@ -48,8 +54,7 @@ export class HtmlFile {
     this.write(await (await import('../report/tolerance.ts')).toleranceHtml(report, context));
   }
 
-  /** For a command that could not run. The report of an earlier run must not stay in its place. */
-  async writeError(title: string, message: string): Promise<void> {
-    this.write((await import('../report/page.ts')).errorHtml(title, message));
+  async writeError(message: string): Promise<void> {
+    this.write((await import('../report/page.ts')).errorHtml(this.#title, message));
   }
 }

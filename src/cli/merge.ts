@@ -29,7 +29,7 @@ export async function mergeCommand(
   const { junit } = flags;
   let html: HtmlFile | undefined;
   try {
-    html = HtmlFile.of(flags);
+    html = await HtmlFile.open(flags, ['check', 'merge', ...paths]);
     if (junit !== undefined) checkWritable(junit, '--junit');
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;

@@ -86,12 +86,12 @@ async function reportingFailure(
 ): Promise<number> {
   let html: HtmlFile | undefined;
   try {
-    html = HtmlFile.of(flags);
+    html = await HtmlFile.open(flags, ['tolerance', ...words]);
     return await command(html);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
-    await html?.writeError(['swarmlab tolerance', ...words].join(' '), error.message);
+    await html?.writeError(error.message);
     return exitCodes.failed;
   }
 }

@@ -107,11 +107,11 @@ async function counterexample(finding: Finding, summary: CampaignSummary): Promi
   return plate(
     html`<h3>${badge(verdict)} ${promise}</h3><p>Seed ${seed}: ${found}</p>`,
     chart,
-    text !== undefined && folded('The last events, and why', preformatted(text)),
     rows([
       [`Faults, ${shrunk}`, schedule !== undefined && preformatted(schedule.replaceAll('; ', '\n'))],
       ['Run it again', command(replay)],
     ]),
+    text !== undefined && folded('The last events, and why', preformatted(text)),
   );
 }
 
@@ -177,7 +177,7 @@ function pairSection({ run, outcomes }: CampaignSummary): Html {
   return section(
     heading,
     note(
-      'A cell counts the seeds in which both machines had a fault of any kind at the same time; on the diagonal, in which one machine had a fault. A seed counts for all its pairs, whichever fault made it fail.',
+      'A cell counts the seeds in which both machines had a fault of any kind at the same time; on the diagonal, in which one machine had a fault. A seed counts for all its pairs, whichever fault made it fail. 2/8 means that 2 of 8 seeds failed.',
     ),
     plate(
       html`<h3>${tried.length} of ${count(total, 'pair')} had faults together, ${failing.length} in a seed that failed</h3>`,
@@ -187,7 +187,7 @@ function pairSection({ run, outcomes }: CampaignSummary): Html {
         cellOf,
         meanings: {
           good: 'no seed failed',
-          partial: 'some failed (failed/all)',
+          partial: 'some failed',
           bad: 'all failed',
           unknown: 'not tested',
         },
@@ -204,7 +204,7 @@ function recoverySection({ properties, outcomes }: CampaignSummary): Html {
   return section(
     'Recovery times',
     note(
-      'How long each outage lasted, in the seeds that passed. A seed that fails stops there, so it has no recovery time.',
+      'How long each outage lasted that ended. A run stops at its violation, so that outage has no recovery time.',
     ),
     html`<div class="columns">${limited.map((each) => plate(html`<h3>${each.property}</h3>`, recoveries(each, outcomes)))}</div>`,
   );
@@ -214,10 +214,9 @@ function recoveries(
   { property, operator, within, sawFault }: PropertyEvidence,
   outcomes: readonly SeedOutcome[],
 ): Content {
-  const observed = outcomes.flatMap(({ passed, properties = [] }) =>
-    passed ? properties.filter((each) => each.property === property) : [],
-  );
-  const times = observed.flatMap(({ outages }) => outages);
+  const own = ({ properties = [] }: SeedOutcome) => properties.filter((each) => each.property === property);
+  const times = outcomes.flatMap(own).flatMap(({ outages }) => outages);
+  const passed = outcomes.filter((outcome) => outcome.passed && own(outcome).length > 0).length;
   const violated = outcomes.filter(
     ({ broken }) => broken?.promise === property && broken.verdict !== 'not tested',
   ).length;
@@ -228,12 +227,12 @@ function recoveries(
     return [
       histogram({ times, limit: within, violated }),
       note(
-        `${count(times.length, 'outage')}${from}. The longest took ${rounded(longest)} of the ${rounded(within)} allowed.${failures}`,
+        `${count(times.length, 'outage')} ended${from}. The longest took ${rounded(longest)} of the ${rounded(within)} allowed.${failures}`,
       ),
     ];
   }
-  if (observed.length === 0)
+  if (passed === 0)
     return notMeasured(`no seed passed with it${violated > 0 ? `, and ${violated} violated it` : ''}`);
   if (!sawFault) return notMeasured('no fault came while it applied');
-  return html`<p>No outage in the ${count(observed.length, 'seed')} that passed.${failures}</p>`;
+  return html`<p>No outage in the ${count(passed, 'seed')} that passed.${failures}</p>`;
 }

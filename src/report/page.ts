@@ -37,10 +37,10 @@ export function page({ title, verdict, headline, facts }: PageHeader, body: Cont
   return `<!doctype html>\n${markup}\n`;
 }
 
-/** The report of a command that could not run. */
+/** The report of a command that could not run, or has not finished. */
 export function errorHtml(title: string, message: string): string {
-  const header = { title, verdict: 'not tested', headline: 'Nothing was tested', facts: [] } as const;
-  return page(header, section('Error', plate(preformatted(message))));
+  const header = { title, verdict: 'not tested', headline: 'There is no result', facts: [] } as const;
+  return page(header, section('Why', plate(preformatted(message))));
 }
 
 /** How a cell, a bar or a badge looks. Each has its own sign or pattern, besides its colour. */

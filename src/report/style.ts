@@ -50,7 +50,7 @@ dd > pre { padding-top: 2px; }
 .command { padding: 8px 12px; border-radius: 7px; background: var(--sunk); user-select: all; -webkit-user-select: all; }
 .plate:has(> .columns) { padding-bottom: 4px; }
 .plate > .columns { column-gap: 32px; }
-.plate > .columns > div { min-width: 0; margin-bottom: 12px; }
+.plate > .columns > div { min-width: 0; padding-right: 8px; margin-bottom: 12px; }
 .plate > .columns > div:has(.crowded) { grid-column: 1 / -1; }
 li .command { margin: 4px 0 8px; }
 .plate { min-width: 0; margin-bottom: 12px; padding: 16px 20px; border-radius: 12px; background: var(--surface); }
@@ -88,6 +88,7 @@ const grid = `
 .grid.turned thead span { display: inline-block; max-height: 140px; overflow: hidden; text-overflow: ellipsis; vertical-align: bottom; writing-mode: vertical-rl; rotate: 180deg; }
 .grid.dense { border-spacing: 1px; font-size: 11px; }
 .grid.dense td { min-width: 17px; height: 17px; padding: 0; line-height: 1; }
+.grid.dense .unknown { outline: 1px solid var(--line); }
 .grid.dense thead th { padding: 0 0 4px; }
 .grid.wide { width: 100%; font-size: 13px; }
 .grid.wide td[class] { width: 10%; min-width: 68px; }
@@ -128,6 +129,7 @@ const timeline = `
 @container (width < 72px) { .bar span.long { display: none; } }
 .fault { background: var(--bad); color: var(--surface); font-weight: 650; }
 .steady { background: var(--h1); box-shadow: inset 1px 0 var(--surface); }
+.surplus { border-top: 4px solid var(--h4); font-weight: 650; }
 .trouble { z-index: 0; background: var(--hatch); outline: 1px solid var(--bad); outline-offset: -1px; }
 .trouble span { background: var(--surface); color: var(--bad); font-weight: 650; }
 .bar.level::before { content: ""; position: absolute; z-index: -1; inset: auto 1px 1px; height: var(--level); background: var(--h1); }
@@ -161,16 +163,23 @@ const media = `
   .grid td { min-width: 36px; padding: 0 2px; }
   .grid th { max-width: 110px; }
   .grid thead span { display: inline-block; max-height: 140px; overflow: hidden; writing-mode: vertical-rl; rotate: 180deg; }
+  .grid.wide tbody th { min-width: 72px; }
   .histogram { margin-inline: 8px; font-size: 10px; }
 }
 @media print {
   :root { --ground: #ffffff; }
   body { max-width: none; padding: 0; font-size: 13px; }
   .plate { padding: 12px; border: 1px solid var(--line); break-inside: avoid; }
-  .columns { grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr)); }
+  .plate:has(> details) { break-inside: auto; }
+  .screen-only { display: none; }
+  .columns { grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr)); }
+  .plate > .columns { column-gap: 16px; }
   dl, .lane { grid-template-columns: 140px minmax(0, 1fr); }
   .scrolling { overflow: visible; }
-  .grid td { min-width: 32px; }
+  .grid { font-size: 10px; }
+  .grid td { min-width: 32px; height: 26px; padding: 0 2px; }
+  .grid:not(.wide) thead span { display: inline-block; max-height: 140px; overflow: hidden; writing-mode: vertical-rl; rotate: 180deg; }
+  details pre { font-size: 10px; }
   .grid th { max-width: 100px; }
   .grid.wide td[class] { min-width: 56px; }
   summary { list-style: none; }

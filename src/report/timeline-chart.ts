@@ -88,9 +88,9 @@ export function timelineChart(timeline: Timeline, violation: Violation): Html {
       ${lanes.map(({ label, summary, content }) => html`<div class="lane"><p>${label} <small>${summary}</small></p><div class="track" aria-hidden="${String(summary !== '')}">${content}</div></div>`)}
       <div class="lane axis" aria-hidden="true"><p></p><div class="track">${ticks}</div></div>
     </figure>
-    ${legendOf(timeline, events)}
+    ${legendOf(timeline, events, services)}
     ${omitted.length > 0 && note(`Not drawn: ${listOf(omitted)}.`)}
-    ${folded('The timeline as text', preformatted(eventLines(timeline.faults, events, leaders, services.slice(0, maxLanes), axis).join('\n')))}`;
+    <div class="screen-only">${folded('The timeline as text', preformatted(eventLines(timeline.faults, events, leaders, services.slice(0, maxLanes), axis).join('\n')))}</div>`;
 }
 
 /** From shortly before the first fault to shortly after the violation, if the run went on. */
@@ -246,13 +246,15 @@ function leaderLane(spans: readonly Span<Leader>[], axis: Axis): Lane {
 
 type ServiceSpans = readonly [service: string, spans: readonly Span<Replicas>[]];
 
-function shortfall({ running, desired }: Replicas): number {
-  return desired === 0 ? 0 : Math.max(0, 1 - running / desired);
+/** 0 if the desired number runs, below 1 if more do, and from 1 to 2 if some are missing. */
+function deviation({ running, desired }: Replicas): number {
+  if (running === desired) return 0;
+  return running < desired ? 2 - running / desired : 1 - (desired + 1) / (running + 1);
 }
 
 function worstOf(spans: readonly Span<Replicas>[]): Replicas {
   return spans.reduce(
-    (worst, { value }) => (shortfall(value) > shortfall(worst) ? value : worst),
+    (worst, { value }) => (deviation(value) > deviation(worst) ? value : worst),
     spans.at(-1)?.value ?? { running: 0, desired: 0 },
   );
 }
@@ -260,7 +262,7 @@ function worstOf(spans: readonly Span<Replicas>[]): Replicas {
 /** The service of the property comes first, then those that lost the most. */
 function servicesOf({ replicas }: Timeline, first: string | undefined, axis: Axis): readonly ServiceSpans[] {
   const rank = ([name, spans]: ServiceSpans) =>
-    name === first ? 2 : shortfall(worstOf(sinceFirstFault(spans, axis)));
+    name === first ? 3 : deviation(worstOf(sinceFirstFault(spans, axis)));
   return Array.from(replicas, ([name, steps]): ServiceSpans => [name, spansOf(steps, axis)])
     .filter(([, spans]) => spans.some(({ value }) => value.desired + value.running > 0))
     .sort((one, other) => rank(other) - rank(one));
@@ -269,19 +271,19 @@ function servicesOf({ replicas }: Timeline, first: string | undefined, axis: Axi
 function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Axis): Lane {
   const worst = worstOf(sinceFirstFault(spans, axis));
   const draw = (span: Span<Replicas>): Html => {
-    const text = `${span.value.running}/${span.value.desired}`;
-    const missing = shortfall(span.value);
-    return missing === 0
-      ? bar('steady', span, axis, text)
-      : bar('trouble level', span, axis, text, `;--level:${percent(1 - missing)}`);
+    const { running, desired } = span.value;
+    const text = `${running}/${desired}`;
+    if (running >= desired) return bar(running > desired ? 'steady surplus' : 'steady', span, axis, text);
+    return bar('trouble level', span, axis, text, `;--level:${percent(running / desired)}`);
   };
+  const direction = worst.running < worst.desired ? 'down' : 'up';
   return {
     label: `replicas of ${service}`,
     summary:
-      shortfall(worst) === 0
-        ? 'never fewer than desired'
-        : `down to ${worst.running} of ${worst.desired} running`,
-    content: merged(spans, axis, shortfall).map(draw),
+      deviation(worst) === 0
+        ? 'always as desired'
+        : `${direction} to ${worst.running} of ${worst.desired} running`,
+    content: merged(spans, axis, deviation).map(draw),
   };
 }
 
@@ -344,11 +346,17 @@ function outageLane({ at, property }: Violation, axis: Axis): readonly Lane[] {
   ];
 }
 
-function legendOf({ requests }: Timeline, events: readonly TimelineEvent[]): Html {
+function legendOf(
+  { requests }: Timeline,
+  events: readonly TimelineEvent[],
+  services: readonly ServiceSpans[],
+): Html {
+  const hasSurplus = services.some(([, spans]) => spans.some(({ value }) => value.running > value.desired));
   const kinds = new Set(events.map(({ kind }) => kind));
   return legend([
     [swatch('steady'), 'as desired'],
     [swatch('trouble'), 'outage, or replicas missing (running/desired)'],
+    ...(hasSurplus ? [[swatch('steady surplus'), 'more replicas than desired'] as const] : []),
     ...(requests.size === 0
       ? []
       : ([

@@ -72,6 +72,24 @@ describe('a timeline', () => {
     expect(textOf(chart.markup)).toContain('did not fail in the same way');
   });
 
+  test('shows a surplus of replicas, however short', () => {
+    const steps = [1, 2, 1].map((running, i) => ({ at: second + i, value: { running, desired: 1 } }));
+    const { markup } = timelineChart(
+      {
+        start: 0,
+        end: 9 * second,
+        faults: [],
+        events: [],
+        leaders: [],
+        replicas: new Map([['db', steps]]),
+        requests: new Map(),
+      },
+      { verdict: 'violated', at: 9 * second, property: undefined },
+    );
+    expect(markup).toMatch(/"bar steady surplus"[^>]*><span>2\/1</);
+    expect(textOf(markup)).toContain('replicas of db up to 2 of 1 running');
+  });
+
   test('of a long run stays small, and hides no short loss', () => {
     const times = Array.from({ length: 20_000 }, (_, i) => i * second);
     const end = 20_000 * second;

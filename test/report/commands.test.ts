@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { checkCommand } from '../../src/cli/check.ts';
+import { HtmlFile } from '../../src/cli/html-file.ts';
 import { mergeCommand } from '../../src/cli/merge.ts';
 import { toleranceCommand, toleranceMergeCommand } from '../../src/cli/tolerance.ts';
 import { captured } from '../cli/captured.ts';
@@ -123,7 +124,12 @@ test.each([
 ])('%s that cannot run replaces the earlier report with its error', async (_, run) => {
   const { code, err, text } = await run();
   expect(code).toBe(1);
-  expect(text).toContain(`not tested Nothing was tested Error ${err.trim().split('\n')[0]}`);
+  expect(text).toContain(`not tested There is no result Why ${err.trim().split('\n')[0]}`);
+});
+
+test('a command that is killed leaves no earlier report behind', async () => {
+  const { text } = await report((flags) => HtmlFile.open(flags, ['check']).then(() => 0));
+  expect(text).toContain('not tested There is no result Why The command has not finished.');
 });
 
 test.each([
