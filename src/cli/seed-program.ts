@@ -23,7 +23,7 @@ process.on('message', (job: Job<CampaignSpec | SearchSpec>) => {
   previous = previous.then(async () => {
     const reply = await replyTo(job);
     // The parent process may be gone.
-    if (process.connected) process.send?.(reply);
+    if (process.connected) process.send?.(reply, undefined, undefined, () => {});
   });
 });
 // Ctrl-C reaches every process of a terminal. The parent ends this one after the seed in progress.

@@ -77,9 +77,12 @@ export function watchScript(
     watch(progress, () => `${location()}: stopped: this command does not finish`);
 }
 
+/** Call it when the user's code has ended. What the process computes next says nothing about that code. */
+export function stopWatching(): void {
+  Reflect.deleteProperty(globalThis, name);
+}
+
 let thread: Worker | undefined;
-/** How often the event loop has run its timers. A process that only waits for others makes progress too. */
-let turns = 0;
 
 /**
  * Replaces the previous watch. A stalled run ends the process with exit code 1.
@@ -91,7 +94,7 @@ function watch(progress: () => number, message: (stack: string | undefined) => s
   let [lastProgress, cpuAtProgress] = [Number.NaN, 0];
   Reflect.set(globalThis, name, () => {
     const { user, system } = process.cpuUsage();
-    const now = progress() + turns;
+    const now = progress();
     if (now !== lastProgress) [lastProgress, cpuAtProgress] = [now, user + system];
     if (user + system - cpuAtProgress < maxStalledSeconds * 1e6) return;
     Error.stackTraceLimit = maxFrames;
@@ -102,8 +105,6 @@ function watch(progress: () => number, message: (stack: string | undefined) => s
     closeSync(process.stderr.fd);
     process.exit(exitCodes.failed);
   });
-  if (thread !== undefined) return;
-  thread = new Worker(observer, { eval: true, execArgv: [] });
+  thread ??= new Worker(observer, { eval: true, execArgv: [] });
   thread.unref();
-  setInterval(() => turns++, interval).unref();
 }

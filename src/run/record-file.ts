@@ -8,7 +8,7 @@ import { loadScenarios } from '../io/load-scenario.ts';
 import { printError, StreamWriter } from '../io/output.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
 import { withLocation } from '../io/source-location.ts';
-import { watchScenarioFile } from '../io/watchdog.ts';
+import { stopWatching, watchScenarioFile } from '../io/watchdog.ts';
 import type { Outcome } from '../lab/scenario.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { planText } from '../session/plan/read.ts';
@@ -43,6 +43,8 @@ export async function recordFile(file: string): Promise<RecordedFile> {
   } catch (error) {
     const message = messageOf(error);
     throw new ScenarioFailure(message.startsWith(`${file}:`) ? message : `${file}: ${message}`);
+  } finally {
+    stopWatching();
   }
 }
 

@@ -10,16 +10,17 @@ import { readFolder } from '../io/folder.ts';
 import { loadScenarios } from '../io/load-scenario.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
 import { withLocation } from '../io/source-location.ts';
-import { watchScenarioFile, watchScript } from '../io/watchdog.ts';
+import { stopWatching, watchScenarioFile, watchScript } from '../io/watchdog.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { embeddedPlan } from '../session/export/embedded.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { isPlan, readPlan } from '../session/plan/read.ts';
 import { openSession } from '../session/saved-session.ts';
+import type { Session } from '../session/session.ts';
 import { planWorkload, sessionWorkload } from './plan-workload.ts';
 import { scenarioWorkload } from './scenario-workload.ts';
 import { scriptWorkload } from './script-workload.ts';
-import type { Workload } from './workload.ts';
+import type { Workload, WorkloadFailure } from './workload.ts';
 import { WorkloadFiles } from './workload-files.ts';
 
 /** `file` is the path as the user gave it. A scenario is named by its hash: its code is never copied. */
@@ -61,11 +62,9 @@ export function filesBeside(file: string): WorkloadFiles {
 export function workloadOf(spec: WorkloadSpec, { fill }: WorkloadFiles, watchdog = false): Workload {
   switch (spec.kind) {
     case 'script':
-      return scriptWorkload(
-        spec,
-        fill,
-        watchdog ? (progress) => watchScript(spec.text, progress) : undefined,
-      );
+      return watchdog
+        ? watched(scriptWorkload(spec, fill, (progress) => watchScript(spec.text, progress)))
+        : scriptWorkload(spec, fill);
     case 'plan':
       // Only a recording has an end time.
       return {
@@ -80,18 +79,26 @@ export function workloadOf(spec: WorkloadSpec, { fill }: WorkloadFiles, watchdog
 }
 
 function loadScenario(file: string, watchdog: boolean): Workload {
-  const watch = watchdog ? watchScenarioFile(file) : undefined;
+  if (watchdog) watchScenarioFile(file);
   const [scenario, ...others] = loadScenarios(file);
+  stopWatching();
   if (scenario === undefined || others.length > 0)
     throw new ScenarioFailure(
       `${file}: it has ${others.length + 1} scenarios: use a file that exports only one`,
     );
   const workload = scenarioWorkload(scenario, (stack) => withLocation(file, stack));
+  return watchdog ? watched(workload, ({ swarm }) => watchScenarioFile(file)(swarm.world)) : workload;
+}
+
+/** The watchdog is on only while the workload runs, and not between the runs of a campaign. */
+function watched(workload: Workload, watch?: (session: Session) => void): Workload {
   return {
     ...workload,
     start: (session, io) => {
-      watch?.(session.swarm.world);
-      return workload.start(session, io);
+      watch?.(session);
+      const execution = workload.start(session, io);
+      const run = async (): Promise<WorkloadFailure | undefined> => await execution.run();
+      return { location: () => execution.location(), run: () => run().finally(stopWatching) };
     },
   };
 }

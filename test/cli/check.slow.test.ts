@@ -69,7 +69,7 @@ test('the help has a section for each kind of check, and hides the old flag name
       [section.split('\n')[0], ...(section.match(/(?<=^ {2}(?:-h, )?)--[\w-]+/gm) ?? [])].join(' '),
     );
   expect(sections).toEqual([
-    'Options: --property --json --junit --help',
+    'Options: --property --json --junit --html --help',
     'Stack file options: --name --env-file --survive --swarm --show --fixed --diff --markdown',
     'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --by --invariants --workers --shard --queue',
   ]);
