@@ -93,6 +93,18 @@ run_property_test() {
   exits_with 1 $replay 2>&1 | grep 'the property "web.running >= 3" is violated'
 }
 
+# Needs vitest, fast-check, dockerode and the types of dockerode and Node.js in the project.
+run_server_example() {
+  local tsc=("$checkout/node_modules/.bin/tsc" --noEmit --strict --target es2023 --module nodenext)
+  cp "$checkout/test/server/example.test.ts" server.test.mts
+  "${tsc[@]}" --types node --skipLibCheck server.test.mts
+  # The declarations need no other types.
+  echo "import { startSwarm } from 'swarmlab/server'; await using swarm = await startSwarm(); swarm.host();" >bare.mts
+  "${tsc[@]}" --types '' bare.mts
+  node_modules/.bin/vitest run --silent --reporter=tap-flat server.test.mts
+  rm server.test.mts
+}
+
 # Needs bullmq and ioredis in the project.
 run_queue() {
   local port redis

@@ -35,6 +35,8 @@ step_programs() {
   local missing=() as_root=() program
   # Docker's library for Python is a client that a test talks to the server with.
   /usr/bin/python3 -c 'import docker' 2>/dev/null || missing+=(python3-docker)
+  # Runs the documented fixture, in any Python that has that library too.
+  /usr/bin/python3 -c 'import pytest' 2>/dev/null || python3 -c 'import docker, pytest' 2>/dev/null || missing+=(python3-pytest)
   # Makes the pseudo-terminals in which tests type at the shell.
   command -v script >/dev/null || missing+=(bsdutils)
   command -v column >/dev/null || missing+=(bsdextrautils)

@@ -50,6 +50,10 @@ test("the README's property test is the example that runs", () => {
   expect(blocks('README.md', 'ts')).toContain(read('test/testing/example.slow.test.ts'));
 });
 
+test('the example of docs/server.md is the one that runs', () => {
+  expect(blocks('docs/server.md', 'ts')[0]).toBe(read('test/server/example.test.ts'));
+});
+
 test("the README's stack file has the finding that it quotes", () => {
   const [, finding = 'no quote'] = /Here it reports\s+`(.*?)`/.exec(read('README.md')) ?? [];
   const { status, stdout } = swarmlab('check', 'shop.yml', blocks('README.md', 'yaml')[0]);

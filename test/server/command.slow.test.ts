@@ -1,0 +1,90 @@
+// `swarmlab serve` as a test double for other languages.
+
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import process from 'node:process';
+import { createInterface } from 'node:readline';
+import { startSwarm } from 'swarmlab/server';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { cli } from '../built.ts';
+import { isInstalled } from '../installed.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('it prints its addresses, runs lines in held time, and ends with the verdicts', async () => {
+  const saved = join(folder, 'saved.json');
+  const flags = [
+    '--port',
+    '0',
+    '--speed',
+    '0',
+    '--json',
+    '--managers',
+    '1',
+    '--workers',
+    '1',
+    '--save',
+    saved,
+  ];
+  const server = spawn(process.execPath, [cli, 'serve', ...flags, '--property', 'web.running >= 2']);
+  onTestFinished(() => void server.kill());
+  const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
+  const { url, machines } = JSON.parse((await lines.next()).value);
+  const get = async (address: string) =>
+    JSON.parse(await (await fetch(address.replace(/^tcp/, 'http'))).text());
+  const post = async (path: string, body: string) =>
+    (await fetch(url + path, { method: 'POST', body })).text();
+  expect((await get(`${machines.worker1}/info`)).Name).toBe('worker1');
+  expect((await get(`${url}/worker1/info`)).Name).toBe('worker1');
+  expect(await get(`${url}/lab/hosts`)).toEqual(machines);
+  const line =
+    "docker service create --name web --replicas 2 nginx; lab property 'eventually web.running = 2'";
+  expect(JSON.parse(await post('/lab/shell', line)).exitCode).toBe(0);
+  await post('/lab/command', 'crash worker1');
+  const before = Date.parse((await get(`${url}/info`)).SystemTime);
+  await post('/lab/command', 'wait 10m');
+  expect(Date.parse((await get(`${url}/info`)).SystemTime) - before).toBe(600_000);
+  const exit = once(server, 'exit');
+  server.kill('SIGTERM');
+  const end = JSON.parse((await lines.next()).value);
+  expect(end).toMatchObject({
+    passed: false,
+    verdicts: [
+      { property: 'web.running >= 2', verdict: 'violated' },
+      { property: 'eventually web.running = 2', verdict: 'held' },
+    ],
+  });
+  expect(await exit).toEqual([1, null]);
+  // The verdict of `eventually` has repaired worker1, but only after the session was saved.
+  await using resumed = await startSwarm({ state: readFileSync(saved, 'utf8') });
+  expect(resumed.digest).toBe(end.digest);
+});
+
+const python = ['/usr/bin/python3', 'python3'].find(
+  (each) => spawnSync(each, ['-c', 'import docker, pytest']).status === 0,
+);
+
+test.skipIf(!isInstalled('python3-pytest', python !== undefined))(
+  'the pytest fixture of the docs passes a test, and fails one whose property is violated',
+  () => {
+    const blocks = readFileSync('docs/server.md', 'utf8').matchAll(/^```python\n(.*?)^```$/gms);
+    const [fixture = '', example = ''] = [...blocks].map(([, code]) => code);
+    mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true });
+    const program = `#!/bin/sh\nexec '${process.execPath}' '${cli}' "$@"\n`;
+    writeFileSync(join(folder, 'node_modules/.bin/swarmlab'), program, { mode: 0o755 });
+    writeFileSync(join(folder, 'conftest.py'), fixture);
+    writeFileSync(join(folder, 'test_holds.py'), example);
+    writeFileSync(join(folder, 'test_violated.py'), example.replace('>= 2', '>= 6'));
+    const { stdout } = spawnSync(python ?? '', ['-m', 'pytest', '-q'], {
+      cwd: folder,
+      encoding: 'utf8',
+      env: { ...process.env, PYTEST_DISABLE_PLUGIN_AUTOLOAD: '1' },
+    });
+    expect(stdout).toMatch(/^ERROR test_violated\.py.*\n2 passed, 1 error/m);
+    expect(stdout).toContain('the property "web.running >= 6" is violated');
+  },
+);
