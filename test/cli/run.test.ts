@@ -141,7 +141,7 @@ describe.concurrent('swarmlab run', () => {
     expect(Number(failed)).toBeGreaterThan(0);
     const [first = '', replay = ''] = err.split('\n');
     const [, seed] = /seed (\d+): /.exec(first) ?? [];
-    expect(replay).toBe(`  replay: swarmlab run ${file} --seed ${seed}`);
+    expect(replay).toBe(`  replay: swarmlab run '${file}' --seed ${seed}`);
     const json = JSON.parse((await swarmlab('run', file, '--json', '--seeds', '1..8')).out);
     expect(json).toMatchObject({ file, seeds: 8, runs: 8, passed: Number(passed) });
     expect(json.failed).toHaveLength(Number(failed));
