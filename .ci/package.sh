@@ -96,7 +96,7 @@ run_property_test() {
 # Needs vitest, fast-check, dockerode and the types of dockerode and Node.js in the project.
 run_server_example() {
   local tsc=("$checkout/node_modules/.bin/tsc" --noEmit --strict --target es2023 --module nodenext)
-  cp "$checkout/test/server/example.test.ts" server.test.mts
+  cp "$checkout/test/server/example.slow.test.ts" server.test.mts
   "${tsc[@]}" --types node --skipLibCheck server.test.mts
   # The declarations need no other types.
   echo "import { startSwarm } from 'swarmlab/server'; await using swarm = await startSwarm(); swarm.host();" >bare.mts

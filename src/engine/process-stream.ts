@@ -3,6 +3,7 @@
 
 import type { Container } from '../agent/container.ts';
 import { awaitsInput, type Input } from '../container/sessions.ts';
+import { mainSession } from '../container/system.ts';
 import type { LogStream } from '../model/messages.ts';
 import type { Fiber } from './fiber.ts';
 import { concat, frame } from './frames.ts';
@@ -97,8 +98,10 @@ export class ProcessStream implements Stream {
   }
 
   isPassive(): boolean {
-    const { followsLog, streams, container } = this.#attachment;
-    return (followsLog && (!streams.stdin || container.phase !== 'running')) || this.#isAwaited();
+    const { session, streams, container } = this.#attachment;
+    return (
+      (session === mainSession && (!streams.stdin || container.phase !== 'running')) || this.#isAwaited()
+    );
   }
 
   #hasNewLines(): boolean {

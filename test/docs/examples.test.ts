@@ -51,7 +51,7 @@ test("the README's property test is the example that runs", () => {
 });
 
 test('the example of docs/server.md is the one that runs', () => {
-  expect(blocks('docs/server.md', 'ts')[0]).toBe(read('test/server/example.test.ts'));
+  expect(blocks('docs/server.md', 'ts')[0]).toBe(read('test/server/example.slow.test.ts'));
 });
 
 test("the README's stack file has the finding that it quotes", () => {

@@ -138,15 +138,18 @@ describe('held time', () => {
     expect(await text(await docker.pull('alpine'))).toContain('Downloaded newer image');
     const container = await docker.createContainer({
       Image: 'alpine',
-      Cmd: ['sh', '-c', 'sleep 30; exit 7'],
+      Cmd: ['sh', '-c', 'sleep 30; echo done; exit 7'],
     });
     const before = swarm.now();
+    const output = text(await container.attach({ stream: true, stdout: true, hijack: true }));
     const exit = container.wait({ condition: 'next-exit' });
     await vi.waitUntil(() => swarm.requests.at(-1)?.path.includes('/wait'), { timeout: 60_000 });
     await docker.ping();
     expect(swarm.now()).toBe(before);
     await container.start();
     expect(await exit).toEqual({ StatusCode: 7 });
+    expect(await output).toContain('done');
+    expect(Math.floor((swarm.now() - before) / 10_000)).toBe(3);
   });
 
   test('drops a request that nothing answers', async () => {
