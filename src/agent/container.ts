@@ -32,7 +32,10 @@ export interface ContainerFile {
   readonly gid?: number;
 }
 
-/** The files that commands have written: by `/` or the target of a cluster volume, then by relative path. */
+/**
+ * The files that commands have written: by `/` or the target of a cluster volume, then by relative path. The key
+ * `attributes` holds `Layout.attributes`.
+ */
 export type Layer = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /** Plain data. */
@@ -43,7 +46,7 @@ export interface Container extends ContainerRun {
   readonly taskId: string;
   /** 64 hexadecimal digits. */
   readonly id: string;
-  readonly config: ContainerConfig;
+  config: ContainerConfig;
   /** By this host's clock. */
   readonly createdAt: number;
   /** The ID of the image that it was created from. */

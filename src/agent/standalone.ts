@@ -18,6 +18,9 @@ import { createAnonymousVolumes } from './mounts.ts';
 import { adoptContainer } from './program.ts';
 import { type AgentState, addContainer } from './state.ts';
 
+/** What `docker rename` and `docker update` can change. */
+export type ContainerChange = Partial<Pick<ContainerConfig, 'name' | 'restart' | 'request'>>;
+
 /**
  * Creates a container. The caller has checked its image and that its name is free, and created its named volumes.
  * @returns the container, or why one of its anonymous volumes cannot be created

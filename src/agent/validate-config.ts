@@ -4,16 +4,14 @@ import { ParseFailure } from '../model/failure.ts';
 import { parseSignal } from '../model/signal.ts';
 import type { ContainerConfig } from './config.ts';
 
-const minMemoryBytes = 6 * 1024 * 1024;
+export const minMemoryBytes = 6 * 1024 * 1024;
 
-/**
- * Why the daemon does not create a container; undefined if it does.
- * @param memoryBytes the memory limit; 0 for none
- */
-export function configError(
-  { workingDir, stopSignal, env }: Pick<ContainerConfig, 'workingDir' | 'stopSignal' | 'env'>,
-  memoryBytes: number,
-): string | undefined {
+/** Why the daemon does not create a container; undefined if it does. */
+export function configError({
+  workingDir,
+  stopSignal,
+  env,
+}: Pick<ContainerConfig, 'workingDir' | 'stopSignal' | 'env'>): string | undefined {
   if (workingDir !== '' && !workingDir.startsWith('/')) {
     return `the working directory '${workingDir}' is invalid, it needs to be an absolute path`;
   }
@@ -24,7 +22,11 @@ export function configError(
     throw error;
   }
   const nameless = env.find((entry) => entry === '' || entry.startsWith('='));
-  if (nameless !== undefined) return `invalid environment variable: ${nameless}`;
+  return nameless === undefined ? undefined : `invalid environment variable: ${nameless}`;
+}
+
+/** @param memoryBytes 0 for no limit */
+export function memoryLimitError(memoryBytes: number): string | undefined {
   return memoryBytes !== 0 && memoryBytes < minMemoryBytes
     ? 'Minimum memory limit allowed is 6MB'
     : undefined;

@@ -2,6 +2,7 @@
 // and a simulated hang.
 
 import { type AgentState, withContainer } from '../agent/agent.ts';
+import { copyFiles } from '../agent/archive.ts';
 import { applyAttachReply, connectNetworks, findRequester, release } from '../agent/attachments.ts';
 import { writeInput } from '../agent/commands/run.ts';
 import { startExec } from '../agent/commands/start.ts';
@@ -24,6 +25,7 @@ import {
   wakeCommands,
 } from '../agent/program.ts';
 import { createStandalone } from '../agent/standalone.ts';
+import { wakeAll } from '../container/system.ts';
 import type { ControlReply } from '../model/calls.ts';
 import { killSignal } from '../model/signal.ts';
 import type { Mount } from '../model/spec.ts';
@@ -38,12 +40,7 @@ export function handleCreateContainer(
   memory: NodeMemory,
   { command, config }: Extract<NodeCommand, { readonly kind: 'node.create-container' }>,
 ): void {
-  const other = [...memory.daemon.containers.values()].find((each) => each.config.name === config.name);
-  if (other !== undefined) {
-    const message = `Conflict. The container name "/${config.name}" is already in use by container "${other.id}". You have to remove (or rename) that container to be able to reuse that name.`;
-    answerError(context, command, { code: 'AlreadyExists', message });
-    return;
-  }
+  if (rejectTakenName(context, memory, command, config.name)) return;
   withDaemon(context, nodeConfig, memory, (agentContext, daemon) => {
     const message =
       missingSourceError(
@@ -60,6 +57,55 @@ export function handleCreateContainer(
       answerError(context, command, { code: 'InvalidArgument', message: created });
     else context.note({ kind: 'answer', command, created: created.id });
   });
+}
+
+/** @returns whether a container has the name, in which case the command has been answered */
+function rejectTakenName(
+  context: NodeContext,
+  { daemon }: NodeMemory,
+  command: number,
+  name: string | undefined,
+): boolean {
+  const other = [...daemon.containers.values()].find((each) => each.config.name === name);
+  if (other === undefined) return false;
+  const message = `Conflict. The container name "/${name}" is already in use by container "${other.id}". You have to remove (or rename) that container to be able to reuse that name.`;
+  answerError(context, command, { code: 'AlreadyExists', message });
+  return true;
+}
+
+/** Handles the commands for a container that have an answer. */
+export function answerForContainer(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  body: Extract<NodeCommand, { readonly kind: 'node.change-container' | 'node.copy' }>,
+): void {
+  const { command, taskId } = body;
+  if (!memory.daemon.containers.has(taskId)) {
+    answerError(context, command, { code: 'NotFound', message: `No such container: ${taskId}` });
+    return;
+  }
+  if (body.kind === 'node.change-container' && rejectTakenName(context, memory, command, body.change.name))
+    return;
+  withDaemon(context, config, memory, (agentContext, daemon) =>
+    withContainer(agentContext, daemon, taskId, (container) => {
+      if (body.kind === 'node.copy') {
+        context.note({ kind: 'answer', command, ...copyFiles(agentContext, container, body.request) });
+        // A process may be waiting for the file.
+        if (
+          body.request.kind === 'extract' &&
+          container.phase === 'running' &&
+          container.commands !== undefined
+        ) {
+          wakeAll(container.commands.table);
+          wakeCommands(agentContext, container);
+        }
+        return;
+      }
+      container.config = { ...container.config, ...body.change };
+      context.note({ kind: 'answer', command, done: 'changed' });
+    }),
+  );
 }
 
 /** `--volume /host:/path` creates its source; `--mount` does not. */

@@ -20,7 +20,12 @@ import { ticksToElection } from '../raft/index.ts';
 import { unreachable } from '../sim/assert.ts';
 import { advertisedAddress } from './address.ts';
 import { checkExpiry } from './certificate.ts';
-import { attachmentAnswered, handleContainer, handleCreateContainer } from './containers.ts';
+import {
+  answerForContainer,
+  attachmentAnswered,
+  handleContainer,
+  handleCreateContainer,
+} from './containers.ts';
 import { imageLookedUp, lookUpImage, lookUpTimedOut } from './distribution.ts';
 import {
   answerError,
@@ -384,6 +389,10 @@ function handleCommand(
       return;
     case 'node.create-container':
       handleCreateContainer(context, config, memory, command);
+      return;
+    case 'node.change-container':
+    case 'node.copy':
+      answerForContainer(context, config, memory, command);
       return;
     case 'node.start-container':
     case 'node.pause-container':

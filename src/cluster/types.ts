@@ -1,11 +1,13 @@
 // The types of a swarm's world: its hosts' config, volatile state, messages, disk records and notes.
 
 import type { AgentNote, AgentRecord, AgentState, AgentTimer } from '../agent/agent.ts';
+import type { CopiedEntry, CopyRequest } from '../agent/archive.ts';
 import type { ExecSpec } from '../agent/commands/state.ts';
 import type { ContainerConfig, ContainerNetwork } from '../agent/config.ts';
 import type { KeptContainer } from '../agent/container.ts';
 import type { LocalImages } from '../agent/local-images.ts';
 import type { RegistryState, RegistryTimer } from '../agent/registry.ts';
+import type { ContainerChange } from '../agent/standalone.ts';
 import type { Input } from '../container/sessions.ts';
 import type { ManagerBody, ManagerNote } from '../manager/context.ts';
 import type { ManagerRecord, PeerMessage } from '../manager/peer.ts';
@@ -269,6 +271,20 @@ export type NodeCommand =
   | { readonly kind: 'node.stop-daemon'; readonly restart: boolean }
   /** `docker create`. */
   | { readonly kind: 'node.create-container'; readonly command: number; readonly config: ContainerConfig }
+  /** `docker rename` and `docker update`. `taskId` is as in `ContainerCommand`. */
+  | {
+      readonly kind: 'node.change-container';
+      readonly command: number;
+      readonly taskId: string;
+      readonly change: ContainerChange;
+    }
+  /** `docker cp`. */
+  | {
+      readonly kind: 'node.copy';
+      readonly command: number;
+      readonly taskId: string;
+      readonly request: CopyRequest;
+    }
   | ContainerCommand;
 
 /** A command for one container. `taskId` is its key: its task's ID, or its own ID if it is standalone. */
@@ -324,7 +340,9 @@ export type NodeTimer =
 export type NodeAnswer =
   | { readonly kind: 'answer'; readonly command: number; readonly reply: ControlReply }
   | { readonly kind: 'answer'; readonly command: number; readonly joined: Identity }
-  | { readonly kind: 'answer'; readonly command: number; readonly done: 'left' | 'unlocked' }
+  | { readonly kind: 'answer'; readonly command: number; readonly done: 'left' | 'unlocked' | 'changed' }
+  /** The files that were copied out of a container. */
+  | { readonly kind: 'answer'; readonly command: number; readonly entries: readonly CopiedEntry[] }
   /** The ID of a container that was created. */
   | { readonly kind: 'answer'; readonly command: number; readonly created: string }
   /** What the registry knows of an image; an empty list of platforms means all. */

@@ -46,6 +46,8 @@ export interface Layout {
   readonly lacks: 'nothing' | 'paths' | 'programs';
   /** The container's own layer, mounted at `/`. */
   readonly root: Pick<Mount, 'store' | 'readOnly'>;
+  /** `MODE UID GID` of the files that were copied in, by absolute path. Any other file is root's, with mode 644. */
+  readonly attributes: Store;
   readonly mounts: readonly Mount[];
   readonly fixed: readonly FixedFile[];
   /** The content of a file that the daemon writes at the start, such as `/etc/hosts`. */
@@ -97,7 +99,10 @@ export class FileSystem {
     if (fixed !== undefined) return { ...fixed, kind: 'file' };
     const [{ store }, key] = this.#locate(path);
     const content = path === '/dev/null' ? '' : (store.get(key) ?? this.layout.generated(path));
-    if (content !== undefined) return { kind: 'file', content, mode: 0o644, uid: 0, gid: 0 };
+    if (content !== undefined) {
+      const [mode = 0o644, uid = 0, gid = 0] = this.layout.attributes.get(path)?.split(' ').map(Number) ?? [];
+      return { kind: 'file', content, mode, uid, gid };
+    }
     return this.#pathsBelow(path).length > 0 ? folder : undefined;
   }
 
@@ -127,6 +132,10 @@ export class FileSystem {
     store.set(key, text);
   }
 
+  setAttributes(path: string, { mode, uid, gid }: Attributes): void {
+    this.layout.attributes.set(path, `${mode} ${uid} ${gid}`);
+  }
+
   /** @throws FileError */
   makeFolder(path: string, user: User): void {
     if (this.findKnown(path) !== undefined) throw new FileError('File exists');
@@ -136,12 +145,13 @@ export class FileSystem {
 
   /** Removes a file, or a folder with its content. @throws FileError */
   remove(path: string, user: User): void {
-    const { fixed, mounts, image } = this.layout;
+    const { fixed, mounts, image, attributes } = this.layout;
     const mounted = [...fixed.map((file) => file.path), ...mounts.map(({ target }) => target)];
     if (mounted.some((other) => isWithin(other, path))) throw new FileError('Device or resource busy');
     if (imageFolders(image).includes(path)) throw new NotSimulated(`the removal of the image's ${path}`);
     const [store, key] = this.#change(path, user);
     for (const other of [...store.keys()]) if (isWithin(other, key)) store.delete(other);
+    for (const other of [...attributes.keys()]) if (isWithin(other, path)) attributes.delete(other);
     // The folder stays, although no key may imply it any more.
     if (this.findKnown(parentOf(path)) === undefined) store.set(key.replace(/[^/]*$/, ''), '');
   }
@@ -221,6 +231,6 @@ function asFolder(path: string): string {
   return path === '/' ? path : `${path}/`;
 }
 
-function isWithin(path: string, folderPath: string): boolean {
+export function isWithin(path: string, folderPath: string): boolean {
   return path === folderPath || path.startsWith(asFolder(folderPath));
 }

@@ -115,6 +115,7 @@ function start(system: System, argv: readonly string[], caller: string): Step {
     else system.warn(`${caller}: ${command}: ${isMissing ? 'not found' : permissionDenied}`);
     return isMissing ? 127 : 126;
   }
+  system.proc.argv = argv;
   if (shells.includes(found.name)) return startShell(system, argv);
   const tool = tools.get(found.name);
   if (tool === undefined) throw new NotSimulated(`the program ${command}`);

@@ -105,6 +105,7 @@ export function startSession(
     parent: 0,
     session,
     user,
+    argv,
     env,
     cwd: absolute(workingDir, '/'),
     streams: {

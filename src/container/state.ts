@@ -56,6 +56,8 @@ export interface Process {
   readonly parent: number;
   readonly session: string;
   readonly user: User;
+  /** Its command line, as `ps` shows it. */
+  argv: readonly string[];
   /** The exported variables. */
   readonly env: Map<string, string>;
   cwd: string;

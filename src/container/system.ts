@@ -107,8 +107,8 @@ export class System {
     if (table.processes.size >= maxProcesses) throw new NotSimulated(`more than ${maxProcesses} processes`);
     table.lastPid += 1;
     const pid = table.lastPid;
-    const { session, user, cwd } = proc;
-    const child = { pid, parent: proc.pid, session, user, env, cwd, streams, program };
+    const { session, user, argv, cwd } = proc;
+    const child = { pid, parent: proc.pid, session, user, argv, env, cwd, streams, program };
     table.processes.set(pid, { ...child, waiting: undefined, children: new Map() });
     proc.children.set(pid, undefined);
     return pid;

@@ -1,9 +1,11 @@
 // Engine API client: negotiates the API version, sends requests and turns error responses into DaemonErrors.
 
 import type { Fiber } from '../engine/fiber.ts';
+import { concat } from '../engine/frames.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
 import { encodeJson, readJson } from '../engine/json.ts';
 import { escapeQuery } from '../engine/query.ts';
+import { textOfBytes } from '../model/bytes.ts';
 import type { Address } from './address.ts';
 import { type DaemonFeatures, isOlder } from './daemon-features.ts';
 import { CommandFailure, DaemonError, NotFoundError } from './failure.ts';
@@ -29,12 +31,21 @@ export interface Query {
   readonly [name: string]: string | undefined;
 }
 
+/** A request body that is sent as it is. */
+export class RawBody {
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
 export interface ApiRequest {
-  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
   /** Without version and query, not encoded: `/nodes/node1`. */
   readonly path: string;
   readonly query?: Query;
-  /** Sent as JSON. */
+  /** Sent as JSON, unless it is a `RawBody`. */
   readonly body?: unknown;
   readonly headers?: ReadonlyMap<string, string>;
 }
@@ -160,12 +171,11 @@ function jsonFailure(text: string): string {
 /** Reads a whole response body, including a streamed one. */
 export function* readBodyText({ body }: Response): Fiber<string> {
   if (typeof body === 'string') return body;
-  const decoder = new TextDecoder();
-  let text = '';
+  const chunks: Uint8Array[] = [];
   for (;;) {
     const chunk = yield* readChunk(body);
-    if (chunk === undefined) return text + decoder.decode();
-    text += decoder.decode(chunk, { stream: true });
+    if (chunk === undefined) return textOfBytes(concat(chunks));
+    chunks.push(chunk);
   }
 }
 
@@ -188,8 +198,10 @@ function* transmit(
 ): Fiber<Response> {
   if (failure !== undefined) throw new CommandFailure(failure);
   const headers = new Map([['user-agent', 'Docker-Client/28.2.2 (linux)'], ...extraHeaders]);
-  if (body !== undefined) headers.set('content-type', 'application/json');
-  const request: Request = { method, target, headers, body: body === undefined ? '' : encodeJson(body) };
+  if (body !== undefined)
+    headers.set('content-type', body instanceof RawBody ? 'text/plain' : 'application/json');
+  const text = body instanceof RawBody ? body.text : body === undefined ? '' : encodeJson(body);
+  const request: Request = { method, target, headers, body: text };
   try {
     if (endpoint !== undefined) return yield* endpoint.request(request);
   } catch (error) {

@@ -95,6 +95,7 @@ export const int: FlagType = {
   check: (given) => readInteger(given, 'ParseInt', -(2n ** 63n), 2n ** 63n),
 };
 export const uint: FlagType = unsigned('uint', 64n);
+export const uint16: FlagType = unsigned('uint16', 16n);
 export const uint32: FlagType = unsigned('uint32', 32n);
 
 function unsigned(name: string, bits: bigint): FlagType {

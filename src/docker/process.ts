@@ -3,6 +3,7 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { Endpoint } from '../engine/http.ts';
+import type { TarMember } from '../text/tar-format.ts';
 
 export interface DockerHost {
   /** The default engine, used unless a flag, the environment or a context selects another. */
@@ -28,6 +29,8 @@ export interface DockerHost {
   readonly readFile: (path: string) => string;
   /** The entries of a folder, sorted by name; undefined if it is none. Absent if the host has no folders. */
   readonly listFolder?: (path: string) => readonly FolderEntry[] | undefined;
+  /** Absent if the host has no folders. */
+  readonly trees?: FileTrees;
   readonly env: ReadonlyMap<string, string>;
   /** An absolute path. */
   readonly cwd: string;
@@ -52,6 +55,15 @@ export interface InputStream {
    * undefined for Ctrl-C, which also sets `interrupted`.
    */
   readonly read: () => Fiber<string | undefined>;
+}
+
+/** Whole folders, for `docker cp`. Paths are absolute, and every method may throw `FileError`. */
+export interface FileTrees {
+  /** Follows symbolic links. Undefined if nothing is there. */
+  readonly kindOf: (path: string) => TarMember['kind'] | undefined;
+  /** What is at and below a path, as an archive whose first member is called `name`. */
+  readonly read: (path: string, name: string, followsLink: boolean) => readonly TarMember[];
+  readonly put: (path: string, member: TarMember) => void;
 }
 
 export interface FolderEntry {

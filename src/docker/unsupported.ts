@@ -29,13 +29,9 @@ export const unsupportedContainerCommands: readonly Command[] = [
     'attach',
     'Attach local standard input, output, and error streams to a running container',
   ),
-  unsupportedCommand('cp', 'Copy files/folders between a container and the local filesystem'),
   unsupportedCommand('diff', "Inspect changes to files or directories on a container's filesystem"),
   unsupportedCommand('export', "Export a container's filesystem as a tar archive"),
-  unsupportedCommand('rename', 'Rename a container'),
   unsupportedCommand('stats', 'Display a live stream of container(s) resource usage statistics'),
-  unsupportedCommand('top', 'Display the running processes of a container'),
-  unsupportedCommand('update', 'Update configuration of one or more containers'),
 ];
 
 /** Unsupported subcommands of both `docker` and `docker image`. */

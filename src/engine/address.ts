@@ -36,7 +36,9 @@ export function sanitizeAddress(what: string, address: string): string {
 export function checkListenAddress(address: string, own: string): void {
   const host = hostOf(address);
   if (host === undefined) throw invalid(`could not parse listen address ${address}`);
-  if (interfaceAddress(host, own) !== undefined) return;
+  // A socket on the IPv6 wildcard also accepts IPv4.
+  if (host === '[::]' || interfaceAddress(host, own) !== undefined) return;
+  rejectIpv6(host);
   if (parseIp(host) === undefined) {
     throw invalid('listen address must be an IP address or network interface (with optional port number)');
   }
@@ -54,6 +56,7 @@ export function checkListenAddress(address: string, own: string): void {
 export function advertisedAddress(address: string, listen: string, own: string): string | undefined {
   const host = address === '' ? own : (hostOf(address) ?? address);
   const ip = interfaceAddress(host, own) ?? host;
+  if (parseIp(ip) === undefined) for (const each of [host, address]) rejectIpv6(each);
   if (parseIp(ip) === undefined || ip === '0.0.0.0') {
     throw invalid(
       'advertise address must be a non-zero IP address or network interface (with optional port number)',
@@ -70,6 +73,12 @@ export function checkDataPathAddress(address: string, own: string): void {
   throw invalid(
     'data path address must be a non-zero IP address or network interface (without a port number)',
   );
+}
+
+/** @throws RequestFailure 501 for an IPv6 address, with or without brackets */
+export function rejectIpv6(host: string): void {
+  if (host.includes(':') && parseIp(host.replace(/^\[(.*)\]$/, '$1')) !== undefined)
+    throw new RequestFailure(501, `IPv6 is not simulated: use an IPv4 address in place of ${host}`);
 }
 
 /** The host of `host:port`; undefined when there is no port. */

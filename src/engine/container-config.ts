@@ -8,14 +8,14 @@ import type {
   PortBinding,
 } from '../agent/config.ts';
 import { argvOf } from '../agent/container.ts';
-import { configError } from '../agent/validate-config.ts';
+import { configError, memoryLimitError, minMemoryBytes } from '../agent/validate-config.ts';
 import { firstAddress } from '../cluster/local-networks.ts';
 import { defaultStopGracePeriod } from '../model/defaults.ts';
 import { second } from '../model/duration.ts';
 import type { ImageConfig } from '../model/image-config.ts';
 import { parseIp } from '../model/ip.ts';
 import { quote } from '../model/quote.ts';
-import { hostConfig } from './api/host-config.ts';
+import { type ContainerUpdateRequest, hostConfig } from './api/host-config.ts';
 import type * as api from './api.ts';
 import { mountsOfRequest } from './container-mounts.ts';
 import { type CreateRequest, requestedNetworkMode, storeRequest } from './container-request.ts';
@@ -70,7 +70,7 @@ export function toContainerConfig(
     autoRemove: host.AutoRemove,
     request: storeRequest(request),
   };
-  const error = configError(config, numberOf(host.Memory)) ?? machineError(engine, host);
+  const error = configError(config) ?? limitsError(engine, host) ?? machineError(engine, host);
   if (error !== undefined) throw invalid(error);
   const isCommandKnown = image.commandKnown || config.entrypoint.length > 0;
   if (isCommandKnown && argvOf({ config, image }).length === 0) throw invalid('no command specified');
@@ -124,16 +124,54 @@ function checkHealthCheck(check: api.HealthConfig | undefined): void {
   if (numberOf(check?.Retries ?? 0) < 0) throw invalid('Retries in Healthcheck cannot be negative');
 }
 
+/** Why the daemon rejects these limits (moby: daemon/daemon_unix.go, verifyPlatformContainerResources). */
+export function limitsError(engine: Engine, limits: ContainerUpdateRequest): string | undefined {
+  const { Memory, MemorySwap, MemoryReservation, NanoCpus, CpuPeriod, CpuQuota, BlkioWeight } = limits;
+  const { nanoCpus } = configOf(engine).description.resources;
+  const cpus = Math.floor(nanoCpus / 1e9);
+  const checks: readonly (readonly [isViolated: boolean, message: string])[] = [
+    [
+      Memory > 0 && MemorySwap > 0 && MemorySwap < Memory,
+      'Minimum memoryswap limit should be larger than memory limit, see usage',
+    ],
+    [
+      MemoryReservation > 0 && MemoryReservation < minMemoryBytes,
+      'Minimum memory reservation allowed is 6MB',
+    ],
+    [
+      Memory > 0 && Memory < MemoryReservation,
+      'Minimum memory limit can not be less than memory reservation limit, see usage',
+    ],
+    [NanoCpus > 0 && CpuPeriod > 0, 'Conflicting options: Nano CPUs and CPU Period cannot both be set'],
+    [NanoCpus > 0 && CpuQuota > 0, 'Conflicting options: Nano CPUs and CPU Quota cannot both be set'],
+    [
+      NanoCpus < 0 || NanoCpus > nanoCpus,
+      `range of CPUs is from 0.01 to ${cpus}.00, as there are only ${cpus} CPUs available`,
+    ],
+    [
+      CpuPeriod !== 0 && (CpuPeriod < 1_000 || CpuPeriod > 1_000_000),
+      'CPU cfs period can not be less than 1ms (i.e. 1000) or larger than 1s (i.e. 1000000)',
+    ],
+    [CpuQuota > 0 && CpuQuota < 1_000, 'CPU cfs quota can not be less than 1ms (i.e. 1000)'],
+    [
+      BlkioWeight > 0 && (BlkioWeight < 10 || BlkioWeight > 1_000),
+      'Range of blkio weight is from 10 to 1000',
+    ],
+  ];
+  return memoryLimitError(numberOf(Memory)) ?? checks.find(([isViolated]) => isViolated)?.[1];
+}
+
+const nameCharacters = '[a-zA-Z0-9][a-zA-Z0-9_.-]';
+
+/** @param name with or without its leading slash */
+export function checkContainerName(name: string): void {
+  if (!new RegExp(`^/?${nameCharacters}+$`).test(name))
+    throw invalid(`Invalid container name (${name}), only ${nameCharacters} are allowed`);
+}
+
 /** Why this machine cannot run the container; undefined if it can. */
-function machineError(
-  engine: Engine,
-  { NanoCpus, Runtime = '', LogConfig }: api.HostConfig,
-): string | undefined {
-  const { resources, plugins } = configOf(engine).description;
-  if (NanoCpus < 0 || NanoCpus > resources.nanoCpus) {
-    const cpus = Math.floor(resources.nanoCpus / 1e9);
-    return `range of CPUs is from 0.01 to ${cpus}.00, as there are only ${cpus} CPUs available`;
-  }
+function machineError(engine: Engine, { Runtime = '', LogConfig }: api.HostConfig): string | undefined {
+  const { plugins } = configOf(engine).description;
   if (!['', 'runc', 'io.containerd.runc.v2'].includes(Runtime))
     return `unknown or invalid runtime name: ${Runtime}`;
   const { Type: driver } = LogConfig;
@@ -144,10 +182,10 @@ function machineError(
 
 const policies = ['no', 'always', 'on-failure', 'unless-stopped'] as const;
 
-function restartPolicyOf({
+export function restartPolicyOf({
   RestartPolicy: { Name, MaximumRetryCount },
   AutoRemove,
-}: api.HostConfig): ContainerRestartPolicy {
+}: Pick<api.HostConfig, 'RestartPolicy' | 'AutoRemove'>): ContainerRestartPolicy {
   if (Name === '') return { name: 'no', maxRetries: 0 };
   if (AutoRemove && Name !== 'no') throw invalid("can't create 'AutoRemove' container with restart policy");
   const name = policies.find((each) => each === Name);

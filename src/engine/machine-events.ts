@@ -28,7 +28,9 @@ interface SeenNetwork {
 /** The state of a container as of the last poll. */
 interface SeenContainer {
   readonly container: Container;
-  readonly attributes: Attributes;
+  attributes: Attributes;
+  /** The config that the attributes were derived from. */
+  config: Container['config'];
   /** The networks that it was reported as connected to, and the list that they were derived from. */
   networks: readonly SeenNetwork[];
   connections: Container['networks'] | undefined;
@@ -82,7 +84,7 @@ export class LocalEventWatcher {
       const container = this.#containers.get(key)?.container;
       if (container === undefined) continue;
       const connections = seen.connections === seen.container.networks ? container.networks : undefined;
-      this.#containers.set(key, { ...seen, container, connections });
+      this.#containers.set(key, { ...seen, container, config: container.config, connections });
     }
   }
 
@@ -155,16 +157,18 @@ export class LocalEventWatcher {
     this.#emitChanges(added);
   }
 
-  #track(container: Container, phase = container.phase): SeenContainer {
-    const { key, taskId, config, health, probes, signals } = container;
+  #attributesOf(container: Container): Attributes {
+    const { taskId, config } = container;
     const task = this.#agent?.tasks.get(taskId)?.task;
+    return [['image', config.image], ['name', config.name], ...Object.entries(labelsOf({ task, container }))];
+  }
+
+  #track(container: Container, phase = container.phase): SeenContainer {
+    const { key, config, health, probes, signals } = container;
     const added: SeenContainer = {
       container,
-      attributes: [
-        ['image', config.image],
-        ['name', config.name],
-        ...Object.entries(labelsOf({ task, container })),
-      ],
+      config,
+      attributes: this.#attributesOf(container),
       networks: phase === 'running' ? this.#networksOfContainer(container) : [],
       connections: undefined,
       starts: container.starts,
@@ -184,6 +188,10 @@ export class LocalEventWatcher {
 
   /** Emits the events for a container's changes since the last poll. */
   #emitChanges(seen: SeenContainer): void {
+    if (seen.config !== seen.container.config) {
+      seen.config = seen.container.config;
+      seen.attributes = this.#attributesOf(seen.container);
+    }
     const { container, attributes } = seen;
     const { phase, health } = container;
     if (seen.starts !== container.starts) this.#beginRun(seen);

@@ -51,6 +51,18 @@ export function jsonList(items: readonly string[]): Reply {
   return encodedJson(`[${items.join(',')}]`);
 }
 
+/** A body that is not text. */
+export function binaryBody(bytes: Uint8Array): Stream {
+  const chunks = [bytes];
+  return {
+    *next() {
+      yield* [];
+      return chunks.pop();
+    },
+    close: () => {},
+  };
+}
+
 export function empty(status = 200): Reply {
   return { status, body: '' };
 }

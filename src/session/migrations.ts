@@ -27,6 +27,8 @@ export const migrations: readonly Migration[] = [
   // Format 4 only adds: standalone containers, containers' files, built images, file servers, firewalls and the
   // validity of certificates.
   () => {},
+  // Format 5 only adds commands to the journal: renaming and updating a container, and copying its files.
+  () => {},
 ];
 
 /**

@@ -22,6 +22,7 @@ export interface Terminal {
   /** @throws FileError with Go's message: `open x: no such file or directory` */
   readonly readFile: (path: string) => string;
   readonly listFolder?: NonNullable<DockerHost['listFolder']>;
+  readonly trees?: NonNullable<DockerHost['trees']>;
   /** @throws FileError */
   readonly writeFile: (path: string, text: string) => void;
   readonly env: ReadonlyMap<string, string>;
@@ -78,6 +79,7 @@ export function dockerHost(session: Session, terminal: Terminal): DockerHost {
     ...(terminal.input && { input: terminal.input }),
     readFile,
     ...(terminal.listFolder && { listFolder: terminal.listFolder }),
+    ...(terminal.trees && { trees: terminal.trees }),
     env,
     cwd,
     out,

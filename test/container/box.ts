@@ -8,6 +8,7 @@ import { createProcessTable, feedInput, type Input, startSession } from '../../s
 export function createBox({ image = 'alpine', isAttended = true, tty = false, openStdin = false } = {}) {
   const table = createProcessTable();
   const files = new FileSystem({
+    attributes: new Map(),
     image: image === 'alpine' ? image : undefined,
     lacks: 'nothing',
     root: { store: new Map(), readOnly: false },

@@ -34,6 +34,7 @@ export function fileSystemOf(context: AgentContext, container: Container, isAtte
     // An image with a profile stands for one program.
     lacks: !isAttended ? 'nothing' : context.hasProfile(config.image) ? 'programs' : 'paths',
     root: { store: layerStore(context, container, '/'), readOnly: config.readOnly },
+    attributes: layerStore(context, container, 'attributes'),
     mounts,
     fixed: files.map(({ path, content, mode = 0o444, uid = 0, gid = 0 }) => ({
       path: absolute(path, '/'),

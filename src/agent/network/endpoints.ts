@@ -32,26 +32,32 @@ export function localEndpoints(
     while (remaining[at]?.taskId === task.id) at += 1;
     const container = containerOfTask(state, task);
     if (container === undefined || !isBound(task, container)) continue;
-    const isKnown = at > first && remaining[first]?.disabled === isDisabled(container);
+    const isKnown = at > first && isCurrent(remaining[first], container);
     endpoints.push(...(isKnown ? remaining.slice(first, at) : endpointsOf(task, container)));
   }
   return endpoints;
 }
 
 /**
- * Whether these are this node's current endpoints. Called at every event, so it allocates nothing. Only
- * `disabled` is compared, because the rest of a task's endpoint never changes.
+ * Whether these are this node's current endpoints. Called at every event, so it allocates nothing.
  */
 export function endpointsAreCurrent(state: AgentState, endpoints: readonly ServiceEndpoint[]): boolean {
   let at = 0;
   for (const { task } of state.tasks.values()) {
     const container = containerOfTask(state, task);
     if (container === undefined || !isBound(task, container)) continue;
-    const disabled = isDisabled(container);
     if (endpoints[at]?.taskId !== task.id) return false;
-    for (; endpoints[at]?.taskId === task.id; at += 1) if (endpoints[at]?.disabled !== disabled) return false;
+    for (; endpoints[at]?.taskId === task.id; at += 1) if (!isCurrent(endpoints[at], container)) return false;
   }
   return at === endpoints.length;
+}
+
+/** Only `disabled` and the name of a standalone container can change. */
+function isCurrent(endpoint: ServiceEndpoint | undefined, container: Container): boolean {
+  return (
+    endpoint?.disabled === isDisabled(container) &&
+    (endpoint.serviceId !== '' || endpoint.taskName === container.config.name)
+  );
 }
 
 /**

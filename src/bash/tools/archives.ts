@@ -1,95 +1,27 @@
 // GNU tar and gzip.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { microsecondsPerSecond, strftime } from '../../text/calendar.ts';
+import { strftime } from '../../text/calendar.ts';
 import { ToolFailure, unsupported } from '../../text/failure.ts';
+import { gunzip, gzip, isGzip } from '../../text/gzip-format.ts';
 import { matchesShellPattern } from '../../text/pattern.ts';
+import { blockSize, packTar, padTo, type TarMember, unpackTar } from '../../text/tar-format.ts';
 import { fromBytes, toBytes } from '../../text/text.ts';
 import { absolute, FileNode, Folder, Link, type Node } from '../files.ts';
 import { openOutput } from '../redirect.ts';
-import { gunzip, gzip, isGzip } from './gzip-format.ts';
 import { type Tool, type ToolCall, tool } from './tool.ts';
 import { directoryName, type Entry, joinPath, modeText, nodeAt, walk } from './walk.ts';
 
-const blockSize = 512;
 const recordSize = 20 * blockSize;
 
-function padTo(bytes: string, size: number): string {
-  return bytes.padEnd(Math.ceil(bytes.length / size) * size, '\0');
+export function memberOf(name: string, node: Node): TarMember {
+  const content = node.kind === 'file' ? node.text : node.kind === 'link' ? node.target : '';
+  return { name, kind: node.kind, content, mode: node.mode, uid: 0, gid: 0, time: node.time };
 }
 
-/** Of a header, whose own checksum field counts as blanks. */
-function checksum(header: string): number {
-  return [...`${header.slice(0, 148)}        ${header.slice(156)}`].reduce(
-    (sum, byte) => sum + byte.charCodeAt(0),
-    0,
-  );
-}
-
-/** A header with its content. All texts are strings of bytes. */
-function packed(name: string, type: string, content: string, { mode, time }: Node, target = ''): string {
-  const octal = (value: number, size: number): string => `${value.toString(8).padStart(size - 1, '0')}\0`;
-  const field = (text: string, size: number): string => text.slice(0, size).padEnd(size, '\0');
-  const numbers = [
-    octal(mode, 8),
-    octal(0, 8),
-    octal(0, 8),
-    octal(content.length, 12),
-    octal(Math.floor(time / microsecondsPerSecond), 12),
-  ];
-  const start = field(name, 100) + numbers.join('');
-  const end = field(`${type}${field(target, 100)}ustar  \0${field('root', 32)}root`, blockSize - 156);
-  return `${start}${octal(checksum(`${start}        ${end}`), 7)} ${end}${padTo(content, blockSize)}`;
-}
-
-function packMember(path: string, node: Node): string {
-  const [name, target] = [toBytes(path), node.kind === 'link' ? toBytes(node.target) : ''];
-  const long = (type: string, text: string): string =>
-    text.length > 100 ? packed('././@LongLink', type, `${text}\0`, node) : '';
-  const type = { file: '0', link: '2', folder: '5' }[node.kind];
-  return (
-    long('K', target) +
-    long('L', name) +
-    packed(name, type, node.kind === 'file' ? toBytes(node.text) : '', node, target)
-  );
-}
-
-function* unpack(archive: string): Generator<readonly [name: string, node: Node]> {
-  /** What the entries before a member say about it: GNU long names, and pax headers. */
-  const extended = new Map<string, string>();
-  for (let at = 0; at < archive.length && archive[at] !== '\0'; ) {
-    const header = archive.slice(at, at + blockSize);
-    const text = (start: number, size: number): string =>
-      header.slice(start, start + size).replace(/\0.*/s, '');
-    const number = (start: number, size: number): number => Number.parseInt(text(start, size), 8);
-    if (number(148, 8) !== checksum(header)) throw new ToolFailure('This does not look like a tar archive');
-    const [type, mode, size, time] = [
-      text(156, 1),
-      number(100, 8) & 0o7777,
-      number(124, 12),
-      number(136, 12) * microsecondsPerSecond,
-    ];
-    const content = archive.slice(at + blockSize, at + blockSize + size);
-    if (content.length !== size) throw new ToolFailure('Unexpected EOF in archive');
-    at += blockSize + Math.ceil(size / blockSize) * blockSize;
-    if (/[LKxg]/.test(type)) {
-      if (type === 'L' || type === 'K')
-        extended.set(type === 'L' ? 'path' : 'linkpath', content.slice(0, -1));
-      else
-        for (const [, key = '', value = ''] of content.matchAll(/^\d+ (\w+)=(.*)$/gm))
-          extended.set(key, value);
-      continue;
-    }
-    const prefix = text(257, 6) === 'ustar' ? text(345, 155) : '';
-    const name = fromBytes(
-      extended.get('path') ?? (prefix === '' ? text(0, 100) : `${prefix}/${text(0, 100)}`),
-    );
-    if (type === '2') yield [name, new Link(fromBytes(extended.get('linkpath') ?? text(157, 100)), time)];
-    else if (type === '5') yield [name, Object.assign(new Folder(time), { mode })];
-    else if (type === '0' || type === '') yield [name, new FileNode(fromBytes(content), mode, time)];
-    else throw unsupported(`${name}: member type '${type}'`);
-    extended.clear();
-  }
+export function nodeOf({ kind, content, mode, time }: TarMember): Node {
+  if (kind === 'link') return new Link(content, time);
+  return kind === 'file' ? new FileNode(content, mode, time) : Object.assign(new Folder(time), { mode });
 }
 
 /** A pattern may match any run of whole path components. */
@@ -110,7 +42,7 @@ function* create(call: ToolCall, file: string): Fiber<void> {
   const { options, operands, shell } = call;
   if (operands.length === 0) throw new ToolFailure('Cowardly refusing to create an empty archive');
   const base = baseOf(call);
-  let archive = '';
+  const members: TarMember[] = [];
   for (const operand of operands) {
     const root = absolute(operand, base);
     const node = call.attempt(`${operand}: Cannot stat`, () => nodeAt(shell, root, false));
@@ -127,11 +59,11 @@ function* create(call: ToolCall, file: string): Fiber<void> {
       (each) => !isExcluded(call, nameOf(each)),
     )) {
       if (isExcluded(call, nameOf(entry)) || entry.path === shell.path(file)) continue;
-      archive += packMember(nameOf(entry).slice(removed.length) || './', entry.node);
+      members.push(memberOf(nameOf(entry).slice(removed.length) || './', entry.node));
       if (options.has('v')) (file === '-' ? call.errors : call.output).print(`${nameOf(entry)}\n`);
     }
   }
-  archive = padTo(archive + '\0'.repeat(2 * blockSize), recordSize);
+  const archive = padTo(packTar(members), recordSize);
   yield* (file === '-' ? call.output : openOutput(shell, file, '>')).write(
     fromBytes(options.has('z') ? gzip(archive) : archive),
   );
@@ -159,7 +91,8 @@ function* listOrExtract(call: ToolCall, file: string): Fiber<void> {
   const { options, operands, output } = call;
   const bytes = toBytes(yield* call.read(file));
   const notFound = new Set(operands);
-  for (const [name, node] of unpack(isGzip(bytes) || options.has('z') ? gunzip(bytes) : bytes)) {
+  for (const member of unpackTar(isGzip(bytes) || options.has('z') ? gunzip(bytes) : bytes)) {
+    const [name, node] = [member.name, nodeOf(member)];
     const wanted = operands.filter((operand) => joinPath(name, '').startsWith(joinPath(operand, '')));
     if ((operands.length > 0 && wanted.length === 0) || isExcluded(call, name)) continue;
     for (const operand of wanted) notFound.delete(operand);

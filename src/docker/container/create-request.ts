@@ -146,7 +146,7 @@ function parseVolumes(
 }
 
 /** `on-failure:3`. The engine validates the name. */
-function parseRestartPolicy(text: string): HostConfig['RestartPolicy'] {
+export function parseRestartPolicy(text: string): HostConfig['RestartPolicy'] {
   const [name, count] = splitAtColon(text);
   if (text.startsWith(':'))
     throw new ParseFailure('invalid restart policy format: no policy provided before colon');

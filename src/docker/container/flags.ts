@@ -38,7 +38,7 @@ const sysctls: FlagType = {
   },
 };
 
-const swapBytes: FlagType = { name: 'bytes', check: parseSwap };
+export const swapBytes: FlagType = { name: 'bytes', check: parseSwap };
 
 /** A size in bytes, or -1 for no limit. */
 export function parseSwap(text: string): number {

@@ -197,3 +197,22 @@ export interface ContainerSummary {
   readonly NetworkSettings: { readonly Networks: Readonly<Record<string, ContainerEndpoint>> };
   readonly Mounts: readonly ContainerMount[];
 }
+
+/** The response of `top`. */
+export interface ProcessList {
+  readonly Processes: readonly (readonly string[])[];
+  readonly Titles: readonly string[];
+}
+
+/** The header of the archive routes that holds a `PathStat`, as JSON in Base64. */
+export const pathStatHeader = 'x-docker-container-path-stat';
+/** Go's `os.ModeDir`. */
+export const folderModeBit = 2 ** 31;
+
+export interface PathStat {
+  readonly name: string;
+  readonly size: number;
+  readonly mode: number;
+  readonly mtime: string;
+  readonly linkTarget: string;
+}

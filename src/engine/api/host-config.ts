@@ -63,16 +63,24 @@ const resources = struct('container.Resources', {
   IOMaximumBandwidth: uint64,
 });
 
+const restartPolicy = struct('container.RestartPolicy', {
+  Name: textType('container.RestartPolicyMode'),
+  MaximumRetryCount: int,
+});
+
+export const containerUpdateRequest = struct('container.UpdateConfig', {
+  Resources: embedded(resources),
+  RestartPolicy: restartPolicy,
+});
+export type ContainerUpdateRequest = TypeOf<typeof containerUpdateRequest>;
+
 export const hostConfig = struct('container.HostConfig', {
   Binds: slice(text),
   ContainerIDFile: text,
   LogConfig: struct('container.LogConfig', { Type: text, Config: labels }),
   NetworkMode: textType('container.NetworkMode'),
   PortBindings: portMap,
-  RestartPolicy: struct('container.RestartPolicy', {
-    Name: textType('container.RestartPolicyMode'),
-    MaximumRetryCount: int,
-  }),
+  RestartPolicy: restartPolicy,
   AutoRemove: bool,
   VolumeDriver: text,
   VolumesFrom: slice(text),

@@ -23,8 +23,6 @@ import { empty, type Reply, type Route, type RouteCall } from '../route.ts';
 import { isOlder } from '../version.ts';
 import { timesAbandoned } from './attach.ts';
 
-const noProcesses = 'the process list and resource usage of a container are not simulated';
-
 export const containerActionRoutes: readonly Route[] = [
   { method: 'POST', path: '/containers/{}/kill', handle: kill },
   { method: 'POST', path: '/containers/{}/stop', handle: stop },
@@ -34,22 +32,12 @@ export const containerActionRoutes: readonly Route[] = [
   { method: 'POST', path: '/containers/{}/restart', handle: restart },
   { method: 'POST', path: '/containers/{}/pause', handle: pause },
   { method: 'POST', path: '/containers/{}/unpause', handle: unpause },
-  ...['top', 'stats'].map((action) => rejectedRoute('GET', action, noProcesses)),
+  { method: 'GET', path: '/containers/{}/stats', handle: stats },
 ];
 
-function rejectedRoute(method: 'GET' | 'POST', action: string, reason: string): Route {
-  return {
-    method,
-    path: `/containers/{}/${action}`,
-    handle: (engine, { params: [key = ''] }) => {
-      findContainer(engine, key);
-      return reject(reason);
-    },
-  };
-}
-
-function reject(reason: string): never {
-  throw new RequestFailure(501, reason);
+function stats(engine: Engine, { params: [key = ''] }: RouteCall): never {
+  findContainer(engine, key);
+  throw new RequestFailure(501, 'the resource usage of a container is not simulated');
 }
 
 /** Sends a signal, SIGKILL by default. Waits for the exit only after SIGKILL. */

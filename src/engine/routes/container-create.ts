@@ -9,7 +9,12 @@ import { assert } from '../../sim/assert.ts';
 import { endpointSettings } from '../api/container.ts';
 import { bool, pointer, struct, text } from '../api/schema.ts';
 import { readBody } from '../body.ts';
-import { networkConflict, toContainerConfig, toContainerNetwork } from '../container-config.ts';
+import {
+  checkContainerName,
+  networkConflict,
+  toContainerConfig,
+  toContainerNetwork,
+} from '../container-config.ts';
 import { createRequest } from '../container-request.ts';
 import { engineFailure, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
@@ -23,8 +28,6 @@ export const containerCreateRoutes: readonly Route[] = [
   { method: 'POST', path: '/networks/{}/disconnect', handle: disconnect },
 ];
 
-const nameCharacters = '[a-zA-Z0-9][a-zA-Z0-9_.-]';
-
 /** The daemon never pulls: a client does that after a 404, and asks again. */
 function* create(engine: Engine, { request, query }: RouteCall): Fiber<Reply> {
   const body = readBody(request, createRequest);
@@ -36,9 +39,7 @@ function* create(engine: Engine, { request, query }: RouteCall): Fiber<Reply> {
   const image = images.get(findImage(images, body.Image) ?? '');
   if (image === undefined) throw new RequestFailure(404, noSuchImageError(body.Image));
   const config = toContainerConfig(engine, name, body, imageConfig(image));
-  if (given !== '' && !new RegExp(`^${nameCharacters}+$`).test(name)) {
-    throw new RequestFailure(400, `Invalid container name (${given}), only ${nameCharacters} are allowed`);
-  }
+  if (given !== '') checkContainerName(given);
   const answer = yield* requestFromNode(engine, { kind: 'node.create-container', config });
   if ('error' in answer) throw engineFailure(answer.error);
   assert('created' in answer, 'a create is answered with an ID');

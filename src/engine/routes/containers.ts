@@ -9,16 +9,22 @@ import type { Engine } from '../node.ts';
 import { boolParameter } from '../query.ts';
 import { type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { isOlder } from '../version.ts';
+import { archiveRoutes } from './archive.ts';
 import { containerActionRoutes } from './container-actions.ts';
 import { containerCreateRoutes } from './container-create.ts';
 import { listContainers } from './container-list.ts';
+import { top } from './container-top.ts';
+import { containerUpdateRoutes } from './container-update.ts';
 import { checkStreams, containerLogs } from './logs.ts';
 
 export const containerRoutes: readonly Route[] = [
   { method: 'GET', path: '/containers/json', handle: listContainers },
   { method: 'GET', path: '/containers/{}/json', handle: inspect },
   { method: 'GET', path: '/containers/{}/logs', handle: logs },
+  { method: 'GET', path: '/containers/{}/top', handle: top },
+  ...archiveRoutes,
   ...containerCreateRoutes,
+  ...containerUpdateRoutes,
   ...containerActionRoutes,
 ];
 

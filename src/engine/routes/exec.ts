@@ -177,9 +177,13 @@ function inspect(engine: Engine, call: RouteCall): Reply {
     CanRemove: false,
     ContainerID: container.id,
     DetachKeys: '',
-    // The machine's process IDs are not simulated, so this is only distinct and plausible.
-    Pid: hasProcess ? shownPid(engine.view, 10_000 + Number.parseInt(id.slice(0, 4), 16)) : 0,
+    Pid: hasProcess ? shownPid(engine.view, execPid(id)) : 0,
   });
+}
+
+/** The machine's process IDs are not simulated, so this is only distinct and plausible. */
+export function execPid(id: string): number {
+  return 10_000 + Number.parseInt(id.slice(0, 4), 16);
 }
 
 /** @throws RequestFailure 404 */
@@ -198,7 +202,7 @@ function findActiveExec(engine: Engine, call: RouteCall): Exec {
 }
 
 /** @throws RequestFailure 409 unless the container is running */
-function requireActive(container: Container, name: string): void {
+export function requireActive(container: Container, name: string): void {
   const state = stateOf(container);
   if (state === 'running') return;
   if (state === 'paused')

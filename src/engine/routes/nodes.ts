@@ -37,15 +37,15 @@ export function findNode(key: string, nodes: readonly Node[]): Node {
 }
 
 /** Returns an encoder of nodes. All nodes share the swarm's TLS info, which is computed at most once. */
-function nodeEncoder(engine: Engine, { cluster, managers }: Tables): (record: Node) => string {
-  const rootCa = cluster[0]?.rootCaDigest ?? '';
+function nodeEncoder(engine: Engine, { cluster: [cluster], managers }: Tables): (record: Node) => string {
+  const rootCa = cluster?.rootCaDigest ?? '';
   const { view } = engine;
   const views = new Map(managers);
   let tlsInfo: api.TlsInfo | undefined;
   return (record) => {
     const manager = views.get(record.id);
     return cachedJson(record, [view.calendar, rootCa, manager && JSON.stringify(manager)], () => {
-      tlsInfo ??= toTlsInfo(rootCa);
+      tlsInfo ??= toTlsInfo(rootCa, cluster?.spec.signingCa?.certificate);
       return encodeAs(node, toNode(record, manager, tlsInfo, view));
     });
   };

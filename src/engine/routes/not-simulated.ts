@@ -12,26 +12,18 @@ const noBuilds =
   'BuildKit is not simulated: run docker build in a swarmlab script or shell, or describe the image with lab image';
 const noPlugins =
   'installing plugins is not simulated: machines have the built-in drivers and the driver of every cluster volume';
-const noFiles = 'container file systems are not simulated';
+const noFiles = 'the whole file system of a container is not simulated: copy a path with docker cp';
 
 const reasons: readonly (readonly [reason: string, method: Method, ...paths: readonly string[]])[] = [
   [noBuilds, 'POST', '/build/cancel', '/session', '/grpc'],
   [noContent, 'GET', '/images/get', '/images/{*}/get', '/images/{*}/history'],
   [noContent, 'POST', '/images/load'],
   ['registry search is not simulated: the registry has an image for any name', 'GET', '/images/search'],
-  [noFiles, 'HEAD', '/containers/{}/archive'],
-  [noFiles, 'GET', '/containers/{}/archive', '/containers/{}/export', '/containers/{}/changes'],
-  [noFiles, 'PUT', '/containers/{}/archive'],
+  [noFiles, 'GET', '/containers/{}/export', '/containers/{}/changes'],
   [
     'attaching over a WebSocket is not simulated: use POST /containers/ID/attach',
     'GET',
     '/containers/{}/attach/ws',
-  ],
-  [
-    'renaming or updating a container is not simulated: its name and limits come from its service',
-    'POST',
-    '/containers/{}/rename',
-    '/containers/{}/update',
   ],
   [noPlugins, 'GET', '/plugins/privileges'],
   [noPlugins, 'POST', '/plugins/pull', '/plugins/create'],

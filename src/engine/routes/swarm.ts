@@ -15,6 +15,7 @@ import {
   checkDataPathAddress,
   checkListenAddress,
   hostOf,
+  rejectIpv6,
   sanitizeAddress,
 } from '../address.ts';
 import { swarm, swarmInitRequest, swarmJoinRequest, swarmSpec, unlockRequest } from '../api/swarm.ts';
@@ -158,6 +159,7 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   const [remote, ...others] = body.RemoteAddrs ?? [];
   if (remote === undefined) throw new RequestFailure(400, 'at least 1 RemoteAddr is required to join');
   const [manager = ''] = [remote, ...others].map((address) => sanitizeAddress('remoteAddr', address));
+  rejectIpv6(hostOf(manager) ?? manager);
   checkListenAddress(listen, own);
   // The advertise address is optional for a join, so an invalid one is ignored.
   const advertised = attempt(RequestFailure, () => advertisedAddress(body.AdvertiseAddr, listen, own));

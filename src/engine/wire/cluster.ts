@@ -15,7 +15,7 @@ export function toClusterInfo(cluster: Cluster, view: View): api.ClusterInfo {
   return {
     ...toMeta(cluster, view),
     Spec: toSwarmSpec(cluster.spec),
-    TLSInfo: toTlsInfo(cluster.rootCaDigest),
+    TLSInfo: toTlsInfo(cluster.rootCaDigest, cluster.spec.signingCa?.certificate),
     RootRotationInProgress: false,
     DefaultAddrPool: cluster.defaultAddressPool,
     SubnetSize: cluster.subnetSize,

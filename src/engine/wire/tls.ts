@@ -13,14 +13,14 @@ const lineLength = 64;
 /** In base64 characters. */
 const certificateLength = 5 * lineLength;
 
-/** The result is the same for equal digests and differs for others. */
-export function toTlsInfo(rootCaDigest: string): api.TlsInfo {
+/** The root is the certificate that a client has supplied, if any. All else follows from the digest. */
+export function toTlsInfo(rootCaDigest: string, supplied: string | undefined): api.TlsInfo {
   const lines: string[] = [];
   const certificate = characters(rootCaDigest, 'certificate', certificateLength);
   for (let at = 0; at < certificate.length; at += lineLength)
     lines.push(certificate.slice(at, at + lineLength));
   return {
-    TrustRoot: `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`,
+    TrustRoot: supplied ?? `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`,
     CertIssuerSubject: subject,
     // 64 bytes; the last character is only partly used.
     CertIssuerPublicKey: `${publicKeyHead}${characters(rootCaDigest, 'key', 85)}A==`,

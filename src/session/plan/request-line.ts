@@ -2,6 +2,7 @@
 
 import type { Endpoint, Request } from '../../engine/http.ts';
 import type { View } from '../../engine/view.ts';
+import { encodeBase64 } from '../../model/base64.ts';
 import type { Session } from '../session.ts';
 import { quotedForTerminal } from './input.ts';
 
@@ -40,6 +41,8 @@ function lineOf({ method, target, body: given }: Request, session: Session): str
   const url = /[?&]version=\d+/.test(known)
     ? `"http://localhost${known.replace(/["$`\\]/g, '\\$&').replace(/([?&]version=)\d+/, (_, key) => `${key}$(${inspect})`)}"`
     : quotedForTerminal(`http://localhost${known}`);
+  if (/\/archive\?/.test(path))
+    return `echo ${encodeBase64(body)} | base64 -d | curl -s --unix-socket /var/run/docker.sock -X PUT --data-binary @- ${url}`;
   const data =
     body === '' ? '' : ` -H 'content-type: application/json' -d ${quotedForTerminal(body.trimEnd())}`;
   return `curl -s --unix-socket /var/run/docker.sock -X ${method}${data} ${url}`;

@@ -3,18 +3,19 @@
 import { ScenarioFailure } from '../../base/failure.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { wrapped } from '../../base/wrap.ts';
-import { FileSystemError, type Node } from '../../bash/files.ts';
+import type { Node } from '../../bash/files.ts';
 import type { Call, Program } from '../../bash/shell.ts';
 import { lab } from '../../commands/lab.ts';
 import { readOnlyDocker } from '../../commands/read-only-docker.ts';
 import { docker } from '../../docker/docker.ts';
-import { FileError, type FolderEntry } from '../../docker/process.ts';
+import type { FolderEntry } from '../../docker/process.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import type { Endpoint } from '../../engine/http.ts';
 import { millisecond } from '../../model/duration.ts';
 import { dockerHost, type Terminal } from '../../session/terminal.ts';
 import { curl } from '../curl.ts';
 import { curlArguments } from '../curl-options.ts';
+import { fileTreesOf, withGoError } from '../file-trees.ts';
 import { ForwardedInput } from '../forwarded-input.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import type { LabSystem } from '../system.ts';
@@ -201,10 +202,11 @@ function terminalOf(
     ...((typed.isTerminal || !readsInput(args)) && { ask: () => typed.line() }),
     readFile: (path) => {
       if (path === '/dev/stdin') return input;
-      return withGoErrors(path, (place) => shell.files.read(place), shell);
+      return withGoError(path, () => shell.files.read(shell.path(path)));
     },
-    listFolder: (path) => withGoErrors(path, (place) => entriesOf(shell.files.find(place)), shell),
-    writeFile: (path, text) => withGoErrors(path, (place) => shell.files.write(place, text), shell),
+    listFolder: (path) => withGoError(path, () => entriesOf(shell.files.find(shell.path(path)))),
+    trees: fileTreesOf(shell.files),
+    writeFile: (path, text) => withGoError(path, () => shell.files.write(shell.path(path), text)),
     env,
     cwd: shell.cwd,
     interrupted,
@@ -219,18 +221,4 @@ function entriesOf(folder: Node | undefined): readonly FolderEntry[] | undefined
   return [...folder.entries]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, node]) => ({ name, kind: node.kind, size: node.kind === 'file' ? node.size : 0 }));
-}
-
-/**
- * Runs a file operation.
- * @throws FileError worded as in Go
- */
-function withGoErrors<R>(path: string, act: (place: string) => R, shell: Call['shell']): R {
-  try {
-    return act(shell.path(path));
-  } catch (error) {
-    if (!(error instanceof FileSystemError)) throw error;
-    const isFolder = error.message === 'Is a directory';
-    throw new FileError(`${isFolder ? 'read' : 'open'} ${path}: ${error.message.toLowerCase()}`);
-  }
 }

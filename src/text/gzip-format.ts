@@ -1,6 +1,6 @@
 // The gzip format (RFC 1952) and DEFLATE (RFC 1951), on strings of bytes. The zlib of Node.js is not in browsers, and theirs is asynchronous.
 
-import { ToolFailure } from '../../text/failure.ts';
+import { ToolFailure } from './failure.ts';
 
 const magic = '\x1f\x8b\x08';
 const maxBlock = 0xffff;
