@@ -1,14 +1,25 @@
 // Serves requests with `Upgrade: tcp`, whose connection becomes a two-way stream: exec and attach.
 
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
-import type { Duplex } from 'node:stream';
+import { Socket } from 'node:net';
+import { type Duplex, PassThrough, type Writable } from 'node:stream';
+import { clearInterval, clearTimeout, setInterval, setTimeout } from 'node:timers';
 import type { Fiber } from '../engine/fiber.ts';
+import { frame } from '../engine/frames.ts';
 import type { Response, Stdin } from '../engine/http.ts';
 import { LineDiscipline } from './line-discipline.ts';
+import { writeOrCutOff } from './output.ts';
 import type { FiberRunner } from './pacer.ts';
 
 /** How many characters a client may send ahead of the process that reads them. */
 const windowSize = 65_536;
+/**
+ * Wall-clock milliseconds between the response's head and its first output, as while a real engine starts a process.
+ * docker-py loses output that arrives before it has parsed the head.
+ */
+const outputDelay = 50;
+/** Wall-clock milliseconds between the checks of whether a client is still there. */
+const probeInterval = 1_000;
 
 /** The request line and headers again, without `Upgrade`, so that it can be parsed as an ordinary request. */
 export function withoutUpgrade({ method, url, httpVersion, rawHeaders }: IncomingMessage): Buffer {
@@ -27,13 +38,51 @@ export function readUpgradeBody(socket: Duplex, length: number, onBody: (body: s
   const onReadable = (): void => {
     const body: unknown = socket.read(length);
     if (!(body instanceof Buffer)) return;
-    socket.off('readable', onReadable);
+    socket.off('readable', onReadable).off('end', onEnd);
     onBody(body.toString('utf8'));
   };
-  socket.on('readable', onReadable);
+  const onEnd = (): void => void socket.destroy();
+  socket.on('readable', onReadable).on('end', onEnd);
 }
 
-export function writeHead(socket: Duplex, { status, headers }: Pick<Response, 'status' | 'headers'>): void {
+/** Where the response's body goes. It reaches the socket after `respond`, and is destroyed with it. */
+export function createOutput(socket: Duplex): Duplex {
+  const output = new PassThrough();
+  socket.on('close', () => output.destroy());
+  output.on('close', () => {
+    if (!output.readableEnded) socket.destroy();
+  });
+  return output;
+}
+
+/** Writes the head of a response, and connects the socket to `output` and to the process's input. */
+export function respond(socket: Duplex, output: Duplex, response: Response, clockwork: FiberRunner): void {
+  writeHead(socket, response);
+  const stdin = typeof response.body === 'string' ? undefined : response.body.stdin;
+  if (stdin === undefined) socket.resume();
+  else forwardInput(socket, output, stdin, clockwork);
+  const delay = setTimeout(() => output.pipe(socket), response.status === 101 ? outputDelay : 0);
+  const isFramed = response.headers.get('content-type')?.endsWith('multiplexed-stream') === true;
+  const probes = setInterval(() => probe(socket, output, isFramed), probeInterval).unref();
+  if (socket instanceof Socket) socket.setKeepAlive(true, probeInterval);
+  socket.on('close', () => {
+    clearTimeout(delay);
+    clearInterval(probes);
+  });
+}
+
+/**
+ * A client that is gone looks like one that has only ended its input, until a write fails. An empty frame finds that
+ * out at once. Without frames no byte can be added, and the write fails only after TCP's keep-alive has.
+ */
+function probe(socket: Duplex, output: Writable, isFramed: boolean): void {
+  const isUnheard = socket.readableEnded || socket.isPaused();
+  if (!isUnheard || !output.writable || socket.writableLength > 0) return;
+  if (isFramed) output.write(frame('stdout', ''));
+  else socket.write('');
+}
+
+function writeHead(socket: Duplex, { status, headers }: Pick<Response, 'status' | 'headers'>): void {
   const reason = status === 101 ? 'UPGRADED' : STATUS_CODES[status];
   const all = status === 101 ? [...headers] : [...headers, ['connection', 'close']];
   socket.write(
@@ -42,17 +91,17 @@ export function writeHead(socket: Duplex, { status, headers }: Pick<Response, 's
 }
 
 /** Passes what the client sends to the process, with backpressure. */
-export function forwardInput(socket: Duplex, stdin: Stdin, clockwork: FiberRunner): void {
-  const tty = stdin.isTty ? new LineDiscipline(stdin, (text) => socket.write(text)) : undefined;
+function forwardInput(socket: Duplex, output: Writable, stdin: Stdin, clockwork: FiberRunner): void {
+  const tty = stdin.isTty ? new LineDiscipline(stdin, (text) => writeOrCutOff(output, text)) : undefined;
   let sent = 0;
   function* deliver(text: string | undefined): Fiber<void> {
-    if (!socket.writable) return;
+    if (!output.writable) return;
     if (text === undefined) stdin.close();
     else if (tty === undefined) stdin.write(text);
     else tty.type(text);
     sent += text?.length ?? 0;
     if (sent < windowSize) return;
-    yield { until: () => stdin.isAwaited() || !socket.writable, deadline: Number.POSITIVE_INFINITY };
+    yield { until: () => stdin.isAwaited() || !output.writable, deadline: Number.POSITIVE_INFINITY };
     sent = 0;
   }
   const start = (text: string | undefined): void => {

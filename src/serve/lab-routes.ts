@@ -14,6 +14,7 @@ import { storyText } from '../observe/story-text.ts';
 import type { LineResult } from '../run/client.ts';
 import type { Session } from '../session/session.ts';
 import type { Terminal } from '../session/terminal.ts';
+import { writeOrCutOff } from './output.ts';
 import type { FiberRunner } from './pacer.ts';
 
 /** The response header that carries the exit code of a command. */
@@ -95,8 +96,7 @@ export class LabRoutes {
     });
     const send = (line: StoryLine): void => {
       // Disconnect a client that stops reading, instead of buffering without limit.
-      if (response.writableLength > maxBufferedBytes) response.destroy();
-      else response.write(`${json ? JSON.stringify(line) : storyText(line, noColour)}\n`);
+      writeOrCutOff(response, `${json ? JSON.stringify(line) : storyText(line, noColour)}\n`);
     };
     response.flushHeaders();
     for (const line of this.#session.story) send(line);
@@ -162,6 +162,3 @@ const unrecordedCommands: ReadonlySet<string> = new Set([
   'help',
   '',
 ]);
-
-/** The maximum number of bytes buffered for one reader of the event log. */
-const maxBufferedBytes = 16 * 1024 * 1024;

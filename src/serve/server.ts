@@ -7,11 +7,13 @@ import { setImmediate } from 'node:timers';
 import { type FiberEnd, WorldReplaced } from '../base/fibers.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
 import type { View } from '../engine/view.ts';
+import { textOfBytes } from '../model/bytes.ts';
 import { recordedEngine } from '../session/plan/request-line.ts';
 import type { Session } from '../session/session.ts';
 import { rejectionReason } from './guard.ts';
-import { forwardInput, readUpgradeBody, withoutUpgrade, writeHead } from './hijack.ts';
+import { createOutput, readUpgradeBody, respond, withoutUpgrade } from './hijack.ts';
 import { LabRoutes } from './lab-routes.ts';
+import { writeOrCutOff } from './output.ts';
 import type { FiberRunner } from './pacer.ts';
 import { servePage } from './page-files.ts';
 import { streamRun } from './run-stream.ts';
@@ -100,12 +102,8 @@ export function createEngineServer(
     socket.on('close', () => server.upgraded.delete(socket));
     socket.on('error', () => socket.destroy());
     readUpgradeBody(socket, Number(length), (body) => {
-      serveEngine(port, request, body, socket, (response) => {
-        writeHead(socket, response);
-        const stdin = typeof response.body === 'string' ? undefined : response.body.stdin;
-        if (stdin === undefined) socket.resume();
-        else forwardInput(socket, stdin, clockwork);
-      });
+      const output = createOutput(socket);
+      serveEngine(port, request, body, output, (response) => respond(socket, output, response, clockwork));
     });
   });
   server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
@@ -199,13 +197,13 @@ function bugResponse(error: unknown): Response {
   return { status: 500, headers: new Map([['content-type', 'application/json']]), body };
 }
 
-/** Streams a response body, with backpressure. */
+/** Streams a response body. */
 function pump(session: Session, clockwork: FiberRunner, stream: Stream, response: Writable): void {
   const { swarm } = session;
   let open = true;
   const next = (): void => {
     if (!open) return;
-    // The session replaced its world while waiting for a slow reader, so the stream is dead.
+    // The session replaced its world between two chunks, so the stream is dead.
     if (session.swarm !== swarm) {
       response.destroy();
       return;
@@ -214,9 +212,11 @@ function pump(session: Session, clockwork: FiberRunner, stream: Stream, response
       if (!open) return;
       if ('error' in end) response.destroy();
       else if (end.result === undefined) response.end();
-      // setImmediate keeps a burst of chunks from growing the stack.
-      else if (response.write(end.result)) setImmediate(next);
-      else response.once('drain', next);
+      else {
+        writeOrCutOff(response, end.result);
+        // This keeps a burst of chunks from growing the stack.
+        setImmediate(next);
+      }
     };
     const task = clockwork.start(stream.next(), onEnd, () => stream.isPassive?.() === true);
     cancel = () => task.cancel();
@@ -246,7 +246,10 @@ function readBody(request: IncomingMessage, onBody: (body: string | undefined) =
     else if (size - chunk.length <= maxBodyBytes) onBody(undefined);
   });
   request.on('end', () => {
-    if (size <= maxBodyBytes) onBody(Buffer.concat(chunks).toString('utf8'));
+    if (size > maxBodyBytes) return;
+    const bytes = Buffer.concat(chunks);
+    // Only an archive is binary. In JSON, Docker too replaces the bytes that are not UTF-8.
+    onBody(/\/archive\?/.test(request.url ?? '') ? textOfBytes(bytes) : bytes.toString('utf8'));
   });
 }
 
