@@ -162,19 +162,16 @@ describe('a container', () => {
     expect(machine.run(`inspect -f {{.State.Status}} ${id}`).stdout).toBe('running\n');
   });
 
-  test.each(['attach', 'cp', 'top', 'stats'])(
-    'is nothing for docker %s, and one sentence says so',
-    (command) => {
-      const machine = new Machine();
-      for (const path of [command, `container ${command}`]) {
-        expect(machine.run(`${path} -it x sh`)).toMatchObject({
-          stdout: '',
-          stderr: `docker ${path}: the lab has no such command\n`,
-          exitCode: 1,
-        });
-      }
-    },
-  );
+  test.each(['attach', 'diff', 'stats'])('is nothing for docker %s, and one sentence says so', (command) => {
+    const machine = new Machine();
+    for (const path of [command, `container ${command}`]) {
+      expect(machine.run(`${path} -it x sh`)).toMatchObject({
+        stdout: '',
+        stderr: `docker ${path}: the lab has no such command\n`,
+        exitCode: 1,
+      });
+    }
+  });
 });
 
 describe('docker logs', () => {

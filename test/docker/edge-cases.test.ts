@@ -353,7 +353,7 @@ describe('an unsupported command', () => {
     expect(runDocker(['--help']).stdout).toContain('  search      Search Docker Hub for images\n');
     for (const args of [
       ['search', 'nginx'],
-      ['container', 'top', 'x'],
+      ['container', 'diff', 'x'],
       ['builder', 'prune', '--help'],
     ]) {
       const { stderr, exitCode } = runDocker(args);

@@ -241,7 +241,6 @@ describe('a container', () => {
   });
 
   test.each([
-    ['GET', 'ID/top'],
     ['GET', 'ID/stats'],
   ])('is unaffected by %s /containers/%s, which fails with a reason', (method, path) => {
     const bench = running();

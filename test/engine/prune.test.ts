@@ -209,7 +209,7 @@ test.each([
   ['GET', '/images/nginx/history'],
   ['GET', '/images/search?term=nginx'],
   ['GET', '/containers/web/changes'],
-  ['PUT', '/containers/web/archive'],
+  ['GET', '/containers/web/export'],
   ['POST', '/networks/bridge/connect'],
   ['POST', '/plugins/pull'],
 ])('%s %s is not simulated, and says why', (method, target) => {

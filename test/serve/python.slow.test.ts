@@ -1,10 +1,12 @@
 // The Docker SDK for Python, which Ansible uses, works against the served engines.
 
-import { spawn, spawnSync } from 'node:child_process';
+import { execFile, spawn, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { isInstalled } from '../installed.ts';
 import { openServer } from './instant-runner.ts';
+import { serve } from './served.ts';
 
 const program = fileURLToPath(new URL('python/client.py', import.meta.url));
 /** Debian's own Python, for which there is a package, or another that has the library. */
@@ -45,4 +47,11 @@ test.skipIf(!hasLibrary)('it lists, creates, updates, prunes and follows events'
     left: { Images: 1, Containers: 2, Volumes: 0, BuildCache: 0 },
     missing: 'No such image: redis:7',
   });
+});
+
+test.skipIf(!hasLibrary)('it gets the first output of every exec', async () => {
+  const { swarm } = await serve();
+  const execs = fileURLToPath(new URL('python/execs.py', import.meta.url));
+  const { stdout } = await promisify(execFile)(python ?? '', [execs, swarm.host(), '30']);
+  expect(stdout).toBe('30\n');
 });
