@@ -65,21 +65,22 @@ export function configuredImageOf({ task, container: { config } }: LocalContaine
 
 /** What `docker ps` prints: `Up 5 seconds (healthy)`, `Exited (0) 2 minutes ago`, `Created`. */
 function statusOf(engine: Engine, { container }: LocalContainer): string {
-  const { now } = engine.swarm.world;
+  const age = (time: number): string =>
+    humanDuration(instantOf(engine, engine.swarm.world.now) - instantOf(engine, time));
   switch (stateOf(container)) {
     case 'created':
       return 'Created';
     case 'running': {
       const { status } = container.health;
       const health = status === 'none' ? '' : status === 'starting' ? ' (health: starting)' : ` (${status})`;
-      return `Up ${humanDuration(now - container.startedAt)}${health}`;
+      return `Up ${age(container.startedAt)}${health}`;
     }
     case 'paused':
-      return `Up ${humanDuration(now - container.startedAt)} (Paused)`;
+      return `Up ${age(container.startedAt)} (Paused)`;
     case 'restarting':
-      return `Restarting (${container.exitCode}) ${humanDuration(now - container.finishedAt)} ago`;
+      return `Restarting (${container.exitCode}) ${age(container.finishedAt)} ago`;
     case 'exited':
-      return `Exited (${container.exitCode}) ${humanDuration(now - container.finishedAt)} ago`;
+      return `Exited (${container.exitCode}) ${age(container.finishedAt)} ago`;
   }
 }
 

@@ -100,9 +100,14 @@ export class Pacer implements FiberRunner {
     this.#cancelTick();
   }
 
-  start<R>(fiber: Fiber<R>, onEnd: (end: FiberEnd<R>) => void): FiberHandle<R> {
+  /** Brings virtual time up to date, so that what happens next is dated after this moment. */
+  meetWallClock(): void {
     this.#catchUp();
     this.calendar.mark();
+  }
+
+  start<R>(fiber: Fiber<R>, onEnd: (end: FiberEnd<R>) => void): FiberHandle<R> {
+    this.meetWallClock();
     const task = this.#session.fibers.start(fiber, (end) => {
       this.calendar.mark();
       if ('error' in end && isSimulatorError(end.error)) this.#fail(end.error);

@@ -24,7 +24,7 @@ const maxBodyBytes = 4 * 1024 * 1024;
 const requestTimeout = 30_000;
 const maxConnections = 1_000;
 /** Linux gives out no process ID above 4,194,304, so a client that signals a simulated process hits no real one. */
-export const pidOffset = 5_000_000;
+const pidOffset = 5_000_000;
 
 /** Node.js forgets a connection once it is upgraded, and would wait for it on closing. */
 class EngineServer extends Server {
@@ -61,6 +61,7 @@ export function createEngineServer(
     engineOf = (name, view) => recordedEngine(session, name, view),
   }: PortOptions = {},
 ): Server {
+  session.view = { ...session.view, pidOffset };
   const port = { session, clockwork, machine, labRoutes, engineOf };
   const server = new EngineServer({
     requestTimeout,
@@ -176,7 +177,7 @@ function serveEngine(
     if (value !== undefined) headers.set(name, Array.isArray(value) ? value.join(', ') : value);
   }
   const request: Request = { method, target, headers, body };
-  const view = { calendar: clockwork.calendar ?? session.view.calendar, pidOffset };
+  const view = { ...session.view, calendar: clockwork.calendar ?? session.view.calendar };
   const task = clockwork.start(engineOf(machine, view).request(request), (end) => {
     if (output.destroyed) return;
     // A machine that is off refuses connections. This one is already accepted, so it is dropped.

@@ -170,9 +170,11 @@ export class SwarmServer {
   async #run(line: string, given: LineOptions = {}, signal?: AbortSignal): Promise<LineResult> {
     text('run: the line', line);
     checkLineOptions('run', given);
+    this.#pacer?.meetWallClock();
     const running = this.#shell.start(line, given.input);
     signal?.addEventListener('abort', running.kill);
     await this.#held.passUntil(running.isOver);
+    this.#pacer?.calendar.mark();
     const result = running.result();
     // The line may have added machines.
     await this.openMachinePorts();
@@ -183,9 +185,11 @@ export class SwarmServer {
     const length = typeof time === 'number' ? Math.round(time * millisecond) : duration('sleep', time);
     if (!(Number.isSafeInteger(length) && length >= 0))
       throw new ScenarioFailure(`sleep: give 0 or more milliseconds, or a duration like 1m30s, not ${time}`);
+    this.#pacer?.meetWallClock();
     const { fibers, swarm } = this.#session;
     const timer = fibers.start(sleepUntil(swarm.world.now + length));
     await this.#held.passUntil(() => timer.end !== undefined).finally(() => timer.cancel());
+    this.#pacer?.calendar.mark();
   }
 
   #addressOf(machine = this.#session.swarm.machines[0]?.name ?? ''): EngineAddress {

@@ -32,8 +32,6 @@ import { openSession, sessionText } from './saved-session.ts';
 export type { WorldSetup as Beginning } from '../lab/world-setup.ts';
 
 export interface SessionOptions {
-  /** How the engines of a world show dates and process IDs. Default: `standardView`. */
-  readonly view?: (swarm: Swarm) => View;
   /** Checks the invariants after every event. Default: false. */
   readonly invariants?: boolean;
   /** Called with each line of the trace. */
@@ -47,7 +45,8 @@ export interface SessionOptions {
 }
 
 export class Session {
-  readonly #view: (swarm: Swarm) => View;
+  /** How the engines show dates and process IDs. It has no effect on the world. */
+  view: View = standardView;
   readonly #invariants: boolean;
   readonly #trace: ((line: string) => void) | undefined;
   readonly #onStart: SessionOptions['onStart'];
@@ -71,18 +70,10 @@ export class Session {
 
   constructor(
     beginning: WorldSetup,
-    {
-      view = () => standardView,
-      invariants = false,
-      trace,
-      onStart,
-      faults,
-      keepsSeed = false,
-    }: SessionOptions = {},
+    { invariants = false, trace, onStart, faults, keepsSeed = false }: SessionOptions = {},
   ) {
     this.#keepsSeed = keepsSeed;
     this.faults = new FaultInjector(this, faults);
-    this.#view = view;
     this.#invariants = invariants;
     this.#trace = trace;
     this.#onStart = onStart;
@@ -119,10 +110,6 @@ export class Session {
 
   get beginning(): WorldSetup {
     return this.#beginning;
-  }
-
-  get view(): View {
-    return this.#view(this.#swarm);
   }
 
   /** The current simulated date, in microseconds since 1970. */

@@ -8,6 +8,8 @@ export interface Options {
   readonly url: URL;
   readonly method: string;
   readonly data: string | undefined;
+  /** The option that gave the data. With any but `data-raw`, `@FILE` stands for a file's content. */
+  readonly dataOption: string;
   /** Suppresses error messages. */
   readonly silent: boolean;
   /** An HTTP error is a failure (22). */
@@ -91,7 +93,9 @@ function parseArguments(args: readonly string[]): ParsedArguments | string {
       headers.set(key.toLowerCase(), text);
     } else if (name === 'url') urls.push(value);
     else if (name === 'output') outputs.push(value);
-    else values.set(/^(?:data-(?:raw|binary)|json)$/.test(name) ? 'data' : name, value);
+    else if (/^(?:data(?:-raw|-binary)?|json)$/.test(name))
+      values.set('data', value).set('data-option', name);
+    else values.set(name, value);
     if (name === 'json') type = 'application/json';
   };
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
@@ -171,6 +175,7 @@ function optionsOf(
     url: new URL(whole),
     method: values.get('request') ?? (switches.has('I') ? 'HEAD' : data === undefined ? 'GET' : 'POST'),
     data,
+    dataOption: values.get('data-option') ?? '',
     silent: switches.has('s') && !switches.has('S'),
     fail: switches.has('f'),
     include: switches.has('i'),

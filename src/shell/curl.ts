@@ -3,10 +3,14 @@
 
 import { splitCommandLine } from '../base/shell-words.ts';
 import { lab } from '../commands/lab.ts';
+import { FileError } from '../docker/process.ts';
 import { type Fiber, sleepUntil } from '../engine/fiber.ts';
+import { concat } from '../engine/frames.ts';
 import { ConnectionLost } from '../engine/http.ts';
 import { connect } from '../lab/connect.ts';
+import { textOfBytes } from '../model/bytes.ts';
 import { second } from '../model/duration.ts';
+import { attempt } from '../model/failure.ts';
 import { storyLines } from '../observe/story-text.ts';
 import type { Session } from '../session/session.ts';
 import { machineAt, type Terminal } from '../session/terminal.ts';
@@ -31,8 +35,23 @@ export function* curl(args: readonly string[], session: Session, terminal: Termi
     return 2;
   }
   let code = 0;
-  for (const options of transfers) code = yield* transfer(options, session, terminal);
+  for (const options of transfers) {
+    const complete = attempt(FileError, () => withFileData(options, terminal));
+    if (complete === undefined) {
+      terminal.err(`curl: Failed to open ${options.data?.slice(1)}\n`);
+      return 26;
+    }
+    code = yield* transfer(complete, session, terminal);
+  }
   return code;
+}
+
+/** @throws FileError */
+function withFileData(options: Options, { readFile, stdin }: Terminal): Options {
+  const { data, dataOption } = options;
+  if (!data?.startsWith('@') || dataOption === 'data-raw') return options;
+  const text = data === '@-' ? stdin() : readFile(data.slice(1));
+  return { ...options, data: dataOption === 'data' ? text.replace(/[\r\n]/g, '') : text };
 }
 
 function* transfer(options: Options, session: Session, terminal: Terminal): Fiber<number> {
@@ -123,12 +142,11 @@ function* requestEngine(
     const response = yield* endpoint.request({ method, target, headers, body: data });
     if (typeof response.body === 'string') return { ...response, body: response.body };
     // Read a streamed response until it ends.
-    const decoder = new TextDecoder();
-    let body = '';
+    const pieces: Uint8Array[] = [];
     for (;;) {
       const piece = yield* response.body.next();
-      if (piece === undefined) return { ...response, body };
-      body += decoder.decode(piece, { stream: true });
+      if (piece === undefined) return { ...response, body: textOfBytes(concat(pieces)) };
+      pieces.push(piece);
     }
   } catch (error) {
     if (!(error instanceof ConnectionLost)) throw error;

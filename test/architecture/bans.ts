@@ -83,6 +83,7 @@ export const mayDoIo: readonly string[] = [
   'src/serve/hijack.ts',
   'src/serve/lab-client.ts',
   'src/serve/lab-routes.ts',
+  'src/serve/output.ts',
   'src/serve/pacer.ts',
   'src/serve/page-files.ts',
   'src/serve/run-stream.ts',

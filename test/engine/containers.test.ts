@@ -240,12 +240,10 @@ describe('a container', () => {
     expect(inspect(bench, id).State.ExitCode).toBe(0);
   });
 
-  test.each([
-    ['GET', 'ID/stats'],
-  ])('is unaffected by %s /containers/%s, which fails with a reason', (method, path) => {
+  test('is unaffected by a request for its stats, which fails with a reason', () => {
     const bench = running();
     const { id } = first(bench);
-    const [status, why] = errorOf(bench.send('manager1', method, `/containers/${path.replace('ID', id)}`));
+    const [status, why] = errorOf(bench.send('manager1', 'GET', `/containers/${id}/stats`));
     expect([status, why.length > 20]).toEqual([501, true]);
     expect(inspect(bench, id).State.Status).toBe('running');
   });

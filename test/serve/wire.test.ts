@@ -29,6 +29,16 @@ test.each([1, 60, 'max'] as const)(
   },
 );
 
+test('what a line of the shell causes is dated within the call, although the line skips time', async () => {
+  const { run, request, get } = await serve(1);
+  await request('GET', `/events?until=${(Date.now() + 50) / 1_000}`).then((response) => response.text());
+  const sent = Date.now();
+  await run('echo x | docker config create c -; sleep 600');
+  const answered = Date.now();
+  const created = Date.parse((await get('/configs/c')).CreatedAt);
+  expect([sent <= created, created <= answered]).toEqual([true, true]);
+});
+
 test('no process ID is one that the host can have, and that of an ended process is 0', async () => {
   const { run, request, get } = await serve();
   const id = (
@@ -41,6 +51,7 @@ test('no process ID is one that the host can have, and that of an ended process 
   const { State, Config } = await get(`/containers/${id}/json`);
   const task = await get(`/tasks/${Config.Labels['com.docker.swarm.task.id']}`);
   expect(task.Status.ContainerStatus.PID).toBe(State.Pid);
+  expect(await run(`docker inspect -f '{{.State.Pid}}' ${id}`)).toBe(`${State.Pid}\n`);
   expect(Math.min(State.Pid, (await get(`/exec/${exec.Id}/json`)).Pid)).toBeGreaterThan(4_194_304);
   await request('POST', `/containers/${id}/kill`);
   expect((await get(`/containers/${id}/json`)).State.Pid).toBe(0);

@@ -7,15 +7,14 @@
 
 import { spawn } from 'node:child_process';
 import type { IncomingMessage, Server } from 'node:http';
-import type { Swarm } from '../../../src/cluster/swarm.ts';
 import { lab } from '../../../src/commands/lab.ts';
 import { docker } from '../../../src/docker/docker.ts';
 import { type DockerConfig, emptyConfig, FileError } from '../../../src/docker/process.ts';
 import type { Fiber } from '../../../src/engine/fiber.ts';
-import { type Calendar, calendarFrom, type View } from '../../../src/engine/view.ts';
+import { type Calendar, calendarFrom } from '../../../src/engine/view.ts';
 import { millisecond, minute, second } from '../../../src/model/duration.ts';
 import { Pacer } from '../../../src/serve/pacer.ts';
-import { createEngineServer, pidOffset } from '../../../src/serve/server.ts';
+import { createEngineServer } from '../../../src/serve/server.ts';
 import { type Beginning, Session } from '../../../src/session/session.ts';
 import { dockerHost, type Terminal } from '../../../src/session/terminal.ts';
 import { atOnce } from '../../serve/instant-runner.ts';
@@ -51,11 +50,6 @@ export class Twins {
   readonly #place: Place;
   readonly #docker: string;
   readonly #config: DockerConfig = emptyConfig();
-  /**
-   * The dates for one command. The real client compares the
-   * engine's dates with the system clock, so this is set at the first use, however slowly the client starts.
-   */
-  #calendar: Calendar | undefined;
   /** The real client is between two polls of a service. */
   #machine = '';
   #pacer: Pacer | undefined;
@@ -63,13 +57,8 @@ export class Twins {
 
   /** @param docker the path of the real client */
   constructor(beginning: Beginning, place: Place, docker: string) {
-    const view = ({ world }: Swarm): View => {
-      this.#calendar ??= calendarFrom(Date.now() * 1_000 - world.now);
-      return { calendar: this.#calendar, pidOffset };
-    };
-    const options = { view };
-    this.#theirs = new Session(beginning, options);
-    this.#ours = new Session(beginning, options);
+    this.#theirs = new Session(beginning);
+    this.#ours = new Session(beginning);
     this.#place = place;
     this.#docker = docker;
     const instant = atOnce(this.#theirs);
@@ -117,7 +106,8 @@ export class Twins {
     { stdin = '', machine = '' }: { readonly stdin?: string; readonly machine?: string } = {},
   ): Promise<{ readonly theirs: Printed; readonly ours: Printed }> {
     this.#meet();
-    this.#calendar = undefined;
+    this.#theirs.view = { ...this.#theirs.view, calendar: presentAtFirstUse(this.#theirs) };
+    this.#ours.view = this.#theirs.view;
     this.#polling = 'no';
     this.#machine = machine;
     const theirs = await (startsProcess(args) ? this.#runPaced(args, stdin) : this.#runTheirs(args, stdin));
@@ -276,4 +266,14 @@ function finish<R>(session: Session, fiber: Fiber<R>): R {
   }
   if ('error' in task.end) throw task.end.error;
   return task.end.result;
+}
+
+/** The real client compares the engine's dates with the system clock, however slowly it starts. */
+function presentAtFirstUse(session: Session): Calendar {
+  let calendar: Calendar | undefined;
+  const fixed = (): Calendar => {
+    calendar ??= calendarFrom(Date.now() * 1_000 - session.swarm.world.now);
+    return calendar;
+  };
+  return { dateOf: (time) => fixed().dateOf(time), timeOf: (date) => fixed().timeOf(date) };
 }
