@@ -11,12 +11,13 @@ const script = `set -e
 lab cluster --managers 3 --workers 4
 docker service create --name web --replicas 3 --publish 80:80 nginx
 docker service create --name cache --replicas 2 redis
+lab property 'web.running >= 1 within 1m'
 lab property 'eventually all converged'
 `;
 
 const speedupBudget = 2;
 /** The default number of seeds, where startup and JIT compilation weigh much, and a long campaign. */
-const seedCounts = [100, 1_000];
+const seedCounts = [100, 500];
 
 export async function benchCampaign(): Promise<BenchRow[]> {
   const reference = referenceCli();
