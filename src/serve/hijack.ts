@@ -18,6 +18,11 @@ const windowSize = 65_536;
  * docker-py loses output that arrives before it has parsed the head.
  */
 const outputDelay = 50;
+/**
+ * No delay is long enough on a busy computer. A head that exactly fills Python's read buffer, whose size this is up to
+ * Python 3.13, leaves no room for output in it.
+ */
+const pythonBufferSize = 8_192;
 /** Wall-clock milliseconds between the checks of whether a client is still there. */
 const probeInterval = 1_000;
 
@@ -56,8 +61,14 @@ export function createOutput(socket: Duplex): Duplex {
 }
 
 /** Writes the head of a response, and connects the socket to `output` and to the process's input. */
-export function respond(socket: Duplex, output: Duplex, response: Response, clockwork: FiberRunner): void {
-  writeHead(socket, response);
+export function respond(
+  request: IncomingMessage,
+  socket: Duplex,
+  output: Duplex,
+  response: Response,
+  clockwork: FiberRunner,
+): void {
+  socket.write(headOf(response, request.headers['user-agent'] ?? ''));
   const stdin = typeof response.body === 'string' ? undefined : response.body.stdin;
   if (stdin === undefined) socket.resume();
   else forwardInput(socket, output, stdin, clockwork);
@@ -82,12 +93,13 @@ function probe(socket: Duplex, output: Writable, isFramed: boolean): void {
   else socket.write('');
 }
 
-function writeHead(socket: Duplex, { status, headers }: Pick<Response, 'status' | 'headers'>): void {
+function headOf({ status, headers }: Response, userAgent: string): string {
   const reason = status === 101 ? 'UPGRADED' : STATUS_CODES[status];
   const all = status === 101 ? [...headers] : [...headers, ['connection', 'close']];
-  socket.write(
-    `HTTP/1.1 ${status} ${reason}\r\n${all.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`,
-  );
+  const lines = `HTTP/1.1 ${status} ${reason}\r\n${all.map(([name, value]) => `${name}: ${value}\r\n`).join('')}`;
+  if (status !== 101 || !/python|ansible/i.test(userAgent)) return `${lines}\r\n`;
+  const end = '\r\n\r\n';
+  return `${lines}x-padding: `.padEnd(pythonBufferSize - end.length, '.') + end;
 }
 
 /** Passes what the client sends to the process, with backpressure. */

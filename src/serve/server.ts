@@ -104,7 +104,9 @@ export function createEngineServer(
     socket.on('error', () => socket.destroy());
     readUpgradeBody(socket, Number(length), (body) => {
       const output = createOutput(socket);
-      serveEngine(port, request, body, output, (response) => respond(socket, output, response, clockwork));
+      serveEngine(port, request, body, output, (response) =>
+        respond(request, socket, output, response, clockwork),
+      );
     });
   });
   server.on('clientError', (error: NodeJS.ErrnoException, socket) => {

@@ -69,6 +69,15 @@ test('with a TTY, keys are echoed and edited, and lines end in CR LF', async () 
   expect(await text(socket)).toMatch(/raw-stream.*\r\n\r\nab[\b] [\b]c\r\nac\r\n$/s);
 });
 
+test("the head for docker-py fills Python's buffer of 8,192 bytes, so that no output gets into it", async () => {
+  const { socket } = await exec(
+    ['echo', 'hi'],
+    false,
+    'Host: localhost\r\nUser-Agent: docker-sdk-python/7.1.0',
+  );
+  expect((await text(socket)).slice(8_188)).toBe('\r\n\r\n\u0001\0\0\0\0\0\0\u0003hi\n');
+});
+
 test('a request from a web page is rejected before it is upgraded', async () => {
   const { socket, inspect } = await exec(['true'], false, 'Host: localhost\r\nOrigin: http://example.com');
   expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1.1 403 /);
