@@ -69,9 +69,12 @@ export function respond(
   clockwork: FiberRunner,
 ): void {
   socket.write(headOf(response, request.headers['user-agent'] ?? ''));
-  const stdin = typeof response.body === 'string' ? undefined : response.body.stdin;
-  if (stdin === undefined) socket.resume();
-  else forwardInput(socket, output, stdin, clockwork);
+  const { body } = response;
+  if (typeof body === 'string') socket.resume();
+  else if (body.stdin !== undefined) forwardInput(socket, output, body.stdin, clockwork);
+  // As without an upgrade, a client that ends its side has left the stream.
+  else if (socket.readableEnded) socket.destroy();
+  else socket.resume().on('end', () => socket.destroy());
   const delay = setTimeout(() => output.pipe(socket), response.status === 101 ? outputDelay : 0);
   const isFramed = response.headers.get('content-type')?.endsWith('multiplexed-stream') === true;
   const probes = setInterval(() => probe(socket, output, isFramed), probeInterval).unref();

@@ -95,13 +95,17 @@ test('the server closes the socket of a client that left a silent stream, or in 
     body: '{"Image":"alpine"}',
   };
   await fetch(`${url}/containers/create?name=box`, create);
-  for (const length of [0, 10]) {
+  const attach = 'POST /containers/box/attach?stream=1&stdout=1';
+  for (const [line, length] of [
+    [attach, 0],
+    [attach, 10],
+    ['GET /events', 0],
+  ]) {
     const client = connect(port, '127.0.0.1');
     const [socket]: Socket[] = await once(server, 'connection');
     const closed = new Promise((resolve) => socket?.on('close', () => resolve('closed')));
-    const path = '/containers/box/attach?stream=1&stdout=1';
     client.write(
-      `POST ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: ${length}\r\n\r\n`,
+      `${line} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: ${length}\r\n\r\n`,
     );
     await (length === 0 ? once(client, 'data') : once(server, 'upgrade'));
     client.destroy();
