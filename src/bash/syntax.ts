@@ -41,7 +41,10 @@ export function parseBash(text: string): ScriptNode {
       return parse(source);
     } catch (error) {
       if (!(error instanceof Error)) throw error;
-      const marked = withoutSelect(source, error.message) ?? withoutLoneGroup(source, error.message);
+      const marked =
+        withoutSelect(source, error.message) ??
+        withoutLoneGroup(source, error.message) ??
+        withoutFalseAssignment(source, error.message);
       if (marked === undefined) throw problem(error.message, source);
       source = marked;
     }
@@ -69,6 +72,21 @@ function withoutLoneGroup(source: string, message: string): string | undefined {
   const at = Number(column) - 2;
   if (line === undefined || line.slice(at, at + 2) !== '!(' || /["'\w]/.test(line.charAt(at - 1)))
     return undefined;
+  lines[Number(row) - 1] = `${line.slice(0, at)}''${line.slice(at)}`;
+  return lines.join('\n');
+}
+
+/**
+ * Inserts `''` before a word such as `a=1` after `for x in` or `case`, which the parser takes for an assignment;
+ * undefined for any other error.
+ */
+function withoutFalseAssignment(source: string, message: string): string | undefined {
+  const [, row, column] =
+    /error at (\d+):(\d+): Expected (?:DO, got ASSIGNMENT_WORD|word after 'case')/.exec(message) ?? [];
+  const lines = source.split('\n');
+  const line = lines[Number(row) - 1];
+  const at = Number(column) - 1;
+  if (line === undefined || !/^\w+(?:\[.*\])?\+?=/.test(line.slice(at))) return undefined;
   lines[Number(row) - 1] = `${line.slice(0, at)}''${line.slice(at)}`;
   return lines.join('\n');
 }

@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), 'swarmlab-job-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('a replicated job runs each shard once', async () => {
-  const [create = ''] = /^docker service create(?:.*\\\n)*.*$/m.exec(page) ?? [];
+  const [create = ''] = /^docker service create --name check(?:.*\\\n)*.*$/m.exec(page) ?? [];
   const script = join(folder, 'job.sh');
   writeFileSync(
     script,
