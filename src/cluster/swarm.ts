@@ -38,6 +38,9 @@ export interface SavedSwarm {
   readonly lastCommand: number;
 }
 
+/** By a schema of volatile state, the earlier one that it only adds to, and whose state therefore still fits. */
+const extendedForms: ReadonlyMap<string, string> = new Map([['3b53f4cdf0e5', '835c540bf7e8']]);
+
 /** Whether a note reports a state change, as opposed to traffic, log lines or the reply to a call. */
 function isChange(note: SwarmTypes['note']): boolean {
   switch (note.kind) {
@@ -92,7 +95,8 @@ export class Swarm extends NodeCommands {
    * containers keep running.
    */
   static load(saved: SavedSwarm): Swarm {
-    const world = World.load(swarmProgram, saved.world, saved.memoryForm !== memoryForm);
+    const fits = saved.memoryForm === memoryForm || extendedForms.get(memoryForm) === saved.memoryForm;
+    const world = World.load(swarmProgram, saved.world, !fits);
     const swarm = new Swarm(world, saved.preVote);
     swarm.shapes.push(...saved.shape);
     swarm.lastCommand = saved.lastCommand;

@@ -56,8 +56,8 @@ export interface Process {
   readonly parent: number;
   readonly session: string;
   readonly user: User;
-  /** Its command line, as `ps` shows it. */
-  argv: readonly string[];
+  /** Its command line, as `ps` shows it. Absent in sessions of format 4. */
+  argv?: readonly string[] | undefined;
   /** The exported variables. */
   readonly env: Map<string, string>;
   cwd: string;

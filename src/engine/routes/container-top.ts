@@ -71,16 +71,18 @@ function processesOf(container: Container): readonly ListedProcess[] {
     const { parent, session = mainSession } = commands?.table.processes.get(pid) ?? {};
     return parent === 0 && session.length === 64 ? execPid(session) : first + pid - 1;
   };
-  const simulated = all.map(({ pid, parent, session, user, argv }): ListedProcess => {
-    const adopter = pid === 1 || (parent === 0 && session !== mainSession) ? shim : first;
-    return {
-      pid: machinePid(pid),
-      parent: commands?.table.processes.has(parent) ? machinePid(parent) : adopter,
-      uid: user.uid,
-      tty: commands?.table.sessions.get(session)?.stdin.pendingEnd !== undefined,
-      argv,
-    };
-  });
+  const simulated = all.map(
+    ({ pid, parent, session, user, program, argv = [`[${program.kind}]`] }): ListedProcess => {
+      const adopter = pid === 1 || (parent === 0 && session !== mainSession) ? shim : first;
+      return {
+        pid: machinePid(pid),
+        parent: commands?.table.processes.has(parent) ? machinePid(parent) : adopter,
+        uid: user.uid,
+        tty: commands?.table.sessions.get(session)?.stdin.pendingEnd !== undefined,
+        argv,
+      };
+    },
+  );
   const known = argvOf(container);
   // `ps` shows a name in brackets when it cannot read the arguments.
   const argv = known.length > 0 ? known : [`[${repositoryOf(config.image).replace(/.*\//, '')}]`];
