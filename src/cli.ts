@@ -5,11 +5,23 @@
 
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
+import { Command, CommanderError, Option } from 'commander';
 import { exitCodes } from './base/exit-codes.ts';
 import { release } from './base/release.ts';
 import type { WorkerFlags } from './campaign/queue/worker.ts';
-import type { CheckFlags, Shard } from './cli/check.ts';
+import type { CheckFlags } from './cli/check.ts';
+import {
+  collect,
+  maxSeeds,
+  seedList,
+  seedText,
+  serverSpeed,
+  shard,
+  speed,
+  wallTime,
+  wholeNumber,
+  wordList,
+} from './cli/flag-values.ts';
 import type { LearnFlags } from './cli/learn.ts';
 import type { PlayFlags } from './cli/play.ts';
 import type { RunFlags } from './cli/run-common.ts';
@@ -28,75 +40,6 @@ interface ShellFlags {
   readonly load?: string;
   readonly save?: string;
   readonly plan?: string;
-}
-
-/** The maximum number of seeds in one command. */
-const maxSeeds = 1_000_000;
-
-/** `1..200`, or a list `3,7,11`. */
-function seedList(text: string): readonly string[] {
-  const [, from, to] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(text) ?? [];
-  if (from === undefined || to === undefined) {
-    if (/^[^,]+(,[^,]+)*$/.test(text)) return text.split(',');
-    throw new InvalidArgumentError('Give a range like 1..200, or a list like 3,7,11.');
-  }
-  const first = Number(from);
-  const count = Number(to) - first + 1;
-  if (count < 1) throw new InvalidArgumentError('The last seed is before the first.');
-  if (count > maxSeeds) throw new InvalidArgumentError(`At most ${maxSeeds} seeds.`);
-  return Array.from({ length: count }, (_, i) => String(first + i));
-}
-
-function wholeNumber(from: number, to: number): (text: string) => number {
-  return (text) => {
-    const number = Number(text);
-    if (/^\d+$/.test(text) && number >= from && number <= to) return number;
-    throw new InvalidArgumentError(`Give a whole number from ${from} to ${to}.`);
-  };
-}
-
-function speed(text: string): Speed {
-  if (text === 'max') return 'max';
-  const rate = Number(text);
-  if (rate > 0 && rate <= 3_600) return rate;
-  throw new InvalidArgumentError('Give a number such as 1, 10 or 60, or max.');
-}
-
-/** A server also holds time, at speed 0. */
-function serverSpeed(text: string): Speed {
-  return text === '0' ? 0 : speed(text);
-}
-
-/** Collects the values of a repeatable flag. */
-function collect(text: string, previous: readonly string[] = []): readonly string[] {
-  return [...previous, text];
-}
-
-/** `a,b`. The flag may also be repeated. */
-function wordList(text: string, previous: readonly string[] = []): readonly string[] {
-  const words = text.split(',').map((word) => word.trim());
-  if (words.includes('')) throw new InvalidArgumentError('Give a list with commas between its items.');
-  return [...previous, ...words];
-}
-
-/** Parses `30s`, `10m` or `2h` into milliseconds. */
-function wallTime(text: string): number {
-  const [, number, unit] = /^(\d+)(s|m|h)$/.exec(text) ?? [];
-  const milliseconds =
-    Number(number) * { s: 1_000, m: 60_000, h: 3_600_000 }[unit === 's' || unit === 'm' ? unit : 'h'];
-  if (milliseconds > 0) return milliseconds;
-  throw new InvalidArgumentError('Give a time such as 30s, 10m or 2h.');
-}
-
-function shard(text: string): Shard {
-  const [, number, of] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
-  if (Number(number) >= 1 && Number(number) <= Number(of)) return { number: Number(number), of: Number(of) };
-  throw new InvalidArgumentError('Give a shard such as 3/16.');
-}
-
-function seedText(text: string): string {
-  if (text === '') throw new InvalidArgumentError('The seed must not be empty.');
-  return text;
 }
 
 /** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */

@@ -21,8 +21,6 @@ import { type StackFlags, stackCommand, swarmCommand } from './check-stack.ts';
 import { HtmlFile } from './html-file.ts';
 import { createStopControl } from './stop.ts';
 
-export type { Shard } from '../campaign/shard.ts';
-
 interface FaultFlags extends Pick<FaultOptions, 'concurrent' | 'rounds' | 'targets' | 'by'> {
   readonly faultKinds?: readonly string[];
   readonly faultDuration?: string;

@@ -24,6 +24,7 @@ test('the command line is read without the lab', () => {
     'src/base/exit-codes.ts',
     'src/base/release.ts',
     'src/cli.ts',
+    'src/cli/flag-values.ts',
     'src/io/file-kind.ts',
   ]);
 });
