@@ -28,7 +28,7 @@ test('the docs contain complete scenarios', () => {
 });
 
 test('the transcript in the README is a part of the tour', () => {
-  const [, transcript = 'none'] = /^```text\n(.*?)^```$/ms.exec(readme) ?? [];
+  const [, transcript = 'none'] = /from the tour:\s*^```text\n(.*?)^```$/ms.exec(readme) ?? [];
   const lines: string[] = [];
   const onLine = (line: StoryLine) => lines.push(storyText(line, (_colour, text) => text));
   expect(runScenario(tour, { seed: '1', onLine }).failure).toBeUndefined();

@@ -84,7 +84,7 @@ test.skipIf(!isInstalled('python3-pytest', python !== undefined))(
       encoding: 'utf8',
       env: { ...process.env, PYTEST_DISABLE_PLUGIN_AUTOLOAD: '1' },
     });
-    expect(stdout).toMatch(/^ERROR test_violated\.py.*\n2 passed, 1 error/m);
+    expect(stdout).toMatch(/^ERROR test_violated\.py.*^2 passed, 1 error/ms);
     expect(stdout).toContain('the property "web.running >= 6" is violated');
   },
 );
