@@ -34,6 +34,8 @@ export default defineConfig({
       '--enable-source-maps',
       // The simulation allocates many short-lived objects.
       '--max-semi-space-size=64',
+      // Every core has a worker, so further threads would only wait for each other.
+      '--single-threaded-gc',
     ],
     // The sources keep no state between worlds. Loading and compiling them anew for each file would take as long as the tests.
     isolate: false,

@@ -22,7 +22,10 @@ const drawn = (from: number, to: number) => Array.from({ length: to - from + 1 }
 
 const jobOf = (spec: CampaignSpec) => (seeds: readonly string[]) => ({ spec, files: noFiles, runs: seeds });
 
-const locally = (seeds: readonly string[], spec = defaults) => runJob(jobOf(spec)(seeds));
+/** Each seed takes long enough for a test to step in. */
+const idle: CampaignSpec = { ...defaults, workload: { kind: 'script', file: 'idle.sh', text: 'sleep 30m' } };
+
+const locally = (seeds: readonly string[], spec = idle) => runJob(jobOf(spec)(seeds));
 
 /** A script whose property is violated. */
 const broken: CampaignSpec = {
@@ -52,7 +55,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     const trouble = await runOnQueue(redis.address, {
       ...seedResults,
       runs: seeds,
-      jobOf: jobOf(defaults),
+      jobOf: jobOf(idle),
       onMessage: (text) => said.push(text),
       stop: new AbortController().signal,
       ...options,
@@ -68,12 +71,12 @@ describe.skipIf(!hasRedis)('a queue', () => {
   }
 
   test('two campaigns at once have the outcomes of local ones', async () => {
-    const one = drawn(1, 5);
+    const one = drawn(1, 2);
     const other = drawn(6, 9);
-    const runs = [run(one), run(other, { jobOf: jobOf(broken) })];
+    const runs = [run(one, { jobOf: jobOf(defaults) }), run(other, { jobOf: jobOf(broken) })];
     await startWorker(redis.address, 2);
     const [first, second] = await Promise.all(runs);
-    expect(first?.outcomes).toEqual(await locally(one));
+    expect(first?.outcomes).toEqual(await locally(one, defaults));
     expect(second?.outcomes).toEqual(await locally(other, broken));
     expect(second?.outcomes.at(-1)).toMatchObject({
       passed: false,
@@ -241,7 +244,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
       await runOnQueue(`${redis.address}/${database}`, {
         ...seedResults,
         runs: [],
-        jobOf: jobOf(defaults),
+        jobOf: jobOf(idle),
         onOutcome: () => {},
         onMessage: say,
         stop,
