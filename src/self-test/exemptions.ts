@@ -160,7 +160,8 @@ export const exemptions: readonly Exemption[] = [
     rule: 'R-O80',
     reason: 'the updater waits for a task that was deleted or stopped, or lost its node, before it ran',
     allows: (it) =>
-      it.kind === 'update' &&
+      // A second, short update has no status of its own (R-O96). With start-first, the old task shows that it waits.
+      (it.kind === 'update' || it.kind === 'surplus tasks') &&
       [...(updaterOf(it, it.service)?.lanes.values() ?? [])].some(({ phase, taskId }) => {
         const task = it.state.get('task', taskId);
         const isLost =

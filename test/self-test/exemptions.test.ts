@@ -109,6 +109,31 @@ describe.each(exemptions)('$name', ({ name, rule, reason }) => {
   });
 });
 
+test('updated-task-lost also covers the old task of a start-first update that has no status', async () => {
+  const at = (time: string, type: string, on = 'manager1') => ({ at: time, on, type });
+  const plan = {
+    swarmlab: 'plan',
+    version: 1,
+    seed: '384',
+    cluster: { managers: 1, workers: 1 },
+    lines: [
+      at('10s', `lab image gone --missing; ${web} --replicas 2 --update-order start-first nginx`),
+      at('20s', 'docker service update -d --rollback-failure-action rollback web'),
+      at(
+        '30s',
+        'docker service update -d --image gone --update-failure-action rollback web; docker service update -d --image nginx web; sleep 20; docker service rollback -d web',
+      ),
+      at('56s', 'docker swarm leave', 'worker1'),
+    ],
+  };
+  const run = (property: string) => runAndCheck(withProperties(readPlan(JSON.stringify(plan)), [property]));
+  expect(await run(selfTestProperty)).toMatchObject({ broken: undefined, exemptions: ['updated-task-lost'] });
+  expect((await run('all settled within 90s')).broken).toMatchObject({
+    verdict: 'not tested',
+    found: expect.stringContaining('3 tasks in 2 slots'),
+  });
+});
+
 test('the summary says how often each applied', () => {
   expect(exemptionCountsText(['quorum-lost', 'endless-job', 'quorum-lost'])).toBe(
     'Seeds that needed an exemption: endless-job 1; quorum-lost 2',
