@@ -39,7 +39,7 @@ test.each([
   ['sed e', "command 'e' is not supported"],
   ["awk 'BEGIN { print log(2) }'", "'log' is not supported"],
   ["awk 'BEGIN { FPAT = 1 }'", "'FPAT' is not supported"],
-  ['jq -n log', 'log/0 is not defined, or is not supported'],
+  ['jq -n gamma', 'gamma/0 is not defined, or is not supported'],
   ['TZ=Asia/Shanghai date', "time zone 'Asia/Shanghai' is not supported"],
   ["awk 'function f() { f() } BEGIN { f() }'", 'more than 200 nested function calls'],
 ])('%s fails with a reason', async (line, message) => {

@@ -4,6 +4,7 @@ import { microsecondsPerSecond, requireUtc } from '../../../text/calendar.ts';
 import type { ToolCall } from '../tool.ts';
 import { type Dialect, Evaluator, type JqFunction } from './evaluate.ts';
 import { type Json, stringify } from './json.ts';
+import { mathFunctions } from './math.ts';
 import { asNumber, coreFunctions, fromValueFunctions } from './natives.ts';
 import { Parser } from './parse.ts';
 import { prelude } from './prelude.ts';
@@ -49,7 +50,15 @@ let definitions: readonly Definition[] | undefined;
 
 /** @param own the functions and variables that only this tool has */
 export function createEvaluator(call: ToolCall, dialect: Dialect, own: NamedFunctions): Evaluator {
-  const natives = new Map([...coreFunctions, ...stringFunctions, ...processFunctions(call), ...own]);
+  const natives = new Map([
+    ...coreFunctions,
+    ...mathFunctions,
+    ...stringFunctions,
+    ...processFunctions(call),
+    ...own,
+  ]);
+  natives.set('builtins/0', () => [{ value: [...evaluator.names].filter((name) => /^[a-z]/i.test(name)) }]);
   definitions ??= new Parser(prelude, natives.keys()).definitions();
-  return new Evaluator(natives, definitions, dialect);
+  const evaluator = new Evaluator(natives, definitions, dialect);
+  return evaluator;
 }

@@ -150,7 +150,7 @@ export class Evaluator {
         );
       case 'bind':
         for (const value of this.#values(node.source, input, scope)) {
-          yield* this.#run(node.body, input, this.#bind(node.pattern, value, scope));
+          yield* this.#alternatives(node, value, input, scope);
         }
         return;
       case 'fold':
@@ -189,6 +189,24 @@ export class Evaluator {
         yield* this.#objects(rest, new Map(start).set(key, value), input, scope);
       }
     }
+  }
+
+  /** The variables that only other patterns bind are null. */
+  #alternatives(
+    node: FilterOf<'bind'>,
+    value: Json,
+    input: Item,
+    scope: Scope | undefined,
+    at = 0,
+  ): Iterable<Item> {
+    const { patterns, body } = node;
+    const others = patterns
+      .toSpliced(at, 1)
+      .flatMap((pattern) => pattern.map(({ name }) => ({ name, keys: [] })));
+    const run = (): Iterable<Item> =>
+      this.#run(body, input, this.#bind(patterns[at] ?? [], value, this.#bind(others, null, scope)));
+    if (at === patterns.length - 1) return run();
+    return guarded(run, () => this.#alternatives(node, value, input, scope, at + 1));
   }
 
   #bind(pattern: Pattern, whole: Json, outer: Scope | undefined): Scope | undefined {

@@ -1,7 +1,7 @@
 // The built-in functions of jq that work on values, paths and generators.
 
 import { unsupported } from '../../../text/failure.ts';
-import { integerPower, squareRoot } from '../../../text/format.ts';
+import { squareRoot } from '../../../text/format.ts';
 import { type Closure, type Item, type JqFunction, pathsOf } from './evaluate.ts';
 import {
   compareJson,
@@ -127,10 +127,6 @@ const valueFunctions: Readonly<Record<string, ValueFunction>> = {
   'trunc/0': (value) => Math.trunc(asNumber(value)),
   'fabs/0': (value) => Math.abs(asNumber(value)),
   'sqrt/0': (value) => squareRoot(asNumber(value)),
-  'pow/2': (_, base, exponent) => {
-    if (!Number.isInteger(asNumber(exponent))) throw unsupported('a fractional exponent');
-    return integerPower(asNumber(base), asNumber(exponent));
-  },
   'infinite/0': () => Number.POSITIVE_INFINITY,
   'nan/0': () => Number.NaN,
   'isnan/0': (value) => Number.isNaN(asNumber(value)),

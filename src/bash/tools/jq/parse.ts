@@ -1,6 +1,6 @@
 // Parses a jq program, and checks that every name in it is defined.
 
-import { ToolFailure, unsupported } from '../../../text/failure.ts';
+import { ToolFailure } from '../../../text/failure.ts';
 import { Scanner } from '../../../text/text.ts';
 import { JqError, type Json, unquote } from './json.ts';
 import type { Definition, Filter, Pattern } from './syntax.ts';
@@ -145,10 +145,15 @@ export class Parser extends Scanner {
     if (this.#accept('-')) return binary('-', literal(0), this.#unary());
     const source = this.#postfix();
     if (!this.#accept('as')) return source;
-    const pattern = this.#pattern([]);
-    if (this.#token === '?//') throw unsupported("the operator '?//'");
+    const patterns = [this.#pattern([])];
+    while (this.#accept('?//')) patterns.push(this.#pattern([]));
     this.#expect('|');
-    return { kind: 'bind', source, pattern, body: this.#scoped(namesIn(pattern), () => this.#pipe()) };
+    return {
+      kind: 'bind',
+      source,
+      patterns,
+      body: this.#scoped(namesIn(patterns.flat()), () => this.#pipe()),
+    };
   }
 
   #postfix(): Filter {
@@ -331,7 +336,7 @@ export class Parser extends Scanner {
       (inner, variable) => ({
         kind: 'bind',
         source: call(asFunction(variable)),
-        pattern: [{ name: variable, keys: [] }],
+        patterns: [[{ name: variable, keys: [] }]],
         body: inner,
       }),
       this.#scoped([...parameters, ...variables], () => this.#pipeUntil(';')),

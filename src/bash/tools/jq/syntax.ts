@@ -30,7 +30,13 @@ export type Filter =
   | { readonly kind: 'binary'; readonly operator: string; readonly left: Filter; readonly right: Filter }
   | { readonly kind: 'if'; readonly test: Filter; readonly yes: Filter; readonly no: Filter }
   | { readonly kind: 'try'; readonly body: Filter; readonly handler: Filter }
-  | { readonly kind: 'bind'; readonly source: Filter; readonly pattern: Pattern; readonly body: Filter }
+  /** With `?//` there are several patterns, and an error moves on to the next. */
+  | {
+      readonly kind: 'bind';
+      readonly source: Filter;
+      readonly patterns: readonly Pattern[];
+      readonly body: Filter;
+    }
   | {
       readonly kind: 'fold';
       readonly source: Filter;

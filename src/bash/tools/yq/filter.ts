@@ -4,6 +4,7 @@ import { ToolFailure } from '../../../text/failure.ts';
 import { createEvaluator } from '../jq/builtins.ts';
 import type { JqFunction } from '../jq/evaluate.ts';
 import { JqError, type Json } from '../jq/json.ts';
+import { unaryMathNames } from '../jq/math.ts';
 import { fromValueFunctions } from '../jq/natives.ts';
 import { getPath } from '../jq/operators.ts';
 import { Parser } from '../jq/parse.ts';
@@ -15,6 +16,8 @@ const ownFunctions = String.raw`
 def isvalid(f): try (isempty(f) | not) catch false;
 def ascii: explode | first;
 def tojsonstream: tojson;
+# Lines are not counted: a document is one input.
+def input_line_number: 1;
 def parents: [parent(range(1; _depth + 1))];
 def parent: parent(1);
 def group_by(f): [keys[] as $i | {$i, item: .[$i]}] | _group_by(map(.item | [f])) | sort_by(first.i) | map(map(.item));
@@ -52,7 +55,7 @@ const fallbacks: readonly (readonly [accepted: string, otherwise: string, functi
     ascii explode fromjson`,
   ],
   ['strings', 'false', 'test(f) test(f;g) startswith(f) endswith(f)'],
-  ['numbers', 'null', 'floor ceil round sqrt abs'],
+  ['numbers', 'null', `floor ceil round sqrt abs ${unaryMathNames.join(' ')}`],
   ['select(type == (f | type))', 'false', 'contains(f)'],
 ];
 
