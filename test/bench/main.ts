@@ -2,6 +2,7 @@
 // results. Machines differ in speed and load, so a missed budget fails the run only with --strict.
 
 import { fork } from 'node:child_process';
+import { once } from 'node:events';
 import { benchCampaign } from './campaign.ts';
 import { benchCheck } from './check.ts';
 import type { BenchRow } from './heap.ts';
@@ -60,13 +61,21 @@ if (process.send) process.send(rows);
 else process.stdout.write(table(rows));
 if (strict && rows.some((row) => !row.met)) process.exitCode = 1;
 
-/** Runs a suite in its own process, so that the heap and JIT state of other suites cannot affect it. */
-function runInProcess(name: string): Promise<BenchRow[]> {
-  return new Promise((resolve, reject) => {
-    fork(new URL(import.meta.url), [name])
-      .on('message', (measured: BenchRow[]) => resolve(measured))
-      .on('close', (code) => reject(new Error(`the suite ${name} has ended with status ${code}`)));
+/**
+ * Runs a suite in its own process, so that the heap and JIT state of other suites cannot affect it. If it crashes, the
+ * run fails, but the results of the other suites are still printed.
+ */
+async function runInProcess(name: string): Promise<BenchRow[]> {
+  const start = performance.now();
+  let measured: BenchRow[] | undefined;
+  const child = fork(new URL(import.meta.url), [name]).on('message', (received: BenchRow[]) => {
+    measured = received;
   });
+  await once(child, 'close');
+  process.stderr.write(`${name}: ${((performance.now() - start) / 1_000).toFixed(0)} s\n`);
+  if (measured !== undefined) return measured;
+  process.exitCode = 1;
+  return [{ name, figure: 'the suite has crashed', ratio: '-', budget: '-', met: false }];
 }
 
 /** The rows in aligned columns. */

@@ -97,6 +97,6 @@ function timed(managers: number, script: (lab: Lab, begin: () => void) => void, 
     { title: 'waiting', cluster, limits, script: (lab) => script(lab, begin) },
     { seed: '1' },
   );
-  if (failure !== undefined && !failure.includes('all its virtual time')) throw new Error(failure);
+  if (failure !== undefined && !failure.includes('virtual time limit')) throw new Error(failure);
   return process.cpuUsage(begun).user;
 }
