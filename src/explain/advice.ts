@@ -1,5 +1,6 @@
 // Suggested fixes. Each is tried on a copy of the world first, and is offered only if it works there.
 
+import { quoted } from '../base/shell-words.ts';
 import { managersPort } from '../cluster/ports.ts';
 import type { NodeCommand, SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { minute } from '../model/duration.ts';
@@ -54,7 +55,7 @@ export function restoreAdvice(record: RunRecord, hosts: readonly string[]): read
   return restore && verifiedAdvice(record, [restore], haveReconnected(record, hosts));
 }
 
-/** The fix for machines that are off, paused or unreachable. Undefined if all of them are available. */
+/** The fix for machines that are off, paused, locked or unreachable. Undefined if all of them are available. */
 export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advice | undefined {
   const outages = hosts.flatMap((host) => {
     const found = currentOutage(record, host);
@@ -62,6 +63,7 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advic
   });
   const off = outages.filter(({ state }) => state === 'off').map(({ host }) => host);
   const frozen = outages.filter(({ state }) => state === 'frozen').map(({ host }) => host);
+  const locked = outages.filter(({ state }) => state === 'locked').map(({ host }) => host);
   const cut = outages.filter(({ state }) => state === 'cut off');
   const closings = cut.flatMap(({ cause }) => {
     const body = cause?.event.body;
@@ -71,6 +73,7 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advic
   const texts = [
     ...(off.length > 0 ? [msg('restartHosts', list(off))] : []),
     ...(frozen.length > 0 ? [msg('resumeHosts', list(frozen))] : []),
+    ...(locked.length > 0 ? [msg('unlockHosts', list(locked))] : []),
     ...(cut.length > closings.length ? [msg('repairNetwork')] : []),
     ...closed.map(({ host, port }) => msg('openPort', port, host)),
   ];
@@ -80,6 +83,7 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advic
     inputs: [
       ...off.map((host) => fault({ kind: 'restart', host })),
       ...frozen.map((host) => fault({ kind: 'resume', host })),
+      ...locked.map((host) => unlock(record, host)),
       ...(cut.length > closings.length ? [fault({ kind: 'heal' })] : []),
       ...closed.map(({ host, port }) => fault({ kind: 'open', host, port })),
     ],
@@ -97,6 +101,12 @@ function commandInput(host: string, body: NodeCommand): Input<SwarmTypes> {
   return { kind: 'command', host, body };
 }
 
+function unlock({ world }: RunRecord, host: string): Input<SwarmTypes> {
+  const memory = world.stateOf(host);
+  const key = (memory?.role === 'node' && memory.locked) || '';
+  return commandInput(host, { kind: 'node.unlock', command, key });
+}
+
 /** The recovery from a permanent loss of quorum. */
 export function forceNewCluster(host: string): Advice {
   return {
@@ -108,7 +118,7 @@ export function forceNewCluster(host: string): Advice {
 /** Creates a directory that a task bind-mounts. */
 export function createDirectory(host: string, path: string): Advice {
   return {
-    fix: { text: msg('createDirectory', `lab volume ${host} ${path} KEY VALUE`) },
+    fix: { text: msg('createDirectory'), command: `mkdir -p ${quoted(path)}`, host },
     inputs: [commandInput(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
   };
 }
@@ -135,10 +145,12 @@ export function changeService(
 
 /** Replaces all tasks of a service without changing anything else. */
 export function forceUpdate(record: RunRecord, fix: Fix, service: Service): Advice | undefined {
-  return changeService(record, fix, service, (spec) => ({
-    ...spec,
-    task: { ...spec.task, forceUpdate: spec.task.forceUpdate + 1 },
-  }));
+  return changeService(record, fix, service, forced);
+}
+
+/** What `--force` does to a spec. */
+export function forced(spec: ServiceSpec): ServiceSpec {
+  return { ...spec, task: { ...spec.task, forceUpdate: spec.task.forceUpdate + 1 } };
 }
 
 /** `forceUpdate` with the default description, for a service that is stuck. */

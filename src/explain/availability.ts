@@ -6,13 +6,13 @@ import { isKilled } from '../cluster/shutdown.ts';
 import type { Task } from '../model/objects.ts';
 import { type RunningContainer, runningContainersOn, runsOn } from '../observe/running.ts';
 import { type Message, msg } from './catalogue/message.ts';
-import { type Disruption, lastDisruption } from './disruptions.ts';
+import { type Disruption, disruptionSince, lastDisruption } from './disruptions.ts';
 import { duration } from './phrases.ts';
 import { type Event, managerOn, type RunRecord } from './record.ts';
 
 /** Why a machine is unavailable. */
 export interface Outage {
-  readonly state: 'off' | 'frozen' | 'cut off';
+  readonly state: 'off' | 'frozen' | 'locked' | 'cut off';
   /** A clause to follow the host name, such as `has lost power`. */
   readonly text: Message;
   /** Like `text`, with the duration: `has been frozen for 2.0 s`. */
@@ -20,8 +20,12 @@ export interface Outage {
   readonly cause: Disruption | undefined;
 }
 
-const faultKinds: { readonly [State in Outage['state']]: readonly Event['body']['kind'][] } = {
-  off: ['crash', 'stop', 'node.stop-daemon'],
+const stops = ['crash', 'stop', 'node.stop-daemon'] as const;
+
+const faultKinds: {
+  readonly [State in Exclude<Outage['state'], 'locked'>]: readonly Event['body']['kind'][];
+} = {
+  off: stops,
   frozen: ['pause'],
   'cut off': ['cut', 'partition', 'close', 'firewall'],
 };
@@ -36,10 +40,21 @@ export function currentOutage(record: RunRecord, host: string): Outage | undefin
       ? 'off'
       : world.isPaused(host)
         ? 'frozen'
-        : reachesLeader(record, host)
-          ? undefined
-          : 'cut off';
+        : memory?.role === 'node' && memory.locked !== undefined
+          ? 'locked'
+          : reachesLeader(record, host)
+            ? undefined
+            : 'cut off';
   if (state === undefined) return undefined;
+  if (state === 'locked') {
+    const text = msg('isLocked');
+    return {
+      state,
+      text,
+      textWithDuration: text,
+      cause: disruptionSince(record, host, record.last.seq, 0, stops),
+    };
+  }
   const cause = lastDisruption(record, host, record.last.seq, faultKinds[state]);
   const time = duration(world.now - (cause?.event.at ?? world.now));
   const [text, withDuration] =

@@ -26,6 +26,27 @@ export function lastDisruption(
   seq: number,
   kinds?: readonly Event['body']['kind'][],
 ): Disruption | undefined {
+  return findDisruption(record, host, seq, kinds, (event) => !isUndone(record, event, host, seq));
+}
+
+/** The last input between time `since` and event `seq` that made `host` unreachable, even if it was undone. */
+export function disruptionSince(
+  record: RunRecord,
+  host: string,
+  seq: number,
+  since: number,
+  kinds?: readonly Event['body']['kind'][],
+): Disruption | undefined {
+  return findDisruption(record, host, seq, kinds, ({ at }) => at >= since);
+}
+
+function findDisruption(
+  record: RunRecord,
+  host: string,
+  seq: number,
+  kinds: readonly Event['body']['kind'][] | undefined,
+  counts: (event: Event) => boolean,
+): Disruption | undefined {
   const manager = managerBefore(record, host, seq);
   const nameOf = (event: Event) =>
     kinds === undefined || kinds.includes(event.body.kind)
@@ -35,24 +56,10 @@ export function lastDisruption(
     record,
     record.lastEvent(
       seq,
-      (event) =>
-        nameOf(event) !== undefined && !record.isNoOpFault(event) && !isUndone(record, event, host, seq),
+      (event) => nameOf(event) !== undefined && !record.isNoOpFault(event) && counts(event),
     ),
     nameOf,
   );
-}
-
-/** The last input between time `since` and event `seq` that made `host` unreachable, even if it was undone. */
-export function disruptionSince(
-  record: RunRecord,
-  host: string,
-  seq: number,
-  since: number,
-): Disruption | undefined {
-  const manager = managerBefore(record, host, seq);
-  const nameOf = (event: Event) => disruptionName(record, event, host, manager);
-  const found = record.lastEvent(seq, (event) => nameOf(event) !== undefined && !record.isNoOpFault(event));
-  return toDisruption(record, found && found.at >= since ? found : undefined, nameOf);
 }
 
 /** The last fault up to event `seq` that restored `host`. */

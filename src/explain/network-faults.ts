@@ -132,6 +132,10 @@ function lowMtu(cause: Event, hosts: readonly string[], mtu: number): NetworkFau
   };
 }
 
+export function isSuccess(ending: { readonly kind: string; readonly status?: number }): boolean {
+  return ending.kind === 'response' && (ending.status ?? 0) < 500;
+}
+
 /** A source of test requests: the sending machine and the target. */
 export interface RequestSource {
   readonly host: string;
@@ -140,7 +144,10 @@ export interface RequestSource {
 
 /** The outcome of the test requests. */
 interface Outcome {
+  /** Requests without a response. */
   readonly failed: number;
+  /** Responses with an error status. */
+  readonly errors: number;
   /**
    * One key per client, responding task and sample window. Windows are needed because nodes that declare each
    * other failed may later reconnect.
@@ -175,14 +182,17 @@ export function sendTestRequests(
 ): Outcome {
   const copy = world.fork();
   const reached = new Set<string>();
-  let [failed, ended] = [0, 0];
+  let [failed, errors, ended] = [0, 0, 0];
   copy.watch({
     note: (_host, note) => {
       if (note.kind !== 'request.ended' || note.stream < firstStream) return;
       ended += 1;
-      if (note.ending.kind === 'response')
-        reached.add(`${note.stream}/${note.ending.by.taskId}/${Math.floor(copy.now / sampleWindow)}`);
-      else failed += 1;
+      if (note.ending.kind !== 'response') {
+        failed += 1;
+        return;
+      }
+      reached.add(`${note.stream}/${note.ending.by.taskId}/${Math.floor(copy.now / sampleWindow)}`);
+      if (!isSuccess(note.ending)) errors += 1;
     },
   });
   const send = (first: number, requests: number): void =>
@@ -205,7 +215,7 @@ export function sendTestRequests(
   send(firstStream, count);
   const end = copy.now + 2 * requestTimeout + count * every;
   while (ended < sources.length * count && copy.step(end)) {}
-  return { failed, reached };
+  return { failed, errors, reached };
 }
 
 /**

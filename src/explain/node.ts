@@ -15,16 +15,18 @@ import type { CitedRule, Diagnosis, Step } from './diagnosis.ts';
 import { lastDisruption, lastRecovery } from './disruptions.ts';
 import { explainLeader, hasQuorumLeader } from './election.ts';
 import { chainOf } from './explanation.ts';
+import { explainLocked } from './lock.ts';
 import { heartbeatSilence, timerOrigin } from './origins.ts';
+import { explainOutsider } from './outsider.ts';
 import { duration, list, quantity } from './phrases.ts';
 import { type Change, type Event, type RunRecord, stateOf } from './record.ts';
 import { activate } from './remedies.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
-/** Returns undefined if the machine was never part of the swarm. */
+/** Returns undefined if the machine has no engine. */
 export function explainNode(record: RunRecord, host: string): Diagnosis | undefined {
   const id = record.nodeId(host);
-  if (id === undefined) return undefined;
+  if (id === undefined) return explainOutsider(record, host);
   const changes = record.changesOf('node').filter(({ event }) => event.id === id);
   const last = changes.at(-1);
   if (last === undefined) return undefined;
@@ -35,8 +37,8 @@ export function explainNode(record: RunRecord, host: string): Diagnosis | undefi
       chain: chainOf(causesOf(record, last)),
     };
   }
-  const expired = explainExpiredCertificate(record, host);
-  if (expired !== undefined) return expired;
+  const blocked = explainLocked(record, host) ?? explainExpiredCertificate(record, host);
+  if (blocked !== undefined) return blocked;
   // Prefer the store: a change that a leader proposed but never applied is missing from the record.
   const node = record.state()?.get('node', id) ?? last.event.after;
   const stateChange = changes.findLast(

@@ -10,6 +10,7 @@ import { msg } from './catalogue/message.ts';
 import type { Diagnosis, Step } from './diagnosis.ts';
 import { type Disruption, lastDisruption } from './disruptions.ts';
 import { chainOf } from './explanation.ts';
+import { lockLinks } from './lock.ts';
 import { originLinks } from './origins.ts';
 import { list, quantity, quote, repeats } from './phrases.ts';
 import { campaignsOf, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';
@@ -50,7 +51,7 @@ export function explainNoLeader(record: RunRecord): Diagnosis {
   const silent = hosts
     .filter((host) => !group.includes(host))
     .flatMap((host) => {
-      const disruption = lastDisruption(record, host, end);
+      const disruption = lastDisruption(record, host, end) ?? currentOutage(record, host)?.cause;
       return disruption === undefined ? [] : [{ host, disruption }];
     })
     .sort((a, b) => a.disruption.event.at - b.disruption.event.at);
@@ -128,6 +129,7 @@ export function explainNoLeader(record: RunRecord): Diagnosis {
             } satisfies Step,
           ]),
       ...commandErrors(record, newest),
+      ...lockLinks(record, hosts),
       ...(newest === undefined
         ? originLinks(record, rootBefore(record, (stepDown ?? last)?.seq ?? end))
         : []),

@@ -1,13 +1,15 @@
-// Explains a request that reached its container, and was refused there.
+// Explains a request that was refused: by its container, or by a node without a task for a port in host mode.
 
 import { shortImage } from '../docker/tasks.ts';
+import type { Service, Task } from '../model/objects.ts';
+import { TaskState } from '../model/state.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import type { Diagnosis, Step } from './diagnosis.ts';
 import { linkAt } from './links.ts';
 import { specLinks } from './origins.ts';
 import { duration, fitLine } from './phrases.ts';
-import type { Note, RunRecord } from './record.ts';
+import { type Note, type RunRecord, stateOf } from './record.ts';
 import type { Request } from './recorded-requests.ts';
 
 type Refusal = Extract<Note['note'], { readonly kind: 'container.refused' }>;
@@ -43,6 +45,31 @@ export function explainRefusal(
     chain: reasonLinks(record, refused, note, name),
     rule: { text: msg('ruleRunningIsNotListening'), tag: 'src', reference: 'R-O8' },
     next: msg('untilListening', note.reason),
+  };
+}
+
+/** Undefined unless the port is in host mode, and the service had tasks, but none on that node. */
+export function explainHostMode(
+  record: RunRecord,
+  { ended, ending, target }: Request,
+  service: Service | undefined,
+  outcome: Message,
+): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+  if (ending.kind !== 'refused' || target.kind !== 'port' || service === undefined) return undefined;
+  const tasks = (stateOf(record.worldAfter(ended.seq))?.tasksOfService(service.id) ?? []).filter(
+    ({ desiredState, endpoint }) =>
+      desiredState <= TaskState.Running &&
+      endpoint?.ports.some((port) => port.publishMode === 'host' && port.publishedPort === target.port),
+  );
+  const [task] = tasks;
+  // A task without a node may be the one that is missing here.
+  const isHere = ({ nodeId }: Task) => nodeId === '' || nodeId === record.nodeId(target.host);
+  if (task === undefined || tasks.some(isHere)) return undefined;
+  const reason = msg('noTaskInHostMode', target.host);
+  return {
+    line: fitLine(msg('because', outcome, reason), msg('sentence', outcome)),
+    chain: specLinks(record, task).slice(0, 1),
+    rule: { text: msg('ruleHostMode'), tag: 'src', reference: 'R-N22' },
   };
 }
 

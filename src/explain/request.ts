@@ -15,14 +15,15 @@ import { addressOf } from './command-text.ts';
 import { explainStandalone, findStandalone } from './container.ts';
 import { nameRule, networkGap, serviceNamed } from './dependencies.ts';
 import type { Diagnosis, Step } from './diagnosis.ts';
+import { explainErrorResponse } from './error-response.ts';
 import { chainOf } from './explanation.ts';
 import { rootLink } from './links.ts';
-import { diagnoseNetworkFault, sendTestRequests } from './network-faults.ts';
+import { diagnoseNetworkFault, isSuccess, sendTestRequests } from './network-faults.ts';
 import { specLinks } from './origins.ts';
 import { duration, fitLine } from './phrases.ts';
 import { containerOf, type RunRecord } from './record.ts';
 import { type Request, requestsOf } from './recorded-requests.ts';
-import { explainRefusal } from './refusal.ts';
+import { explainHostMode, explainRefusal } from './refusal.ts';
 import { convergedRule, explainService } from './service.ts';
 
 /** A connection to a virtual IP expires after this long without a packet (R-N7). */
@@ -36,10 +37,6 @@ export function explainRequest(record: RunRecord): Diagnosis | undefined {
   const request = requests.findLast(({ ending }) => !isSuccess(ending)) ?? requests.at(-1);
   if (request === undefined) return undefined;
   return explainIdle(record, request) ?? explainByRetrying(record, request);
-}
-
-function isSuccess(ending: Request['ending']): boolean {
-  return ending.kind === 'response' && ending.status < 500;
 }
 
 /** The outcome as a clause, such as `was refused`. */
@@ -103,16 +100,18 @@ function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
   const outcome = msg('requestOutcome', addressOf(target), outcomeText(request));
   const base = { subject: 'request', chain: chainOf(ownLinks(request)) };
   if (isSuccess(ending)) return { ...base, line: msg('sentence', outcome) };
-  const refusal = explainRefusal(record, request, outcome);
-  if (refusal !== undefined)
-    return { ...base, ...refusal, chain: chainOf([...refusal.chain, ...base.chain]) };
+  const service = serviceOf(record, target);
+  const found =
+    explainRefusal(record, request, outcome) ??
+    explainHostMode(record, request, service, outcome) ??
+    explainErrorResponse(record, request, outcome);
+  if (found !== undefined) return { ...base, ...found, chain: chainOf([...found.chain, ...base.chain]) };
   const outage =
     target.kind === 'port' && !record.world.isUp(target.host) && currentOutage(record, target.host);
   if (outage && outage.cause !== undefined && record.isBefore(outage.cause.event.seq, request.ended.seq)) {
     const line = msg('because', outcome, msg('about', target.host, outage.text));
     return { ...base, line, chain: chainOf([outage.cause.link, ...base.chain]) };
   }
-  const service = serviceOf(record, target);
   const unknownName = explainUnknownName(record, request, service, outcome);
   if (unknownName !== undefined)
     return { ...base, ...unknownName, chain: chainOf([...unknownName.chain, ...base.chain]) };
@@ -142,7 +141,8 @@ function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
     };
   }
   const canRetry = replayed === record.world;
-  const isAnswered = canRetry && sendTestRequests(record, [request], trials).failed === 0;
+  const retried = canRetry ? sendTestRequests(record, [request], trials) : undefined;
+  const isAnswered = retried?.failed === 0 && retried.errors === 0;
   // A service with nothing wrong does not explain a failed request.
   const why = service && !isAnswered ? explainService(record, service) : undefined;
   if (why === undefined || why.rule?.reference === convergedRule) {

@@ -2,7 +2,7 @@
 
 import type { Service, Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
-import { changeService, runsNewTask, verifiedAdvice } from './advice.ts';
+import { changeService, forced, runsNewTask, verifiedAdvice } from './advice.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import type { Diagnosis, Step } from './diagnosis.ts';
@@ -101,10 +101,11 @@ function explainDeadlock(
     record,
     {
       text: msg('setUpdateOrder'),
-      command: `docker service update --update-order stop-first ${service.spec.name}`,
+      command: `docker service update --force --update-order stop-first ${service.spec.name}`,
     },
     service,
-    (spec) => ({ ...spec, update: { ...update.config, order: 'stop-first' } }),
+    // Without --force, the updater would keep the pending task, which the scheduler then drops (R-S38).
+    (spec) => ({ ...forced(spec), update: { ...update.config, order: 'stop-first' } }),
   );
   const advice = order && verifiedAdvice(record, [order], runsNewTask(record, service.id));
   return {

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterRequest } from '../../src/lab/cluster.ts';
 import type { Lab } from '../../src/lab/lab.ts';
+import { runWith } from '../shell/run.ts';
 import { explained } from './harness.ts';
 
 const small: ClusterRequest = { managers: 1, workers: 1 };
@@ -88,4 +89,16 @@ test('restoring a machine is advised only if that alone fixes the problem', () =
   const cluster = { managers: 3, workers: 1 };
   expect(explained(cluster, crash('worker1'), 'worker1').youCan).toBe('Restart worker1.');
   expect(explained(cluster, crash('worker1', 'manager1', 'manager2'), 'worker1').youCan).toBeUndefined();
+});
+
+test('the advice for a deadlocked update finishes it', async () => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 2
+    docker service create -q --name web --replicas 2 --constraint node.role==worker --update-order start-first \\
+      -p mode=host,published=80,target=80 nginx:1.27 > /dev/null
+    docker service update -d --image nginx:1.28 web > /dev/null; sleep 60
+    $(lab explain --json web | jq -r '.suggestions[0].command') -d > /dev/null; sleep 120
+    docker service ls --format '{{.Image}} {{.Replicas}}'
+  `);
+  expect(all).toBe('nginx:1.28 2/2\n');
 });

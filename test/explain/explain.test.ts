@@ -479,7 +479,7 @@ test('a failed bind mount suggests the command that creates its directory', () =
     lab.wait('3s');
   });
   const { youCan } = explain(swarm.world, 'p.1');
-  expect(youCan).toBe('Create the directory: lab volume worker1 /srv/p KEY VALUE.');
+  expect(youCan).toBe('Create the directory: mkdir -p /srv/p on worker1.');
 });
 
 test('a task that has failed a thousand times is traced to its root cause', () => {

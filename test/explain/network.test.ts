@@ -127,3 +127,53 @@ test('a request that failed for lack of tasks is explained by them, and says if 
     'The request to manager1:8080 was refused; it would succeed now.',
   );
 });
+
+test('a port in host mode is refused on a node without a task (R-N22)', () => {
+  const refusedBy = (host: string, image: string) =>
+    play(cluster, (lab) => {
+      lab.image('late', { serves: { after: '1h' } });
+      lab.service.create('web', {
+        image,
+        publish: ['8080:80/tcp/host'],
+        constraints: ['node.hostname==worker1'],
+      });
+      lab.untilConverged();
+      lab.request(`${host}:8080`);
+    });
+  expect(explain(refusedBy('worker2', 'nginx'), 'request')).toMatchObject({
+    line: 'The request to worker2:8080 was refused: the port is in host mode, and worker2 has no task.',
+    rule: { reference: 'R-N22' },
+  });
+  expect(explain(refusedBy('worker1', 'late'), 'request').line).not.toContain('host mode');
+});
+
+test('an error response is traced to the update that brought the failing image', () => {
+  const played = play(cluster, (lab) => {
+    publish(lab);
+    lab.image('web:2', { serves: { errorPercent: 100 } });
+    lab.service.update('web', { image: 'web:2', update: { delay: '1h' } });
+    lab.wait('40s');
+    for (let i = 0; i < 2; i++) lab.request('manager1:8080');
+  });
+  const { line, chain } = explain(played, 'request');
+  expect(line).toMatch(/answered by web\.\d with status 500: its image fails requests\.$/);
+  expect(chain[0]?.sentence).toContain('docker service update');
+  expect(chain.find(({ root }) => root === 'image')?.sentence).toContain(
+    'web:2, which answers 100 % of requests',
+  );
+});
+
+test('an error response that a dependency still causes is not said to succeed now', () => {
+  const played = play(cluster, (lab) => {
+    lab.network.create('back');
+    lab.image('api', { needs: ['db:5432'] });
+    lab.service.create('db', { image: 'postgres', networks: ['back'] });
+    lab.untilConverged();
+    lab.service.create('api', { image: 'api', networks: ['back'], publish: ['8080:80'] });
+    lab.untilConverged();
+    lab.service.scale('db', 0);
+    lab.wait('30s');
+    lab.request('manager1:8080');
+  });
+  expect(explain(played, 'request').line).toMatch(/with status 500, and would fail again\.$/);
+});

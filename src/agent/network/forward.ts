@@ -24,7 +24,7 @@ const icmpBurst = 6;
 const icmpInterval = second;
 
 /**
- * Serves a request from the container that has bound its port in host mode.
+ * Serves a request from the container that has bound its port in host mode (R-N22).
  * @returns false if there is no such container
  */
 export function serveOnHostPort(context: AgentContext, state: AgentState, request: PortRequest): boolean {

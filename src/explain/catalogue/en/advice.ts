@@ -3,10 +3,11 @@
 export const advice = {
   restartHosts: (hosts: string) => `Restart ${hosts}.`,
   resumeHosts: (hosts: string) => `Resume ${hosts}.`,
+  unlockHosts: (hosts: string) => `Enter the unlock key on ${hosts}, with docker swarm unlock.`,
   repairNetwork: () => 'Repair the network.',
   openPort: (port: string, hosts: string) => `Open ${port} again on ${hosts}.`,
   forceNewCluster: () => 'If the other managers are lost permanently, recover the swarm',
-  createDirectory: (template: string) => `Create the directory: ${template}.`,
+  createDirectory: () => 'Create the directory',
   forceUpdate: () => 'Force an update',
   rollBack: () => 'Roll back to the previous version',
   attachNetwork: () => 'Attach the service to the network',

@@ -63,6 +63,13 @@ export const network = {
     `The request to ${address} ${outcome} after ${elapsed}.`,
   requestOutcome: (address: string, outcome: string) => `The request to ${address} ${outcome}`,
   shareNoNetwork: () => 'the two services share no network',
+  imageIsFaulty: () => 'its image fails requests',
+  imageFailsRequests: (name: string, image: string, percent: number) =>
+    `${name} runs image ${image}, which answers ${percent} % of requests with an error.`,
+  ruleErrorsAreNotSeen: () =>
+    'A load balancer passes requests to all running tasks in turn, whatever they answer.',
+  noTaskInHostMode: (host: string) => `the port is in host mode, and ${host} has no task`,
+  ruleHostMode: () => 'A port in host mode is open only on the nodes that run a task of the service.',
   wouldSucceedNow: (outcome: string) => `${outcome}; it would succeed now.`,
   wouldFailAgain: (outcome: string) => `${outcome}, and would fail again.`,
   networkUnused: (network: string) => `${network} is set up on no node: no container uses it.`,

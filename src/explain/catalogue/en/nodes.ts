@@ -11,6 +11,16 @@ export const nodes = {
   shutDownAgo: (elapsed: string) => `shut down ${elapsed} ago`,
   hasLostPower: () => 'has lost power',
   lostPowerAgo: (elapsed: string) => `lost power ${elapsed} ago`,
+  isLocked: () => 'is locked',
+  managerLocked: (node: string) => `${node} is locked: it has restarted, and waits for the unlock key.`,
+  waitForUnlockKey: (nodes: string, count: number) =>
+    `${nodes} ${count === 1 ? 'has' : 'have'} restarted with autolock on, and ${count === 1 ? 'waits' : 'wait'} for the unlock key.`,
+  ruleAutolock: () =>
+    'With autolock, a restarted manager cannot read its Raft log until it gets the unlock key.',
+  untilUnlocked: () => 'Nothing, until it is unlocked. It runs no tasks, and does not count for the quorum.',
+  neverTriedToJoin: (host: string) => `${host} is not in the swarm: nobody has run docker swarm join there.`,
+  notJoined: (host: string, hasFailed: boolean) =>
+    `${host} is not in the swarm: its last attempt to join ${hasFailed ? 'has failed' : 'has not succeeded yet'}.`,
   nodeWasRemoved: (node: string) => `${node} is no longer in the swarm: it was removed.`,
   certificateExpired: (node: string) => `${node} cannot connect to the swarm: its certificate has expired.`,
   ruleCertificateExpiry: () =>

@@ -6,10 +6,11 @@ import { zh } from './spacing.ts';
 export const advice: typeof english = {
   restartHosts: (hosts) => zh`重启 ${hosts}。`,
   resumeHosts: (hosts) => zh`让 ${hosts} 恢复运行。`,
+  unlockHosts: (hosts) => zh`在 ${hosts} 上用 docker swarm unlock 输入解锁密钥。`,
   repairNetwork: () => '修复网络。',
   openPort: (port, hosts) => zh`在 ${hosts} 上重新开放 ${port}。`,
   forceNewCluster: () => '如果其他管理节点无法恢复，重建集群',
-  createDirectory: (template) => zh`创建目录：${template}。`,
+  createDirectory: () => '创建目录',
   forceUpdate: () => '强制更新',
   rollBack: () => '回滚到上一个版本',
   attachNetwork: () => '把服务连接到该网络',

@@ -54,6 +54,12 @@ export const network: typeof english = {
   requestEnded: (address, outcome, elapsed) => zh`发往 ${address} 的请求在 ${elapsed}后${outcome}。`,
   requestOutcome: (address, outcome) => zh`发往 ${address} 的请求${outcome}`,
   shareNoNetwork: () => '两个服务没有共同的网络',
+  imageIsFaulty: () => '它的镜像会让请求失败',
+  imageFailsRequests: (name, image, percent) =>
+    zh`${name} 运行镜像 ${image}，它对 ${percent}% 的请求返回错误。`,
+  ruleErrorsAreNotSeen: () => '负载均衡器把请求轮流转发给所有运行中的任务，不管它们如何响应。',
+  noTaskInHostMode: (host) => zh`该端口以 host 模式发布，而 ${host} 上没有任务`,
+  ruleHostMode: () => 'host 模式的端口只在运行该服务任务的节点上开放。',
   wouldSucceedNow: (outcome) => zh`${outcome}；现在发送就会成功。`,
   wouldFailAgain: (outcome) => zh`${outcome}，再次发送也会失败。`,
   networkUnused: (network) => zh`没有节点建立 ${network}：没有容器使用它。`,
