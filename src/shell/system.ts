@@ -18,6 +18,7 @@ import { interactivePrograms } from './programs/interactive.ts';
 import { machinePrograms } from './programs/machines.ts';
 import { optionalTools } from './programs/optional-tools.ts';
 import { packageManagers, whyNotInstalled } from './programs/out-of-scope.ts';
+import { reachabilityPrograms } from './programs/reachability.ts';
 import { remotePrograms } from './programs/remote.ts';
 import { timePrograms } from './programs/time.ts';
 import { watchProgram } from './programs/watch.ts';
@@ -81,6 +82,7 @@ export class LabSystem implements System {
       ...filePrograms,
       ...machinePrograms(surroundings),
       ...remotePrograms(surroundings),
+      ...reachabilityPrograms(surroundings),
       ['docker-machine', dockerMachineProgram(surroundings, this.files)],
       ...launcherPrograms,
       ...editorPrograms(surroundings),

@@ -144,6 +144,32 @@ test('curl accepts the usual option forms, and retries', async () => {
   ]);
 });
 
+// The messages are those of netcat-openbsd 1.219.
+test('nc -v says why a port is unreachable, and neither it nor ping crosses a partition', async () => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 3
+    ssh worker1 nc -zv manager1 2377; nc -zv 192.168.99.101 22; nc -zv worker1 2377; nc -zv localhost 80
+    lab isolate worker1; lab crash worker2; lab close-port worker3 7946
+    start=$SECONDS; ssh worker1 nc -zvw 3 manager1 2377; echo "$? after $((SECONDS - start)) s"
+    nc -zv worker2 22; nc -zvw 1 worker3 7946; nc -zw x worker3 22
+    ping -c 1 worker1 > /dev/null || echo lost; ping -c 1 worker3 > /dev/null && echo received
+  `);
+  expect(all.split('\n').filter((line) => !/^\d\d:\d\d/.test(line))).toEqual([
+    'Connection to manager1 (192.168.99.100) 2377 port [tcp/*] succeeded!',
+    'Connection to 192.168.99.101 22 port [tcp/ssh] succeeded!',
+    'nc: connect to worker1 (192.168.99.101) port 2377 (tcp) failed: Connection refused',
+    'nc: connect to localhost (127.0.0.1) port 80 (tcp) failed: Connection refused',
+    'nc: connect to manager1 (192.168.99.100) port 2377 (tcp) timed out: Operation now in progress',
+    '1 after 3 s',
+    'nc: connect to worker2 (192.168.99.102) port 22 (tcp) failed: No route to host',
+    'nc: connect to worker3 (192.168.99.103) port 7946 (tcp) timed out: Operation now in progress',
+    'nc: timeout invalid: x',
+    'lost',
+    'received',
+    '',
+  ]);
+});
+
 test('curl and wget send a request for each URL', async () => {
   const { all } = await runWith(`
     lab cluster --managers 1 --workers 1

@@ -1,5 +1,4 @@
-// Programs that reach other machines: `ssh`, `scp`, `ping`, `nc`. Any user and key is
-// accepted.
+// Programs that log in to other machines: `ssh` and `scp`. Any user and key is accepted.
 
 import { absolute, FileSystemError } from '../../bash/files.ts';
 import { startShell } from '../../bash/lifecycle.ts';
@@ -8,10 +7,9 @@ import { runScript } from '../../bash/programs.ts';
 import type { Call, Program, Shell } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
 import { TextInput } from '../../bash/streams.ts';
-import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
-import { second } from '../../model/duration.ts';
+import type { Fiber } from '../../engine/fiber.ts';
 import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
-import { inWorld, type ProgramContext } from '../program-context.ts';
+import type { ProgramContext } from '../program-context.ts';
 import { runInnerShell } from './interactive.ts';
 
 /** The exit code of ssh for a connection error. */
@@ -135,49 +133,9 @@ export function remotePrograms({ session, typing }: ProgramContext): readonly (r
     return status;
   };
 
-  /** `ping -c 1 worker1`: tests whether a machine is powered on. */
-  const ping: Program = function* ({ args, output, errors }) {
-    const { values, rest } = parseShortOptions(args, 'cWiwIst', 'q46n');
-    const [name = ''] = rest;
-    const host = machineNamed(session, name);
-    if (host === undefined) {
-      errors.print(`ping: ${name}: Name or service not known\n`);
-      return 2;
-    }
-    const count = Number(values.get('c') ?? 1);
-    yield* inWorld(session, sleepUntil(session.swarm.world.now + count * second));
-    const received = isOn(host) ? count : 0;
-    const lost = isOn(host) ? 0 : 100;
-    yield* output.write(
-      `${count} packets transmitted, ${received} received, ${lost}% packet loss, time ${count * 1_000}ms\n`,
-    );
-    return received > 0 ? 0 : 1;
-  };
-
-  /** `nc -z worker1 80`: tests whether a port is open. */
-  const netcat: Program = function* (call) {
-    const { letters, values, rest } = parseShortOptions(call.args, 'wpsi', 'zvnutlk46');
-    const [name = '', port = ''] = rest;
-    const host = /^(?:localhost|127\.0\.0\.1)$/.test(name) ? call.shell.host : machineNamed(session, name);
-    if (host === undefined || !/^\d+$/.test(port)) {
-      call.errors.print(`nc: getaddrinfo for host "${name}" port ${port}: Name or service not known\n`);
-      return 1;
-    }
-    const protocol = letters.has('u') ? 'udp' : 'tcp';
-    if (/^(?:22|2377|7946)$/.test(port) && isBlocked(host, `${port}/${protocol}`, call.shell.host)) return 1;
-    if (port === '22') return Number(!isOn(host));
-    if (port === '7946') return Number(!session.swarm.world.isUp(host));
-    if (port === '2377') return Number(session.swarm.managerOf(host) === undefined);
-    const request = call.shell.system.program('curl');
-    const args = ['-s', '-o', '/dev/null', '-m', values.get('w') ?? '10', `telnet://${host}:${port}`];
-    return request === undefined ? 1 : Number((yield* request({ ...call, args })) !== 0);
-  };
-
   return [
-    ['nc', netcat],
     ['ssh', ssh],
     ['scp', scp],
-    ['ping', ping],
   ];
 }
 

@@ -1,0 +1,127 @@
+// Programs that test whether another machine can be reached: `ping` and `nc -z`. Unlike `ssh`, they use the swarm's
+// network, so a partition stops them.
+
+import type { Call, Program } from '../../bash/shell.ts';
+import { parseShortOptions } from '../../bash/short-options.ts';
+import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
+import { second } from '../../model/duration.ts';
+import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
+import { inWorld, type ProgramContext } from '../program-context.ts';
+
+/** The names that Debian's /etc/services has for ports that are common in a swarm. */
+const serviceNames: ReadonlyMap<string, string> = new Map([
+  ['22/tcp', 'ssh'],
+  ['80/tcp', 'http'],
+  ['443/tcp', 'https'],
+  ['3306/tcp', 'mysql'],
+  ['5432/tcp', 'postgresql'],
+  ['6379/tcp', 'redis'],
+  ['8080/tcp', 'http-alt'],
+]);
+
+/** How OpenBSD's netcat words each failure. */
+const failures = {
+  refused: 'failed: Connection refused',
+  off: 'failed: No route to host',
+  silent: 'timed out: Operation now in progress',
+};
+
+type Connection = 'open' | keyof typeof failures;
+
+const curlTimedOut = 28;
+/** In seconds. */
+const defaultTimeout = 10;
+
+export function reachabilityPrograms({ session }: ProgramContext): readonly (readonly [string, Program])[] {
+  const answers = (host: string, from: string): boolean => {
+    const { world } = session.swarm;
+    return (
+      isPoweredOn(session, host) &&
+      !world.isPaused(host) &&
+      !world.isCut(from, host) &&
+      !world.isCut(host, from)
+    );
+  };
+  const wait = (seconds: number): Fiber<void> =>
+    inWorld(session, sleepUntil(session.swarm.world.now + Math.round(seconds * second)));
+
+  const ping: Program = function* ({ args, output, errors, shell }) {
+    const { values, rest } = parseShortOptions(args, 'cWiwIst', 'q46n');
+    const [name = ''] = rest;
+    const host = machineNamed(session, name);
+    if (host === undefined) {
+      errors.print(`ping: ${name}: Name or service not known\n`);
+      return 2;
+    }
+    const count = Number(values.get('c') ?? 1);
+    yield* wait(count);
+    const [received, lost] = answers(host, shell.host) ? [count, 0] : [0, 100];
+    yield* output.write(
+      `${count} packets transmitted, ${received} received, ${lost}% packet loss, time ${count * 1_000}ms\n`,
+    );
+    return received > 0 ? 0 : 1;
+  };
+
+  /** Whether the machine or its daemon listens on one of their own ports; undefined for any other port. */
+  const listens = (host: string, port: string): boolean | undefined => {
+    if (port === '22') return true;
+    if (port === '7946') return session.swarm.world.isUp(host);
+    return port === '2377' ? session.swarm.managerOf(host) !== undefined : undefined;
+  };
+
+  function* connect(
+    call: Call,
+    host: string,
+    port: string,
+    protocol: string,
+    seconds: number,
+  ): Fiber<Connection> {
+    const from = call.shell.host;
+    if (!isPoweredOn(session, host)) return 'off';
+    const isListening = listens(host, port);
+    if (isListening === undefined) {
+      const args = ['-s', '-o', '/dev/null', '-m', `${seconds}`, `telnet://${host}:${port}`];
+      const curl = call.shell.system.program('curl');
+      const status = curl && (yield* curl({ ...call, args }));
+      return status === 0 ? 'open' : status === curlTimedOut ? 'silent' : 'refused';
+    }
+    const isBlocked = host !== from && session.swarm.world.isClosed(host, `${port}/${protocol}`, from);
+    if (answers(host, from) && !isBlocked) return isListening ? 'open' : 'refused';
+    yield* wait(seconds);
+    return 'silent';
+  }
+
+  const netcat: Program = function* (call) {
+    const { letters, values, rest } = parseShortOptions(call.args, 'wpsi', 'zvnutlk46');
+    const [name = '', port = ''] = rest;
+    const isLocal = /^(?:localhost|127\.0\.0\.1)$/.test(name);
+    const host = isLocal ? call.shell.host : machineNamed(session, name);
+    if (host === undefined || !/^\d+$/.test(port)) {
+      call.errors.print(`nc: getaddrinfo for host "${name}" port ${port}: Name or service not known\n`);
+      return 1;
+    }
+    const timeout = values.get('w') ?? '0';
+    if (!/^\d{1,6}$/.test(timeout)) {
+      call.errors.print(`nc: timeout invalid: ${timeout}\n`);
+      return 1;
+    }
+    const protocol = letters.has('u') ? 'udp' : 'tcp';
+    const connection = yield* connect(call, host, port, protocol, Number(timeout) || defaultTimeout);
+    if (letters.has('v')) {
+      const address = isLocal ? '127.0.0.1' : addressOf(session.swarm, host);
+      const to = name === address || address === '' ? name : `${name} (${address})`;
+      const service = (letters.has('n') ? undefined : serviceNames.get(`${port}/${protocol}`)) ?? '*';
+      call.errors.print(
+        connection === 'open'
+          ? `Connection to ${to} ${port} port [${protocol}/${service}] succeeded!\n`
+          : `nc: connect to ${to} port ${port} (${protocol}) ${failures[connection]}\n`,
+      );
+    }
+    return Number(connection !== 'open');
+  };
+
+  return [
+    ['nc', netcat],
+    ['ping', ping],
+  ];
+}
