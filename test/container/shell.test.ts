@@ -15,6 +15,8 @@ describe('what is not simulated', () => {
   test.each([
     ['awk 1', 'the program awk'],
     ['ls -R /tmp', "the option '-R' of ls"],
+    ['mkdir /tmp/a; cp -r /tmp/a /tmp/a/b', 'cp of a directory into itself'],
+    ['cp -r /etc /tmp', 'the content of /etc'],
     ['cat /etc/passwd', 'the content of /etc/passwd'],
     ['f() { :; }', 'a shell function'],
     ['cat <<END', 'a here-document'],

@@ -4,9 +4,9 @@ import { standardEpoch, strftime } from '../../text/calendar.ts';
 import { ToolFailure } from '../../text/failure.ts';
 import { modeText } from '../../text/listing.ts';
 import type { Options } from '../../text/options.ts';
-import { baseName } from '../../text/path.ts';
+import { absolute, baseName } from '../../text/path.ts';
 import { joinLines, toBytes } from '../../text/text.ts';
-import { type Entry, FileError, noSuchFile, parentOf } from '../files.ts';
+import { type Entry, FileError, isWithin, noSuchFile, parentOf } from '../files.ts';
 import { NotSimulated } from '../not-simulated.ts';
 import type { System } from '../system.ts';
 import { forEachFile, type InstantTool, optionsOf } from './tool.ts';
@@ -51,26 +51,53 @@ export const rm: InstantTool = (system, args) => {
   );
 };
 
-/** `cp` and `mv`, for files. */
 export function copier(tool: 'cp' | 'mv'): InstantTool {
   return (system, args) => {
-    const sources = optionsOf(args, 'f').operands;
-    const target = sources.pop() ?? '';
+    const options = optionsOf(args, tool === 'cp' ? 'f r,R,recursive a,archive p' : 'f');
+    const sources = options.operands.slice(0, -1);
+    const target = options.operands.at(-1) ?? '';
     const { files, proc } = system;
-    if (sources.some((name) => files.find(system.path(name))?.kind === 'folder')) {
-      throw new NotSimulated(`${tool} of a directory`);
-    }
     const isFolder = files.findKnown(system.path(target))?.kind === 'folder';
     const describe = (name: string): string =>
       files.find(system.path(name)) === undefined || tool === 'mv'
         ? `${tool}: can't ${tool === 'cp' ? 'stat' : 'rename'} '${name}'`
         : `cp: can't create '${target}'`;
-    return forEachFile(system, sources, describe, (name) => {
+    let hasOmitted = false;
+    const exitCode = forEachFile(system, sources, describe, (name) => {
+      const from = system.path(name);
       const to = system.path(isFolder ? `${target}/${baseName(name)}` : target);
-      system.writeFile(to, system.readFile(name));
-      if (tool === 'mv' && to !== system.path(name)) files.remove(system.path(name), proc.user);
+      if (files.find(from)?.kind === 'folder') {
+        if (tool === 'cp' && !options.has('r', 'a')) {
+          system.warn(`cp: omitting directory '${name}'`);
+          hasOmitted = true;
+          return;
+        }
+        if (isWithin(to, from)) throw new NotSimulated(`${tool} of a directory into itself`);
+        const existing = files.findKnown(to)?.kind;
+        if (existing === 'file' || (existing === 'folder' && tool === 'mv'))
+          throw new NotSimulated(
+            `${tool} of a directory over an existing ${existing === 'file' ? 'file' : 'one'}`,
+          );
+      }
+      copy(system, from, to, tool === 'mv' || options.has('a', 'p'));
+      if (tool === 'mv' && to !== from) files.remove(from, proc.user);
     });
+    return hasOmitted ? 1 : exitCode;
   };
+}
+
+/** Copies a file, or a folder with its content. @throws FileError */
+function copy(system: System, from: string, to: string, keepsAttributes: boolean): void {
+  const { files, proc } = system;
+  const entry = files.find(from);
+  if (entry?.kind !== 'folder') {
+    system.writeFile(to, system.readFile(from));
+    if (keepsAttributes && entry !== undefined) files.setAttributes(to, entry);
+    return;
+  }
+  const names = files.list(from);
+  if (files.findKnown(to)?.kind !== 'folder') files.makeFolder(to, proc.user);
+  for (const name of names) copy(system, absolute(name, from), absolute(name, to), keepsAttributes);
 }
 
 type Listed = readonly [name: string, entry: Entry];
