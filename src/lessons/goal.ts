@@ -52,8 +52,8 @@ export class Goal {
   describedFailure(): FailedCondition | undefined {
     const failure = this.failure();
     if (failure === undefined || failure.found !== '') return failure;
-    const [, substituted, piped] = /"\$\((.+?)\)"|^!?(.+)\s\|\s/.exec(failure.expected.text) ?? [];
-    const source = substituted ?? piped;
+    const { text } = failure.expected;
+    const [, source] = /"\$\((.+?)\)"/.exec(text) ?? /^!?(.+)\s\|\s/.exec(text) ?? [];
     return source === undefined
       ? failure
       : { ...failure, found: this.#sandbox.condition(source).output.trimEnd() };

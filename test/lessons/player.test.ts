@@ -45,6 +45,12 @@ test('other commands finish a step, and until then it says what is missing', asy
   expect(player.unmet()?.found).toMatch(/^ID +NAME.*\n.*web\.1 .*Running/);
 });
 
+test('a silent test shows what its pipeline gave', async () => {
+  const until = fence('sh until', 'test "$(docker node ls -q | wc -l)" = 99');
+  const { player } = await open(parseLesson('a.md', lessonText(until)));
+  expect(player.unmet()?.found).toMatch(/^\d$/);
+});
+
 test('conditions leave no trace, even those that send requests', async () => {
   const until = fence(
     'sh until',
