@@ -1,14 +1,14 @@
-// Traffic benchmark: heap operations per request for each route. The budget is swarmlab 0.1's cost plus 25%.
+// Traffic benchmark: heap operations per request for each route.
 
 import { runScenario } from '../../src/run/scenario.ts';
 import type { BenchRow } from './heap.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 
-/** `before` is the heap operations per request in swarmlab 0.1, measured side by side with this benchmark. */
+/** `budget` is in heap operations per request. */
 const ways = [
-  { name: 'a published port', requests: { to: 'worker1:8080' }, before: 117 },
-  { name: 'a virtual IP', requests: { to: 'web', from: 'web.1' }, before: 132 },
-  { name: 'a load balancer in front of the swarm', requests: { to: 'lb' }, before: 156 },
+  { name: 'a published port', requests: { to: 'worker1:8080' }, budget: 146 },
+  { name: 'a virtual IP', requests: { to: 'web', from: 'web.1' }, budget: 165 },
+  { name: 'a load balancer in front of the swarm', requests: { to: 'lb' }, budget: 195 },
 ] as const;
 
 const perSecond = 1_000;
@@ -28,7 +28,7 @@ export function benchTraffic(): Promise<BenchRow[]> {
         lab.untilConverged('web');
         lab.loadBalancer('lb', { backends: ['worker1:8080', 'worker2:8080', 'worker3:8080'] });
         lab.wait('10s');
-        for (const { name, requests, before } of ways) {
+        for (const { name, requests, budget } of ways) {
           const request = best(() => {
             const traffic = lab.traffic({ ...requests, perSecond });
             lab.wait('10s');
@@ -44,12 +44,11 @@ export function benchTraffic(): Promise<BenchRow[]> {
             return 1_000 * OPERATIONS;
           });
           const ratio = (request - idle) / operation;
-          const budget = 1.25 * before;
           rows.push({
             name: `traffic: a request to ${name}`,
             figure: `${(request - idle).toFixed(1)} µs`,
             ratio: `${ratio.toFixed(0)} heap operations`,
-            budget: `at most ${budget.toFixed(0)}`,
+            budget: `at most ${budget}`,
             met: ratio <= budget,
           });
         }
