@@ -26,7 +26,9 @@ export function raftGroups(swarm: Swarm, stopped: readonly HostedManager[] = [])
     ...swarm.managers().toSorted(newestFirst),
     ...stopped.toSorted(newestFirst),
   ]) {
-    const leads = manager.leadership !== undefined && swarm.world.isUp(host);
+    // A deposed leader stops its components only after its next write to disk.
+    const leads =
+      manager.leadership !== undefined && manager.raft.role === 'leader' && swarm.world.isUp(host);
     const { raftId, nodeId } = manager.self;
     // A manager that was removed and does not know it yet is no swarm of its own, unless it leads one.
     const group =

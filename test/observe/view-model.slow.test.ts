@@ -174,6 +174,8 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
   [1, 'true', [['docker swarm leave; docker swarm init', 'worker1']]],
   [1, web, [['lab isolate worker1'], ['lab heal'], ['docker service rm web']]],
   [1, web, [['docker swarm leave', 'worker1'], ['docker service rm web']]],
+  // A manager that returns with a higher term deposes the leader.
+  [876, shop, [['lab partition manager1,manager3 manager2,worker1,worker2'], ['lab mend']]],
 ];
 
 test('every card, count and headline is true, at every change of generated runs', async () => {
