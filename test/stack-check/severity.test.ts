@@ -238,3 +238,21 @@ services:
     ['update-loses', 8, 'c'],
   ]);
 });
+
+test('a machine that rejects a new task does not hide that an update stops all replicas', async () => {
+  const settings = readSettings('images: { example/shop: { responds_after: 8s } }', 'x');
+  const textOf = (parallelism: number) => `services:
+  shop:
+    image: example/shop:1
+    ports: ['80:80']
+    volumes: [/srv/app.conf:/etc/app.conf:ro]
+    ${ready}
+    deploy: { replicas: 2, update_config: { parallelism: ${parallelism} } }`;
+  const [together, inTurn] = await Promise.all(
+    [0, 1].map(async (parallelism) =>
+      found(await check(textOf(parallelism), ['new image'], { ...settings, workers: 7 })),
+    ),
+  );
+  expect(together).toContain('update-loses shop');
+  expect(inTurn).toEqual(['machine-tied shop']);
+});

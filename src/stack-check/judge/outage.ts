@@ -41,7 +41,7 @@ export function outageLimit({ service, trial }: Subject): number {
 }
 
 /** Whether an update may cost one restart: that is brief, or the new container cannot run beside the old one. */
-function mayRestart(service: StackService): boolean {
+export function mayRestart(service: StackService): boolean {
   const { profile, role, storage, spec, replicas } = service;
   const hasOnlyCopy = profile.needsVolume && replicas === 1;
   return (

@@ -5,7 +5,7 @@ import { hasHealthCheck, type StackService, startsFirst } from '../services.ts';
 import { isOutOfAddresses } from '../task-error.ts';
 import { badTag } from '../trials.ts';
 import { badReleaseGuess, healthCheckGuess, roomGuess, startupGuess } from './guesses.ts';
-import { outageLimit, outageOf } from './outage.ts';
+import { mayRestart, outageLimit, outageOf } from './outage.ts';
 import { missingPath } from './paths.ts';
 import { hasUpdateEnded } from './recovery.ts';
 import { networkFull } from './start.ts';
@@ -45,7 +45,14 @@ function incomplete(subject: Subject): Violation | undefined {
     const why = rejection || 'a new task fails';
     const missing = missingPath(subject);
     if (missing === undefined) return { ...stuck, breaks, why, cause: updateConfig };
-    return { ...missing, breaks: `${missing.breaks}, so its update ${ending}` };
+    // Such an update loses too much wherever its tasks land, so the rejection must not hide that.
+    const isAlwaysLost = !mayRestart(service) && allStoppedFirst(service) !== undefined;
+    return (
+      (isAlwaysLost ? outage(subject) : undefined) ?? {
+        ...missing,
+        breaks: `${missing.breaks}, so its update ${ending}`,
+      }
+    );
   }
   const error = shortfall?.pendingError ?? '';
   if (error === '') return undefined;
