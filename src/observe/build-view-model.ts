@@ -231,12 +231,13 @@ export class ViewModelBuilder {
     const oldNodes = departed.flatMap(({ id, description, role, status }) =>
       description === undefined ? [] : [{ id, name: description.hostname, role, belief: status.state }],
     );
-    const findShortage = ({ view, failures }: StoredService) =>
+    const findShortage = ({ view, failures, needsAddresses }: StoredService) =>
       shortageOf({
         pending: view.pending?.count ?? 0,
         missing: missing.get(view.id) ?? [],
         stranded: new Set(stranded.map(({ id }) => id)),
         failures,
+        needsAddresses,
         containerOf: ({ id, nodeId }) =>
           members.find(({ membership }) => membership?.node.id === nodeId)?.memory?.daemon.containers.get(id),
         now,

@@ -1,6 +1,7 @@
 // The view model of a service: its spec, what really runs, and why tasks are missing.
 
 import { shortImage } from '../docker/tasks.ts';
+import { isIngress } from '../manager/allocator/ports.ts';
 import { isDirty } from '../manager/orchestrator/dirty.ts';
 import { meetsConstraints } from '../manager/orchestrator/placement.ts';
 import { usableConstraints } from '../model/constraint.ts';
@@ -22,6 +23,8 @@ export interface StoredService {
   /** Its first tasks that have no node. */
   readonly unscheduled: readonly TaskViewModel[];
   readonly failures: readonly Failure[];
+  /** Whether its tasks are on a network, be it only the ingress network. */
+  readonly needsAddresses: boolean;
   /** The tasks with the new spec, while an update or rollback is in progress or paused. */
   readonly updatedTasks: ReadonlySet<string> | undefined;
 }
@@ -87,6 +90,7 @@ export function storedService(state: Reader, service: Service): StoredService {
     believed: [running, desired],
     unscheduled: unscheduled.slice(0, maxUnscheduled).map((task) => taskView(task)),
     failures: failuresOf(tasks),
+    needsAddresses: spec.task.networks.length > 0 || (spec.endpoint?.ports.some(isIngress) ?? false),
     updatedTasks: isUpdating ? upToDate(state, service, active) : undefined,
   };
 }

@@ -17,7 +17,7 @@ export interface Failure {
 /** The states of a task that has ended without being told to. */
 const exitStates: readonly TaskState[] = [TaskState.Complete, TaskState.Failed, TaskState.Rejected];
 
-/** The allocator takes milliseconds, unless it has run out of addresses. */
+/** The allocator takes milliseconds, unless it has run out of addresses or its leader is replaced. */
 const allocationTime = second;
 
 /** @param tasks all tasks of one service */
@@ -69,6 +69,7 @@ export interface ShortageFacts {
   /** The IDs of the tasks on nodes that have left. */
   readonly stranded: ReadonlySet<string>;
   readonly failures: readonly Failure[];
+  readonly needsAddresses: boolean;
   /** The container of a task, running or not, if its machine still has it. */
   readonly containerOf: (task: Task) => Container | undefined;
   readonly now: number;
@@ -80,6 +81,7 @@ export function shortageOf({
   missing,
   stranded,
   failures,
+  needsAddresses,
   containerOf,
   now,
 }: ShortageFacts): Shortage {
@@ -109,7 +111,7 @@ export function shortageOf({
   // The managers learn of an exit only from the agent's next report.
   if (tasks.some(({ state }) => ['complete', 'failed', 'shutdown', 'silent'].includes(state)))
     return { why: 'stopped' };
-  if (tasks.some(({ state, since }) => state === 'new' && now - since > allocationTime))
+  if (needsAddresses && tasks.some(({ state, since }) => state === 'new' && now - since > allocationTime))
     return { why: 'unallocated' };
   return { why: tasks.some(({ health }) => health !== undefined) ? 'checking' : 'starting' };
 }

@@ -176,6 +176,17 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
   [1, web, [['docker swarm leave', 'worker1'], ['docker service rm web']]],
   // A manager that returns with a higher term deposes the leader.
   [876, shop, [['lab partition manager1,manager3 manager2,worker1,worker2'], ['lab mend']]],
+  // A task without networks stays new while the leader changes.
+  [
+    709,
+    web,
+    [
+      ['docker service update -d --image nginx:2 --update-delay 5s web'],
+      ['lab close-port manager1 2377/tcp'],
+      ['lab restart manager3'],
+      ['lab partition manager1,manager3,worker1 manager2,worker2'],
+    ],
+  ],
 ];
 
 test('every card, count and headline is true, at every change of generated runs', async () => {
