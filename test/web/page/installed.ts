@@ -33,7 +33,7 @@ try {
   await page.locator('.screen').getByText('manager1:~$').first().waitFor();
   await page.getByRole('textbox', { name: 'Terminal input' }).focus();
   await page.keyboard.type('echo "$(docker node ls -q -f role=manager | wc -l) managers respond"\n');
-  await page.locator('.screen').getByText('3 managers respond').waitFor();
+  await page.locator('.screen').getByText('3 managers respond').first().waitFor();
   deepStrictEqual(errors, []);
   process.stdout.write('the playground runs a command\n');
 } finally {
