@@ -6,12 +6,12 @@
 import { ScenarioFailure } from './base/failure.ts';
 import { boolean, list, options, rejectMisspelt, text } from './base/validate.ts';
 import type { ClusterRequest } from './lab/cluster.ts';
+import { parseProperty } from './properties/conditions/parse.ts';
+import { propertyFailureText } from './properties/failure.ts';
 import type { ServedSwarm } from './run/client.ts';
 import { maxSpeed } from './serve/pacer.ts';
 import { SwarmServer } from './serve/swarm-server.ts';
 import { giveVerdicts, type Verdict } from './serve/verdicts.ts';
-import { parseProperty } from './session/conditions/parse.ts';
-import { propertyFailureText } from './session/properties/failure.ts';
 import { openSession } from './session/saved-session.ts';
 import { Session } from './session/session.ts';
 

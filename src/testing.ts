@@ -3,26 +3,26 @@
 
 import fc from 'fast-check';
 import { boolean, isRecord, options } from './base/validate.ts';
-import { customProperty, type LabProperty } from './campaign/custom-property.ts';
 import { evidenceOf, evidenceText, type ObservedRun, observationsOf } from './campaign/evidence.ts';
 import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './campaign/fault-counts.ts';
 import type { FaultOptions } from './campaign/fault-options.ts';
-import type { TestPlan } from './campaign/generators.ts';
-import { testPlan, type WithClient } from './campaign/plan-test.ts';
 import type { FaultKind } from './faults/kinds.ts';
+import { parseProperty } from './properties/conditions/parse.ts';
 import type { Client } from './run/client.ts';
-import { parseProperty } from './session/conditions/parse.ts';
+import { customProperty, type LabProperty } from './testing/custom-property.ts';
+import type { TestPlan } from './testing/generators.ts';
+import { testPlan, type WithClient } from './testing/plan-test.ts';
 
-export type { LabProperty } from './campaign/custom-property.ts';
 export type { FaultCounts } from './campaign/fault-counts.ts';
 export type { FaultOptions } from './campaign/fault-options.ts';
-export type { ClusterOptions, PlanOptions, Replay, TestPlan } from './campaign/generators.ts';
-export { clusters, faults, planOf, plans, services } from './campaign/generators.ts';
 export type { FaultKind } from './faults/kinds.ts';
 export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
 export type { Client, ClientRequest, ServedSwarm } from './run/client.ts';
 export type { Plan, PlanLine } from './session/plan/plan.ts';
+export type { LabProperty } from './testing/custom-property.ts';
+export type { ClusterOptions, PlanOptions, Replay, TestPlan } from './testing/generators.ts';
+export { clusters, faults, planOf, plans, services } from './testing/generators.ts';
 export type { ToleranceOptions } from './tolerance/prepare.ts';
 export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tolerance/result.ts';
 export { reportText as toleranceText } from './tolerance/text.ts';

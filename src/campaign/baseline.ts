@@ -2,11 +2,11 @@
 // test nothing.
 
 import { ScenarioFailure } from '../base/failure.ts';
+import { verdictText } from '../properties/failure.ts';
 import type { Workload } from '../run/workload.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
 import { groupsBy, type Layout, layoutOf } from '../session/faults/layout.ts';
 import { emptySchedule } from '../session/faults/schedule.ts';
-import { verdictText } from '../session/properties/failure.ts';
 import { checkTest } from './check-test.ts';
 import type { Inventory } from './evidence.ts';
 import { failedCommandText, firstUnexplained } from './failed-commands.ts';

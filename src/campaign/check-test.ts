@@ -2,10 +2,10 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { BrokenInvariant } from '../invariants/harness/invariant.ts';
+import type { PropertyFailure } from '../properties/failure.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from '../run/test.ts';
 import type { CommandError } from '../run/workload.ts';
 import type { Check } from '../session/checks.ts';
-import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { Session } from '../session/session.ts';
 import { FaultCounter, type FaultCounts, noFaults } from './fault-counts.ts';
 import type { RunResult } from './result.ts';

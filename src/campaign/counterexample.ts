@@ -2,9 +2,9 @@
 // the same way.
 
 import type { SwarmWorld } from '../cluster/types.ts';
+import { isSameFailure, type PropertyFailure } from '../properties/failure.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
 import type { FaultSchedule } from '../session/faults/schedule.ts';
-import { isSameFailure, type PropertyFailure } from '../session/properties/failure.ts';
 import type { Session } from '../session/session.ts';
 import type { CheckedRun } from './check-test.ts';
 import { checkSubject, type Subject } from './random-run.ts';

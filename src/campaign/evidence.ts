@@ -1,10 +1,10 @@
 // What the runs of a campaign have shown about each property, and what they could not have found.
 
-import { listOf } from '../explain/explanation.ts';
+import { listOf } from '../base/wording.ts';
 import { millisecond, second } from '../model/duration.ts';
-import type { Operator } from '../session/conditions/condition.ts';
+import type { Operator } from '../properties/conditions/condition.ts';
+import { limitsOutages } from '../properties/result.ts';
 import { endOf, type FaultSchedule, type ScheduledFault, timeText } from '../session/faults/schedule.ts';
-import { limitsOutages } from '../session/properties/result.ts';
 import type { Session } from '../session/session.ts';
 
 /** What one run has shown about a property. Times are in microseconds. */

@@ -3,11 +3,11 @@
 import process from 'node:process';
 import { quoted } from '../base/shell-words.ts';
 import { Progress, print } from '../io/output.ts';
+import type { PropertyFailure } from '../properties/failure.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { selfTestName } from '../self-test/self-test.ts';
 import { parseSchedule, scheduleLines, scheduleText } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import type { PropertyFailure } from '../session/properties/failure.ts';
 import { counterexampleOf } from './counterexample.ts';
 import { noFaults } from './fault-counts.ts';
 import { findings, type SeedOutcome } from './outcome.ts';

@@ -8,7 +8,7 @@ import { type FilesData, WorkloadFiles } from '../run/workload-files.ts';
 import { generatePlan } from '../self-test/generate.ts';
 import { generateSelfTest, selfTestProperty } from '../self-test/self-test.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import { withProperties } from '../session/properties/lines.ts';
+import { withProperties } from '../session/plan/with-properties.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { outcomeOf, outcomeOfRun, readOutcomes, type SeedOutcome } from './outcome.ts';
 import { runUnderFaults, type Subject } from './random-run.ts';

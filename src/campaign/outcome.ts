@@ -4,11 +4,11 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { isRecord } from '../base/validate.ts';
 import { suiteText } from '../io/junit.ts';
+import type { PropertyFailure } from '../properties/failure.ts';
 import type { CoveragePoint } from '../self-test/coverage.ts';
 import { parseSchedule, scheduleText } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { checkPlan } from '../session/plan/read.ts';
-import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { CheckedRun } from './check-test.ts';
 import { type Observation, observationsOf } from './evidence.ts';
 import type { FaultCounts } from './fault-counts.ts';

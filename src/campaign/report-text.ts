@@ -6,10 +6,10 @@ import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
 import { second } from '../model/duration.ts';
 import { storyFormatter } from '../observe/story-text.ts';
+import type { PropertyFailure } from '../properties/failure.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import { stepLines } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { Session } from '../session/session.ts';
 import type { Counterexample } from './counterexample.ts';
 

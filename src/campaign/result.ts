@@ -1,8 +1,8 @@
 // How a run ended, as data.
 
+import type { PropertyFailure } from '../properties/failure.ts';
 import type { CoveragePoint } from '../self-test/coverage.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { FaultCounts } from './fault-counts.ts';
 
 export interface RunResult {

@@ -3,9 +3,9 @@
 import { createHash } from 'node:crypto';
 import { ScenarioFailure } from '../base/failure.ts';
 import { release } from '../base/release.ts';
+import { checkProperty } from '../properties/conditions/parse.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import { checkProperty } from '../session/conditions/parse.ts';
 import { runBaseline } from './baseline.ts';
 import type { Inventory } from './evidence.ts';
 import type { CampaignSpec } from './job.ts';

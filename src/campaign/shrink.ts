@@ -1,6 +1,6 @@
 // Shrinks a failing plan to the smallest one that violates the same property.
 
-import { isSameFailure } from '../session/properties/failure.ts';
+import { isSameFailure } from '../properties/failure.ts';
 import type { Result } from './result.ts';
 import { passes, passesAfter, setupLength } from './shrink-passes.ts';
 

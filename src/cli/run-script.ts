@@ -5,14 +5,14 @@ import { basename } from 'node:path';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { listOf } from '../explain/explanation.ts';
+import { listOf } from '../base/wording.ts';
 import { limitHeapGrowth } from '../io/heap-growth.ts';
 import { outcomeText, Progress, painter, print, printError, StreamWriter } from '../io/output.ts';
 import { startProgress } from '../io/run-progress.ts';
 import { writePlan } from '../io/write-plan.ts';
+import type { PropertyResult } from '../properties/result.ts';
 import { runScript } from '../run/script.ts';
 import type { ScriptOptions, ScriptOutcome } from '../run/session-run.ts';
-import type { PropertyResult } from '../session/properties/result.ts';
 import { printReplayCommand, printSeedsSummary, type RunFlags, withRunOptions } from './run-common.ts';
 
 type Runner = (options: ScriptOptions) => Promise<ScriptOutcome>;

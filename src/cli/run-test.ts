@@ -4,10 +4,10 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { clusterShape } from '../lab/cluster.ts';
+import { checkProperty } from '../properties/conditions/parse.ts';
 import { runAndPrint } from '../run/session-run.ts';
 import type { Test } from '../run/test.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
-import { checkProperty } from '../session/conditions/parse.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import { isCluster } from '../session/plan/read.ts';

@@ -12,7 +12,7 @@ import { checkWritable, loadSession, saveSession } from '../io/session-file.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
 import { TerminalConsole } from '../io/terminal-console.ts';
 import { writePlan } from '../io/write-plan.ts';
-import { propertyFailureText } from '../session/properties/failure.ts';
+import { propertyFailureText } from '../properties/failure.ts';
 import { type Beginning, Session } from '../session/session.ts';
 import { greeting } from '../shell/greeting.ts';
 import { InteractiveShell } from '../shell/shell-loop.ts';

@@ -5,8 +5,8 @@ import { formatTime } from '../base/time.ts';
 import { atLeast } from '../docker/command.ts';
 import { bool, string } from '../docker/flag.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { commandProbe } from '../session/conditions/in-command.ts';
-import { conditionHelp, parseProperty } from '../session/conditions/parse.ts';
+import { commandProbe } from '../properties/conditions/in-command.ts';
+import { conditionHelp, parseProperty } from '../properties/conditions/parse.ts';
 import type { LabCall, LabCommand } from './command.ts';
 
 export const expect: LabCommand = {

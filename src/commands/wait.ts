@@ -6,9 +6,9 @@ import { atLeast } from '../docker/command.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { second } from '../model/duration.ts';
 import { cachedUntilChange } from '../observe/blockers.ts';
-import { commandProbe } from '../session/conditions/in-command.ts';
-import { conditionHelp, rejectExtra } from '../session/conditions/parse.ts';
-import { isTrue, whyFalse } from '../session/conditions/probe.ts';
+import { commandProbe } from '../properties/conditions/in-command.ts';
+import { conditionHelp, rejectExtra } from '../properties/conditions/parse.ts';
+import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
 import type { LabCall, LabCommand } from './command.ts';
 import { time } from './flag-types.ts';
 

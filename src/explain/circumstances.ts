@@ -1,6 +1,7 @@
 // What is worth knowing about a service that has converged: how its tasks are spread, which paused nodes were
 // skipped, whether it was down on the way, and whether its newest task has left data behind.
 
+import { compareStrings } from '../base/wording.ts';
 import { backingAt } from '../cluster/volume-files.ts';
 import type { Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
@@ -8,7 +9,6 @@ import { msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import { branchOf, valueText } from './decision.ts';
 import type { Step } from './diagnosis.ts';
-import { compareStrings } from './explanation.ts';
 import { linkAt } from './links.ts';
 import { list } from './phrases.ts';
 import { explainPlaced } from './placement.ts';

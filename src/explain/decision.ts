@@ -1,6 +1,7 @@
 // Explains what decided between the nodes that could run a task: the comparison of their ranks, key by key,
 // or the placement preferences that come before it.
 
+import { compareStrings } from '../base/wording.ts';
 import { failuresThatDownRank } from '../manager/scheduler/nodes.ts';
 import type { SchedulerState } from '../manager/scheduler/state.ts';
 import type { NodeVerdict } from '../manager/scheduler/verdict.ts';
@@ -8,7 +9,7 @@ import { afterPrefix, engineLabelPrefix, nodeLabelPrefix } from '../model/constr
 import { lookupLabel } from '../model/labels.ts';
 import type { Node, Task } from '../model/objects.ts';
 import { type Message, msg, type Text } from './catalogue/message.ts';
-import { compareStrings, type Decider, type Facts } from './explanation.ts';
+import type { Decider, Facts } from './explanation.ts';
 import { compareVerdicts } from './node-rows.ts';
 import { list } from './phrases.ts';
 import type { RunRecord } from './record.ts';

@@ -3,6 +3,7 @@
 
 import { backendsOf } from '../agent/network/balancers.ts';
 import type { Balancer } from '../agent/network/state.ts';
+import { compareStrings } from '../base/wording.ts';
 import type { SwarmWorld } from '../cluster/types.ts';
 import type { Service, Task } from '../model/objects.ts';
 import { TaskState } from '../model/state.ts';
@@ -10,7 +11,7 @@ import { forceUpdate, verifiedAdvice } from './advice.ts';
 import { msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import type { CitedRule, Diagnosis } from './diagnosis.ts';
-import { chainOf, compareStrings } from './explanation.ts';
+import { chainOf } from './explanation.ts';
 import { list } from './phrases.ts';
 import { type RunRecord, stateOf } from './record.ts';
 

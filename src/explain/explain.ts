@@ -3,6 +3,7 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
+import { compareStrings } from '../base/wording.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import { msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
@@ -10,7 +11,7 @@ import { explainStandalone, findStandalone } from './container.ts';
 import { withUnsimulatedCommands } from './container-commands.ts';
 import { type Diagnosis, localize } from './diagnosis.ts';
 import { electionCount, explainElection, explainLeader } from './election.ts';
-import { chainOf, compareStrings, type Explanation } from './explanation.ts';
+import { chainOf, type Explanation } from './explanation.ts';
 import { explainHistory } from './forgotten-tasks.ts';
 import { changeLink, rootLink } from './links.ts';
 import { explainMessage, isMessageKind } from './message.ts';

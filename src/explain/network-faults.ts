@@ -2,6 +2,7 @@
 // MTU. A fault is diagnosed as an operator would do it: by sending requests in a copy of the world, once with
 // the fault and once without.
 
+import { compareStrings } from '../base/wording.ts';
 import { overlayPortOf } from '../cluster/ports.ts';
 import type { Target } from '../cluster/requests.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
@@ -13,7 +14,7 @@ import { defaultMtu, vxlanOverhead } from '../model/traffic.ts';
 import type { Input } from '../sim/event.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import type { CitedRule, Diagnosis, Fix } from './diagnosis.ts';
-import { chainOf, compareStrings } from './explanation.ts';
+import { chainOf } from './explanation.ts';
 import { rootLink } from './links.ts';
 import { list } from './phrases.ts';
 import type { Event, RunRecord } from './record.ts';

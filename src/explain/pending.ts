@@ -1,5 +1,6 @@
 // Explains why a task is pending: every filter that blocks it, with the numbers, and what would let it pass.
 
+import { compareStrings } from '../base/wording.ts';
 import { demandOf, type FilterName } from '../manager/scheduler/filter.ts';
 import type { NodeInfo } from '../manager/scheduler/nodes.ts';
 import { evaluateNodes, type NodeVerdict } from '../manager/scheduler/verdict.ts';
@@ -10,7 +11,7 @@ import { forceUpdateAdvice, runsInSlot, runsNewTask, verifiedAdvice } from './ad
 import { type Message, msg } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import type { Diagnosis, Fix, Step } from './diagnosis.ts';
-import { chainOf, compareStrings } from './explanation.ts';
+import { chainOf } from './explanation.ts';
 import { findingsOf } from './filter-findings.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
 import { fitLine, list, quantity, quote } from './phrases.ts';

@@ -1,6 +1,7 @@
 // Explains why a task is on its node: every node with its filter results, what decided between the qualifying
 // nodes, and what would change the outcome.
 
+import { compareStrings } from '../base/wording.ts';
 import { untrackTask } from '../manager/scheduler/nodes.ts';
 import type { SchedulerState } from '../manager/scheduler/state.ts';
 import { evaluateNodes } from '../manager/scheduler/verdict.ts';
@@ -8,7 +9,7 @@ import { type Message, msg, type Text } from './catalogue/message.ts';
 import { causesOf } from './causes.ts';
 import { decisionOf } from './decision.ts';
 import type { CitedRule, Diagnosis, NodeFindings, Step } from './diagnosis.ts';
-import { chainOf, compareStrings, type Decider } from './explanation.ts';
+import { chainOf, type Decider } from './explanation.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
 import { list } from './phrases.ts';
 import type { Change, RunRecord } from './record.ts';

@@ -1,6 +1,7 @@
 // Explains why a service is not running all its tasks or, if it is, the outcome of its last update.
 
 import { formatTime } from '../base/time.ts';
+import { compareStrings } from '../base/wording.ts';
 import { isJob } from '../model/job.ts';
 import { setLabel } from '../model/labels.ts';
 import type { Service, Task } from '../model/objects.ts';
@@ -17,7 +18,7 @@ import { explainDependency } from './dependencies.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { explainLeader } from './election.ts';
 import { explainEngineBug } from './engine-bugs.ts';
-import { chainOf, compareStrings } from './explanation.ts';
+import { chainOf } from './explanation.ts';
 import { explainGlobalService } from './global-service.ts';
 import { explainJob } from './job.ts';
 import { explainUnreachable } from './network-faults.ts';

@@ -10,10 +10,10 @@ import { runBaseline } from '../campaign/baseline.ts';
 import { counterexampleOf, type FailedRun } from '../campaign/counterexample.ts';
 import { runUnderFaults } from '../campaign/random-run.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
+import { checkProperty } from '../properties/conditions/parse.ts';
+import { propertyLine } from '../properties/lines.ts';
 import { scriptWorkload } from '../run/script-workload.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import { checkProperty } from '../session/conditions/parse.ts';
-import { propertyLine } from '../session/properties/lines.ts';
 import type { AsyncProgram } from '../shell/async-programs.ts';
 
 const usage = `usage in this shell:

@@ -1,9 +1,9 @@
 // Describes a condition of a step's goal in the learner's language, because a beginner cannot read it as bash.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import type { Comparison } from '../session/conditions/comparison.ts';
-import { allRequests, type Condition } from '../session/conditions/condition.ts';
-import { parseCondition } from '../session/conditions/parse.ts';
+import type { Comparison } from '../properties/conditions/comparison.ts';
+import { allRequests, type Condition } from '../properties/conditions/condition.ts';
+import { parseCondition } from '../properties/conditions/parse.ts';
 import type { Inline, Language } from './lesson.ts';
 
 type Sentence = readonly Inline[];

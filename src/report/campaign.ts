@@ -1,14 +1,14 @@
 // The HTML report of a campaign.
 
+import { count } from '../base/wording.ts';
 import { checkTest } from '../campaign/check-test.ts';
 import { evidenceText, hitTogether, type PropertyEvidence, rounded } from '../campaign/evidence.ts';
 import type { Finding } from '../campaign/findings.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
-import { count } from '../explain/explanation.ts';
+import { isSameFailure } from '../properties/failure.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
-import { isSameFailure } from '../session/properties/failure.ts';
 import { histogram } from './histogram.ts';
 import { type Content, type Html, html } from './html.ts';
 import {

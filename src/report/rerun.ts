@@ -2,9 +2,9 @@
 
 import type { CheckedRun, CheckOptions } from '../campaign/check-test.ts';
 import { checkSubject, type Subject } from '../campaign/random-run.ts';
+import type { PropertyFailure } from '../properties/failure.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
-import type { PropertyFailure } from '../session/properties/failure.ts';
 import type { Html } from './html.ts';
 import { notMeasured } from './page.ts';
 import { recordTimeline, type Timeline } from './timeline.ts';

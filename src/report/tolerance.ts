@@ -1,8 +1,8 @@
 // The HTML report of a tolerance search.
 
+import { count } from '../base/wording.ts';
 import { isProperSubset } from '../campaign/failure-sets.ts';
 import type { Subject } from '../campaign/random-run.ts';
-import { count } from '../explain/explanation.ts';
 import { second } from '../model/duration.ts';
 import { timeText } from '../session/faults/schedule.ts';
 import type { Verdict } from '../stack-check/result.ts';

@@ -1,12 +1,12 @@
 // The runner: executes a workload with a seed, beside a fault schedule, and gives its properties their verdicts.
 // `swarmlab run`, campaigns, property tests and lessons only choose what to pass to it.
 
-import type { Property } from '../session/conditions/condition.ts';
-import { parseProperty } from '../session/conditions/parse.ts';
+import type { Property } from '../properties/conditions/condition.ts';
+import { parseProperty } from '../properties/conditions/parse.ts';
+import { propertyLine } from '../properties/lines.ts';
+import type { CustomProperty, FinishOptions } from '../properties/properties.ts';
 import type { FaultSource } from '../session/faults/injector.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import { propertyLine } from '../session/properties/lines.ts';
-import type { CustomProperty, FinishOptions } from '../session/properties/properties.ts';
 import { Session, type SessionOptions } from '../session/session.ts';
 import type { Workload, WorkloadFailure, WorkloadIo } from './workload.ts';
 

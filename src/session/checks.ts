@@ -2,7 +2,7 @@
 // exit status, which it may do much later, as in `wait $pid || ...`.
 
 import type { Place, StatusCause } from '../bash/status-causes.ts';
-import type { FailedVerdict } from './properties/failure.ts';
+import type { FailedVerdict } from '../properties/failure.ts';
 import type { Session } from './session.ts';
 import type { Terminal } from './terminal.ts';
 

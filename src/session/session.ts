@@ -3,6 +3,7 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { Fibers, noLimits } from '../base/fibers.ts';
+import { listOf } from '../base/wording.ts';
 import { Swarm } from '../cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { type DockerConfig, emptyConfig } from '../docker/process.ts';
@@ -10,7 +11,6 @@ import { createEngine, createReadOnlyEngine } from '../engine/engine.ts';
 import type { Endpoint } from '../engine/http.ts';
 import { ReadOnlyViolation } from '../engine/node.ts';
 import { standardView, type View } from '../engine/view.ts';
-import { listOf } from '../explain/explanation.ts';
 import { watchInvariants, withUnchecked } from '../invariants/harness/watch.ts';
 import { clusterShape } from '../lab/cluster.ts';
 import { formSwarm } from '../lab/form-swarm.ts';
@@ -19,15 +19,16 @@ import type { LabListener } from '../lab/listener.ts';
 import { RequestSender } from '../lab/traffic.ts';
 import type { WorldSetup } from '../lab/world-setup.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
+import { Subjects } from '../properties/conditions/subjects.ts';
+import type { PropertyHost } from '../properties/host.ts';
+import { Properties } from '../properties/properties.ts';
 import { readClock } from '../sim/clock.ts';
 import { createTrace } from '../sim/trace.ts';
 import type { Watcher } from '../sim/world.ts';
 import type { Check } from './checks.ts';
-import { Subjects } from './conditions/subjects.ts';
 import { FaultInjector, type FaultSource } from './faults/injector.ts';
 import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
-import { Properties } from './properties/properties.ts';
 import { openSession, sessionText } from './saved-session.ts';
 
 export type { WorldSetup as Beginning } from '../lab/world-setup.ts';
@@ -45,7 +46,7 @@ export interface SessionOptions {
   readonly keepsSeed?: boolean;
 }
 
-export class Session {
+export class Session implements PropertyHost {
   /** How the engines show dates and process IDs. It has no effect on the world. */
   view: View = standardView;
   readonly #invariants: boolean;
@@ -290,7 +291,6 @@ export class Session {
     return [...this.openChecks].filter(({ command, isTested }) => command === 'lab wait' && !isTested).length;
   }
 
-  /** The exemptions that `all settled with exemptions` has needed, by name; undefined unless it was stated. */
   exemptions: Set<string> | undefined;
 
   /** The story so far. */

@@ -6,7 +6,7 @@ import { labCommands } from '../commands/lab.ts';
 import { type Command, flagsOf, subcommand } from '../docker/command.ts';
 import type { Flag } from '../docker/flag.ts';
 import { root } from '../docker/root.ts';
-import { conditionForms } from '../session/conditions/parse.ts';
+import { conditionForms } from '../properties/conditions/parse.ts';
 import type { Session } from '../session/session.ts';
 import { type Files, namesFor } from './placeholders.ts';
 

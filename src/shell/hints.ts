@@ -2,7 +2,7 @@
 // ours, and it expects the internet. The shell prints one after the error, on a terminal only, so that the
 // output of commands stays that of the real ones.
 
-import { listOf } from '../explain/explanation.ts';
+import { listOf } from '../base/wording.ts';
 import type { Session } from '../session/session.ts';
 import { addressOf, isPoweredOn } from './machine.ts';
 

@@ -6,9 +6,9 @@ import type { Call, CommandFailure, Program } from '../bash/shell.ts';
 import { Input } from '../bash/streams.ts';
 import type { SwarmTypes } from '../cluster/types.ts';
 import type { Fiber } from '../engine/fiber.ts';
+import { statesProperty } from '../properties/lines.ts';
 import { isMutation } from '../session/plan/changes.ts';
 import { quotedForTerminal, withInput } from '../session/plan/input.ts';
-import { statesProperty } from '../session/properties/lines.ts';
 import type { Session } from '../session/session.ts';
 import type { JournalEntry } from '../sim/event.ts';
 

@@ -1,6 +1,6 @@
 // Lists what the check assumed because the stack file does not say it.
 
-import { listOf } from '../explain/explanation.ts';
+import { listOf } from '../base/wording.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { usableConstraints } from '../model/constraint.ts';
 import { imageLine } from './deploy-lines.ts';

@@ -3,8 +3,8 @@
 
 import { LineCounter, parseDocument } from 'yaml';
 import { ScenarioFailure } from '../base/failure.ts';
+import { listOf } from '../base/wording.ts';
 import { isMapping, isSequence, type Mapping, type Value } from '../docker/compose/value.ts';
-import { listOf } from '../explain/explanation.ts';
 import { type KeyPath, locator, type Place, placeText } from './locate.ts';
 import type { UnsetVariable } from './variables.ts';
 import type { Source } from './written.ts';

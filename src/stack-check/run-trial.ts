@@ -1,9 +1,9 @@
 // Runs a trial in a copy of a world, under light load.
 
 import { second } from '../model/duration.ts';
-import type { Property } from '../session/conditions/condition.ts';
+import type { Property } from '../properties/conditions/condition.ts';
+import type { PropertyFailure } from '../properties/failure.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import type { PropertyFailure } from '../session/properties/failure.ts';
 import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
 import { type Observation, Observer } from './observer.ts';

@@ -4,7 +4,7 @@ import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, type Check, list, mapOf, number, oneOf, options, text, time } from '../base/validate.ts';
 import { optionOrAlias } from '../campaign/option-alias.ts';
-import { checkProperty } from '../session/conditions/parse.ts';
+import { checkProperty } from '../properties/conditions/parse.ts';
 import { type FindingName, findingNames } from './finding.ts';
 import type { ImageSettings } from './images.ts';
 import { type Role, roles } from './roles.ts';

@@ -2,8 +2,8 @@
 // `registry down`.
 
 import { ScenarioFailure } from '../base/failure.ts';
+import { compareStrings, listOf } from '../base/wording.ts';
 import { countSets, setsOf } from '../campaign/failure-sets.ts';
-import { compareStrings, listOf } from '../explain/explanation.ts';
 import { groupsBy, type Machine } from '../session/faults/layout.ts';
 import type { Trial } from './trials.ts';
 

@@ -2,9 +2,9 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { nearestWord } from '../base/validate.ts';
-import { type Property, serviceOf } from '../session/conditions/condition.ts';
-import { parseProperty } from '../session/conditions/parse.ts';
-import { type PropertyFailure, verdictText } from '../session/properties/failure.ts';
+import { type Property, serviceOf } from '../properties/conditions/condition.ts';
+import { parseProperty } from '../properties/conditions/parse.ts';
+import { type PropertyFailure, verdictText } from '../properties/failure.ts';
 import type { TrialResult } from './run-trial.ts';
 import type { StackService } from './services.ts';
 import type { Trial } from './trials.ts';

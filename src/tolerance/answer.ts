@@ -1,8 +1,8 @@
 // Derives the answer of a search from its plan and the outcomes of its runs, whatever their order, and however
 // many are missing.
 
+import { count } from '../base/wording.ts';
 import { isProperSubset } from '../campaign/failure-sets.ts';
-import { count } from '../explain/explanation.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import {
   compareSets,

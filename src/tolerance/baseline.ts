@@ -5,10 +5,10 @@ import { failedCommandText, firstUnexplained } from '../campaign/failed-commands
 import type { Subject } from '../campaign/random-run.ts';
 import { minute, second } from '../model/duration.ts';
 import { Quiescence } from '../observe/quiescence.ts';
+import type { PropertyResult } from '../properties/result.ts';
 import type { Workload } from '../run/workload.ts';
 import type { FaultSource } from '../session/faults/injector.ts';
 import { type Layout, layoutOf } from '../session/faults/layout.ts';
-import type { PropertyResult } from '../session/properties/result.ts';
 import type { Session } from '../session/session.ts';
 import { forkOf } from './fork.ts';
 import { type Moment, watchMoments } from './moments.ts';

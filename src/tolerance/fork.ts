@@ -1,9 +1,9 @@
 // A copy of a world after its setup, as a workload. A run that starts there is the same, event by event, as one
 // that starts from scratch.
 
+import type { Condition } from '../properties/conditions/condition.ts';
+import type { StatedProperty } from '../properties/properties.ts';
 import type { Workload } from '../run/workload.ts';
-import type { Condition } from '../session/conditions/condition.ts';
-import type { StatedProperty } from '../session/properties/properties.ts';
 import { Session } from '../session/session.ts';
 
 /**

@@ -1,7 +1,7 @@
 // What a search is to try, as plain data, and the runs that follow from it.
 
+import { compareStrings } from '../base/wording.ts';
 import { countSets, setsOf } from '../campaign/failure-sets.ts';
-import { compareStrings } from '../explain/explanation.ts';
 import type { FaultKind } from '../faults/kinds.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
 import { scheduleText } from '../session/faults/schedule.ts';

@@ -1,9 +1,9 @@
 // Prepares a search: reads the user's file, runs it without faults, and plans what to try.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { listOf } from '../explain/explanation.ts';
+import { listOf } from '../base/wording.ts';
+import { checkProperty, parseProperty } from '../properties/conditions/parse.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
-import { checkProperty, parseProperty } from '../session/conditions/parse.ts';
 import { groupsBy, type Layout, requireLabel } from '../session/faults/layout.ts';
 import { scheduleText } from '../session/faults/schedule.ts';
 import type { StackOptions } from '../stack-check/files.ts';

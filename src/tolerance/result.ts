@@ -1,7 +1,7 @@
 // The answer of a tolerance search, as plain data. It is the JSON of `swarmlab tolerance`, so the keys are fixed.
 // All times are microseconds of virtual time.
 
-import type { FailedVerdict } from '../session/properties/failure.ts';
+import type { FailedVerdict } from '../properties/failure.ts';
 
 /** The faults that a search can try. Each lasts to the end of its run. */
 export const toleranceFaults = ['crash', 'isolate', 'drain'] as const;

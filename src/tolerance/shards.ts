@@ -3,9 +3,9 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { release } from '../base/release.ts';
 import { isRecord } from '../base/validate.ts';
+import { listOf } from '../base/wording.ts';
 import { hashOf, sourceOf } from '../campaign/setup.ts';
 import type { Shard } from '../campaign/shard.ts';
-import { listOf } from '../explain/explanation.ts';
 import { answerOf, reportOf } from './answer.ts';
 import type { SearchPlan } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';

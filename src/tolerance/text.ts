@@ -1,7 +1,7 @@
 // The report of a tolerance search, for people.
 
+import { count, listOf } from '../base/wording.ts';
 import { countSets } from '../campaign/failure-sets.ts';
-import { count, listOf } from '../explain/explanation.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { timeText } from '../session/faults/schedule.ts';
 import { printable } from '../stack-check/report/format.ts';

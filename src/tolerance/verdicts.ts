@@ -3,10 +3,10 @@
 import type { CheckedRun } from '../campaign/check-test.ts';
 import { checkSubject, type Subject } from '../campaign/random-run.ts';
 import { blockingTaskError, convergenceBlocker } from '../observe/blockers.ts';
+import { quorumProbe } from '../properties/conditions/quorum.ts';
+import type { FailedVerdict, PropertyFailure } from '../properties/failure.ts';
 import type { Test } from '../run/test.ts';
-import { quorumProbe } from '../session/conditions/quorum.ts';
 import { timeText } from '../session/faults/schedule.ts';
-import type { FailedVerdict, PropertyFailure } from '../session/properties/failure.ts';
 import type { Session } from '../session/session.ts';
 
 export interface Failure {

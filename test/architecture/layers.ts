@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { importsOf, type Source, type Violation } from './source.ts';
 
-/** Lowest first. A file directly in src/ is a layer of its own; cli.ts shares one with cli/. */
+/** Lowest first. A file directly in src/ is a layer of its own; cli.ts and testing.ts share theirs with a folder. */
 export const layers: readonly string[] = [
   'sim',
   'raft',
@@ -23,6 +23,7 @@ export const layers: readonly string[] = [
   'observe',
   'explain',
   'lab',
+  'properties',
   'session',
   'commands',
   'shell',
@@ -57,9 +58,6 @@ const restricted: ReadonlyMap<string, readonly string[]> = new Map([
 /** Files that every layer may import. */
 const shared: readonly string[] = ['src/sim/assert.ts', 'package.json'];
 
-/** The one import that points up: `all settled` names the exemption for which it was not tested. */
-const upward = { layer: 'session', target: 'src/self-test/exemptions.ts' };
-
 /** The packages that layers below base/ may import, and which layers may. */
 const corePackages: ReadonlyMap<string, readonly string[]> = new Map([
   // Managers edit records in drafts.
@@ -92,7 +90,7 @@ export function layerViolations({ path, text }: Source): Violation[] {
 }
 
 function whyForbidden(layer: string, target: string): string | undefined {
-  if (shared.includes(target) || (layer === upward.layer && target === upward.target)) return undefined;
+  if (shared.includes(target)) return undefined;
   if (!target.startsWith('src/')) return `${layer} imports ${target}, which is not in src`;
   const other = layerOf(target);
   if (other === layer) return undefined;

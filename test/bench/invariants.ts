@@ -7,7 +7,7 @@ import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { runScenario } from '../../src/index.ts';
 import { generatePlan } from '../../src/self-test/generate.ts';
 import { selfTestProperty } from '../../src/self-test/self-test.ts';
-import { withProperties } from '../../src/session/properties/lines.ts';
+import { withProperties } from '../../src/session/plan/with-properties.ts';
 import type { BenchRow } from './heap.ts';
 
 /** The maximum slowdown from invariants, as a factor. */

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { addFaultCounts, faultCountsText, noFaults } from '../../src/campaign/fault-counts.ts';
-import { planOf } from '../../src/campaign/generators.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
+import { planOf } from '../../src/testing/generators.ts';
 
 const drain = (machine: string) => `docker node update --availability drain ${machine}`;
 

@@ -15,10 +15,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { splitCommandLine } from '../../src/base/shell-words.ts';
-import { customProperty } from '../../src/campaign/custom-property.ts';
-import { planOf } from '../../src/campaign/generators.ts';
 import { reportOf } from '../../src/campaign/report.ts';
-import { withProperties } from '../../src/session/properties/lines.ts';
+import { withProperties } from '../../src/session/plan/with-properties.ts';
+import { customProperty } from '../../src/testing/custom-property.ts';
+import { planOf } from '../../src/testing/generators.ts';
 
 let temporary: string;
 let usual: string;

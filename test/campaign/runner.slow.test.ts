@@ -10,12 +10,12 @@ import { counterexampleOf } from '../../src/campaign/counterexample.ts';
 import { checkSubject, runUnderFaults } from '../../src/campaign/random-run.ts';
 import { smallerSchedules } from '../../src/campaign/shrink-schedule.ts';
 import { faultKinds } from '../../src/faults/kinds.ts';
+import { isSameFailure, propertyFailureText } from '../../src/properties/failure.ts';
 import { runScript } from '../../src/run/script.ts';
 import { runAndPrint } from '../../src/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../src/run/workload-file.ts';
 import { fromSchedule } from '../../src/session/faults/injector.ts';
 import { emptySchedule, endOf, parseSchedule, scheduleText } from '../../src/session/faults/schedule.ts';
-import { isSameFailure, propertyFailureText } from '../../src/session/properties/failure.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-runner-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,7 +4,7 @@ import type { Swarm } from '../../src/cluster/swarm.ts';
 import { clearFaults } from '../../src/faults/repair.ts';
 import { minute, second } from '../../src/model/duration.ts';
 import { CallFailure } from '../../src/model/failure.ts';
-import { settlementOf } from '../../src/session/conditions/settled.ts';
+import { settlementOf } from '../../src/properties/conditions/settled.ts';
 import { Client, forceNewCluster, leaveSwarm } from './client.ts';
 
 /** Allows for updating several slots one by one, each monitored and perhaps rolled back. */

@@ -4,12 +4,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { differencesOf } from '../../src/invariants/harness/convergence.ts';
-import { exemptions } from '../../src/self-test/exemptions.ts';
+import { exemptions } from '../../src/properties/conditions/exemptions.ts';
+import { workloadDifferences } from '../../src/properties/conditions/unsettled.ts';
 import { exemptionCountsText, selfTestProperty } from '../../src/self-test/self-test.ts';
-import { workloadDifferences } from '../../src/session/conditions/unsettled.ts';
 import { readPlan } from '../../src/session/plan/read.ts';
-import { withProperties } from '../../src/session/properties/lines.ts';
-import { runLines } from '../session/properties/run.ts';
+import { withProperties } from '../../src/session/plan/with-properties.ts';
+import { runLines } from '../properties/run.ts';
 
 const folder = new URL('exemptions/', import.meta.url);
 const rules = readdirSync('docs/rules').map((file) => readFileSync(`docs/rules/${file}`, 'utf8'));

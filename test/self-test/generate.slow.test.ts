@@ -14,7 +14,7 @@ import {
 import { actions, initCommands, services, setupCommands, tables } from '../../src/self-test/templates.ts';
 import { featureWorkloads } from '../../src/self-test/workloads/features.ts';
 import { checkPlan } from '../../src/session/plan/read.ts';
-import { withProperties } from '../../src/session/properties/lines.ts';
+import { withProperties } from '../../src/session/plan/with-properties.ts';
 import { failedCommandsOf } from '../campaign/harness.ts';
 
 test('a plan depends only on its seed', () => {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { selfTestProperty } from '../../src/self-test/self-test.ts';
 import { readPlan } from '../../src/session/plan/read.ts';
-import { withProperties } from '../../src/session/properties/lines.ts';
+import { withProperties } from '../../src/session/plan/with-properties.ts';
 
 const folder = new URL('plans/', import.meta.url);
 

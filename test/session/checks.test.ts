@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { outcomeText } from '../../src/io/output.ts';
 import { runScript } from '../../src/run/script.ts';
-import { runLines } from './properties/run.ts';
+import { runLines } from '../properties/run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-checks-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

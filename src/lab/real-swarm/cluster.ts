@@ -2,9 +2,9 @@
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { isRecord } from '../../base/validate.ts';
+import { listOf } from '../../base/wording.ts';
 import { describeMachine, engineVersion } from '../../cluster/shape.ts';
 import type * as api from '../../engine/api.ts';
-import { listOf } from '../../explain/explanation.ts';
 import { type ClusterRequest, clusterShape, type MachineRequest, reservedNames } from '../cluster.ts';
 import { contentOf } from './content.ts';
 import { howToCollect, type InspectOutput, readInspectOutput } from './read.ts';

@@ -1,10 +1,10 @@
 // Converts the services of a real swarm to specs that can be created again, with names instead of IDs.
 
 import { isRecord } from '../../base/validate.ts';
+import { listOf } from '../../base/wording.ts';
 import { serviceSpec } from '../../engine/api/service.ts';
 import type * as api from '../../engine/api.ts';
 import { encodeAs } from '../../engine/json.ts';
-import { listOf } from '../../explain/explanation.ts';
 import type { ApiObject, SwarmContent } from '../cluster.ts';
 import { networksOf } from './networks.ts';
 import type { InspectOutput } from './read.ts';

@@ -3,11 +3,11 @@
 
 import { namesOf } from '../../lab/cluster.ts';
 import { formatDuration, parseDuration, second } from '../../model/duration.ts';
+import { statesProperty } from '../../properties/lines.ts';
 import { endLine, interruptLine } from '../plan/command-history.ts';
 import { isPrintable, withHeredoc, withInput } from '../plan/input.ts';
 import type { Plan } from '../plan/plan.ts';
 import { type TimedLine, timedLines } from '../plan/read.ts';
-import { statesProperty } from '../properties/lines.ts';
 import { clusterLine } from './cluster-line.ts';
 import { embedPlan } from './embedded.ts';
 import { type Effects, effectsOf, takesTime, type Words } from './portable.ts';

@@ -12,8 +12,8 @@ import {
   type TargetedFault,
 } from '../../faults/inject.ts';
 import { minute, second } from '../../model/duration.ts';
+import { limitsOutages } from '../../properties/result.ts';
 import { assert } from '../../sim/assert.ts';
-import { limitsOutages } from '../properties/result.ts';
 import type { Session } from '../session.ts';
 import { layoutOf, selectMachines } from './layout.ts';
 import { endOf, type FaultSchedule, type ScheduledFault, type Step, scheduleText } from './schedule.ts';

@@ -1,9 +1,9 @@
 // The machines of a swarm as targets of faults: their roles and labels, and the words that select them.
 
 import { ScenarioFailure } from '../../base/failure.ts';
+import { listOf } from '../../base/wording.ts';
 import type { MachineShape } from '../../cluster/shape.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
-import { listOf } from '../../explain/explanation.ts';
 import { type ClusterRequest, clusterShape } from '../../lab/cluster.ts';
 import { lookupLabel, makeLabels } from '../../model/labels.ts';
 import type { Labels } from '../../model/spec.ts';

@@ -4,7 +4,7 @@ import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
 import { boolean, duration, isRecord, list, options, type Shape, text, time } from '../../base/validate.ts';
-import { listOf } from '../../explain/explanation.ts';
+import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape } from '../../lab/cluster.ts';
 import { isInspectOutput } from '../../lab/real-swarm/read.ts';
 import { formatDuration, minute, parseDuration } from '../../model/duration.ts';

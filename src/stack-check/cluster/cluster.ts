@@ -1,9 +1,9 @@
 // Generates the swarm that a stack file needs: machines with its hostnames, labels, plugins and enough
 // resources, and its external objects. The report lists everything created here.
 
+import { listOf } from '../../base/wording.ts';
 import { mappingAt, mappingsAt, numberAt, pairsAt, stringAt, stringsAt } from '../../docker/compose/read.ts';
 import type { Mapping } from '../../docker/compose/value.ts';
-import { listOf } from '../../explain/explanation.ts';
 import type { ClusterRequest, MachineRequest } from '../../lab/cluster.ts';
 import { usableConstraints } from '../../model/constraint.ts';
 import { profileOf, settingsOfImage } from '../images.ts';

@@ -1,6 +1,6 @@
 // Compares the outages of a service with and without its fixes.
 
-import { listOf } from '../../explain/explanation.ts';
+import { listOf } from '../../base/wording.ts';
 import { seconds } from '../report/format.ts';
 import { type Cell, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
 import { hasHealthCheck, type StackService } from '../services.ts';

@@ -1,6 +1,6 @@
 // Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
 
-import { listOf } from '../../explain/explanation.ts';
+import { listOf } from '../../base/wording.ts';
 import { knownImages } from '../../model/known-images.ts';
 import { majority } from '../../raft/quorum.ts';
 import { settingsFileOf } from '../data-directory.ts';

@@ -1,6 +1,6 @@
 // Notes on deliberate choices, such as a single replica, and what they cost. They are not findings.
 
-import { listOf } from '../../explain/explanation.ts';
+import { listOf } from '../../base/wording.ts';
 import { seconds } from '../report/format.ts';
 import type { Cell, Fact, TrialGroup } from '../result.ts';
 import type { TrialResult } from '../run-trial.ts';

@@ -1,6 +1,6 @@
 // Violations that a bind mount causes: swarm neither creates nor copies its source.
 
-import { listOf } from '../../explain/explanation.ts';
+import { listOf } from '../../base/wording.ts';
 import { isPinned } from '../services.ts';
 import { isSettingsFile, type Storage } from '../storage.ts';
 import { scopeGuess, severalMachinesGuesses } from './guesses.ts';

@@ -1,6 +1,6 @@
 // The content of a report, which each format lays out in its own way.
 
-import { count, listOf } from '../../explain/explanation.ts';
+import { count, listOf } from '../../base/wording.ts';
 import { occurrences } from '../finding.ts';
 import {
   type Cell,

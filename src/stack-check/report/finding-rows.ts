@@ -1,6 +1,6 @@
 // One finding with its fix as labelled rows, which each format lays out in its own way.
 
-import { count, listOf } from '../../explain/explanation.ts';
+import { count, listOf } from '../../base/wording.ts';
 import { acceptChanges } from '../acceptance.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { Tools } from '../../../src/bash/tools/tools.ts';
-import { planOf } from '../../../src/campaign/generators.ts';
 import { Session } from '../../../src/session/session.ts';
 import { Terminals } from '../../../src/shell/terminals.ts';
+import { planOf } from '../../../src/testing/generators.ts';
 import { keeps } from '../../../src/testing.ts';
 import { runWith } from '../../shell/run.ts';
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { assembleSwarm } from '../../../src/cluster/bootstrap.ts';
 import { Swarm } from '../../../src/cluster/swarm.ts';
 import { second } from '../../../src/model/duration.ts';
-import { settlementOf } from '../../../src/session/conditions/settled.ts';
+import { settlementOf } from '../../../src/properties/conditions/settled.ts';
 import { Client } from '../../cluster/client.ts';
 import { ordinaryCluster } from '../../cluster/shape.ts';
 import { serviceSpec } from '../../model/specs.ts';

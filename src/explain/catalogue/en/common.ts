@@ -1,7 +1,8 @@
 // English messages for shared phrases and the labels of the text report.
 
+import { count, listOf } from '../../../base/wording.ts';
 import { second } from '../../../model/duration.ts';
-import { count, listOf, type Root } from '../../explanation.ts';
+import type { Root } from '../../explanation.ts';
 
 export type Noun =
   | 'task'

@@ -4,13 +4,6 @@ import fc from 'fast-check';
 import { ScenarioFailure } from '../base/failure.ts';
 import { quoted } from '../base/shell-words.ts';
 import { callback, isRecord, list, options, text } from '../base/validate.ts';
-import { type ClusterRequest, clusterShape } from '../lab/cluster.ts';
-import { sizeLimits } from '../model/limits.ts';
-import type { Client } from '../run/client.ts';
-import { initialLayout } from '../session/faults/layout.ts';
-import { parseSchedule } from '../session/faults/schedule.ts';
-import type { Plan } from '../session/plan/plan.ts';
-import { faultLines } from './fault-lines.ts';
 import {
   checkFaultOptions,
   choices,
@@ -18,10 +11,25 @@ import {
   defaultRounds,
   type FaultOptions,
   wholeNumber,
-} from './fault-options.ts';
-import { aims, type FaultPick, kindsOf, maxGap, maxLength, maxMoment, type Round } from './fault-rounds.ts';
-import { checkTargets, maxPicksOf } from './fault-targets.ts';
-import { optionOrAlias } from './option-alias.ts';
+} from '../campaign/fault-options.ts';
+import {
+  aims,
+  type FaultPick,
+  kindsOf,
+  maxGap,
+  maxLength,
+  maxMoment,
+  type Round,
+} from '../campaign/fault-rounds.ts';
+import { checkTargets, maxPicksOf } from '../campaign/fault-targets.ts';
+import { optionOrAlias } from '../campaign/option-alias.ts';
+import { type ClusterRequest, clusterShape } from '../lab/cluster.ts';
+import { sizeLimits } from '../model/limits.ts';
+import type { Client } from '../run/client.ts';
+import { initialLayout } from '../session/faults/layout.ts';
+import { parseSchedule } from '../session/faults/schedule.ts';
+import type { Plan } from '../session/plan/plan.ts';
+import { faultLines } from './fault-lines.ts';
 
 export interface ClusterOptions {
   /** Numbers of managers to pick from. Default: 3 or 5. */

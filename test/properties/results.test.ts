@@ -1,10 +1,10 @@
 // What campaigns read from the properties of a session, and the commands that measure or end something.
 
 import { describe, expect, test } from 'vitest';
-import { second } from '../../../src/model/duration.ts';
-import { parseProperty } from '../../../src/session/conditions/parse.ts';
-import { beginOutage, type PropertyResult } from '../../../src/session/properties/result.ts';
-import { CommandHarness } from '../../commands/harness.ts';
+import { second } from '../../src/model/duration.ts';
+import { parseProperty } from '../../src/properties/conditions/parse.ts';
+import { beginOutage, type PropertyResult } from '../../src/properties/result.ts';
+import { CommandHarness } from '../commands/harness.ts';
 import { runLines } from './run.ts';
 
 const create = 'service create -q --name web -p 80:80 --constraint node.hostname==worker1 nginx';

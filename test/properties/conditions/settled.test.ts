@@ -1,7 +1,7 @@
 // `all settled` for users. The exemptions have their tests in test/self-test/exemptions.test.ts.
 
 import { expect, test } from 'vitest';
-import { runLines, verdict } from '../properties/run.ts';
+import { runLines, verdict } from '../run.ts';
 
 const web = 'docker service create -d --name web';
 const small = { managers: 1, workers: 2 };

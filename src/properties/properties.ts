@@ -1,22 +1,22 @@
 // The properties of a session: it monitors them during the run and gives their verdicts at its end (docs/reference/properties.md).
 
-import { ScenarioFailure } from '../../base/failure.ts';
-import type { Fiber } from '../../engine/fiber.ts';
-import { minute, second } from '../../model/duration.ts';
-import { equalData } from '../../model/equal.ts';
-import { type Condition, nodeOf, type Operator, type Property, serviceOf } from '../conditions/condition.ts';
-import type { Probe } from '../conditions/probe.ts';
-import { createProbe } from '../conditions/probes.ts';
-import type { Session } from '../session.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import type { Fiber } from '../engine/fiber.ts';
+import { minute, second } from '../model/duration.ts';
+import { equalData } from '../model/equal.ts';
+import { type Condition, nodeOf, type Operator, type Property, serviceOf } from './conditions/condition.ts';
+import type { Probe } from './conditions/probe.ts';
+import { createProbe } from './conditions/probes.ts';
 import { EndOfRun, endIfTornDown, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
 import { type PropertyFailure, verdictText } from './failure.ts';
+import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
 import { Monitor } from './monitor.ts';
 import type { PropertyResult } from './result.ts';
 
 /** A property whose condition is a function, as `swarmlab/testing` accepts it. */
 export interface CustomProperty extends Omit<Property, 'condition'> {
-  readonly createProbe: (session: Session) => Probe;
+  readonly createProbe: (host: PropertyHost) => Probe;
 }
 
 export interface StatedProperty {
@@ -46,7 +46,7 @@ const defaultWithin: Partial<Record<Condition['kind'], number>> = {
 const defaultEventually = 5 * minute;
 
 export class Properties {
-  readonly #session: Session;
+  readonly #host: PropertyHost;
   #stated: StatedProperty[] = [];
   /** The texts of the closed properties that held, and a way to fail each `sometimes` that was never true. */
   readonly #held: string[] = [];
@@ -60,9 +60,9 @@ export class Properties {
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
 
-  constructor(session: Session) {
-    this.#session = session;
-    session.onWorldReplaced(() => this.#enterWorld());
+  constructor(host: PropertyHost) {
+    this.#host = host;
+    host.onWorldReplaced(() => this.#enterWorld());
   }
 
   /** The properties that did not hold, earliest first. The order in which they were stated has no effect. */
@@ -103,7 +103,7 @@ export class Properties {
 
   /** The end of the run as it is reported. Time that only confirmed that all properties stay true is not counted. */
   get endOfRun(): RunPosition {
-    return this.#end ?? positionOf(this.#session.swarm.world);
+    return this.#end ?? positionOf(this.#host.swarm.world);
   }
 
   /** Starts to monitor a property. */
@@ -118,13 +118,13 @@ export class Properties {
   }
 
   #monitor(property: Property | CustomProperty, isPersistent: boolean, result: PropertyResult): void {
-    const session = this.#session;
-    const { swarm, subjects } = session;
+    const host = this.#host;
+    const { swarm, subjects } = host;
     const condition = conditionOf(property);
     const probe =
       'condition' in property
-        ? createProbe(property.condition, session, property.operator)
-        : property.createProbe(session);
+        ? createProbe(property.condition, host, property.operator)
+        : property.createProbe(host);
     const subject = subjectOf(condition);
     const monitor = new Monitor(result, probe, swarm.world, (failure) => this.#fail({ ...failure, subject }));
     this.#abandoned.delete(property.text);
@@ -135,7 +135,7 @@ export class Properties {
     this.#isWatching = true;
     // A watcher, because a command such as `lab crash` changes the world without resuming any fiber.
     swarm.watch({ handled: () => this.#sample() });
-    session.fibers.start(this.#timer());
+    host.fibers.start(this.#timer());
   }
 
   /**
@@ -182,7 +182,7 @@ export class Properties {
 
   /** Ends the properties of the services that the workload has removed as its last act. */
   endTornDown(): void {
-    for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#session);
+    for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#host);
   }
 
   /** Notes that a fault has hit the swarm while the current properties apply. */
@@ -192,7 +192,7 @@ export class Properties {
 
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
   reject(text: string, reason: string): void {
-    const at = this.#session.swarm.world.now;
+    const at = this.#host.swarm.world.now;
     this.#failures.push({ promise: text, verdict: 'not tested', at, found: reason, subject: 'last' });
   }
 
@@ -202,13 +202,13 @@ export class Properties {
     if (this.endsRun) return;
     for (const failure of this.#abandoned.values()) this.#fail(failure);
     for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
-    const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#session).run(skipsRepair);
+    const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#host).run(skipsRepair);
     if (this.endsRun) return;
     for (const each of this.#stated) this.#close(each);
     if (!sharesSometimes) for (const fail of this.#unmet) fail();
     if (this.hasFailed) return;
     this.#end = end;
-    for (const text of this.#held) this.#session.addStoryLine('kept', '', text);
+    for (const text of this.#held) this.#host.addStoryLine('kept', '', text);
   }
 
   /** Forgets all properties and their verdicts. Call it just before the world is replaced. */
@@ -226,7 +226,7 @@ export class Properties {
 
   /** Samples when no event does: once per virtual second, and right after each deadline. */
   *#timer(): Fiber<void> {
-    const { world } = this.#session.swarm;
+    const { world } = this.#host.swarm;
     const stated = () => this.#stated;
     let tick = 0;
     // An object with a getter is slow to create, so there is only one.
@@ -249,7 +249,7 @@ export class Properties {
   #fail(failure: PropertyFailure): void {
     this.#failures.push(failure);
     this.#failures.sort((a, b) => a.at - b.at || (a.promise < b.promise ? -1 : 1));
-    this.#session.addStoryLine('trouble', '', verdictText(failure));
+    this.#host.addStoryLine('trouble', '', verdictText(failure));
   }
 
   /** After `lab cluster`, `lab seed` or `lab load-world`. */
@@ -271,7 +271,7 @@ export class Properties {
   #carryOver({ property, monitor, isPersistent }: StatedProperty): void {
     this.#monitor(property, isPersistent, monitor.result);
     // The plan of the new world starts without the lines of the old one.
-    const { history, swarm } = this.#session;
+    const { history, swarm } = this.#host;
     const line = propertyLine(property.text, isPersistent);
     if ('condition' in property) history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', line);
   }

@@ -1,14 +1,14 @@
 // Rounds of faults as the command lines of a plan, for a swarm that is known before it runs.
 
+import type { FaultOptions } from '../campaign/fault-options.ts';
+import { type Round, timingOf } from '../campaign/fault-rounds.ts';
+import { maxPicksOf, minorityOf, RoundTargets } from '../campaign/fault-targets.ts';
 import { injectionLine } from '../faults/inject.ts';
 import { faultKindRecords } from '../faults/kinds.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { second } from '../model/duration.ts';
 import { initialLayout, type Layout } from '../session/faults/layout.ts';
 import type { ScheduledFault } from '../session/faults/schedule.ts';
-import type { FaultOptions } from './fault-options.ts';
-import { type Round, timingOf } from './fault-rounds.ts';
-import { maxPicksOf, minorityOf, RoundTargets } from './fault-targets.ts';
 
 /**
  * Two lines for each round: one injects its faults and waits, the other repairs everything and waits until the

@@ -1,6 +1,6 @@
 // The verdict of a property that did not hold.
 
-import { formatTime } from '../../base/time.ts';
+import { formatTime } from '../base/time.ts';
 
 /** The third verdict, "held", is the only one that passes. */
 export type FailedVerdict = 'violated' | 'not tested';

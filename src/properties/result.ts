@@ -1,6 +1,6 @@
 // What was observed of a property during a run, as plain data. Campaigns sum these up.
 
-import type { Operator } from '../conditions/condition.ts';
+import type { Operator } from './conditions/condition.ts';
 
 /** A stretch of virtual time, in microseconds. */
 export interface Outage {

@@ -1,8 +1,8 @@
 // The state machine of one property: it follows the value of the condition over virtual time.
 
-import { formatTime } from '../../base/time.ts';
-import type { SwarmWorld } from '../../cluster/types.ts';
-import { type Probe, whyFalse } from '../conditions/probe.ts';
+import { formatTime } from '../base/time.ts';
+import type { SwarmWorld } from '../cluster/types.ts';
+import { type Probe, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
 import { beginOutage, type Outage, type PropertyResult } from './result.ts';
 

@@ -7,7 +7,7 @@ import {
   convergenceBlocker,
   leaderBlocker,
 } from '../../observe/blockers.ts';
-import type { Session } from '../session.ts';
+import type { PropertyHost } from '../host.ts';
 import type { Condition } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe } from './keeps-data.ts';
 import type { Probe, ProbeUse } from './probe.ts';
@@ -17,11 +17,11 @@ import { respondsProbe, successProbe } from './requests.ts';
 import { afterStartup, runningProbe } from './running.ts';
 import { settledProbe } from './settled.ts';
 
-export function createProbe(condition: Condition, session: Session, use: ProbeUse): Probe {
-  const { swarm } = session;
+export function createProbe(condition: Condition, host: PropertyHost, use: ProbeUse): Probe {
+  const { swarm } = host;
   switch (condition.kind) {
     case 'running':
-      return afterStartup(runningProbe(condition, swarm, use), condition.service, session, use);
+      return afterStartup(runningProbe(condition, swarm, use), condition.service, host, use);
     case 'responds':
       return respondsProbe(condition.service, swarm, use);
     case 'success':
@@ -31,30 +31,30 @@ export function createProbe(condition: Condition, session: Session, use: ProbeUs
     case 'has quorum':
       return quorumProbe(swarm);
     case 'converged':
-      return convergedProbe(condition.service, session);
+      return convergedProbe(condition.service, host);
     case 'all converged':
-      return allConvergedProbe(session);
+      return allConvergedProbe(host);
     case 'all settled':
-      return settledProbe(condition, session);
+      return settledProbe(condition, host);
     case 'leader':
       return leaderProbe(condition.node, swarm);
     case 'managers':
       return managersProbe(condition.count, swarm);
     case 'node':
-      return nodeProbe(condition, session);
+      return nodeProbe(condition, host);
     case 'tasks':
-      return afterStartup(tasksProbe(condition, session), condition.service, session, use);
+      return afterStartup(tasksProbe(condition, host), condition.service, host, use);
     case 'update':
-      return updateProbe(condition, session);
+      return updateProbe(condition, host);
     case 'failed':
-      return failedProbe(condition, session);
+      return failedProbe(condition, host);
     case 'image':
-      return imageProbe(condition, session);
+      return imageProbe(condition, host);
   }
 }
 
-function convergedProbe(service: string | undefined, session: Session): Probe {
-  const { lab, swarm } = session;
+function convergedProbe(service: string | undefined, host: PropertyHost): Probe {
+  const { lab, swarm } = host;
   const holds = () => lab.converged(service);
   const probe: Probe = {
     holds,
@@ -68,9 +68,9 @@ function convergedProbe(service: string | undefined, session: Session): Probe {
   return service === undefined ? probe : serviceProbe(service, swarm, probe);
 }
 
-function allConvergedProbe(session: Session): Probe {
-  const converged = convergedProbe(undefined, session);
-  const { swarm } = session;
+function allConvergedProbe(host: PropertyHost): Probe {
+  const converged = convergedProbe(undefined, host);
+  const { swarm } = host;
   const hasLeader = () => swarm.leader() !== undefined;
   return {
     ...converged,

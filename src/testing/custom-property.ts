@@ -3,11 +3,11 @@
 import { ScenarioFailure } from '../base/failure.ts';
 import { oneOf, text } from '../base/validate.ts';
 import { Lab } from '../lab/lab.ts';
-import { parseWithin } from '../session/conditions/parse.ts';
-import type { Probe } from '../session/conditions/probe.ts';
-import { InvalidCondition } from '../session/properties/monitor.ts';
-import type { CustomProperty } from '../session/properties/properties.ts';
-import type { Session } from '../session/session.ts';
+import { parseWithin } from '../properties/conditions/parse.ts';
+import type { Probe } from '../properties/conditions/probe.ts';
+import type { PropertyHost } from '../properties/host.ts';
+import { InvalidCondition } from '../properties/monitor.ts';
+import type { CustomProperty } from '../properties/properties.ts';
 
 /** A property written in TypeScript. */
 export interface LabProperty {
@@ -44,7 +44,7 @@ export function customProperty(property: LabProperty): CustomProperty {
 
 const changedSwarm = 'its condition changed the swarm, and may only read';
 
-function functionProbe({ holds, found }: LabProperty, { lab, swarm: { world } }: Session): Probe {
+function functionProbe({ holds, found }: LabProperty, { lab, swarm: { world } }: PropertyHost): Probe {
   let value = false;
   let isRunning = false;
   /** Calls the condition once, for both `unavailable` and `holds`, which are always asked in this order. */

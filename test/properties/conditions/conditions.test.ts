@@ -1,8 +1,8 @@
 // The condition language: its parser, and its use in `lab wait` and `lab expect`.
 
 import { describe, expect, test } from 'vitest';
-import { parseCondition, parseProperty } from '../../../src/session/conditions/parse.ts';
-import { runLines } from '../properties/run.ts';
+import { parseCondition, parseProperty } from '../../../src/properties/conditions/parse.ts';
+import { runLines } from '../run.ts';
 
 describe('the parser', () => {
   test.each([

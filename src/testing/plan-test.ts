@@ -1,6 +1,14 @@
 // Runs one plan of `swarmlab/testing`, and words its failure.
 
+import { type CheckedRun, checkTest } from '../campaign/check-test.ts';
+import { type Counterexample, counterexampleOf } from '../campaign/counterexample.ts';
+import { failedCommandText, firstUnexplained } from '../campaign/failed-commands.ts';
+import { checkSubject, runUnderFaults } from '../campaign/random-run.ts';
+import { customNote, reportOf, saveReplay } from '../campaign/report.ts';
+import { scheduleReport } from '../campaign/report-text.ts';
 import { readFolder } from '../io/folder.ts';
+import { type PropertyFailure, verdictText } from '../properties/failure.ts';
+import type { CustomProperty } from '../properties/properties.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import type { Test } from '../run/test.ts';
@@ -12,16 +20,8 @@ import { emptySchedule, parseSchedule, scheduleText } from '../session/faults/sc
 import { quotedForTerminal, withInput } from '../session/plan/input.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { planText } from '../session/plan/read.ts';
-import { type PropertyFailure, verdictText } from '../session/properties/failure.ts';
-import { withProperties } from '../session/properties/lines.ts';
-import type { CustomProperty } from '../session/properties/properties.ts';
-import { type CheckedRun, checkTest } from './check-test.ts';
-import { type Counterexample, counterexampleOf } from './counterexample.ts';
-import { failedCommandText, firstUnexplained } from './failed-commands.ts';
+import { withProperties } from '../session/plan/with-properties.ts';
 import type { TestPlan } from './generators.ts';
-import { checkSubject, runUnderFaults } from './random-run.ts';
-import { customNote, reportOf, saveReplay } from './report.ts';
-import { scheduleReport } from './report-text.ts';
 
 export interface Expectations {
   readonly lines: readonly string[];

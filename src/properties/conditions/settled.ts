@@ -4,9 +4,9 @@
 import type { Swarm } from '../../cluster/swarm.ts';
 import { differencesOf } from '../../invariants/harness/convergence.ts';
 import { minute, second } from '../../model/duration.ts';
-import { type Exemption, exemptions } from '../../self-test/exemptions.ts';
-import type { Session } from '../session.ts';
+import type { PropertyHost } from '../host.ts';
 import type { ConditionOf } from './condition.ts';
+import { type Exemption, exemptions } from './exemptions.ts';
 import type { Probe } from './probe.ts';
 import { workloadDifferences } from './unsettled.ts';
 
@@ -30,9 +30,9 @@ export function settlementOf(swarm: Swarm): Settlement {
 /** Some exemptions also match a state that passes by itself, so the self-test waits this long before it accepts one. */
 const exemptionDelay = minute;
 
-export function settledProbe({ withExemptions }: ConditionOf<'all settled'>, session: Session): Probe {
-  const { swarm } = session;
-  if (withExemptions) session.exemptions ??= new Set();
+export function settledProbe({ withExemptions }: ConditionOf<'all settled'>, host: PropertyHost): Probe {
+  const { swarm } = host;
+  if (withExemptions) host.exemptions ??= new Set();
   let checkedAt = Number.NEGATIVE_INFINITY;
   let exemptAt = Number.POSITIVE_INFINITY;
   let settlement: Settlement = { exempt: new Map() };
@@ -43,7 +43,7 @@ export function settledProbe({ withExemptions }: ConditionOf<'all settled'>, ses
     settlement = settlementOf(swarm);
     if (settlement.exempt.size > 0) exemptAt = Math.min(exemptAt, checkedAt);
     if (withExemptions && checkedAt >= exemptAt + exemptionDelay && settlement.exempt.size > 0) {
-      for (const { name } of settlement.exempt.keys()) session.exemptions?.add(name);
+      for (const { name } of settlement.exempt.keys()) host.exemptions?.add(name);
       settlement = { exempt: new Map() };
     }
     return settlement;

@@ -2,17 +2,17 @@
 // make a user's `all settled` hold: they only give the reason why it was not tested.
 // Each has a plan that needs it, `test/self-test/exemptions/NAME.json`, and a row in docs/dev/self-test.md.
 
-import type { Swarm } from '../cluster/swarm.ts';
-import type { Difference, LedSwarm, Managers } from '../invariants/harness/convergence.ts';
-import { hasOvershot } from '../invariants/orchestration/duplicate-job-tasks.ts';
-import type { Update } from '../manager/orchestrator/update.ts';
-import type { ManagerState } from '../manager/state.ts';
-import { type CsiOperation, csiFails } from '../model/csi.ts';
-import { equalData } from '../model/equal.ts';
-import type { Service, Task, Volume } from '../model/objects.ts';
-import { TaskState } from '../model/state.ts';
-import { eligibleNodesOf, shouldRun } from '../observe/converged.ts';
-import { mayFail } from '../session/conditions/failing-tasks.ts';
+import type { Swarm } from '../../cluster/swarm.ts';
+import type { Difference, LedSwarm, Managers } from '../../invariants/harness/convergence.ts';
+import { hasOvershot } from '../../invariants/orchestration/duplicate-job-tasks.ts';
+import type { Update } from '../../manager/orchestrator/update.ts';
+import type { ManagerState } from '../../manager/state.ts';
+import { type CsiOperation, csiFails } from '../../model/csi.ts';
+import { equalData } from '../../model/equal.ts';
+import type { Service, Task, Volume } from '../../model/objects.ts';
+import { TaskState } from '../../model/state.ts';
+import { eligibleNodesOf, shouldRun } from '../../observe/converged.ts';
+import { mayFail } from './failing-tasks.ts';
 
 export interface Exemption {
   readonly name: string;

@@ -1,11 +1,11 @@
 // What happens after the last command of a run, so that every property gets a verdict (docs/reference/properties.md, "The end of a run").
 
-import type { SwarmWorld } from '../../cluster/types.ts';
-import { clearFaults, hasFaults } from '../../faults/repair.ts';
-import { minute } from '../../model/duration.ts';
-import { Quiescence, quietPeriod } from '../../observe/quiescence.ts';
-import type { Operator } from '../conditions/condition.ts';
-import type { Session } from '../session.ts';
+import type { SwarmWorld } from '../cluster/types.ts';
+import { clearFaults, hasFaults } from '../faults/repair.ts';
+import { minute } from '../model/duration.ts';
+import { Quiescence, quietPeriod } from '../observe/quiescence.ts';
+import type { Operator } from './conditions/condition.ts';
+import type { PropertyHost } from './host.ts';
 import type { Monitor } from './monitor.ts';
 import type { StatedProperty } from './properties.ts';
 
@@ -28,7 +28,7 @@ export function positionOf({ now, handled, digest }: SwarmWorld): RunPosition {
 
 export class EndOfRun {
   readonly #stated: readonly StatedProperty[];
-  readonly #session: Session;
+  readonly #host: PropertyHost;
   /** A container that was up well before the end, and exits later, is no effect of the last command. */
   readonly #recently: number;
   #effects: Quiescence;
@@ -37,11 +37,11 @@ export class EndOfRun {
   /** What only confirmed the verdicts before the repair. */
   #uncounted = { time: 0, events: 0 };
 
-  constructor(stated: readonly StatedProperty[], session: Session) {
+  constructor(stated: readonly StatedProperty[], host: PropertyHost) {
     this.#stated = stated;
-    this.#session = session;
-    this.#recently = session.swarm.world.now - quietPeriod;
-    this.#effects = new Quiescence(session.swarm, this.#recently);
+    this.#host = host;
+    this.#recently = host.swarm.world.now - quietPeriod;
+    this.#effects = new Quiescence(host.swarm, this.#recently);
   }
 
   /**
@@ -56,11 +56,11 @@ export class EndOfRun {
     );
     if (eventually.length > 0) {
       // Without a fault there is nothing to wait for, and the wait would add to the `within` of `eventually`.
-      if (!skipsRepair && this.#active().length > 0 && hasFaults(this.#session.swarm))
+      if (!skipsRepair && this.#active().length > 0 && hasFaults(this.#host.swarm))
         this.#awaitEffects(() => {});
       if (!skipsRepair) this.#awaitStops();
-      if (this.#session.properties.endsRun) return undefined;
-      const { now, handled } = this.#session.swarm.world;
+      if (this.#host.properties.endsRun) return undefined;
+      const { now, handled } = this.#host.swarm.world;
       const { time = now, events = handled } = this.#allMetAt ?? {};
       this.#uncounted = { time: now - time, events: handled - events };
       this.#allMetAt = undefined;
@@ -94,7 +94,7 @@ export class EndOfRun {
 
   /** The repair would miss an engine that is still stopping, which would then stay down. */
   #awaitStops(): void {
-    const { swarm } = this.#session;
+    const { swarm } = this.#host;
     this.#simulateUntilEach(
       swarm.machines,
       ({ name }) => swarm.memoryOf(name)?.shutdown?.restart !== false || swarm.world.isPaused(name),
@@ -103,12 +103,12 @@ export class EndOfRun {
 
   /** Clears all faults. An `always` property that only the repair could make true has not held under any fault. */
   #repair(): void {
-    const { swarm } = this.#session;
+    const { swarm } = this.#host;
     const neverTrue = this.#active('always').flatMap((monitor) =>
       monitor.hasEvidence ? [] : monitor.prepareNoEvidence(),
     );
     const hadFaults = hasFaults(swarm);
-    this.#session.addStoryLine('say', '', 'All faults are repaired.');
+    this.#host.addStoryLine('say', '', 'All faults are repaired.');
     clearFaults(swarm);
     if (!hadFaults) return;
     this.#effects = new Quiescence(swarm, this.#recently);
@@ -117,7 +117,7 @@ export class EndOfRun {
 
   /** Simulates until each `eventually` property is true in a swarm that has stopped changing, or is violated. */
   #awaitSettling(eventually: readonly StatedProperty[]): void {
-    const { swarm } = this.#session;
+    const { swarm } = this.#host;
     const quiescence = new Quiescence(swarm);
     this.#simulateUntilEach(eventually, ({ property, monitor }) => {
       // `all settled` is itself a statement about the final state.
@@ -134,12 +134,12 @@ export class EndOfRun {
   }
 
   #simulateUntilEach<T>(items: readonly T[], isDone: (item: T) => boolean): void {
-    const { properties, fibers, swarm } = this.#session;
+    const { properties, fibers, swarm } = this.#host;
     const open = new Set(items);
     while (!properties.endsRun) {
       if (this.#allMetAt === undefined && this.#stated.every(({ monitor }) => isMet(monitor)))
         this.#allMetAt = positionOf(swarm.world);
-      for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#session);
+      for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#host);
       this.#effects.isReached();
       for (const item of open) if (isDone(item)) open.delete(item);
       if (open.size === 0) return;
@@ -149,7 +149,7 @@ export class EndOfRun {
 }
 
 /** Removing a service as the last act is a teardown, which ends the properties that it has met so far. */
-export function endIfTornDown(monitor: Monitor, { subjects }: Session): void {
+export function endIfTornDown(monitor: Monitor, { subjects }: PropertyHost): void {
   const { operator, service } = monitor.result;
   if (operator === 'eventually' || service === undefined || !monitor.isActive) return;
   if (monitor.metSince === undefined || !subjects.isRemoved(service)) return;

@@ -1,9 +1,9 @@
 // Whether the service or node that a condition names exists, so that a misspelled name cannot pass.
 
 import { nearestWord } from '../../base/validate.ts';
+import { listOf } from '../../base/wording.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
-import { listOf } from '../../explain/explanation.ts';
 import type { Watcher } from '../../sim/world.ts';
 import { type Condition, nodeOf, serviceOf } from './condition.ts';
 

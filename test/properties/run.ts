@@ -1,10 +1,10 @@
 // Runs a plan with properties for the tests of this folder.
 
-import { play } from '../../../src/run/plan.ts';
-import { readPlan } from '../../../src/session/plan/read.ts';
-import { propertyFailureText } from '../../../src/session/properties/failure.ts';
-import { Session } from '../../../src/session/session.ts';
-import { Terminals } from '../../../src/shell/terminals.ts';
+import { propertyFailureText } from '../../src/properties/failure.ts';
+import { play } from '../../src/run/plan.ts';
+import { readPlan } from '../../src/session/plan/read.ts';
+import { Session } from '../../src/session/session.ts';
+import { Terminals } from '../../src/shell/terminals.ts';
 
 export type Line = readonly [at: string, type: string];
 

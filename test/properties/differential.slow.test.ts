@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Condition, Operator } from '../../../src/session/conditions/condition.ts';
+import type { Condition, Operator } from '../../src/properties/conditions/condition.ts';
 import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
 import { type Line, runLines } from './run.ts';
 

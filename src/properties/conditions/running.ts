@@ -3,7 +3,7 @@
 import type { Swarm } from '../../cluster/swarm.ts';
 import { TaskState } from '../../model/state.ts';
 import { ContainerTracker } from '../../observe/running.ts';
-import type { Session } from '../session.ts';
+import type { PropertyHost } from '../host.ts';
 import { isCertain, isPossible } from './comparison.ts';
 import type { ConditionOf } from './condition.ts';
 import type { Probe, ProbeUse } from './probe.ts';
@@ -42,7 +42,12 @@ export function hasRun(swarm: Swarm, service: string, ago = 0): boolean {
  * Every service starts from zero, which must neither violate `never web.running < 2` nor satisfy `sometimes`.
  * The count of a new service is ignored until the condition is false, or the service has converged.
  */
-export function afterStartup(probe: Probe, service: string, { swarm, lab }: Session, use: ProbeUse): Probe {
+export function afterStartup(
+  probe: Probe,
+  service: string,
+  { swarm, lab }: PropertyHost,
+  use: ProbeUse,
+): Probe {
   if (use !== 'never' && use !== 'sometimes') return probe;
   const record = () => swarm.state()?.findByName('service', service);
   let hasStarted = hasRun(swarm, service);

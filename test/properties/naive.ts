@@ -1,12 +1,12 @@
 // A naive evaluator of properties. It shares no code with the probes and monitors: it runs a plan without properties,
 // records the state after every event, and reads the verdict off the whole timeline.
 
-import type { Swarm } from '../../../src/cluster/swarm.ts';
-import { clearFaults } from '../../../src/faults/repair.ts';
-import { second } from '../../../src/model/duration.ts';
-import { TaskState } from '../../../src/model/state.ts';
-import type { Operator } from '../../../src/session/conditions/condition.ts';
-import { listenToRequests } from '../../../src/session/conditions/service-client.ts';
+import type { Swarm } from '../../src/cluster/swarm.ts';
+import { clearFaults } from '../../src/faults/repair.ts';
+import { second } from '../../src/model/duration.ts';
+import { TaskState } from '../../src/model/state.ts';
+import type { Operator } from '../../src/properties/conditions/condition.ts';
+import { listenToRequests } from '../../src/properties/conditions/service-client.ts';
 import { type Line, runLines, type Setup } from './run.ts';
 
 export const machines = ['manager1', 'manager2', 'manager3', 'worker1'];

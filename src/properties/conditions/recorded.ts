@@ -8,13 +8,13 @@ import {
   nodeBlocker,
   pausedUpdateBlocker,
 } from '../../observe/blockers.ts';
-import type { Session } from '../session.ts';
+import type { PropertyHost } from '../host.ts';
 import type { ConditionOf } from './condition.ts';
 import type { Probe } from './probe.ts';
 
 const noManager = 'no manager runs';
 
-export function nodeProbe({ node, state }: ConditionOf<'node'>, { lab, swarm }: Session): Probe {
+export function nodeProbe({ node, state }: ConditionOf<'node'>, { lab, swarm }: PropertyHost): Probe {
   const status = cachedUntilChange(swarm, () => lab.nodes().find(({ name }) => name === node)?.status);
   return {
     unavailable: () => (swarm.state() === undefined ? noManager : undefined),
@@ -24,7 +24,10 @@ export function nodeProbe({ node, state }: ConditionOf<'node'>, { lab, swarm }: 
   };
 }
 
-export function tasksProbe({ service, count, node }: ConditionOf<'tasks'>, { lab, swarm }: Session): Probe {
+export function tasksProbe(
+  { service, count, node }: ConditionOf<'tasks'>,
+  { lab, swarm }: PropertyHost,
+): Probe {
   const running = cachedUntilChange(
     swarm,
     () => lab.running(service).filter((task) => node === undefined || task.node === node).length,
@@ -36,7 +39,7 @@ export function tasksProbe({ service, count, node }: ConditionOf<'tasks'>, { lab
   });
 }
 
-export function updateProbe({ service, state }: ConditionOf<'update'>, { lab, swarm }: Session): Probe {
+export function updateProbe({ service, state }: ConditionOf<'update'>, { lab, swarm }: PropertyHost): Probe {
   const current = () => lab.updateStatus(service)?.state;
   const hasEnded = () => ![undefined, 'updating', 'rollback_started'].includes(current());
   return serviceProbe(service, swarm, {
@@ -47,7 +50,7 @@ export function updateProbe({ service, state }: ConditionOf<'update'>, { lab, sw
   });
 }
 
-export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: Session): Probe {
+export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: PropertyHost): Probe {
   const failed = cachedUntilChange(swarm, () =>
     lab.tasks(service).find(({ state }) => state === 'failed' || state === 'rejected'),
   );
@@ -60,7 +63,7 @@ export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: 
   });
 }
 
-export function imageProbe({ service, image }: ConditionOf<'image'>, { lab, swarm }: Session): Probe {
+export function imageProbe({ service, image }: ConditionOf<'image'>, { lab, swarm }: PropertyHost): Probe {
   const images = cachedUntilChange(swarm, () => [...new Set(lab.running(service).map((task) => task.image))]);
   return serviceProbe(service, swarm, {
     holds: () => images().join() === image,

@@ -1,0 +1,12 @@
+// Properties as command lines.
+
+import { quoted } from '../base/shell-words.ts';
+
+export function propertyLine(text: string, isPersistent = false): string {
+  return `lab property ${isPersistent ? '--persistent ' : ''}${quoted(text)}`;
+}
+
+/** Whether a command line states a property, under either name of the command. */
+export function statesProperty(line: string): boolean {
+  return /\blab\s+(?:property|promise)\b/.test(line);
+}
