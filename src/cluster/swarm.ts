@@ -40,7 +40,7 @@ export interface SavedSwarm {
 
 /** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
-  ['f53b12a60d53', ['3b53f4cdf0e5', '835c540bf7e8']],
+  ['14e5069054ff', ['f53b12a60d53', '3b53f4cdf0e5', '835c540bf7e8']],
 ]);
 
 /** Whether a note reports a state change, as opposed to traffic, log lines or the reply to a call. */
@@ -51,6 +51,8 @@ function isChange(note: SwarmTypes['note']): boolean {
     case 'request.ended':
     case 'container.connection':
     case 'container.refused':
+    case 'raft.refused':
+    case 'raft.discarded':
       return false;
     case 'answer':
       return 'joined' in note || 'done' in note;

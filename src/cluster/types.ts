@@ -267,6 +267,8 @@ export type NodeCommand =
   | { readonly kind: 'node.drop-volume'; readonly name: string }
   | { readonly kind: 'node.make-network'; readonly network: Omit<LocalNetwork, 'createdAt'> }
   | { readonly kind: 'node.drop-network'; readonly name: string }
+  /** `lab timeout`. */
+  | { readonly kind: 'node.election-timeout' }
   /** A prune has finished; the engine emits its event. */
   | { readonly kind: 'node.pruned'; readonly what: PruneNote['what'] }
   /** Without a value, it deletes the file. */

@@ -33,6 +33,8 @@ export const explainCommand: LabCommand = {
   request route               the way that the last request took
   leader                      the current leader
   election, election 2        the last election, or the second
+  vote                        the last vote that was refused
+  discarded                   the last Raft entry that was overwritten, and its command
   last                        the last committed change
 
 The rule at the end is described in full in docs/rules/, in a checkout of swarmlab or in node_modules/swarmlab/.`,

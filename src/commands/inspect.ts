@@ -10,6 +10,7 @@ import { expect } from './checks.ts';
 import type { LabCommand } from './command.ts';
 import { explainCommand, whyNot } from './explain.ts';
 import { integerRange } from './flag-types.ts';
+import { messages } from './raft.ts';
 
 const status: LabCommand = {
   name: 'status',
@@ -130,4 +131,12 @@ const log: LabCommand = {
 /** The maximum number of lines per entry. A transaction can have hundreds of changes. */
 const maxChangeLines = 6;
 
-export const readOnlyCommands: readonly LabCommand[] = [status, story, log, explainCommand, whyNot, expect];
+export const readOnlyCommands: readonly LabCommand[] = [
+  status,
+  story,
+  log,
+  messages,
+  explainCommand,
+  whyNot,
+  expect,
+];

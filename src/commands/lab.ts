@@ -18,6 +18,7 @@ import { faults } from './faults.ts';
 import { image } from './image.ts';
 import { readOnlyCommands } from './inspect.ts';
 import { load } from './load.ts';
+import { raftCommands } from './raft.ts';
 import { readOnlyDocker } from './read-only-docker.ts';
 import { setupCommands } from './setup.ts';
 import { wait } from './wait.ts';
@@ -31,6 +32,7 @@ export const labCommands: readonly LabCommand[] = [
   property,
   load,
   ...faults,
+  ...raftCommands,
   faultSchedule,
   ...readOnlyCommands,
   ...worlds,

@@ -7,8 +7,7 @@ import type { NodeCommand } from '../cluster/types.ts';
 import { backingAt } from '../cluster/volume-files.ts';
 import { shortImage } from '../docker/tasks.ts';
 import type { ControlChange } from '../model/calls.ts';
-import type { Node } from '../model/objects.ts';
-import type { ServiceSpec } from '../model/spec.ts';
+import { nodeUpdateText, serviceUpdateText } from '../observe/entry-command.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import type { Facts } from './explanation.ts';
 import { quote } from './phrases.ts';
@@ -25,6 +24,8 @@ export function describeCommand(record: RunRecord, { at, body, to, seq }: Event)
       return ['program', msg('programWrites', to, body.key, volumeText(record, to, body.volume))];
     case 'node.hang':
       return ['program', msg('programHangs', record.taskNameOf(body.taskId))];
+    case 'node.election-timeout':
+      return ['operator', msg('operatorExpiresTimeout', to)];
     case 'node.look-up':
       return ['client', msg('clientLooksUpImage', to, body.image)];
     case 'node.close-logs':
@@ -118,11 +119,17 @@ function callText(
     case 'service.create':
       return `docker service create --name ${call.spec.name}`;
     case 'service.update':
-      return serviceUpdateText(call, record.serviceBefore(call.serviceId, seq)?.spec);
+      return call.rollback === undefined
+        ? serviceUpdateText(record.serviceBefore(call.serviceId, seq)?.spec, call.spec)
+        : `docker service rollback ${call.spec.name}`;
     case 'service.remove':
       return `docker service rm ${record.nameOf('service', call.serviceId)}`;
     case 'node.update':
-      return nodeUpdateText(call, record.nodeBefore(call.nodeId, seq), record.nodeName(call.nodeId));
+      return nodeUpdateText(
+        record.nodeBefore(call.nodeId, seq)?.spec,
+        call.spec,
+        record.nodeName(call.nodeId),
+      );
     case 'node.remove':
       return `docker node rm ${record.nodeName(call.nodeId)}`;
     case 'cluster.update':
@@ -159,36 +166,6 @@ function clusterUpdateText({ rotate }: ClusterUpdate): string {
   return secret === 'unlock-key'
     ? 'docker swarm unlock-key --rotate'
     : `docker swarm join-token --rotate ${secret.replace('-token', '')}`;
-}
-
-type ServiceUpdate = Omit<Extract<ControlChange, { readonly method: 'service.update' }>, 'id'>;
-
-function serviceUpdateText({ spec, rollback }: ServiceUpdate, before: ServiceSpec | undefined): string {
-  if (rollback !== undefined) return `docker service rollback ${spec.name}`;
-  const flags: string[] = [];
-  const image = spec.task.container.image;
-  if (before?.task.container.image !== image) flags.push(`--image ${shortImage(image)}`);
-  if (before !== undefined && before.task.forceUpdate !== spec.task.forceUpdate) flags.push('--force');
-  const replicas = spec.mode.kind === 'replicated' ? spec.mode.replicas : undefined;
-  const previous = before?.mode.kind === 'replicated' ? before.mode.replicas : undefined;
-  if (replicas !== previous) {
-    if (flags.length === 0) return `docker service scale ${spec.name}=${replicas}`;
-    flags.push(`--replicas ${replicas}`);
-  }
-  return ['docker service update', ...flags, spec.name].join(' ');
-}
-
-type NodeUpdate = Omit<Extract<ControlChange, { readonly method: 'node.update' }>, 'id'>;
-
-function nodeUpdateText({ spec }: NodeUpdate, before: Node | undefined, name: string): string {
-  const flags: string[] = [];
-  if (before?.spec.availability !== spec.availability) flags.push(`--availability ${spec.availability}`);
-  const previous = new Map(before?.spec.labels);
-  const has = new Map(spec.labels);
-  for (const [key, value] of has) if (previous.get(key) !== value) flags.push(`--label-add ${key}=${value}`);
-  for (const key of previous.keys()) if (!has.has(key)) flags.push(`--label-rm ${key}`);
-  if (before !== undefined && before.spec.role !== spec.role) flags.push(`--role ${spec.role}`);
-  return ['docker node update', ...flags, name].join(' ');
 }
 
 /** Formats a request target like `db` or `worker1:8080`. */

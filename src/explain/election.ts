@@ -8,6 +8,7 @@ import { type Message, msg } from './catalogue/message.ts';
 import type { Diagnosis, Step } from './diagnosis.ts';
 import { lastDisruption, lastRecovery } from './disruptions.ts';
 import { chainOf } from './explanation.ts';
+import { rootLink } from './links.ts';
 import { faultAround, originLinks, timerOrigin } from './origins.ts';
 import { duration, list, repeats } from './phrases.ts';
 import { explainNoLeader } from './quorum.ts';
@@ -25,6 +26,7 @@ import {
 } from './raft-facts.ts';
 import { type Event, managerOn, type RunRecord } from './record.ts';
 import { isTrigger } from './root.ts';
+import { explainOpenSplit, splitBetween, withContest } from './votes.ts';
 
 /** How many elections have been won. */
 export function electionCount(record: RunRecord): number {
@@ -34,7 +36,7 @@ export function electionCount(record: RunRecord): number {
 /** Explains why the current leader was elected, or why there is no leader. */
 export function explainLeader(record: RunRecord): Diagnosis {
   const leader = record.leader();
-  if (leader === undefined) return explainNoLeader(record);
+  if (leader === undefined) return explainVacancy(record);
   const [host, manager] = leader;
   const won = raftNotes(record, 'raft.elected').findLastIndex(
     (note) => note.host === host && note.term === manager.leadership?.term,
@@ -66,6 +68,12 @@ export function explainLeader(record: RunRecord): Diagnosis {
     line:
       members === 1 ? msg('onlyManager', host) : msg('leaderWithQuorum', host, followers, members, because),
   };
+}
+
+/** A split vote is the cause only while the managers could elect a leader. */
+function explainVacancy(record: RunRecord): Diagnosis {
+  const general = explainNoLeader(record);
+  return (general.rule?.reference === 'R-R3' && explainOpenSplit(record, 'leader')) || general;
 }
 
 function rootsOf({ chain }: Diagnosis): readonly Step[] {
@@ -131,9 +139,23 @@ function describeElection(
     return [explainTransfer(record, election, transfer), msg('electedByTransfer', transfer.from)];
   }
   const deposed = previous && stepDownOf(record, previous, won);
-  return previous !== undefined && deposed !== undefined && deposed.term > previous.term
-    ? [explainHigherTerm(record, election, previous, deposed), msg('electedInTerm', won.term)]
-    : [explainSilence(record, election), silenceReason(record, election)];
+  const [explanation, because] =
+    previous !== undefined && deposed !== undefined && deposed.term > previous.term
+      ? [explainHigherTerm(record, election, previous, deposed), msg('electedInTerm', won.term)]
+      : [explainSilence(record, election), silenceReason(record, election)];
+  return [withFailedVotes(record, election, explanation), because];
+}
+
+/** Adds the refusals and the split vote that came before the win. */
+function withFailedVotes(record: RunRecord, election: Election, explanation: Diagnosis): Diagnosis {
+  const { won, previous, voters, members } = election;
+  const after = previous?.seq ?? 0;
+  const split = splitBetween(record, after, won.seq);
+  return {
+    ...explanation,
+    ...(split && { line: msg('wonAfterSplit', won.host, won.term, voters.length, members, split.term) }),
+    chain: withContest(record, explanation.chain, after, won.seq),
+  };
 }
 
 function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): Step {
@@ -148,6 +170,7 @@ function victoryLink({ won: { at, seq, host, term }, voters, members }: Election
 
 /** The winner's randomized election timeout, compared with those of the other managers. */
 function drawLinks(record: RunRecord, { won: { host }, start }: Election): Step[] {
+  if (start.body.kind === 'node.election-timeout') return [rootLink(record, start)];
   const draw = drawBefore(record, host, start.seq);
   if (draw === undefined) return [];
   const others = electionTimeoutsOfOthers(record, host, start.seq);

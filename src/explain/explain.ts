@@ -10,6 +10,7 @@ import { causesOf } from './causes.ts';
 import { explainStandalone, findStandalone } from './container.ts';
 import { withUnsimulatedCommands } from './container-commands.ts';
 import { type Diagnosis, localize } from './diagnosis.ts';
+import { explainDiscarded } from './discarded.ts';
 import { electionCount, explainElection, explainLeader } from './election.ts';
 import { chainOf, type Explanation } from './explanation.ts';
 import { explainHistory } from './forgotten-tasks.ts';
@@ -18,7 +19,7 @@ import { explainMessage, isMessageKind } from './message.ts';
 import { explainNode } from './node.ts';
 import { fitLine } from './phrases.ts';
 import { explainWhere, explainWhyNot } from './placement-queries.ts';
-import { RunRecord } from './record.ts';
+import { type Note, RunRecord } from './record.ts';
 import { requestsOf } from './recorded-requests.ts';
 import type { ReplayableRun } from './replay.ts';
 import { explainRequest } from './request.ts';
@@ -28,11 +29,13 @@ import { pageOf } from './rule-page.ts';
 import { explainRemoved, explainService } from './service.ts';
 import { explainTask, findTask, isIdOf } from './task.ts';
 import type { TypedCommand } from './typed-commands.ts';
+import { explainOpenSplit, explainRefusal } from './votes.ts';
 
 /**
  * Explains a subject of a run. The subjects are:
  * - a task (`web.3`, or its ID), a node (`worker1`), a service (`web`), a container, a network, a config or a secret;
  * - `election`, `election 2`, `leader`, `last` (the last change), or `request` (the last one that failed);
+ * - `vote` (the last one that was refused), or `discarded` (the last Raft entry that was overwritten);
  * - `request route`: the way that the last request took; `history web.3`: how many tasks of a slot are listed;
  * - `placement web.3`: why a task is on its node, or on none;
  * - `why-not worker2 for web.3`: why it is not on another node;
@@ -101,11 +104,14 @@ export function subjects(record: RunRecord): readonly string[] {
   const services = [...(record.state()?.list('service') ?? [])].map(({ spec }) => spec.name);
   const elections = Array.from({ length: electionCount(record) }, (_, i) => `election ${i + 1}`);
   const requests = requestsOf(record).length > 0 ? ['request'] : [];
+  const has = (kind: Note['note']['kind']): boolean => record.notes.some(({ note }) => note.kind === kind);
   return [
     'leader',
     'election',
     ...elections,
     'last',
+    ...(has('raft.refused') ? ['vote'] : []),
+    ...(has('raft.discarded') ? ['discarded'] : []),
     ...requests,
     ...nodes,
     ...services,
@@ -131,7 +137,8 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
   if (host !== undefined && target !== undefined) return explainWhyNot(record, host, target);
   const [, number] = /^election(?: (\d{1,9}))?$/.exec(subject) ?? [];
   if (number !== undefined) return explainElection(record, Number(number));
-  if (subject === 'election') return explainElection(record, electionCount(record));
+  if (subject === 'election')
+    return explainOpenSplit(record, subject) ?? explainElection(record, electionCount(record));
   if (record.world.hostNames().includes(subject)) return explainNode(record, subject);
   const service = record.state()?.findByName('service', subject);
   if (service !== undefined) return explainService(record, service);
@@ -139,7 +146,9 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
     explainTask(record, findTask(record, subject)) ??
     explainContainer(record, subject) ??
     explainResource(record, subject) ??
-    explainRemoved(record, subject)
+    explainRemoved(record, subject) ??
+    (subject === 'vote' ? explainRefusal(record) : undefined) ??
+    explainDiscarded(record, subject === 'discarded' ? undefined : subject)
   );
 }
 

@@ -114,7 +114,7 @@ export interface Explanation<Text = string> {
 }
 
 /** The maximum length of a chain, to keep it readable. */
-const maxLinks = 6;
+export const maxLinks = 6;
 
 /** Whether a link is something that the user did or configured. */
 export function isUserCause({ root }: Pick<ExplanationLink, 'root'>): boolean {

@@ -11,6 +11,7 @@ import { duration } from './phrases.ts';
 import { lastHeard, raftNotes } from './raft-facts.ts';
 import type { Event, RunRecord } from './record.ts';
 import { isTrigger } from './root.ts';
+import { refusalBefore } from './votes.ts';
 
 /** Identifies a message. `sent` is the sequence number of the event that sent it. */
 export interface SentMessage {
@@ -31,6 +32,7 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessag
     chain: chainOf([
       ...electionLinks(record, kind, event),
       ...causesBefore(record, event),
+      ...(kind === 'no' ? refusalBefore(record, from, to, event.seq) : []),
       ...(silence === undefined ? [] : [silence.link]),
       { at: event.at, actor: from, sentence: line, facts: {}, event: event.seq },
     ]),

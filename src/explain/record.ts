@@ -10,6 +10,9 @@ import type { ManagerState } from '../manager/state.ts';
 import { defaultClusterSpec } from '../model/defaults.ts';
 import type { Kind, Node, Service, Task } from '../model/objects.ts';
 import type { ClusterSpec } from '../model/spec.ts';
+import { SplitVotes } from '../observe/split-vote.ts';
+import type { SplitVote } from '../observe/view-model.ts';
+import { lastIndex } from '../raft/index.ts';
 import { assert } from '../sim/assert.ts';
 import type { Input, SimEvent } from '../sim/event.ts';
 import type { Watcher } from '../sim/world.ts';
@@ -80,6 +83,10 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly draws: Draw[] = [];
   readonly changes: Change[] = [];
   readonly updates: RecordedUpdate[] = [];
+  /** Each with the event that settled it. */
+  readonly splitVotes: (SplitVote & { readonly seq: number; readonly at: number })[] = [];
+  /** The origin of each transaction that was proposed, by `TERM/INDEX` of its entry. */
+  readonly proposals = new Map<string, ChangeOrigin>();
   /** The docker command lines that the user typed, if they are known. */
   readonly typed: readonly TypedCommand[];
   /** By the sequence number of a container's timer. */
@@ -98,6 +105,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
   /** The transaction in flight, by manager. */
   readonly #inFlight = new Map<string, ChangeOrigin & { readonly request: number }>();
   readonly #updates = new Map<Update, RecordedUpdate>();
+  readonly #splitVotes = new SplitVotes();
   readonly #nodeNames = new Map<string, string>();
 
   private constructor(run: ReplayableRun, world: SwarmWorld, typed: readonly TypedCommand[]) {
@@ -143,6 +151,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
   note(host: string, note: SwarmTypes['note'], seq: number): void {
     const at = this.world.now;
     this.notes.push({ at, host, note, seq });
+    this.#splitVotes.note(host, note);
     if (note.kind !== 'store.changed') return;
     const origin = this.#inFlight.get(host);
     const first = this.changes.length;
@@ -161,9 +170,12 @@ export class RunRecord implements Watcher<SwarmTypes> {
   handled(event: Event): void {
     const { to, seq, at } = event;
     this.standalone.update(event);
+    const split = this.#splitVotes.take(this.world);
+    if (split !== undefined) this.splitVotes.push({ ...split, seq, at });
     if (to === '') return;
-    const leadership = managerOn(this.world, to)?.leadership;
-    if (leadership === undefined) {
+    const manager = managerOn(this.world, to);
+    const leadership = manager?.leadership;
+    if (manager === undefined || leadership === undefined) {
       this.#inFlight.delete(to);
       return;
     }
@@ -173,7 +185,9 @@ export class RunRecord implements Watcher<SwarmTypes> {
     else if (this.#inFlight.get(to)?.request !== inFlight.request) {
       const { job, request } = inFlight;
       const requested = this.#requested.get(job) ?? seq;
-      this.#inFlight.set(to, { host: to, job, requested, begun: seq, request });
+      const origin = { host: to, job, requested, begun: seq, request };
+      this.#inFlight.set(to, origin);
+      this.proposals.set(`${leadership.term}/${lastIndex(manager.raft.log)}`, origin);
     }
     for (const { updates } of reactors === undefined ? [] : [reactors.replicated, reactors.global]) {
       for (const update of updates.active.values()) {

@@ -108,6 +108,20 @@ const records = {
     isMaintenance: always,
     repair: () => ['cuts', undefined],
   },
+  drop: {
+    en: ({ sender, receiver, type }) => `the ${type} from ${sender} to ${receiver} is dropped`,
+    zh: ({ sender, receiver, type }) => `从 ${sender} 到 ${receiver} 的 ${type} 消息被丢弃`,
+    line: ({ sender, receiver, type }) => `lab drop ${sender} ${receiver} --type ${type}`,
+  },
+  delay: {
+    en: ({ sender, receiver, type, by }) =>
+      `the ${type} from ${sender} to ${receiver} is delayed by ${formatDuration(by)}`,
+    zh: ({ sender, receiver, type, by }) =>
+      `从 ${sender} 到 ${receiver} 的 ${type} 消息被延迟 ${formatDuration(by)}`,
+    line: ({ sender, receiver, type, by }) =>
+      `lab delay ${sender} ${receiver} --type ${type} --by ${formatDuration(by)}`,
+    setting: { disturbs: () => false, delay: ({ by }) => by },
+  },
   pause: {
     en: ({ host }) => `${host} freezes`,
     zh: ({ host }) => `${host} 冻结`,

@@ -3,9 +3,27 @@
 
 import type { ManagerCall, ManagerReply } from '../model/calls.ts';
 import type { CallMessage, ReplyMessage } from '../model/messages.ts';
+import type { Entry } from '../raft/index.ts';
 import type { StoreEvent } from '../store/event.ts';
-import type { ManagerRecord, ManagerTimer, PeerMessage } from './peer.ts';
+import type { EntryData, ManagerRecord, ManagerTimer, PeerMessage } from './peer.ts';
 import type { ReactorTimer } from './reactors.ts';
+
+/** The last entry of a log. */
+export interface LogEnd {
+  readonly index: number;
+  readonly term: number;
+}
+
+/** Why a manager does not vote for a candidate. Managers are named by their hosts. */
+export type VoteRefusal =
+  | { readonly reason: 'voted'; readonly for: string }
+  | { readonly reason: 'old log'; readonly own: LogEnd; readonly candidate: LogEnd }
+  /** That term has been won. */
+  | { readonly reason: 'has leader'; readonly leader: string }
+  /** It has heard from the leader within the base election timeout, and sends no response (R-R58). */
+  | { readonly reason: 'lease'; readonly leader: string }
+  /** It sends no response (R-R59). */
+  | { readonly reason: 'later term'; readonly term: number };
 
 /** The events that a manager reports to observers. */
 export type ManagerNote =
@@ -14,6 +32,19 @@ export type ManagerNote =
   /** All entries of earlier terms are applied: from now on the manager acts as leader (R-R22). */
   | { readonly kind: 'raft.announced'; readonly term: number }
   | { readonly kind: 'raft.deposed'; readonly term: number }
+  | {
+      readonly kind: 'raft.refused';
+      readonly candidate: string;
+      readonly term: number;
+      readonly refusal: VoteRefusal;
+    }
+  /** Uncommitted entries have given way to those of the leader of `term`. */
+  | {
+      readonly kind: 'raft.discarded';
+      readonly entries: readonly Entry<EntryData>[];
+      readonly leader: string;
+      readonly term: number;
+    }
   | { readonly kind: 'raft.member'; readonly change: 'added' | 'removed'; readonly host: string }
   /** The changes of an applied entry; only the leader reports them. */
   | { readonly kind: 'store.changed'; readonly index: number; readonly events: readonly StoreEvent[] };

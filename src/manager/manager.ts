@@ -4,7 +4,7 @@
 import type { ManagerCall, Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import type { CallMessage } from '../model/messages.ts';
-import { awaitElection, type DurableState, restart, SWARM_CONFIG, step, tick } from '../raft/index.ts';
+import { awaitElection, type DurableState, restart, SWARM_CONFIG, tick } from '../raft/index.ts';
 import { unreachable } from '../sim/assert.ts';
 import { createStore, restore } from '../store/store.ts';
 import { unused } from './connection.ts';
@@ -31,6 +31,7 @@ import {
   receivedFromPeer,
 } from './peers.ts';
 import { raftEnvironment } from './raft-environment.ts';
+import { stepAndReport } from './raft-notes.ts';
 import { campaignIfAlone, expel, roundSaved, runRounds } from './round.ts';
 import { retryCalls, routeCall } from './router.ts';
 import type { ManagerOptions, ManagerState } from './state.ts';
@@ -285,7 +286,6 @@ function onTick(context: ManagerContext, manager: ManagerState): void {
 
 /** Filters a message from the network and passes it to Raft (R-R41, R-R42, R-R43). */
 function receive(context: ManagerContext, manager: ManagerState, message: RaftMessage, from: string): void {
-  const { raft } = manager;
   if (manager.removed.has(message.from)) {
     context.send(from, { kind: 'raft.removed', raftId: message.from });
     return;
@@ -299,7 +299,7 @@ function receive(context: ManagerContext, manager: ManagerState, message: RaftMe
   if (message.kind === 'propose') return;
   receivedFromPeer(manager, message);
   if (message.kind !== 'vote') {
-    step(raft, raftEnvironment(context), message);
+    stepAndReport(context, manager, message);
     return;
   }
   const candidate = manager.members.get(message.from);
@@ -318,5 +318,5 @@ function candidateHealthy(context: ManagerContext, manager: ManagerState, check:
   if (held === undefined) return;
   manager.checks.delete(check);
   connectionAnswered(manager, held.message.from);
-  step(manager.raft, raftEnvironment(context), held.message);
+  stepAndReport(context, manager, held.message);
 }

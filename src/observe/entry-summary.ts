@@ -5,7 +5,9 @@ import type { Task } from '../model/objects.ts';
 import { taskStateName } from '../model/state.ts';
 import { taskName } from '../model/task-name.ts';
 import type { Entry } from '../raft/index.ts';
+import { assert } from '../sim/assert.ts';
 import type { StoreEvent } from '../store/event.ts';
+import { commandOfEntry } from './entry-command.ts';
 import { stackOf } from './service-view.ts';
 
 /** @param hostOf the machine of a node, by its ID */
@@ -53,4 +55,31 @@ function summarizeTaskUpdate(before: Task, after: Task): string {
 function withoutStack(name: string, annotations: Task['serviceAnnotations']): string {
   const stack = stackOf(annotations);
   return stack === undefined ? name : name.slice(stack.length + 1);
+}
+
+/** Entries that follow each other, and what they would have done. */
+export interface DiscardedEntries {
+  readonly first: number;
+  readonly last: number;
+  /** The term of the first. */
+  readonly term: number;
+  /** The docker commands that they came from. */
+  readonly commands: readonly string[];
+  /** The summary of the first. */
+  readonly text: string;
+}
+
+export function summarizeDiscarded(
+  entries: readonly Entry<EntryData>[],
+  hostOf: (id: string) => string,
+): DiscardedEntries {
+  const [first] = entries;
+  assert(first !== undefined, 'at least one entry is discarded');
+  return {
+    first: first.index,
+    last: first.index + entries.length - 1,
+    term: first.term,
+    commands: entries.flatMap((entry) => commandOfEntry(entry) ?? []),
+    text: summarizeEntry(first, hostOf),
+  };
 }

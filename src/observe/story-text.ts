@@ -35,6 +35,7 @@ const components: ReadonlyMap<string, string> = new Map([
   ['orchestrator', 'creates the desired number of tasks and replaces those that fail'],
   ['scheduler', 'chooses a node for each task'],
   ['dispatcher', 'sends tasks to nodes and detects missed heartbeats'],
+  ['updater', 'replaces outdated tasks, and pauses or rolls back if too many fail'],
   ['enforcer', 'rejects tasks on nodes that are no longer eligible'],
 ]);
 

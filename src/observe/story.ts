@@ -2,7 +2,7 @@
 // first. The story only observes the world and does no I/O.
 
 import type { Swarm } from '../cluster/swarm.ts';
-import type { SwarmTypes } from '../cluster/types.ts';
+import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
 import { shortImage } from '../docker/tasks.ts';
 import { faultText, isFault } from '../faults/records.ts';
 import type { ManagerNote } from '../manager/context.ts';
@@ -14,7 +14,11 @@ import type { SimEvent } from '../sim/event.ts';
 import type { Watcher } from '../sim/world.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
+import { specChangeOf } from './entry-command.ts';
+import { summarizeDiscarded } from './entry-summary.ts';
 import { type ContainerChange, PlainContainerChanges } from './plain-containers.ts';
+import { discardText, refusalText, votesText } from './raft-text.ts';
+import { SplitVotes } from './split-vote.ts';
 import { isNotable, type TaskChange, taskChanges } from './task-changes.ts';
 import { volumeChanges } from './volume-changes.ts';
 
@@ -64,14 +68,22 @@ export class Story implements Watcher<SwarmTypes> {
   /** What has been reported as not simulated, so that it is said once for all tasks of a service. */
   readonly #unsimulated = new Set<string>();
   readonly #containers = new PlainContainerChanges();
+  readonly #splitVotes = new SplitVotes();
+  #world: SwarmWorld | undefined;
 
   constructor(onLine: (line: StoryLine) => void) {
     this.#onLine = onLine;
   }
 
+  /** Sets the world that it watches, in which it looks for split votes. */
+  follow(world: SwarmWorld): void {
+    this.#world = world;
+  }
+
   /** Continues with a loaded world: reads its node names and its leader. */
   resume(swarm: Swarm): void {
     this.#hasRunCommand = true;
+    this.follow(swarm.world);
     this.#containers.resume(swarm.world);
     for (const node of swarm.state()?.list('node') ?? []) this.#names.set(node.id, nodeName(node));
     for (const [host, { leadership }] of swarm.managers()) {
@@ -99,7 +111,9 @@ export class Story implements Watcher<SwarmTypes> {
         this.#line('fault', 'fault', `the swarm folder of ${body.host} is changed`);
       // Adding and configuring machines is setup, not a fault.
       else if (isFault(body)) this.#line('fault', 'fault', faultText(body));
-    } else if (event.kind === 'command') this.#setupCommand(event.to, event.body);
+    } else if (event.body.kind === 'node.election-timeout')
+      this.#line('fault', 'fault', `the election timeout of ${event.to} expires early`);
+    else if (event.kind === 'command') this.#setupCommand(event.to, event.body);
     else if (event.kind === 'message' && event.body.kind === 'raft') {
       const { kind } = event.body.message;
       if (kind !== 'append' && kind !== 'heartbeat') return;
@@ -111,6 +125,8 @@ export class Story implements Watcher<SwarmTypes> {
   handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
     for (const change of this.#containers.after(event, state))
       this.#line('task', change.machine, containerText(change));
+    const split = this.#world && this.#splitVotes.take(this.#world);
+    if (split) this.#line('raft', 'election', `of term ${split.term} is a split vote: ${votesText(split)}`);
   }
 
   /** Adds a line about a limit of the simulation, unless it has been said. */
@@ -185,6 +201,7 @@ export class Story implements Watcher<SwarmTypes> {
   }
 
   #raft(host: string, note: Exclude<ManagerNote, { readonly kind: 'store.changed' }>): void {
+    this.#splitVotes.note(host, note);
     switch (note.kind) {
       case 'raft.campaign': {
         const campaigns = (this.#campaigns.get(host) ?? 0) + 1;
@@ -215,6 +232,15 @@ export class Story implements Watcher<SwarmTypes> {
             ? 'it has lost the quorum'
             : `another manager is in term ${note.term}`;
         this.#line('raft', host, `steps down: ${why}`);
+        return;
+      }
+      case 'raft.refused':
+        if ((this.#campaigns.get(note.candidate) ?? 0) <= maxReportedCampaigns)
+          this.#line('raft', host, refusalText(host, note.candidate, note.term, note.refusal));
+        return;
+      case 'raft.discarded': {
+        const entries = summarizeDiscarded(note.entries, (id) => this.#names.get(id) ?? id);
+        this.#line('raft', host, discardText(entries, note.leader));
         return;
       }
       case 'raft.member':
@@ -280,6 +306,8 @@ export class Story implements Watcher<SwarmTypes> {
       return;
     }
     const { before } = event;
+    if (specChangeOf(before, after) === 'automatic rollback')
+      this.#line('service', 'updater', `rolls ${name} back, because its update has failed`);
     const texts = serviceChanges(before, after);
     if (texts.length === 0 && before.specVersion !== after.specVersion) texts.push('is updated');
     for (const text of texts) this.#line('service', name, text);

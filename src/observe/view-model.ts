@@ -137,6 +137,41 @@ export interface LogEntryViewModel {
   readonly text: string;
 }
 
+/** What a Raft message says. `indexTerm` is the term of the entry at `index`. */
+export type RaftMessageFields = { readonly term: number } & (
+  | /** `index`: the candidate's last entry, or the snapshot's. */
+  { readonly type: 'vote-request' | 'snapshot'; readonly index: number; readonly indexTerm: number }
+  | { readonly type: 'vote-response'; readonly isAccepted: boolean }
+  /** `index`: the entry before those that it carries. */
+  | {
+      readonly type: 'append';
+      readonly index: number;
+      readonly indexTerm: number;
+      readonly entries: number;
+      readonly commit: number;
+    }
+  /** `index`: the last entry that matches, or the one that does not. */
+  | { readonly type: 'append-response'; readonly index: number; readonly isAccepted: boolean }
+  | { readonly type: 'heartbeat'; readonly commit: number }
+  | { readonly type: 'heartbeat-response' | 'timeout-now' }
+);
+
+export type RaftMessageViewModel = RaftMessageFields & {
+  /** The number of its own event, and of the event that sent it. */
+  readonly seq: number;
+  readonly event: number;
+  readonly from: string;
+  readonly to: string;
+  readonly due: number;
+};
+
+/** A term in which several candidates share the votes, so that none can win. */
+export interface SplitVote {
+  readonly term: number;
+  readonly candidates: readonly { readonly name: string; readonly votes: number }[];
+  readonly needed: number;
+}
+
 export type NodeStatus = 'ready' | 'down' | 'unknown' | 'disconnected';
 
 export interface MachineViewModel extends MachineDetails {

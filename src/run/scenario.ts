@@ -103,6 +103,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     ];
     swarm = Swarm.create(given.seed, clusterShape(scenario.cluster), watchers);
     const { world } = swarm;
+    story?.follow(world);
     onStart?.(world);
     if (given.invariants === true) {
       watchInvariants(swarm, undefined, (text) => {

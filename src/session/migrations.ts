@@ -31,6 +31,8 @@ export const migrations: readonly Migration[] = [
   () => {},
   // Format 6 only adds: settings of containers, endpoints and networks, and the ways in which a daemon ends.
   () => {},
+  // Format 7 only adds to the journal: dropping or delaying one message, and expiring an election timeout.
+  () => {},
 ];
 
 /**

@@ -331,6 +331,7 @@ export class Session implements PropertyHost {
   #create({ seed, cluster, fresh }: WorldSetup): Swarm {
     const shape = clusterShape(cluster);
     const swarm = Swarm.create(seed, shape, this.#watchers());
+    this.#story.follow(swarm.world);
     this.#onStart?.(swarm.world);
     this.#watchInvariants(swarm);
     if (!fresh) formSwarm(swarm, cluster);

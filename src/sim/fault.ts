@@ -18,6 +18,9 @@
 // - cut: nothing passes, and messages in flight are lost. `mend` restores the given links, `heal` all links.
 // - partition: cuts both directions between groups.
 //
+// Single messages
+// - drop: one message in flight is lost. delay: it arrives later, and others may overtake it.
+//
 // Ports
 // - close: drops what arrives on that port from other machines, as a firewall does. `open` undoes it, or
 //   else adds a first rule that admits the port to the machine's enabled firewall.
@@ -47,6 +50,16 @@ export interface LinkSettings {
   readonly mtu?: number;
 }
 
+/** One message in flight. A fault does nothing if it has arrived. */
+export interface MessageTarget {
+  readonly sender: string;
+  readonly receiver: string;
+  /** The number of its event. */
+  readonly seq: number;
+  /** Its type, for texts. */
+  readonly type: string;
+}
+
 export type Fault =
   | { readonly kind: 'crash'; readonly host: string; readonly torn?: boolean }
   | {
@@ -68,6 +81,9 @@ export type Fault =
   | { readonly kind: 'mend'; readonly from: readonly string[]; readonly to: readonly string[] }
   | { readonly kind: 'partition'; readonly groups: readonly (readonly string[])[] }
   | { readonly kind: 'heal' }
+  | ({ readonly kind: 'drop' } & MessageTarget)
+  /** `by`: microseconds. */
+  | ({ readonly kind: 'delay'; readonly by: number } & MessageTarget)
   | { readonly kind: 'close'; readonly host: string; readonly port: string }
   | { readonly kind: 'open'; readonly host: string; readonly port: string }
   | { readonly kind: 'firewall'; readonly host: string; readonly firewall: Firewall }

@@ -96,6 +96,13 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
     case 'heal':
       target.network.heal();
       return;
+    case 'drop':
+      target.agenda.replaceMessage(fault.seq, () => []);
+      return;
+    case 'delay':
+      assertTime(fault.by, 'a delay');
+      target.agenda.replaceMessage(fault.seq, (message) => [{ ...message, at: message.at + fault.by }]);
+      return;
     case 'close':
       hostOf(target, fault.host).closed.add(fault.port);
       return;

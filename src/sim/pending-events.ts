@@ -85,6 +85,22 @@ export class PendingEvents<T extends WorldTypes> {
     this.#timers.reset(events);
   }
 
+  /** The queued messages between different hosts whose bodies pass a test, in the order of their arrival. */
+  messages(test: (body: T['body']) => boolean): Delivery<T>[] {
+    return this.#others.select((event): event is Delivery<T> => isRemoteMessage(event) && test(event.body));
+  }
+
+  /** Replaces a queued message between different hosts, if there is one with that number. */
+  replaceMessage(seq: number, replace: (message: Delivery<T>) => readonly Delivery<T>[]): void {
+    this.#others.reset(
+      this.#others
+        .inOrder()
+        .flatMap((event): readonly SimEvent<T>[] =>
+          event.seq === seq && isRemoteMessage(event) ? replace(event) : [event],
+        ),
+    );
+  }
+
   cancel(timerId: number): void {
     this.#cancelled.add(timerId);
     // A timer that was cancelled after it fired is never dequeued again, so its ID must be pruned here.
@@ -121,4 +137,8 @@ export class PendingEvents<T extends WorldTypes> {
     this.#resumed.push(...saved.resumed);
     for (const timerId of saved.cancelled) this.#cancelled.add(timerId);
   }
+}
+
+function isRemoteMessage<T extends WorldTypes>(event: SimEvent<T>): event is Delivery<T> {
+  return event.kind === 'message' && event.from !== event.to;
 }

@@ -87,6 +87,11 @@ export class EventQueue<E extends Timed> {
     return at === otherAt ? (this.#heap[one]?.seq ?? 0) < (this.#heap[other]?.seq ?? 0) : at < otherAt;
   }
 
+  /** The pending events that pass a test, in the order in which they will be taken out. */
+  select<S extends E>(test: (event: E) => event is S): S[] {
+    return this.#heap.filter(test).sort(compareEvents);
+  }
+
   /** All pending events in the order in which they will be taken out. */
   inOrder(): E[] {
     return this.#heap.toSorted(compareEvents);

@@ -132,6 +132,15 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     return this.#shared;
   }
 
+  /** The messages in flight whose bodies pass a test, in the order of their arrival, except those that are already lost. */
+  messagesInFlight(test: (body: T['body']) => boolean): readonly Readonly<Delivery<T>>[] {
+    return this.#pendingEvents.messages(test).filter((message) => {
+      const site = this.hostEntry(message.to);
+      const route = this.hostCache.incoming(site, message.from);
+      return site.host.up && this.#isDeliverable(message, site.host, route);
+    });
+  }
+
   watch(watcher: Watcher<T>): void {
     this.#watchers.add(watcher);
     this.#context.watched = true;

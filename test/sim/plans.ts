@@ -13,6 +13,7 @@ const host = fc.constantFrom(...toyHosts);
 const some = fc.uniqueArray(host, { minLength: 1 });
 const port = fc.constantFrom('gossip', 'another');
 const ratio: fc.Arbitrary<Ratio> = fc.record({ num: fc.integer({ min: 0, max: 3 }), den: fc.constant(4) });
+const message = fc.record({ sender: host, receiver: host, seq: fc.nat(200), type: fc.constant('gossip') });
 
 /** A generator for each kind of fault. A new kind without an entry does not compile. */
 const faults: { readonly [Kind in Fault['kind']]: fc.Arbitrary<readonly Fault[]> } = {
@@ -42,6 +43,10 @@ const faults: { readonly [Kind in Fault['kind']]: fc.Arbitrary<readonly Fault[]>
     { kind: 'partition', groups: [[lone], toyHosts.filter((other) => other !== lone)] },
   ]),
   heal: fc.constant([{ kind: 'heal' }]),
+  drop: message.map((drawn) => [{ kind: 'drop', ...drawn }]),
+  delay: fc
+    .tuple(message, fc.integer({ min: 0, max: 9_000 }))
+    .map(([drawn, by]) => [{ kind: 'delay', ...drawn, by }]),
   close: fc.record({ host, port }).map((drawn) => [{ kind: 'close', ...drawn }]),
   open: fc.record({ host, port }).map((drawn) => [{ kind: 'open', ...drawn }]),
   firewall: fc

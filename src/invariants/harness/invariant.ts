@@ -48,6 +48,8 @@ export interface RaftStateChange {
   readonly savedBefore: DurableState;
   /** The Raft message that it handled, if the event was one. */
   readonly message: RaftMessage | undefined;
+  /** The event was `lab timeout`. */
+  readonly isForced?: boolean;
 }
 
 /** An entry that a manager is the first to commit, or the initial state of a history. */

@@ -83,6 +83,7 @@ export class WatchedManager {
 
   /** Called after the manager has handled any other event. */
   handled(body: SwarmTypes['body'], output: Output): void {
+    if (body.kind === 'node.election-timeout') this.checkRaftState(undefined, true);
     this.#afterEvent(undefined, output);
     const { manager, host, cluster } = this;
     switch (body.kind) {
@@ -103,7 +104,7 @@ export class WatchedManager {
   }
 
   /** Runs the `manager` checks if the Raft state has changed. */
-  checkRaftState(message: RaftMessage | undefined): void {
+  checkRaftState(message: RaftMessage | undefined, isForced = false): void {
     const { host, manager, cluster, raftSummary: before } = this;
     const savedBefore = this.#disk.saved;
     const changed = changedSince(before, manager);
@@ -112,7 +113,7 @@ export class WatchedManager {
     const now = summarizeRaft(manager);
     this.raftSummary = now;
     cluster.recordCommits(manager);
-    const change = { host, manager, now, before, savedBefore, message };
+    const change = { host, manager, now, before, savedBefore, message, isForced };
     for (const check of cluster.observers.forChange(changed, now.role === 'leader')) check(change);
   }
 

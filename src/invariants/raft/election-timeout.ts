@@ -35,7 +35,7 @@ export const electionTimeout: Invariant = {
         const timer = timers.get(raft.id);
         if (timer !== undefined && raft.vote === request.from) timer.eligible = 0;
       },
-      manager({ host, manager, now, before, message }) {
+      manager({ host, manager, now, before, message, isForced }) {
         const { id, config } = manager.raft;
         const timer = timers.get(id);
         if (before === undefined || timer === undefined) {
@@ -45,8 +45,8 @@ export const electionTimeout: Invariant = {
           return;
         }
         const isCampaigning = now.role === 'candidate' || now.role === 'pre-candidate';
-        // Two kinds of campaign start without a timeout: after a won pre-vote, and on a leadership transfer.
-        const isTimeout = message === undefined && before.role !== 'pre-candidate';
+        // A campaign starts without a timeout after a won pre-vote, on a leadership transfer, and by `lab timeout`.
+        const isTimeout = message === undefined && before.role !== 'pre-candidate' && !isForced;
         if (isCampaigning && isTimeout) {
           assert(
             timer.sinceReset + 1 >= config.electionTimeout,

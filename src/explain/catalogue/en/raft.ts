@@ -1,5 +1,15 @@
 // English messages for elections and quorum.
 
+import type { VoteRefusal } from '../../../manager/context.ts';
+
+const refusals: Readonly<Record<VoteRefusal['reason'], string>> = {
+  voted: 'it has already voted',
+  'old log': "the candidate's log is behind its own",
+  'has leader': 'that term has a leader',
+  lease: 'it still has a leader',
+  'later term': 'that term is over',
+};
+
 export const raft = {
   reachesFewManagers: (reached: number, members: number) => `reaches only ${reached} of ${members} managers`,
   staleLeader: (host: string, reason: string) => `${host} still acts as the leader, but ${reason}.`,
@@ -80,5 +90,51 @@ export const raft = {
   managersUnreachable: (hosts: string, causes: string) => `${hosts} become unreachable: ${causes}.`,
   staleRead: (host: string) =>
     `${host} answers a list request from its local store: it still acts as the leader.`,
+  operatorExpiresTimeout: (host: string) => `The operator makes the election timeout of ${host} expire.`,
+  voteIsSplit: (term: number, candidates: string) =>
+    `The vote of term ${term} is split between ${candidates}: nobody wins.`,
+  splitTheVote: (candidates: string, term: number, votes: string, needed: number) =>
+    `${candidates} split the vote of term ${term}, ${votes}. A winner needs ${needed}.`,
+  afterSplitVote: (term: number) =>
+    `Each manager waits for a new random timeout. The first to time out asks again in term ${term}.`,
+  wonAfterSplit: (host: string, term: number, votes: number, members: number, splitTerm: number) =>
+    `${host} wins term ${term} with ${votes} of ${members} votes, after a split vote in term ${splitTerm}.`,
+  voteRefused: (host: string, candidate: string, term: number, reason: string) =>
+    `${host} does not vote for ${candidate} in term ${term}: ${reason}.`,
+  refusalInBrief: (reason: VoteRefusal['reason']) => refusals[reason],
+  refusesAfterVoting: (host: string, candidate: string, term: number, other: string) =>
+    `${host} refuses ${candidate} its vote in term ${term}: it has voted for ${other === host ? 'itself' : other}.`,
+  refusesOldLog: (
+    host: string,
+    candidate: string,
+    term: number,
+    index: number,
+    indexTerm: number,
+    ownIndex: number,
+    ownTerm: number,
+  ) =>
+    `${host} refuses ${candidate} its vote in term ${term}. That log ends at entry ${index} of term ${indexTerm}, its own at ${ownIndex} of term ${ownTerm}.`,
+  refusesWithLeader: (host: string, candidate: string, term: number, leader: string) =>
+    `${host} refuses ${candidate} its vote: ${leader} has won term ${term}.`,
+  ignoresUnderLease: (host: string, candidate: string, term: number, leader: string) =>
+    `${host} ignores the vote request of ${candidate} for term ${term}: it still ${leader === host ? 'leads' : `follows ${leader}`}.`,
+  ignoresOldTerm: (host: string, candidate: string, term: number, ownTerm: number) =>
+    `${host} ignores the vote request of ${candidate} for term ${term}: it is in term ${ownTerm}.`,
+  ruleUpToDate: () =>
+    'A manager votes only for a log that is not behind its own. The last term decides, then the length.',
+  ruleLease: () => 'A manager that has heard from a leader within 10 ticks of 1 s ignores vote requests.',
+  ruleOldTerm: () => 'A manager ignores a vote request of an earlier term.',
+  appendsUncommitted: (host: string, index: number, term: number) =>
+    `${host} appends entry ${index} in term ${term}, but no majority stores it.`,
+  discardsEntry: (host: string, index: number, term: number, leader: string) =>
+    `${host} discards entry ${index} of term ${term}: the log of the leader ${leader} differs there.`,
+  entryDiscarded: (host: string, index: number) =>
+    `${host} discarded entry ${index}: it was never committed.`,
+  commandDiscarded: (command: string, host: string, index: number) =>
+    `${command} is lost: ${host} discarded entry ${index}.`,
+  ruleOverwrite: () =>
+    "A follower replaces entries that conflict with the leader's. Committed entries never conflict.",
+  nothingCommittedIsLost: () => 'Nothing: the entry never took effect.',
+  repeatTheCommand: () => 'Nothing: the command never took effect, and its client never reported success.',
   commandRejected: (host: string, error: string) => `${host} rejects a command: ${error}.`,
 };

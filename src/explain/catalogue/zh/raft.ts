@@ -3,6 +3,14 @@
 import type { raft as english } from '../en/raft.ts';
 import { zh } from './spacing.ts';
 
+const refusals = {
+  voted: '它已经投过票',
+  'old log': '候选者的日志落后于自己',
+  'has leader': '该任期已有领导者',
+  lease: '它仍有领导者',
+  'later term': '该任期已经过去',
+};
+
 export const raft: typeof english = {
   reachesFewManagers: (reached, members) => zh`只能联系到 ${members} 个管理节点中的 ${reached} 个`,
   staleLeader: (host, reason) => zh`${host} 仍以为自己是领导者，但它 ${reason}。`,
@@ -63,5 +71,38 @@ export const raft: typeof english = {
   withoutQuorum: () => '容器和已发布的端口继续工作。自愈、扩缩容和加入节点都无法进行。',
   managersUnreachable: (hosts, causes) => zh`${hosts} 不可达：${causes}。`,
   staleRead: (host) => zh`${host} 用自己的副本回答了列表请求：它仍以为自己是领导者。`,
+  operatorExpiresTimeout: (host) => zh`操作员让 ${host} 的选举超时立即到期。`,
+  voteIsSplit: (term, candidates) => zh`任期 ${term} 的选票被 ${candidates} 瓜分：无人当选。`,
+  splitTheVote: (candidates, term, votes, needed) =>
+    zh`${candidates} 以 ${votes} 瓜分了任期 ${term} 的选票。当选需要 ${needed} 票。`,
+  afterSplitVote: (term) =>
+    zh`每个管理节点重新等待一个随机的超时。最先超时的节点在任期 ${term} 再次请求投票。`,
+  wonAfterSplit: (host, term, votes, members, splitTerm) =>
+    zh`任期 ${splitTerm} 的选票被瓜分之后，${host} 以 ${votes}/${members} 票赢得任期 ${term}。`,
+  voteRefused: (host, candidate, term, reason) =>
+    zh`${host} 在任期 ${term} 没有投票给 ${candidate}：${reason}。`,
+  refusalInBrief: (reason) => refusals[reason],
+  refusesAfterVoting: (host, candidate, term, other) =>
+    zh`${host} 在任期 ${term} 拒绝投票给 ${candidate}：它已投给 ${other === host ? '自己' : other}。`,
+  refusesOldLog: (host, candidate, term, index, indexTerm, ownIndex, ownTerm) =>
+    zh`${host} 在任期 ${term} 拒绝投票给 ${candidate}。对方的日志止于条目 ${index}（任期 ${indexTerm}），自己的止于条目 ${ownIndex}（任期 ${ownTerm}）。`,
+  refusesWithLeader: (host, candidate, term, leader) =>
+    zh`${host} 拒绝投票给 ${candidate}：${leader} 已赢得任期 ${term}。`,
+  ignoresUnderLease: (host, candidate, term, leader) =>
+    zh`${host} 忽略 ${candidate} 在任期 ${term} 的投票请求：它仍${leader === host ? '是领导者' : `跟随 ${leader}`}。`,
+  ignoresOldTerm: (host, candidate, term, ownTerm) =>
+    zh`${host} 忽略 ${candidate} 在任期 ${term} 的投票请求：它已在任期 ${ownTerm}。`,
+  ruleUpToDate: () => '管理节点只投票给日志不落后于自己的候选者。先比较最后一个条目的任期，再比较长度。',
+  ruleLease: () => '在 10 个 1 秒的时钟周期内收到过领导者消息的管理节点会忽略投票请求。',
+  ruleOldTerm: () => '管理节点会忽略更早任期的投票请求。',
+  appendsUncommitted: (host, index, term) =>
+    zh`${host} 追加条目 ${index}（任期 ${term}），但写入它的节点没有过半。`,
+  discardsEntry: (host, index, term, leader) =>
+    zh`${host} 丢弃条目 ${index}（任期 ${term}）：领导者 ${leader} 的日志在这里不同。`,
+  entryDiscarded: (host, index) => zh`${host} 丢弃了条目 ${index}：它从未被提交。`,
+  commandDiscarded: (command, host, index) => zh`${command} 丢失了：${host} 丢弃了条目 ${index}。`,
+  ruleOverwrite: () => '跟随者会替换与领导者冲突的条目。已提交的条目永远不会冲突。',
+  nothingCommittedIsLost: () => '不会有变化：这个条目从未生效。',
+  repeatTheCommand: () => '不会有变化：这条命令从未生效，客户端也从未报告成功。',
   commandRejected: (host, error) => zh`${host} 拒绝了一条命令：${error}。`,
 };
