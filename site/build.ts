@@ -3,10 +3,12 @@
 
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import process from 'node:process';
 import { build } from 'vitepress';
 import { writeApiReference } from './api-reference.ts';
-import { pagePaths, sitePath } from './contents.ts';
-import { sitePage } from './page.ts';
+import { coursePath, pagePaths, sitePath } from './contents.ts';
+import { coursePage } from './course-page.ts';
+import { sitePage, withSource } from './page.ts';
 
 const pages = 'site/pages';
 /** VitePress copies this folder as it is. */
@@ -14,14 +16,20 @@ const published = join(pages, 'public');
 
 rmSync(pages, { recursive: true, force: true });
 const paths = pagePaths();
-for (const path of paths) {
-  const { markdown, files } = await sitePage(path, readFileSync(path, 'utf8'), paths);
+for (const path of [...paths, coursePath]) {
+  const text = path === coursePath ? coursePage() : readFileSync(path, 'utf8');
+  const { markdown, files } = await sitePage(path, withSource(path, text, process.env.SOURCE_URL), paths);
   const file = join(pages, sitePath(path));
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, markdown);
   for (const [source, copy] of files) cpSync(source, join(copy.endsWith('.txt') ? published : pages, copy));
 }
 await writeApiReference(pages);
-cpSync('src/web/page/icon.svg', join(published, 'icon.svg'));
 await build('site');
 cpSync('dist/web', 'site/dist/playground', { recursive: true });
+// The playground links back to the site only where there is one.
+const playground = 'site/dist/playground/index.html';
+writeFileSync(
+  playground,
+  readFileSync(playground, 'utf8').replace('<title>', '<meta name="site" content="../">\n$&'),
+);

@@ -11,6 +11,9 @@ export interface Section {
 
 const contentsPage = 'docs/README.md';
 
+/** The list of lessons, which the build writes. */
+export const coursePath = 'docs/lessons/index.md';
+
 export const startPages = ['README.md', 'README.zh.md'];
 
 /** The source of each entry point, and the name under which it is imported. */

@@ -71,6 +71,12 @@ export async function sitePage(path: string, text: string, pages: readonly strin
   return { markdown: startPage(markdown, lang, buttons), files };
 }
 
+/** Starts the commands for a checkout with the one that makes it. @param url of the repository, if it is known */
+export function withSource(path: string, text: string, url: string | undefined): string {
+  if (!url || !/^README|\/install\.md$/.test(path)) return text;
+  return text.replace(/^npm ci\b/m, (command) => `git clone ${url} swarmlab && cd swarmlab\n${command}`);
+}
+
 /** Puts the buttons and the README's picture beside its table of uses. */
 function startPage(readme: string, lang: string, buttons: readonly string[]): string {
   const picture = /^!\[.*\n/m;

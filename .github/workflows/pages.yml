@@ -20,6 +20,8 @@ jobs:
           node-version: 24
       - run: npm ci --ignore-scripts
       - run: npm run site
+        env:
+          SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}.git
       - uses: actions/upload-pages-artifact@v4
         with:
           path: site/dist

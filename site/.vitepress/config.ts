@@ -1,7 +1,8 @@
 // The configuration of VitePress. site/build.ts has put the Markdown into site/pages.
 
+import { readFileSync } from 'node:fs';
 import { type DefaultTheme, defineConfig } from 'vitepress';
-import { entryPoints, sections, sitePath } from '../contents.ts';
+import { coursePath, entryPoints, sections, sitePath } from '../contents.ts';
 import { anchorOf } from '../markdown.ts';
 import { searchRoles } from './search-roles.ts';
 
@@ -13,6 +14,7 @@ const sidebar = sections().map(({ title, pages }) => ({
   text: title,
   items: pages.flatMap(({ title, path }) => [
     item(title, path),
+    ...(path === 'docs/guides/course.md' ? [item('Lessons and exercises', coursePath)] : []),
     ...(path === 'docs/reference/api.md' ? [...entryPoints].map(([source, name]) => item(name, source)) : []),
   ]),
 }));
@@ -24,8 +26,12 @@ export default defineConfig({
   base: './',
   srcDir: 'pages',
   outDir: 'dist',
-  transformHead: ({ page }) => [
-    ['link', { rel: 'icon', href: `${'../'.repeat(page.split('/').length - 1)}icon.svg` }],
+  // A relative address would break when the router moves to a page in another folder.
+  head: [
+    [
+      'link',
+      { rel: 'icon', href: `data:image/svg+xml;base64,${readFileSync('src/web/page/icon.svg', 'base64')}` },
+    ],
   ],
   markdown: {
     anchor: { slugify: anchorOf },

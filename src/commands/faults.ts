@@ -123,7 +123,11 @@ export const faults: readonly LabCommand[] = [
     short: 'Clear all faults: machines, network, clocks, disks, firewalls, registry',
     long: 'Changes made by an operator, such as draining a node, are not undone. Wiped disks stay empty.',
     arity: noArguments,
-    run: ({ session }) => clearFaults(session.swarm),
+    run: ({ session }) => {
+      if (session.isPastConcealed)
+        throw new ScenarioFailure('this swarm is an exercise: find the fault, and repair only that');
+      clearFaults(session.swarm);
+    },
   },
   {
     name: 'close-port',

@@ -22,13 +22,15 @@ import {
 import { type Problem, unverifiedNumbers } from './lint.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from './player.ts';
 import { unmetText } from './unmet-text.ts';
-import { causeOf, causesOf } from './variant.ts';
+import { causeOf, causesOf, variantOf } from './variant.ts';
 
 /** Plays every step and what-if branch with each seed. Each line is reported once, with the seeds that fail. */
 export async function playProblems(lesson: Lesson, seeds: readonly string[]): Promise<Problem[]> {
   const failures = new Map<number, { readonly message: string; readonly seeds: Set<string> }>();
   const warnings: Problem[] = [];
   const firstAnswers = new Map<number, { readonly choice: number; readonly seed: string }>();
+  /** The lines of the wrong repairs that have been tried. Each is tried once. */
+  const tried = new Set<number>();
   for (const seed of seeds) {
     const report: Reporter = {
       onProblem: (line, message) => {
@@ -49,6 +51,10 @@ export async function playProblems(lesson: Lesson, seeds: readonly string[]): Pr
     };
     const main = new Playthrough(lesson, seed, report);
     if (!(await main.play({ step: 0 }, []))) continue;
+    for (const repair of variantOf(lesson, seed).steps[0]?.wrongRepairs ?? []) {
+      if (!tried.has(repair.line)) await new Playthrough(lesson, seed, report).tryWrongRepair(repair);
+      tried.add(repair.line);
+    }
     for (const { position } of whatIfsOf(lesson))
       await new Playthrough(lesson, seed, report).play(position, main.endTimes);
   }
@@ -125,6 +131,21 @@ class Playthrough {
     do if (!(await this.#playSection())) return false;
     while (player.next());
     return true;
+  }
+
+  /** Its commands must succeed, and the goal must not be reached, at once or by waiting. */
+  async tryWrongRepair({ line, commands }: CommandBlock): Promise<void> {
+    const player = this.#player;
+    await player.open();
+    [this.#output, this.#failures] = ['', []];
+    this.#queue(commands);
+    for (const { text } of commands) {
+      player.onCommand(text);
+      this.#host.type(text);
+    }
+    await player.finishCommands();
+    if (this.#hasEnded() && this.#verifyOutput([]) && player.goal.isOnItsWay())
+      this.#fail(line, 'the wrong repair counts; add to the goal what it breaks or leaves broken');
   }
 
   async #playSection(): Promise<boolean> {

@@ -23,6 +23,8 @@ export type Prose =
 export interface SourceLine {
   readonly line: number;
   readonly text: string;
+  /** The comment at the end of a goal's line, which the learner reads in its place. */
+  readonly comment?: string;
 }
 
 export interface CommandBlock {
@@ -73,6 +75,8 @@ export interface Section {
   /** Shown when the section has ended. Its commands run automatically. */
   readonly after: readonly Block[];
   readonly hints: readonly (readonly Prose[])[];
+  /** Commands that must not count as a repair. Only the checker runs them. */
+  readonly wrongRepairs: readonly CommandBlock[];
 }
 
 /** One of the faults that an exercise can have. Its other parts are added to those of the first step. */
@@ -106,6 +110,8 @@ export interface Lesson {
   readonly takeaway: readonly Prose[];
   /** Whether the word "Raft" occurs in the file. If not, the playground hides terms, votes and logs. */
   readonly showsRaft: boolean;
+  /** The playground's views that the file names, as in "the Raft view". The playground opens them. */
+  readonly views: readonly ('raft' | 'update')[];
 }
 
 /** A step, or one of its what-if branches. Both indexes start at 0. */

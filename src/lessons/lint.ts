@@ -69,6 +69,11 @@ export function translationProblem(translation: Lesson, original: Lesson, file: 
     const line = (found ?? ours.at(-1))?.line ?? 1;
     return { line, message: `the translation has ${found?.text ?? 'no more'}, but ${there}` };
   }
+  if (translation.views.join() !== original.views.join())
+    return {
+      line: 1,
+      message: `the Raft view and the update view must be named both here and in ${file}, or in neither`,
+    };
   if (translation.showsRaft === original.showsRaft) return undefined;
   return { line: 1, message: `the word "Raft" must occur both here and in ${file}, or in neither` };
 }

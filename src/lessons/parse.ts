@@ -1,13 +1,14 @@
 // Parses the Markdown of a lesson. The role of each part follows from its position.
 
 import { Lexer, type MarkedToken, type Tokens } from 'marked';
-import { LineBuffer } from '../bash/interact.ts';
+import { isUnfinished, LineBuffer } from '../bash/interact.ts';
 import {
   type Block,
   type Cause,
   type Choice,
   type CommandBlock,
   type Inline,
+  isExercise,
   type Lesson,
   type Prose,
   plainText,
@@ -23,6 +24,11 @@ import { inlineOf, isBuiltIn, proseOf } from './markdown.ts';
 export class LessonError extends Error {
   override readonly name = 'LessonError';
 }
+
+const viewNames = [
+  ['raft', /\bRaft view\b|Raft 视图/],
+  ['update', /\bupdate view\b|更新视图/],
+] as const;
 
 /** The maximum length of a lesson, in characters. */
 const maxLength = 200_000;
@@ -42,7 +48,7 @@ export function parseLesson(file: string, source: string): Lesson {
     line += lineBreaks(text.slice(offset, start + token.raw.length));
     offset = start + token.raw.length;
   }
-  return parser.finish(/\braft\b/i.test(text));
+  return parser.finish(text);
 }
 
 /** Drops a byte order mark, front matter, control characters and no-break spaces, and keeps the line numbers. */
@@ -67,12 +73,13 @@ interface Draft {
   readonly until: SourceLine[];
   readonly after: Block[];
   readonly hints: Prose[][];
+  readonly wrongRepairs: CommandBlock[];
   /** What-if branches and causes. */
   readonly subsections: Draft[];
 }
 
 function draft(line: number, title: readonly Inline[]): Draft {
-  return { line, title, before: [], until: [], after: [], hints: [], subsections: [] };
+  return { line, title, before: [], until: [], after: [], hints: [], wrongRepairs: [], subsections: [] };
 }
 
 class Parser {
@@ -116,21 +123,33 @@ class Parser {
     }
   }
 
-  finish(showsRaft: boolean): Lesson {
+  finish(text: string): Lesson {
     const intro = this.#intro ?? this.fail(1, 'a lesson must start with its title: `# Title`');
     if (this.#steps.length === 0)
       this.fail(intro.line, 'the lesson has no steps; start each with `## Heading`');
     const title = plainText(intro.title);
     const prose = JSON.stringify(intro.before.filter(({ kind }) => kind === 'prose'));
-    return {
+    const lesson: Lesson = {
       title,
       language: /\p{Script=Han}/u.test(title + prose) ? 'zh' : 'en',
       intro: intro.before,
       steps: this.#steps.map((step) => this.#step(step)),
       variables: this.#variables,
       takeaway: this.#takeaway,
-      showsRaft,
+      showsRaft: /\braft\b/i.test(text),
+      views: viewNames.flatMap(([view, name]) => (name.test(text) ? [view] : [])),
     };
+    const others = lesson.steps.flatMap((step, i) => [
+      ...(i === 0 && isExercise(lesson) ? [] : [step]),
+      ...step.whatIfs,
+    ]);
+    const [misplaced] = others.flatMap(({ wrongRepairs }) => wrongRepairs);
+    if (misplaced !== undefined)
+      this.fail(
+        misplaced.line,
+        'a wrong repair belongs in the first step of an exercise, or in one of its causes',
+      );
+    return lesson;
   }
 
   #step(step: Draft): Step {
@@ -193,15 +212,18 @@ class Parser {
       } else if (flags.join(' ') === 'solution') {
         this.#requireStep(section, line, 'a solution');
         blocks.push({ kind: 'commands', line, commands, expected: [], hidden: 'solution' });
+      } else if (flags.join(' ') === 'wrong') {
+        this.#requireStep(section, line, 'a wrong repair');
+        section.wrongRepairs.push({ kind: 'commands', line, commands, expected: [] });
       } else if (flags.join(' ') !== 'until')
         this.fail(
           line,
-          `unknown block \`${token.lang}\`; write \`sh\`, \`sh until\`, \`sh hidden\` or \`sh solution\``,
+          `unknown block \`${token.lang}\`; write \`sh\`, \`sh until\`, \`sh hidden\`, \`sh solution\` or \`sh wrong\``,
         );
       else {
         this.#requireStep(section, line, 'an `until` block');
         if (section.until.length > 0) this.fail(line, 'a step has only one `until` block; merge the two');
-        section.until.push(...commands);
+        section.until.push(...commands.map(withComment));
       }
     } else if (language === 'vary') this.#vary(token.text, line + 1);
     else blocks.push({ kind: 'prose', line, prose: { kind: 'listing', text: token.text } });
@@ -277,6 +299,15 @@ function hasOpeningFence({ raw, text }: Tokens.Code): boolean {
   return /^\s*```[^`]/.test(raw) && /^```\w/m.test(text);
 }
 
+/** Separates the comment at the end of a command. A `#` inside quotes starts none. */
+function withComment({ line, text }: SourceLine): SourceLine {
+  for (const { index, 0: mark } of text.matchAll(/[ \t]+# +(?=.+$)/g)) {
+    const command = text.slice(0, index);
+    if (!isUnfinished(command)) return { line, text: command, comment: text.slice(index + mark.length) };
+  }
+  return { line, text };
+}
+
 function blocksOf({ before, until, after }: Draft): Block[] {
   return until.length === 0 ? before : after;
 }
@@ -295,7 +326,7 @@ function isSolution(block: Block): boolean {
 
 /** Without an `until` block, what follows the last command or question is shown once the section has ended. */
 function sectionOf(section: Draft): Section {
-  const { line, title, before, until, hints } = section;
+  const { line, title, before, until, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const last = before.findLastIndex(({ kind }) => kind === 'commands' || kind === 'question') + 1;
   const end = until.length > 0 || last === 0 ? before.length : last;
@@ -307,15 +338,16 @@ function sectionOf(section: Draft): Section {
     until,
     after: shown(blocks.slice(end)),
     hints,
+    wrongRepairs,
   };
 }
 
 /** All text of a cause is shown at the end. A proof above its solution is about the broken swarm. */
 function causeOf(section: Draft): Cause {
-  const { line, title, until, hints } = section;
+  const { line, title, until, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const solutionAt = blocks.findLastIndex(isSolution);
   const before = blocks.filter((block, i) => isSolution(block) || (block.kind === 'proof' && i < solutionAt));
   const after = blocks.filter((block) => !before.includes(block) && !isSetup(block));
-  return { line, title, setup: blocks.filter(isSetup), before, until, after, hints };
+  return { line, title, setup: blocks.filter(isSetup), before, until, after, hints, wrongRepairs };
 }

@@ -138,7 +138,7 @@ export class LessonPlayer {
     await this.finishCommands();
     if (isExercise(this.lesson)) this.#host.concealPast();
     this.#loginShell = terminals.shellAt(firstMachine(session));
-    this.#sandbox = new Sandbox(session, this.#loginShell);
+    this.#sandbox = new Sandbox(session, this.#loginShell, isExercise(this.lesson));
     for (let step = 0; step < position.step; step++) {
       this.#enter({ step });
       await this.#replay(endTimes?.[step]);

@@ -1,7 +1,9 @@
-// What the repair of an exercise must not destroy: the services that were there, and the data in their volumes.
+// What the repair of an exercise must not destroy: the services that were there, their applications, and the data in their volumes.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { volumeEntries } from '../cluster/volume-files.ts';
+import { shortImage } from '../docker/tasks.ts';
+import { equalData } from '../model/equal.ts';
 import type { Service } from '../model/objects.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import type { Session } from '../session/session.ts';
@@ -9,12 +11,15 @@ import type { Session } from '../session/session.ts';
 export type Damage =
   | { readonly kind: 'swarm replaced' }
   /** `stopped`: it ran at the start, and has no running container now. */
-  | { readonly kind: 'removed' | 'scaled to 0' | 'stopped'; readonly service: string }
+  | {
+      readonly kind: 'removed' | 'scaled to 0' | 'stopped' | 'application replaced';
+      readonly service: string;
+    }
   | { readonly kind: 'data lost'; readonly volume: string };
 
 /** Whether only a restart of the exercise undoes the damage. */
 export function isPermanent({ kind }: Damage): boolean {
-  return kind !== 'scaled to 0' && kind !== 'stopped';
+  return kind === 'swarm replaced' || kind === 'removed' || kind === 'data lost';
 }
 
 export class Safeguard {
@@ -22,6 +27,7 @@ export class Safeguard {
   readonly #swarm: Swarm;
   /** The commands of the solution that remove or stop something. What they name is not protected. */
   readonly #removals: readonly string[];
+  readonly #solution: string;
   /** Undefined until a manager has run. */
   #services: readonly { readonly service: Service; readonly wasRunning: boolean }[] | undefined;
   /** The files of each volume, by machine. A machine that is off at the start is read once it is on. */
@@ -30,6 +36,7 @@ export class Safeguard {
   constructor(session: Session, solution: readonly string[]) {
     this.#session = session;
     this.#swarm = session.swarm;
+    this.#solution = solution.join('\n');
     this.#removals = solution.filter((command) =>
       /\b(?:service|stack|volume) (?:rm|remove|down)\b|\bscale\b.*=0\b|--replicas[ =]0\b/.test(command),
     );
@@ -72,8 +79,30 @@ export class Safeguard {
       const now = state.get('service', before.id);
       if (now === undefined) yield { kind: 'removed', service };
       else if (isScaledToZero(now) && !isScaledToZero(before)) yield { kind: 'scaled to 0', service };
+      else if (!this.#isSameApplication(before, now)) yield { kind: 'application replaced', service };
     }
     for (const service of this.stoppedIn(this.#swarm)) yield { kind: 'stopped', service };
+  }
+
+  /**
+   * The repository and the command are those of the service's spec or previous spec at the start, unless the solution
+   * changes them too. One that deploys a stack file may change anything.
+   */
+  #isSameApplication({ spec, previousSpec = spec }: Service, now: Service): boolean {
+    const solution = this.#solution;
+    if (/\bstack (?:deploy|up)\b/.test(solution)) return true;
+    const known = [spec, previousSpec].map(({ task }) => task.container);
+    const { image, command, args } = now.spec.task.container;
+    const repository = repositoryOf(image);
+    const isKnownImage =
+      known.some((each) => repositoryOf(each.image) === repository) ||
+      [...solution.matchAll(/--image[ =](\S+)/g)].some(
+        ([, named = '']) => named.includes('$') || repositoryOf(named) === repository,
+      );
+    const isKnownCommand =
+      known.some((each) => equalData([each.command, each.args], [command, args])) ||
+      /--(?:args|entrypoint)\b/.test(solution);
+    return isKnownImage && isKnownCommand;
   }
 
   /** The services that ran at the start, and have no container in the swarm or in a copy of it. A job may end. */
@@ -110,6 +139,10 @@ export class Safeguard {
 
 function runs({ spec }: Service, swarm: Swarm): boolean {
   return ContainerTracker.of(swarm).count(spec.name).healthy > 0;
+}
+
+function repositoryOf(image: string): string {
+  return shortImage(image.replace(/['"]/g, '')).replace(/(?::[^:/]*)?(?:@.*)?$/, '');
 }
 
 function isScaledToZero({ spec: { mode } }: Service): boolean {

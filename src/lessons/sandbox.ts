@@ -42,12 +42,19 @@ export class Sandbox {
     tools: this.#tools,
     interrupt: new Interrupt(),
   });
-  /** The learner's login shell, whose functions, variables and files the commands see. */
+  /** The learner's login shell, whose files the commands see. */
   readonly #loginShell: Shell | undefined;
+  /** As the setup has left them. The learner cannot redefine them. */
+  readonly #functions: Shell['functions'];
+  /** Set if the learner's own functions and variables are not used. */
+  readonly #sealedVariables: Shell['variables'] | undefined;
 
-  constructor(original: Session, loginShell: Shell | undefined) {
+  /** Create it when the setup has run. @param isSealed for an exercise */
+  constructor(original: Session, loginShell: Shell | undefined, isSealed = false) {
     this.#original = original;
     this.#loginShell = loginShell;
+    this.#functions = new Map(loginShell?.functions);
+    this.#sealedVariables = isSealed ? loginShell?.variables.copy() : undefined;
   }
 
   /** Discards the copy, and copies the learner's world as it is now, or as it was at the virtual time `at`. */
@@ -124,8 +131,11 @@ export class Sandbox {
         cwd: scriptFolder,
         env: loginEnvironment,
       });
-      if (this.#loginShell !== undefined) shell.variables = this.#loginShell.variables.copy();
-      for (const [name, body] of this.#loginShell?.functions ?? []) shell.functions.set(name, body);
+      shell.variables = (this.#sealedVariables ?? this.#loginShell?.variables)?.copy() ?? shell.variables;
+      const own = this.#sealedVariables === undefined ? (this.#loginShell?.functions ?? []) : [];
+      for (const [name, body] of own)
+        if (name !== 'docker' && name !== 'lab') shell.functions.set(name, body);
+      for (const [name, body] of this.#functions) shell.functions.set(name, body);
       shell.descriptors.set(0, new TextInput(''));
       shell.descriptors.set(1, output);
       shell.descriptors.set(2, errors);

@@ -20,7 +20,7 @@ const sentences = {
     succeeds: 'The suggested commands succeed.',
     noFile: 'There is no such file.',
     relapse: 'That is true now, but it does not last.',
-    unharmed: 'The repair keeps every service and its data.',
+    unharmed: 'The repair keeps every service, its application and its data.',
     startAgain: ' That cannot be undone, so restart the exercise.',
   },
   zh: {
@@ -29,7 +29,7 @@ const sentences = {
     succeeds: '建议的命令执行成功。',
     noFile: '没有这个文件。',
     relapse: '此刻成立，但不能持续。',
-    unharmed: '修复时保留所有服务及其数据。',
+    unharmed: '修复时保留所有服务、它们的应用及数据。',
     startAgain: '这无法撤销，请重新开始练习。',
   },
 };
@@ -92,10 +92,17 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
   const nothing = fileTest.test(expected.text) ? noFile : noOutput;
   const sentence = isLater ? relapse : found === '' ? nothing : observationText(found, language);
   return {
-    expected: goalText(expected.text)[language],
+    expected: expected.comment === undefined ? goalText(expected.text)[language] : withCode(expected.comment),
     found: sentence === undefined ? { kind: 'output', text: found } : { kind: 'sentence', text: sentence },
     isInvalid,
   };
+}
+
+/** Text in backticks becomes code. */
+function withCode(comment: string): readonly Inline[] {
+  return comment
+    .split('`')
+    .flatMap((text, i) => (text === '' ? [] : { kind: i % 2 === 0 ? 'text' : 'code', text }));
 }
 
 function damageText(damage: Damage, language: Language): UnmetText {
@@ -124,6 +131,11 @@ function damageSentences(damage: Damage): Readonly<Record<Language, string>> {
         en: `The service ${damage.service} no longer runs.`,
         zh: `服务 ${damage.service} 不再运行了。`,
       };
+    case 'application replaced':
+      return {
+        en: `The service ${damage.service} runs another application now.`,
+        zh: `服务 ${damage.service} 现在运行的是另一个应用。`,
+      };
     case 'data lost':
       return { en: `Data in ${damage.volume} was deleted.`, zh: `${damage.volume} 中的数据被删除了。` };
   }
@@ -138,6 +150,8 @@ function observationText(error: string, language: Language): string | undefined 
   // A name at the start keeps its case. The learner has not typed the name that is missing.
   const sentence = text
     .replace(/^(?:the|there|no|not|every) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))
+    // A copy of the world does not know the services that were removed.
+    .replace(/; no \w+ was created$/, '')
     .replace(/; did you mean (\S+)\?$/, '; the closest name is $1');
   return `${sentence}.`;
 }

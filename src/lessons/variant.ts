@@ -42,7 +42,7 @@ export function causeOf(lesson: Lesson, seed: string): Cause | undefined {
   return causes[indexOf(seed) % causes.length];
 }
 
-function withCause(step: Step, { line, title, before, until, after, hints }: Cause): Step {
+function withCause(step: Step, { line, title, before, until, after, hints, wrongRepairs }: Cause): Step {
   const heading: Prose = { kind: 'paragraph', content: [{ kind: 'strong', content: title }] };
   return {
     ...step,
@@ -50,6 +50,7 @@ function withCause(step: Step, { line, title, before, until, after, hints }: Cau
     until: [...step.until, ...until],
     after: [{ kind: 'prose', line, prose: heading }, ...after, ...step.after],
     hints: [...step.hints, ...hints],
+    wrongRepairs: [...step.wrongRepairs, ...wrongRepairs],
     causes: [],
   };
 }
@@ -57,7 +58,7 @@ function withCause(step: Step, { line, title, before, until, after, hints }: Cau
 function filled(lesson: Lesson, values: ReadonlyMap<string, string | undefined>): Lesson {
   if (values.size === 0) return lesson;
   return JSON.parse(JSON.stringify(lesson), (key, value) =>
-    key === 'text'
+    key === 'text' || key === 'comment'
       ? String(value).replace(/\{\{(\w+)\}\}/g, (placeholder, name) => values.get(name) ?? placeholder)
       : value,
   );

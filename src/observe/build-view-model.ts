@@ -8,6 +8,7 @@ import type { Node, Service } from '../model/objects.ts';
 import { isTerminal } from '../model/state.ts';
 import type { Entry } from '../raft/index.ts';
 import type { Reader } from '../store/reader.ts';
+import { commandOfEntry } from './entry-command.ts';
 import { summarizeEntry } from './entry-summary.ts';
 import { machineDetails } from './machine-details.ts';
 import { type MachineFacts, machineKey, machineView } from './machine-view.ts';
@@ -15,14 +16,14 @@ import { objectViews } from './object-view.ts';
 import { balancerViews, registryView } from './outside-view.ts';
 import { cutOffTest, managersWithQuorum, sidesOf } from './partition.ts';
 import { quorumOf, type RaftGroup, raftGroups } from './raft-groups.ts';
-import { managerViews } from './raft-view.ts';
+import { raftView } from './raft-view.ts';
 import { ContainerTracker } from './running.ts';
 import { type StoredService, serviceView, storedService } from './service-view.ts';
 import { type MissingTask, shortageOf } from './shortage.ts';
 import { type StoppedMachine, StoppedMachines } from './stopped-machines.ts';
 import { shouldRun, taskView, wholeSeconds } from './task-view.ts';
 import {
-  type LogEntryViewModel,
+  type EntryMeaning,
   type MachineViewModel,
   maxDetailedMachines,
   type ObjectViewModel,
@@ -32,14 +33,12 @@ import {
   type ViewModel,
 } from './view-model.ts';
 
-/** The number of log entries in a view model. */
-const shownEntries = 6;
-
 const noSwarm: SwarmView = {
   leader: undefined,
   managers: [],
   quorum: { reachable: 0, needed: 0 },
   log: [],
+  messages: [],
   services: [],
   waiting: [],
 };
@@ -89,7 +88,7 @@ export class ViewModelBuilder {
   readonly #objects = new Memo<readonly ObjectViewModel[]>();
   readonly #outsideHosts = new Memo<readonly string[]>();
   readonly #stopped = new StoppedMachines();
-  readonly #summaries = new WeakMap<object, string>();
+  readonly #meanings = new WeakMap<object, EntryMeaning>();
 
   take(swarm: Swarm): ViewModel {
     const { world } = swarm;
@@ -118,13 +117,11 @@ export class ViewModelBuilder {
     );
     const [main = noSwarm, ...otherSwarms] = groups.map((group, i): SwarmView => {
       const { source, state, leader } = group;
-      const entries = source.raft.log.entries.slice(-shownEntries);
       const tokens = state.list('cluster')[0]?.joinTokens;
       return {
         leader,
-        managers: managerViews(swarm, group, stopped, entries),
+        ...raftView(swarm, group, stopped, (entry) => this.#meaning(entry, state)),
         quorum: quorumOf(swarm, group),
-        log: entries.map((entry) => this.#entry(entry, state)),
         ...(contents[i] ?? { services: [], waiting: [] }),
         ...(leader !== undefined && tokens && { join: { address: source.self.addr, ...tokens } }),
       };
@@ -256,13 +253,15 @@ export class ViewModelBuilder {
     return this.#services.get(service.id, key, () => storedService(state, service));
   }
 
-  #entry(entry: Entry<EntryData>, state: Reader): LogEntryViewModel {
-    let text = this.#summaries.get(entry);
-    if (text === undefined) {
-      text = summarizeEntry(entry, (id) => state.get('node', id)?.description?.hostname ?? 'node');
-      this.#summaries.set(entry, text);
+  #meaning(entry: Entry<EntryData>, state: Reader): EntryMeaning {
+    let meaning = this.#meanings.get(entry);
+    if (meaning === undefined) {
+      const text = summarizeEntry(entry, (id) => state.get('node', id)?.description?.hostname ?? 'node');
+      const command = commandOfEntry(entry);
+      meaning = { text, ...(command !== undefined && { command }) };
+      this.#meanings.set(entry, meaning);
     }
-    return { index: entry.index, text };
+    return meaning;
   }
 }
 

@@ -59,7 +59,7 @@ export function managerOnDisk({ world }: Swarm, host: string): ManagerState | un
   return state?.role === 'node' ? state.manager : undefined;
 }
 
-export function hasEntry({ raft: { log } }: ManagerState, { index, term }: Entry<EntryData>): boolean {
+function hasEntry({ raft: { log } }: ManagerState, { index, term }: Entry<EntryData>): boolean {
   // What has been compacted was committed, and is in the snapshot.
   return index <= log.baseIndex || termAt(log, index) === term;
 }

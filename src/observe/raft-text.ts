@@ -71,6 +71,6 @@ export function votesText({ candidates, needed }: SplitVote): string {
 /** What a manager does with entries that conflict with the leader's. The manager is the subject. */
 export function discardText({ first, last, term, commands, text }: DiscardedEntries, leader: string): string {
   const origin = commands.length === 0 ? ` (${text})` : '';
-  const effect = commands.length === 0 ? '' : `, so \`${commands.join('`, `')}\` never takes effect`;
+  const effect = commands.length === 0 ? '' : `, so "${commands.join('", "')}" never takes effect`;
   return `discards ${entryRange(first, last)} of term ${term}${origin}: the leader ${leader} has another log${effect}`;
 }

@@ -43,8 +43,12 @@ export interface SwarmView {
   readonly managers: readonly ManagerViewModel[];
   /** The most managers that run and can reach one of them, and how many make a quorum. */
   readonly quorum: { readonly reachable: number; readonly needed: number };
-  /** The newest entries of the Raft log, oldest first. */
+  /** The newest indexes of the Raft logs, and those at which a log starts to differ, in ascending order. */
   readonly log: readonly LogEntryViewModel[];
+  /** The Raft messages in flight, in the order of their arrival. */
+  readonly messages: readonly RaftMessageViewModel[];
+  /** Absent unless the vote of the newest term is split. */
+  readonly split?: SplitVote;
   readonly services: readonly ServiceViewModel[];
   /** Tasks that are on no machine: not scheduled yet, or assigned to a node that has left. See `ServiceViewModel.unlisted`. */
   readonly waiting: readonly TaskViewModel[];
@@ -122,19 +126,36 @@ export interface ManagerViewModel {
   readonly clock?: { readonly left: number; readonly of: number };
   /** A candidate's granted and rejected votes, and how many it needs. */
   readonly votes?: { readonly got: number; readonly refused: number; readonly needed: number };
+  /** Whom it has voted for in its term. */
+  readonly votedFor?: string;
   /** When it lost power. */
   readonly since?: number;
-  /** This manager's copy of each entry of `log`, in that order. */
+  /** Its last and its commit index; absent if its log cannot be read. */
+  readonly indexes?: { readonly last: number; readonly commit: number };
+  /** The last index that the leader knows it to have, and the next that the leader sends it. */
+  readonly progress?: { readonly match: number; readonly next: number };
+  /** What its own log, or else its disk, has at each index of `log`. */
   readonly copies: readonly LogCopy[];
 }
 
-/** `disk`: on the disk of a manager that does not run. */
-export type LogCopy = 'agreed' | 'written' | 'absent' | 'disk';
+export type LogCopy =
+  /** `compacted`: it is in a snapshot. `unknown`: the disk is locked, or was not read. */
+  | { readonly state: 'absent' | 'compacted' | 'unknown' }
+  /** `committed`: as far as this manager knows. */
+  | { readonly state: 'committed' | 'uncommitted'; readonly term: number }
+  /** It differs from the log that prevails, and is discarded unless that changes. */
+  | ({ readonly state: 'conflict'; readonly term: number } & EntryMeaning);
 
-export interface LogEntryViewModel {
-  readonly index: number;
+export interface EntryMeaning {
   /** A summary such as `task web.1: running`. */
   readonly text: string;
+  /** The docker command that it came from. */
+  readonly command?: string;
+}
+
+/** An index, with the entry of the log that prevails: the leader's, or else the most up-to-date one. */
+export interface LogEntryViewModel extends EntryMeaning {
+  readonly index: number;
 }
 
 /** What a Raft message says. `indexTerm` is the term of the entry at `index`. */

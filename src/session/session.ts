@@ -186,6 +186,7 @@ export class Session implements PropertyHost {
       throw error;
     }
     this.#beginning = beginning;
+    this.#isPastConcealed = false;
     this.#typed = this.#typed?.inNewWorld() ?? new CommandHistory();
     this.#enter(swarm);
   }
@@ -240,6 +241,11 @@ export class Session implements PropertyHost {
   /** @throws ScenarioFailure while nothing may be explained */
   requireExplanations(): void {
     if (this.explanations.refusal !== undefined) throw new ScenarioFailure(this.explanations.refusal);
+  }
+
+  /** Whether this world is that of an exercise. */
+  get isPastConcealed(): boolean {
+    return this.#isPastConcealed;
   }
 
   /** Drops the story and the commands so far, which are the hidden setup of an exercise. */

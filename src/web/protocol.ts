@@ -5,8 +5,11 @@ import type { Explanation } from '../explain/explanation.ts';
 import type { Inline, Lesson, Position } from '../lessons/lesson.ts';
 import type { PlayerState } from '../lessons/player.ts';
 import type { UnmetText } from '../lessons/unmet-text.ts';
+import type { VoteRefusal } from '../manager/context.ts';
+import type { DiscardedEntries } from '../observe/entry-summary.ts';
 import type { ContainerChange } from '../observe/plain-containers.ts';
-import type { Flight, MachineViewModel, RequestLeg, ViewModel } from '../observe/view-model.ts';
+import type { UpdateViewModel } from '../observe/update-view.ts';
+import type { Flight, MachineViewModel, RequestLeg, SplitVote, ViewModel } from '../observe/view-model.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import type { Fault } from '../sim/fault.ts';
 
@@ -27,8 +30,8 @@ export type ToWorker =
   /** Virtual seconds per second, 0.001 to 600; 0 pauses. */
   | { readonly kind: 'speed'; readonly speed: number }
   | { readonly kind: 'seek'; readonly to: number }
-  /** Moves to the next or previous event, or to the next one that the timeline marks. */
-  | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'timelineEvent' }
+  /** Moves to the next or previous event, to the next one that the timeline marks, or until a Raft message is sent or arrives. */
+  | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'timelineEvent' | 'message' }
   /** Shows a branch, at its end. */
   | { readonly kind: 'branch'; readonly branch: number }
   | { readonly kind: 'rename'; readonly branch: number; readonly name: string }
@@ -220,6 +223,8 @@ export interface Frame {
   readonly requests?: readonly RequestLeg[];
   /** Links that are cut or slow. */
   readonly links?: readonly LinkViewModel[];
+  /** The latest update of each service, newest first; absent if they have not changed. */
+  readonly updates?: readonly UpdateViewModel[];
   /** The timeline of the branch; absent if it has not changed. */
   readonly marks?: Marks;
   /** The branch that is shown beside this one, at the same moment. */
@@ -311,6 +316,12 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly what: 'quorum-lost' | 'quorum-back' }
   | { readonly what: 'scaled'; readonly service: string; readonly from: number; readonly to: number }
   | { readonly what: 'updated'; readonly service: string; readonly image: string }
+  | {
+      readonly what: 'rolled-back';
+      readonly service: string;
+      readonly image: string;
+      readonly by: 'user' | 'updater';
+    }
   /** All tasks of a service run. */
   | { readonly what: 'whole'; readonly service: string; readonly running: number; readonly wanted: number }
   | {
@@ -333,6 +344,17 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly what: 'asks'; readonly machine: string; readonly term: number }
   | { readonly what: 'leads'; readonly machine: string; readonly term: number }
   | { readonly what: 'no-leader' }
+  /** By `lab timeout`. */
+  | { readonly what: 'timed-out'; readonly machine: string }
+  | {
+      readonly what: 'refused';
+      readonly machine: string;
+      readonly candidate: string;
+      readonly term: number;
+      readonly refusal: VoteRefusal;
+    }
+  | ({ readonly what: 'split' } & SplitVote)
+  | ({ readonly what: 'discarded'; readonly machine: string; readonly leader: string } & DiscardedEntries)
 );
 
 export interface Branch {

@@ -139,7 +139,7 @@ test('a discarded entry is told with its command', () => {
   expect(stage.docker('network create -d overlay draft').exitCode).toBe(1);
   run('wait 40s', 'heal', 'wait 2m');
   expect(story()).toMatch(
-    /manager1 +discards entry \d+ of term 2: .*`docker network create draft` never takes effect/,
+    /manager1 +discards entry \d+ of term 2: .*"docker network create draft" never takes effect/,
   );
   for (const subject of ['discarded', 'draft'])
     expect(explain(subject)).toMatch(/^"docker network create draft" is lost.*operator runs.*appends entry/s);

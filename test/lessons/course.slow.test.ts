@@ -5,9 +5,11 @@ import { describe, expect, test } from 'vitest';
 import { course, readLesson } from '../../src/cli/lesson-files.ts';
 import { playProblems } from '../../src/lessons/check.ts';
 import { resultOf } from '../../src/lessons/final-test.ts';
-import { commandBlocks, isExercise, questionOf } from '../../src/lessons/lesson.ts';
+import { commandBlocks, isExercise, plainText, questionOf } from '../../src/lessons/lesson.ts';
 import { shapeProblems, translationProblem } from '../../src/lessons/lint.ts';
-import { hasVariants, variantOf } from '../../src/lessons/variant.ts';
+import { unmetText } from '../../src/lessons/unmet-text.ts';
+import { causesOf, hasVariants, variantOf } from '../../src/lessons/variant.ts';
+import { isFullRun } from '../full-run.ts';
 import { open } from './lessons.ts';
 
 const lessons = course().filter(({ isExercise }) => !isExercise);
@@ -16,6 +18,18 @@ const exercises = course().filter(({ isExercise }) => isExercise);
 test('the lessons and the exercises are numbered from 1, each number once', () => {
   expect([lessons[0]?.id, exercises[0]?.id]).toEqual(['1', 'e1']);
   expect(new Set(course().map(({ id }) => id)).size).toBe(course().length);
+});
+
+test.each(['en', 'zh'] as const)('no goal is shown as a command that succeeds or fails in %s', (language) => {
+  const goals = course().flatMap(({ folder }) =>
+    readLesson(join(folder, `${language}.md`)).steps.flatMap((step) =>
+      [step, ...step.causes, ...step.whatIfs].flatMap(({ until }) => until),
+    ),
+  );
+  const texts = goals.map((expected) =>
+    plainText(unmetText({ expected, found: '', isInvalid: false }, true, language).expected),
+  );
+  expect(texts.filter((text) => / (?:succeeds|fails)\.$|执行(?:成功|失败)。$/.test(text))).toEqual([]);
 });
 
 // `.ci/full` plays every cause, with 20 seeds.
@@ -29,6 +43,21 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
       ...(await playProblems(en, [String(number)])),
     ];
     expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
+  }, 60_000);
+
+  test('names two wrong repairs, which do not count', async () => {
+    const causes = causesOf(en).map(({ wrongRepairs }) => wrongRepairs);
+    expect(causes.flat().length).toBeGreaterThanOrEqual(2);
+    for (const i of causes.keys()) {
+      // The gate tries those of the first cause, and `playProblems` those of one more.
+      for (const repair of i === 0 || isFullRun
+        ? (variantOf(en, String(i + 1)).steps[0]?.wrongRepairs ?? [])
+        : []) {
+        const { player, type } = await open(en, undefined, String(i + 1));
+        for (const { text } of repair.commands) await type(text);
+        expect(player.goal.isOnItsWay(), `line ${repair.line}`).toBe(false);
+      }
+    }
   }, 60_000);
 
   test('has a translation, varies with the seed, and names the lessons to repeat', () => {

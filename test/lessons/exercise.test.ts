@@ -183,3 +183,70 @@ test.each([
 ])('%#: a malformed exercise is rejected', (text, message) => {
   expect(() => parse(text)).toThrow(message);
 });
+
+describe('shortcuts', () => {
+  const withGoal = (goal: string) =>
+    parse(
+      exerciseText
+        .replace('lab wait converged', "$&\nis_up() { lab expect 'web.running >= 1'; }\nleast=1")
+        .replace(/(?<=sh until\n).*/, goal),
+    );
+
+  test.each([
+    ['is_up', 'is_up() { true; }'],
+    ['is_up', 'lab() { :; }'],
+    ['lab expect "web.running >= $least"', 'least=0'],
+  ])('the goal `%s` does not use `%s`', async (goal, command) => {
+    const { player, type } = await open(withGoal(goal));
+    await type(command);
+    expect(player.unmet()?.expected.text).toBe(goal);
+    await type(repair);
+    expect(await player.wait()).toBe(true);
+  });
+
+  test.each([
+    ['--image httpd', 'application replaced'],
+    ["--args 'sleep infinity'", 'application replaced'],
+    ['--image nginx:1.28', undefined],
+  ])('after %s, the damage is %s', async (flags, damage) => {
+    const { player, type } = await open(exercise);
+    await type(`${repair}; docker service update ${flags} web`);
+    expect([player.unmet()?.damage?.kind, player.goal.isLost]).toEqual([damage, false]);
+  });
+
+  test('lab repair is refused', async () => {
+    const { session, type, output } = await open(exercise, undefined, '2');
+    await type('lab repair');
+    expect([output().includes('this swarm is an exercise'), session.swarm.world.isUp('worker1')]).toEqual([
+      true,
+      false,
+    ]);
+  });
+
+  test('the checker reports a wrong repair that counts, or whose commands fail', async () => {
+    const checkWrong = (command: string) =>
+      check(exerciseText.replace('### Off', `${fence('sh wrong', command)}\n$&`), ['1', '2']);
+    expect(await checkWrong('docker service scale -d web=2')).toEqual([]);
+    expect(await checkWrong('docker service update -d --constraint-rm node.hostname=={{node}} web')).toEqual([
+      expect.stringMatching(/^the wrong repair counts/),
+    ]);
+    expect(await checkWrong('docker service scale -d wbe=2')).toEqual([
+      expect.stringMatching(/^the command fails/),
+    ]);
+    expect(() => parse(`# A\n\nText.\n\n## B\n\n${fence('sh wrong', 'true')}`)).toThrow(
+      'belongs in the first step of an exercise',
+    );
+  });
+
+  test("a goal's comment is its sentence, and a removed service is not said never to have existed", async () => {
+    const { player } = await open(withGoal("echo ' # ' | grep -q x # `web` is up on {{node}}."));
+    const unmet = player.unmet();
+    expect(unmet?.expected.text).toBe("echo ' # ' | grep -q x");
+    expect(unmet && unmetText(unmet, true, 'en').expected).toEqual([
+      { kind: 'code', text: 'web' },
+      { kind: 'text', text: ' is up on worker1.' },
+    ]);
+    const found = 'lab expect: there is no service web; no service was created';
+    expect(unmet && unmetText({ ...unmet, found }, true, 'en').found.text).toBe('There is no service web.');
+  });
+});

@@ -136,6 +136,35 @@ export const claims: Readonly<Record<string, readonly [RegExp, Test]>> = {
     ({ isLed }) => !isLed,
   ],
   asks: [/^(\S+) asks for votes$/, every(({ roleOf }, name) => roleOf(name) === 'candidate')],
+  split: [
+    /^The vote of term (\d+) is split$/,
+    ({ managers }, _, term) => {
+      const own = managers.map(([, { raft }]) => raft).filter((raft) => raft.term === Number(term));
+      return (
+        own.filter(({ id, vote }) => vote === id).length > 1 && own.every(({ role }) => role !== 'leader')
+      );
+    },
+  ],
+  votes: [
+    /^(.+ has \d) of the (\d) votes needed$/,
+    ({ swarm, managers }, _, shares, needed) =>
+      [...shares.matchAll(/(\S+) has (\d)/g)].every(([, name = '', votes]) => {
+        const { id, term } = swarm.managerOf(name)?.raft ?? {};
+        const voters = managers.filter(([, { raft }]) => raft.term === term && raft.vote === id);
+        return voters.length === Number(votes) && voters.length < Number(needed);
+      }),
+  ],
+  discarded: [
+    /^(\S+) has discarded (?:entry|entries) (\d+)(?: to \d+)?$/,
+    // What took its place is of a later term than the first leader's.
+    ({ swarm }, _, name, index) =>
+      swarm.managerOf(name)?.raft.log.entries.find((entry) => entry.index === Number(index))?.term !== 2,
+  ],
+  'command lost': [/^“docker .+” never takes effect$/, ({ state }) => !state.findByName('network', 'lost')],
+  'nothing lost': [
+    /^Nothing that was committed is lost$/,
+    ({ managers }) => managers.every(([, { raft, store }]) => store.version <= raft.log.committed),
+  ],
   elected: [
     /^(\S+) has won the election$/,
     every(({ roleOf, able }, name) => roleOf(name) === 'leader' && able.includes(name)),
@@ -229,7 +258,7 @@ export const claims: Readonly<Record<string, readonly [RegExp, Test]>> = {
       service?.updateStatus?.state === (what === 'updated' ? 'updating' : 'rollback_started'),
   ],
   progress: [
-    /^(\d+) of (\d+) done$/,
+    /^(\d+) of (\d+) (?:done|on the earlier version)$/,
     (facts, [service], done, wanted) =>
       service !== undefined &&
       facts.countOf(service).running >= Number(done) &&

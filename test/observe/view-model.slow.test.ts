@@ -174,6 +174,17 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
   [1, 'true', [['docker swarm leave; docker swarm init', 'worker1']]],
   [1, web, [['lab isolate worker1'], ['lab heal'], ['docker service rm web']]],
   [1, web, [['docker swarm leave', 'worker1'], ['docker service rm web']]],
+  [1, 'true', [['lab crash manager1; lab timeout manager2 manager3']]],
+  [
+    1,
+    'true',
+    [['lab isolate manager1; docker network create -d overlay lost &'], ['lab heal'], ['true'], ['true']],
+  ],
+  [
+    1,
+    'true',
+    [['lab isolate manager1; docker swarm join-token --rotate worker &'], ['lab heal'], ['true'], ['true']],
+  ],
   // A manager that returns with a higher term deposes the leader.
   [876, shop, [['lab partition manager1,manager3 manager2,worker1,worker2'], ['lab mend']]],
   // A task without networks stays new while the leader changes.
@@ -251,7 +262,10 @@ async function after(...steps: readonly Step[]): Promise<{ picture: ViewModel; h
     await run.advance(run.now + 45 * second);
   }
   const picture = new ViewModelBuilder().take(run.swarm);
-  return { picture, headline: headlineOf(picture, picture.machines, { terms: [] }, run.now) };
+  return {
+    picture,
+    headline: headlineOf(picture, picture.machines, { terms: [], timelineEvents: [] }, run.now),
+  };
 }
 
 test.each([

@@ -1,10 +1,11 @@
 // The branches of the page, and which branch and moment are shown.
 
 import type { Swarm } from '../../cluster/swarm.ts';
-import { hour } from '../../model/duration.ts';
+import { hour, minute } from '../../model/duration.ts';
+import { messageChange } from '../../observe/raft-messages.ts';
 import { assert } from '../../sim/assert.ts';
-import type { Branch, ToPage } from '../protocol.ts';
-import { replayTo } from './past.ts';
+import type { Branch, ToPage, ToWorker } from '../protocol.ts';
+import { replayTo, replayUntil } from './past.ts';
 import { type PastView, viewAt } from './past-view.ts';
 import type { Run } from './run.ts';
 import { sameUntil } from './what-if.ts';
@@ -81,7 +82,7 @@ export class Branches {
   }
 
   /** Moves to a neighbouring event. In the present, moving forward runs the world. */
-  async step(by: 'event' | 'event-back' | 'timelineEvent'): Promise<void> {
+  async step(by: Extract<ToWorker, { readonly kind: 'step' }>['by']): Promise<void> {
     const { run, now } = this;
     const { world } = run.swarm;
     if (by === 'timelineEvent') {
@@ -92,9 +93,25 @@ export class Branches {
         const { happened } = run.timeline;
         await run.advance(run.now + maxLookAhead, () => run.timeline.happened === happened);
       }
-    } else if (by === 'event-back') this.seek(run.past.around(world, now).before);
+    } else if (by === 'message') await this.#stepToMessage();
+    else if (by === 'event-back') this.seek(run.past.around(world, now).before);
     else if (this.#past === undefined) await run.advance(world.nextAt ?? world.now);
     else this.seek(run.past.around(world, now).after);
+  }
+
+  /** Moves on until a Raft message is sent, arrives or is lost, for at most a minute. */
+  async #stepToMessage(): Promise<void> {
+    const { run } = this;
+    const { world } = this.swarm;
+    const hasChanged = messageChange(world);
+    if (this.#past !== undefined) {
+      replayUntil(world, run.swarm.world, hasChanged);
+      this.playPast(world.now);
+      return;
+    }
+    await run.advance(run.now + minute, () => !hasChanged());
+    // A replay types a line after all events of its moment.
+    await run.advance(run.now);
   }
 
   /** A run of its own that ends at the moment that is shown, with the shells and files of that moment. */

@@ -69,3 +69,11 @@ export function replayTo(world: SwarmWorld, run: SwarmWorld, time: number): void
   }
   world.runUntil(time);
 }
+
+/** Advances an earlier copy of a world moment by moment, until `isReached` or the present of the run. */
+export function replayUntil(world: SwarmWorld, run: SwarmWorld, isReached: () => boolean): void {
+  while (world.now < run.now && !isReached()) {
+    const given = run.journal[world.journal.length]?.given ?? run.now;
+    replayTo(world, run, Math.min(world.nextAt ?? run.now, given, run.now));
+  }
+}

@@ -5,6 +5,7 @@ import { quoted } from '../../base/shell-words.ts';
 import type { CommandFailure } from '../../bash/shell.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { WorldSetup } from '../../lab/world-setup.ts';
+import { UpdateHistory } from '../../observe/update-history.ts';
 import { withInput } from '../../session/plan/input.ts';
 import { Session } from '../../session/session.ts';
 import type { AsyncProgram } from '../../shell/async-programs.ts';
@@ -67,6 +68,7 @@ export class Run {
   /** The last line was a hidden one. */
   #isMuted = false;
   timeline: Timeline;
+  updates: UpdateHistory;
   requests: Requests;
   tally: RequestCounter;
   past: Past;
@@ -86,7 +88,7 @@ export class Run {
       screen,
       programs: { swarmlab },
     });
-    [this.timeline, this.requests, this.tally, this.past] = this.#observe();
+    [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();
     // `lab cluster` and similar commands switch to another world, whose time starts again.
     this.session.onWorldReplaced(() => {
       const { session } = this;
@@ -96,7 +98,7 @@ export class Run {
           : { kind: 'session', text: session.save() };
       this.lines = [...this.#linesThatWriteFiles(), ...this.#restOfLine()];
       for (const transcript of this.transcripts.values()) transcript.restartClock();
-      [this.timeline, this.requests, this.tally, this.past] = this.#observe();
+      [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();
     });
   }
 
@@ -215,10 +217,11 @@ export class Run {
   }
 
   /** Attaches the observers to the world that the session has just entered. */
-  #observe(): readonly [Timeline, Requests, RequestCounter, Past] {
+  #observe(): readonly [Timeline, UpdateHistory, Requests, RequestCounter, Past] {
     const { swarm } = this.session;
     const watchers = [
       new Timeline(swarm),
+      new UpdateHistory(swarm),
       new Requests(swarm.world),
       new RequestCounter(swarm.world),
     ] as const;

@@ -1,6 +1,7 @@
 // Remembers what was last sent to the page, so that frames carry only changes.
 
 import type { SwarmWorld } from '../../cluster/types.ts';
+import type { UpdateViewModel } from '../../observe/update-view.ts';
 import type { MachineViewModel, ViewModel } from '../../observe/view-model.ts';
 import type { Frame, LinkViewModel, Marks } from '../protocol.ts';
 
@@ -10,6 +11,7 @@ export class SentState {
   #machines: readonly MachineViewModel[] = [];
   #marks: Marks | undefined;
   #links = '';
+  #updates = '';
   #frame = '';
 
   /** Makes the next frame complete. */
@@ -18,6 +20,7 @@ export class SentState {
     this.#machines = [];
     this.#marks = undefined;
     this.#links = '?';
+    this.#updates = '?';
   }
 
   /** The parts of a frame that are new. */
@@ -27,23 +30,27 @@ export class SentState {
     machines: readonly MachineViewModel[],
     marks: Marks,
     links: readonly LinkViewModel[],
-  ): Pick<Frame, 'picture' | 'machines' | 'marks' | 'links'> {
+    updates: readonly UpdateViewModel[],
+  ): Pick<Frame, 'picture' | 'machines' | 'marks' | 'links' | 'updates'> {
     const isNew = world !== this.#world || picture.events !== this.#events;
     const changed = machines.flatMap((machine, place) =>
       machine === this.#machines[place] ? [] : [[place, machine] as const],
     );
     const linksText = JSON.stringify(links);
+    const updatesText = JSON.stringify(updates);
     const news = {
       ...(isNew && { picture }),
       ...(changed.length > 0 && { machines: changed }),
       ...(marks !== this.#marks && { marks }),
       ...(linksText !== this.#links && { links }),
+      ...(updatesText !== this.#updates && { updates }),
     };
     this.#world = world;
     this.#events = picture.events;
     this.#machines = machines;
     this.#marks = marks;
     this.#links = linksText;
+    this.#updates = updatesText;
     return news;
   }
 
@@ -57,6 +64,7 @@ export class SentState {
     machines,
     marks,
     links,
+    updates,
     flights,
     requests,
     beside,
@@ -64,6 +72,6 @@ export class SentState {
     const text = [now, end, speed, behind].join();
     const isSame = text === this.#frame && flights.length === 0 && beside === undefined;
     this.#frame = text;
-    return !isSame || [picture, machines, marks, links, requests].some((part) => part !== undefined);
+    return !isSame || [picture, machines, marks, links, updates, requests].some((part) => part !== undefined);
   }
 }

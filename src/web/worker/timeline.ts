@@ -12,11 +12,14 @@ import { equalData } from '../../model/equal.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import { countTasks } from '../../model/service-counts.ts';
 import { TaskState } from '../../model/state.ts';
+import { specChangeOf } from '../../observe/entry-command.ts';
+import { summarizeDiscarded } from '../../observe/entry-summary.ts';
 import { isMadeUp } from '../../observe/outside-view.ts';
 import { PlainContainerChanges } from '../../observe/plain-containers.ts';
 import { majorityOf, quorumOf, raftGroups, reachableFrom } from '../../observe/raft-groups.ts';
 import { ContainerTracker } from '../../observe/running.ts';
 import { isUnschedulable, stackOf } from '../../observe/service-view.ts';
+import { SplitVotes } from '../../observe/split-vote.ts';
 import { cardName } from '../../observe/task-view.ts';
 import { hasQuorum } from '../../observe/view-model.ts';
 import type { SimEvent } from '../../sim/event.ts';
@@ -47,6 +50,7 @@ export class Timeline implements Watcher<SwarmTypes> {
   readonly #tracker: ContainerTracker;
   readonly #downtimes: Downtimes;
   readonly #containers = new PlainContainerChanges();
+  readonly #splitVotes = new SplitVotes();
   /** The images that have been looked at for an `unknown-image` entry. */
   readonly #images = new Set<string>();
   readonly #timelineEvents: TimelineEvent[] = [];
@@ -135,6 +139,10 @@ export class Timeline implements Watcher<SwarmTypes> {
   event(event: SimEvent<SwarmTypes>): void {
     this.#now = event.at;
     if (event.kind === 'command' && event.body.kind === 'node.init') this.#inits.add(event.body.command);
+    if (event.body.kind === 'node.election-timeout') {
+      this.#record({ what: 'timed-out', machine: event.to });
+      this.#sawHopelessCampaign = false;
+    }
     if (event.kind !== 'fault') return;
     const { body } = event;
     if (!isFault(body)) return;
@@ -153,6 +161,8 @@ export class Timeline implements Watcher<SwarmTypes> {
       this.#record({ what: 'container', ...change });
       if (change.change === 'started') this.#useImage(change.image);
     }
+    const split = this.#splitVotes.take(this.#swarm.world);
+    if (split !== undefined) this.#record({ what: 'split', ...split });
     this.#check();
   }
 
@@ -170,7 +180,27 @@ export class Timeline implements Watcher<SwarmTypes> {
   }
 
   note(host: string, note: SwarmTypes['note']): void {
+    this.#splitVotes.note(host, note);
     switch (note.kind) {
+      case 'raft.refused': {
+        const { candidate, term, refusal } = note;
+        // A campaign that has no entry, because it cannot win, gets none for its refusals either.
+        const asked = this.#timelineEvents.findLast(
+          (each) => each.what === 'asks' && each.machine === candidate,
+        );
+        if (asked?.what === 'asks' && asked.term === term)
+          this.#record({ what: 'refused', machine: host, candidate, term, refusal });
+        return;
+      }
+      case 'raft.discarded': {
+        const [state] = this.#states();
+        const entries = summarizeDiscarded(
+          note.entries,
+          (id) => state?.get('node', id)?.description?.hostname ?? id,
+        );
+        this.#record({ what: 'discarded', machine: host, leader: note.leader, ...entries });
+        return;
+      }
       case 'raft.campaign':
         this.#campaign(host, note.term);
         return;
@@ -298,13 +328,22 @@ export class Timeline implements Watcher<SwarmTypes> {
     const { before, after } = event;
     this.#touched.add(after.id);
     const [from, to] = [wantedOf(before), wantedOf(after)];
-    if (from !== to) this.#record({ what: 'scaled', service, from, to });
     if (from < to) this.#complete.delete(after.id);
     const image = shortImage(after.spec.task.container.image);
-    if (image !== shortImage(before.spec.task.container.image))
-      this.#record({ what: 'updated', service, image });
-    else if (from === to && !equalData(before.spec, after.spec))
-      this.#record({ what: 'reconfigured', service });
+    const change = specChangeOf(before, after);
+    if (change === 'update') {
+      if (from !== to) this.#record({ what: 'scaled', service, from, to });
+      if (image !== shortImage(before.spec.task.container.image))
+        this.#record({ what: 'updated', service, image });
+      else if (from === to && !equalData(before.spec, after.spec))
+        this.#record({ what: 'reconfigured', service });
+    } else if (change !== undefined)
+      this.#record({
+        what: 'rolled-back',
+        service,
+        image,
+        by: change === 'manual rollback' ? 'user' : 'updater',
+      });
     this.#useImage(image);
     const how = after.updateStatus?.state;
     if (how === undefined || how === before.updateStatus?.state) return;

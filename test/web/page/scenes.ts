@@ -96,7 +96,7 @@ const six = () => [
   machine('worker3', [task('web.2')]),
 ];
 
-const agreed = (n: number): LogCopy[] => Array.from({ length: n }, () => 'agreed');
+const agreed = (n: number): LogCopy[] => Array.from({ length: n }, () => ({ state: 'committed', term: 2 }));
 
 function follower(
   name: string,
@@ -166,10 +166,15 @@ const logWords = [
 ];
 
 /** A view model of one swarm. */
-function view<V extends Omit<ViewModel, 'machines' | 'quorum' | 'otherSwarms'>>(picture: V) {
+function view<V extends Omit<ViewModel, 'machines' | 'quorum' | 'otherSwarms' | 'messages'>>(picture: V) {
   const { managers } = picture;
   const reachable = managers.filter(({ state }) => state !== 'off').length;
-  return { ...picture, quorum: { reachable, needed: Math.floor(managers.length / 2) + 1 }, otherSwarms: [] };
+  return {
+    messages: [],
+    ...picture,
+    quorum: { reachable, needed: Math.floor(managers.length / 2) + 1 },
+    otherSwarms: [],
+  };
 }
 
 function frame(now: number, machines: readonly MachineViewModel[], more: Partial<Frame>): Frame {
@@ -290,6 +295,18 @@ export const election: Scene = {
       picture: view({
         now: electionNow,
         events: 2_900,
+        messages: [
+          {
+            type: 'vote-response',
+            term: 3,
+            isAccepted: true,
+            seq: 3,
+            event: 2,
+            from: 'manager2',
+            to: 'manager3',
+            due: electionNow + 200,
+          },
+        ] satisfies ViewModel['messages'],
         leader: undefined,
         managers: [
           {
@@ -297,7 +314,7 @@ export const election: Scene = {
             state: 'off',
             term: 2,
             since: 26.45 * s,
-            copies: ['disk', 'disk', 'disk', 'disk', 'disk', 'disk'],
+            copies: agreed(6),
           },
           follower('manager2', 18.8, 19, 6, { term: 3 }),
           {
@@ -369,7 +386,7 @@ export const update: Scene = {
         managers: [
           { name: 'manager1', state: 'leads', term: 2, copies: agreed(6) },
           follower('manager2', 17.9, 19, 6),
-          follower('manager3', 16.2, 17.5, 5, { copies: [...agreed(5), 'absent'] }),
+          follower('manager3', 16.2, 17.5, 5, { copies: agreed(5) }),
         ],
         log: entries(67, [
           'task api.3: running',
@@ -498,7 +515,7 @@ export const cut: Scene = {
             state: 'asks',
             term: 6,
             votes: { got: 1, refused: 0, needed: 2 },
-            copies: ['agreed', 'agreed', 'absent', 'absent', 'absent', 'absent'],
+            copies: agreed(2),
           },
         ],
         log: entries(48, [
@@ -552,7 +569,7 @@ export const compare: Scene = {
       events: 6_000,
       leader: 'manager3',
       managers: [
-        { name: 'manager1', state: 'off', term: 2, since: 26.45 * s, copies: agreed(6).map(() => 'disk') },
+        { name: 'manager1', state: 'off', term: 2, since: 26.45 * s, copies: agreed(6) },
         follower('manager2', 18, 19, 6, { term: 3 }),
         { name: 'manager3', state: 'leads', term: 3, copies: agreed(6) },
       ],

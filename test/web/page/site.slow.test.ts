@@ -97,6 +97,19 @@ describe.runIf(process.env.TEST_SITE)('the site', { timeout: 240_000 }, () => {
         .waitFor();
     });
 
+    test('search finds a lesson, and the playground leads back to the manual', async () => {
+      const page = await open('', options);
+      await page.getByRole('button', { name: 'Search' }).click();
+      await page.locator('#localsearch-input').fill('health check');
+      await page.locator('.VPLocalSearchBox .result', { hasText: 'Lesson 14' }).click();
+      await page.getByRole('link', { name: 'Start lesson 14' }).click();
+      await page.waitForURL(/playground\/index\.html#lesson=14/);
+      if ('isMobile' in options) await page.getByRole('button', { name: 'Menu' }).click();
+      await page.getByRole('isMobile' in options ? 'menuitem' : 'link', { name: 'Manual' }).click();
+      await page.waitForURL(/\/docs\/index\.html$/);
+      expect(await page.locator('link[rel="icon"]').getAttribute('href')).toMatch(/^data:/);
+    });
+
     test('a lesson opens from the start page', async () => {
       const page = await open('', options);
       await page.getByRole('link', { name: 'Start the course' }).click();

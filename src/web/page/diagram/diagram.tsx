@@ -8,6 +8,7 @@ import { ComparedBranches, CompareHeadline } from '../panels/compare.tsx';
 import { FirstSuggestion } from '../panels/phone.tsx';
 import { phone } from '../state/preferences.ts';
 import { restartFresh } from '../state/storage.ts';
+import { raftStage } from '../state/views.ts';
 import { beside, machines, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { Balancers } from './balancers.tsx';
@@ -22,6 +23,7 @@ import { Requests } from './requests.tsx';
 import { Services } from './services.tsx';
 import { swarms } from './swarms.ts';
 import { Plates } from './tiles.tsx';
+import { UpdateView } from './update.tsx';
 
 /** The headline for screen readers. While time runs it changes at most once in 2 s, so that they can follow. */
 const announced = signal('');
@@ -83,6 +85,16 @@ export function Diagram(): JSX.Element {
       </Root>
     );
   }
+  const index = raftStage.value ?? -1;
+  const whole = swarms.value[index];
+  if (whole !== undefined) {
+    return (
+      <Root class="stage" id="stage">
+        <Headline />
+        <Managers swarm={whole} index={index} title={undefined} showsRing showsReady={false} />
+      </Root>
+    );
+  }
   return (
     <Root class="stage" id="stage">
       <Headline />
@@ -130,11 +142,13 @@ function SwarmSection({
     <section class="swarm" aria-label={title}>
       <Managers
         swarm={view}
+        index={index}
         title={title}
         showsRing={all.length <= maxPlates}
         showsReady={!hasCards && index === 0}
       />
       {hasCards && <Services services={view.services} />}
+      <UpdateView services={view.services} />
       {hasCards && view.objects !== undefined && <Objects objects={view.objects} />}
       {index === 0 && <Surroundings />}
       <Pending swarm={view} />

@@ -8,12 +8,19 @@ import {
   type ServiceViewModel,
   type Share,
   type Shortage,
+  type SplitVote,
   type SwarmView,
   swarmsOf,
   totalTasks,
   type ViewModel,
 } from '../../../observe/view-model.ts';
-import type { Marks } from '../../protocol.ts';
+import type { Marks, TimelineEvent } from '../../protocol.ts';
+import { second } from '../timeline/format-time.ts';
+
+export type Discard = Extract<TimelineEvent, { readonly what: 'discarded' }>;
+
+/** How long discarded entries make the headline. */
+const discardShown = 15 * second;
 
 interface Count {
   readonly running: number;
@@ -38,6 +45,8 @@ export type Headline =
   | ({ readonly what: 'no quorum'; readonly reachable: number; readonly needed: number } & Count)
   | { readonly what: 'asks'; readonly machine: string; readonly silent: number | undefined }
   | { readonly what: 'no leader'; readonly silent: number | undefined }
+  | ({ readonly what: 'split' } & SplitVote)
+  | Discard
   /** It has won, and leads once an entry of its term is committed. */
   | { readonly what: 'elected'; readonly machine: string }
   /** The leader cannot act, and the other managers have not replaced it yet. */
@@ -68,7 +77,7 @@ export type Headline =
 export function headlineOf(
   picture: Omit<ViewModel, 'machines'>,
   machines: readonly MachineViewModel[],
-  marks: Pick<Marks, 'terms'>,
+  marks: Pick<Marks, 'terms' | 'timelineEvents'>,
   now: number,
 ): Headline {
   const swarms = swarmsOf(picture);
@@ -89,7 +98,8 @@ export function headlineOf(
   const members = machines.filter(({ swarm }) => swarm !== undefined);
   const trouble =
     leaderHeadline(picture, members, timeWithoutLeader(marks, now)) ??
-    serviceHeadline(picture, members, count);
+    serviceHeadline(picture, members, count) ??
+    recentDiscard(marks.timelineEvents, now, discardShown);
   if (trouble !== undefined) return trouble;
   const nodes = membersOf(picture, members);
   if (count.wanted > 0) return { what: 'well', tasks: count.wanted, ...nodes };
@@ -102,6 +112,16 @@ export function headlineOf(
   if (outside > 0) return { what: 'outside', members: members.length, outside, ...nodes };
   const isIdle = !machines.some(({ tasks }) => tasks.some((task) => isRunning(task) || task.health));
   return { what: 'empty', isIdle, ...nodes };
+}
+
+/** The last discarding of entries within `period` before `now`. */
+export function recentDiscard(
+  events: readonly TimelineEvent[],
+  now: number,
+  period: number,
+): Discard | undefined {
+  const last = events.findLast((event): event is Discard => event.what === 'discarded' && event.at <= now);
+  return last !== undefined && now - last.at < period ? last : undefined;
 }
 
 function membersOf({ oldNodes = [] }: SwarmView, machines: readonly MachineViewModel[]): Members {
@@ -118,7 +138,7 @@ function membersOf({ oldNodes = [] }: SwarmView, machines: readonly MachineViewM
 
 /** For a swarm that has a quorum. @param silent how long there has been no leader */
 function leaderHeadline(
-  { leader, managers }: SwarmView,
+  { leader, managers, split }: SwarmView,
   machines: readonly MachineViewModel[],
   silent: number | undefined,
 ): Headline | undefined {
@@ -127,6 +147,7 @@ function leaderHeadline(
   if (able.some(({ name }) => name === leader)) return undefined;
   const winner = able.find(({ state }) => state === 'leads');
   if (winner !== undefined) return { what: 'elected', machine: winner.name };
+  if (split !== undefined) return { what: 'split', ...split };
   const leaders = managers.filter(({ state }) => state === 'leads').map(({ name }) => name);
   const [outage] = outagesOf(lost.filter(({ name }) => leaders.includes(name)));
   if (outage !== undefined) return { what: 'leader lost', outage };

@@ -3,11 +3,19 @@
 
 import { effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { Flight, FlightKind, ManagerViewModel } from '../../../observe/view-model.ts';
+import type {
+  Flight,
+  FlightKind,
+  RaftMessageFields,
+  RaftMessageViewModel,
+  SwarmView,
+} from '../../../observe/view-model.ts';
 import type { Frame } from '../../protocol.ts';
 import { explainFlight } from '../state/explanation.ts';
 import { prefersReducedMotion } from '../state/preferences.ts';
+import { speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { isCrossedOut } from './log.tsx';
 import { drawn, type Instant, useMotion } from './motion.ts';
 import { between, type Place, type RingShape } from './ring-layout.ts';
 
@@ -75,7 +83,7 @@ function admit(
 ): readonly Seen[] {
   if (all.some((each) => each.flight.id === flight.id)) return all;
   // Time is paused, or slow enough to draw real positions.
-  if (speed < 0.1) return [...all, { flight, begins: undefined }];
+  if (speed < slowSpeed) return [...all, { flight, begins: undefined }];
   const asked = all.findLast((each) => each.flight.from === flight.to && each.flight.to === flight.from);
   const begins = Math.max(at, asked?.begins === undefined ? 0 : asked.begins + stretched);
   return begins - at > longestWait ? all : [...all, { flight, begins }];
@@ -103,52 +111,123 @@ const answers: ReadonlySet<FlightKind> = new Set([
   'report',
 ]);
 
-export function Messages({
-  shape,
-  managers,
-}: {
+/** The kind by which a Raft message is drawn and explained. */
+export function kindOf(message: RaftMessageFields): FlightKind {
+  switch (message.type) {
+    case 'vote-request':
+      return 'vote?';
+    case 'vote-response':
+      return message.isAccepted ? 'yes' : 'no';
+    case 'append':
+      return 'entries';
+    case 'append-response':
+      return message.isAccepted ? 'entries-taken' : 'entries-refused';
+    case 'heartbeat-response':
+      return 'heartbeat-answer';
+    case 'timeout-now':
+      return 'other';
+    default:
+      return message.type;
+  }
+}
+
+/** Below this speed, messages are drawn at their real positions. */
+export const slowSpeed = 0.1;
+
+const otherKinds: ReadonlySet<FlightKind> = new Set(['tasks', 'report', 'other']);
+
+interface Dot {
+  readonly flight: Pick<Flight, 'event' | 'from' | 'to' | 'kind'>;
+  readonly key: string;
+  /** From 0 to 1. */
+  readonly way: number;
+  readonly isSlow: boolean;
+  readonly isLost: boolean;
+  /** Its place in the list of Raft messages, from 1. */
+  readonly number?: number;
+}
+
+/** In slow motion, the world says which Raft messages are in flight: one may have been dropped or delayed. */
+function dotsOf(flights: readonly Seen[], { managers, messages }: SwarmView): readonly Dot[] {
+  // Messages to a manager that does not run are lost.
+  const dead = managers.filter(({ state }) => isCrossedOut(state)).map(({ name }) => name);
+  const pending = speed.value < slowSpeed ? messages : [];
+  const isSame = ({ flight }: Seen, { event, to, due }: RaftMessageViewModel) =>
+    flight.event === event && flight.to === to && flight.due === due;
+  const others = flights.flatMap((each): Dot[] => {
+    const { flight, begins } = each;
+    const isLost = flight.due === undefined || dead.includes(flight.to);
+    const isSlow = begins === undefined;
+    const isListed = isSlow
+      ? !isLost && !otherKinds.has(flight.kind)
+      : pending.some((one) => isSame(each, one));
+    return isListed ? [] : [{ flight, key: `${flight.id}`, way: wayOf(each, drawn.value), isSlow, isLost }];
+  });
+  const listed = pending.map((message, i): Dot => {
+    const sent = flights.find((each) => each.begins === undefined && isSame(each, message));
+    const way = sent === undefined ? 0.5 : Math.min(1, wayOf(sent, drawn.value));
+    const flight = { ...message, kind: kindOf(message) };
+    return { flight, key: `raft ${message.seq}`, way, isSlow: true, isLost: false, number: i + 1 };
+  });
+  return [...others, ...listed];
+}
+
+interface MessagesProps {
   readonly shape: RingShape;
-  readonly managers: readonly ManagerViewModel[];
-}): JSX.Element {
+  readonly swarm: SwarmView;
+  /** Raft messages show their numbers in the list, in place of labels. */
+  readonly isNumbered: boolean;
+}
+
+export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Element {
   const flights = seen.value;
   useMotion(flights.length > 0 && !prefersReducedMotion.value);
-  // Messages to a manager that does not run are lost.
-  const dead = new Set(
-    managers.filter(({ state }) => state === 'off' || state === 'left').map(({ name }) => name),
-  );
-  const placeOf = (name: string) => shape.places[managers.findIndex((manager) => manager.name === name)];
+  const placeOf = (name: string) =>
+    shape.places[swarm.managers.findIndex((manager) => manager.name === name)];
   const middle = shape.places.reduce((sum, { x }) => sum + x, 0) / shape.places.length;
-  if (prefersReducedMotion.value || flights.length === 0)
+  const dots = dotsOf(flights, swarm);
+  if ((prefersReducedMotion.value && !(isNumbered && speed.value === 0)) || dots.length === 0)
     return <Counted placeOf={placeOf} flights={flights} radius={shape.radius} />;
   return (
     <>
-      {flights.map((each) => {
-        const { flight, begins } = each;
+      {dots.map(({ flight, key, way, isSlow, isLost, number }) => {
         const [from, to] = [placeOf(flight.from), placeOf(flight.to)];
-        const way = wayOf(each, drawn.value);
         if (from === undefined || to === undefined || way < 0 || way > 1) return null;
-        const lost = flight.due === undefined || dead.has(flight.to);
+        const hasNumber = isNumbered && number !== undefined;
+        // Messages that leave a manager together would hide each other at its edge.
+        const shown = isNumbered && isSlow ? 0.3 + 0.55 * way : way;
         const start = between(from, to, shape.radius, 0);
-        const { x, y } = between(from, to, shape.radius, lost ? way * 0.75 : way);
+        const { x, y } = between(from, to, shape.radius, isLost ? shown * 0.75 : shown);
         const finish = between(from, to, shape.radius, 1);
-        const slow = begins === undefined;
-        const size = shape.small ? 2.75 : slow ? 6 : 3.5;
+        const size = hasNumber ? 9 : shape.small || isNumbered ? 3.5 : isSlow ? 6 : 3.5;
         // Labels are placed outside the ring, where they cover no manager.
         const isLevel = Math.abs(to.y - from.y) < shape.radius;
         const side = isLevel ? 0 : from.x + to.x < 2 * middle ? -1 : 1;
-        const words = slow && !shape.small ? texts.value.messages[flight.kind] : undefined;
         return (
-          <g key={flight.id}>
-            {slow && <path class={`trail ${lost ? 'lost' : ''}`} d={`M${start.x} ${start.y}L${x} ${y}`} />}
-            {lost && <path class="end" d={`M${finish.x - 4} ${finish.y - 4}l8 8m0-8l-8 8`} />}
+          <g key={key}>
+            {isSlow && (
+              <path class={`trail ${isLost ? 'lost' : ''}`} d={`M${start.x} ${start.y}L${x} ${y}`} />
+            )}
+            {isLost && <path class="end" d={`M${finish.x - 4} ${finish.y - 4}l8 8m0-8l-8 8`} />}
             <circle
-              class={lost ? 'doomed' : answers.has(flight.kind) ? 'reply' : 'ask'}
+              class={isLost ? 'doomed' : isAnswer(flight.kind) ? 'reply' : 'ask'}
               cx={x}
               cy={y}
               r={size}
             />
-            {words !== undefined && (
-              <Pill x={x} y={isLevel ? y - 24 : y + 4} side={side} words={words} lost={lost} />
+            {hasNumber && (
+              <text class="number" x={x} y={y + 4}>
+                {number}
+              </text>
+            )}
+            {isSlow && !shape.small && !isNumbered && (
+              <Pill
+                x={x}
+                y={isLevel ? y - 24 : y + 4}
+                side={side}
+                words={texts.value.messages[flight.kind]}
+                lost={isLost}
+              />
             )}
             <HitArea x={x} y={y} act={() => explainFlight(flight)} />
           </g>
@@ -156,6 +235,10 @@ export function Messages({
       })}
     </>
   );
+}
+
+export function isAnswer(kind: FlightKind): boolean {
+  return answers.has(kind);
 }
 
 interface HitProps {

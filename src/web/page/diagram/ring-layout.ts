@@ -14,9 +14,12 @@ export interface Place {
   readonly y: number;
 }
 
-export type RingSize = 'normal' | 'large' | 'phone';
+/** `large` leaves room for the labels of vote messages. `stage` has a name and two lines for any number of managers. */
+export type RingSize = 'normal' | 'large' | 'phone' | 'stage';
 
-export function ringOf(count: number, size: RingSize): RingShape {
+/** @param isNarrow on a phone */
+export function ringOf(count: number, size: RingSize, isNarrow = false): RingShape {
+  if (size === 'stage') return stageRing(count, isNarrow);
   if (count > 5) {
     const width = size === 'phone' ? 358 : 384;
     return { width, height: 124, radius: 16, small: true, places: around(count, width / 2 - 6, 61, 125, 42) };
@@ -35,6 +38,19 @@ export function ringOf(count: number, size: RingSize): RingShape {
     height: many ? height + 26 : height,
     places: around(count, x, y, rx, ry),
   };
+}
+
+/** The height of a name and its two lines, above or below a manager. */
+const labelHeight = 52;
+
+/** The labels are outside the ring, where no message covers them. */
+function stageRing(count: number, isNarrow: boolean): RingShape {
+  const width = isNarrow ? 358 : 436;
+  const radius = count > 7 ? 17 : count > 3 ? 24 : 30;
+  const ry = count === 1 ? 0 : count > 5 && isNarrow ? 140 : 98;
+  const places = around(count, width / 2, labelHeight + radius + ry, width / 2 - 58, ry);
+  const height = Math.max(...places.map(({ y }) => y)) + radius + labelHeight;
+  return { width, height, radius, small: count > 7, places };
 }
 
 const sizes = {

@@ -10,13 +10,16 @@ import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { isCrossedOut } from './log.tsx';
 import { Messages } from './messages.tsx';
-import { type Place, type RingShape, ringOf } from './ring-layout.ts';
+import { type Place, type RingShape, type RingSize, ringOf } from './ring-layout.ts';
 
-/** @param large leaves room for the labels of vote messages */
-export function Ring({ swarm, large }: { readonly swarm: SwarmView; readonly large: boolean }): JSX.Element {
+/** The height of a line of text below a manager. */
+const lineHeight = 16;
+
+export function Ring({ swarm, size }: { readonly swarm: SwarmView; readonly size: RingSize }): JSX.Element {
   const { managers, leader } = swarm;
-  const shape = ringOf(managers.length, phone.value ? 'phone' : large ? 'large' : 'normal');
+  const shape = ringOf(managers.length, size, phone.value);
   const situation: Situation = {
+    size,
     now: now.peek(),
     canElect: hasQuorum(swarm),
     led: leader !== undefined,
@@ -29,9 +32,11 @@ export function Ring({ swarm, large }: { readonly swarm: SwarmView; readonly lar
     const place = shape.places[i];
     return place === undefined ? [] : [{ manager, place, number: i + 1 }];
   });
-  const { width, height, radius } = shape;
+  const { width, radius } = shape;
+  const hasVoteLine = (size === 'normal' || size === 'large') && managers.some(({ votes }) => votes);
+  const height = shape.height + (hasVoteLine && !shape.small ? lineHeight : 0);
   return (
-    <div class="ring-box" style={{ width, height }}>
+    <div class="ring-box" style={{ width: `${width}px`, height: `${height}px` }}>
       <svg class="ring" width={width} height={height} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
         <Wires places={shape.places} managers={managers} leader={leader} links={links.value} />
         {placed.map(({ manager, place, number }) => (
@@ -44,14 +49,19 @@ export function Ring({ swarm, large }: { readonly swarm: SwarmView; readonly lar
             situation={situation}
           />
         ))}
-        <Messages shape={shape} managers={managers} />
+        <Messages shape={shape} swarm={swarm} isNumbered={size === 'stage'} />
       </svg>
       {placed.map(({ manager, place }) => (
         <button
           key={manager.name}
           type="button"
           class="spot"
-          style={{ left: place.x - radius, top: place.y - radius, width: radius * 2, height: radius * 2 }}
+          style={{
+            left: `${place.x - radius}px`,
+            top: `${place.y - radius}px`,
+            width: `${radius * 2}px`,
+            height: `${radius * 2}px`,
+          }}
           aria-haspopup="menu"
           aria-label={`${manager.name}: ${roleOf(manager, situation)}`}
           onClick={(event) => openMachine(event.currentTarget, manager.name)}
@@ -63,6 +73,7 @@ export function Ring({ swarm, large }: { readonly swarm: SwarmView; readonly lar
 
 /** What the label of each manager depends on. */
 interface Situation {
+  readonly size: RingSize;
   readonly now: number;
   readonly canElect: boolean;
   /** There is a leader. */
@@ -98,6 +109,24 @@ function roleOf(manager: ManagerViewModel, { now, canElect, led, cut, asked }: S
     case 'left':
       return t.hasLeft;
   }
+}
+
+/** The lines below a manager's name. @param hasRoom whether they are beside it, at the top of the ring */
+function linesOf(manager: ManagerViewModel, situation: Situation, hasRoom: boolean): readonly string[] {
+  const t = texts.value;
+  const { name, state, term, votes, votedFor } = manager;
+  const role = state === 'leads' ? t.term(term) : roleOf(manager, situation);
+  if (situation.size === 'phone') return hasRoom ? [role] : [];
+  if (situation.size !== 'stage')
+    return votes === undefined || situation.cut.has(name)
+      ? [role]
+      : [role, t.hasVotes(votes.got, votes.needed)];
+  if (votes !== undefined) return [t.candidateIn(term), t.votesShort(votes.got, votes.needed)];
+  if (state !== 'follows') return [role];
+  return [
+    t.term(term),
+    ...(votedFor === undefined ? [] : [t.votedFor(votedFor === name ? undefined : votedFor)]),
+  ];
 }
 
 interface WiresProps {
@@ -156,12 +185,13 @@ function Manager(props: ManagerProps): JSX.Element {
   const alone = cut.has(manager.name);
   const { x, y } = place;
   const r = shape.radius;
-  const t = texts.value;
-  const top = y < shape.height / 3 && all % 2 === 1 && all > 1;
+  const isStage = situation.size === 'stage';
+  const top = props.number === 1 && all % 2 === 1 && all > 1 && !isStage;
+  const lines = linesOf(manager, situation, top);
+  const isAbove = isStage && y < shape.height / 2 - 1;
   const [whoX, whoY, anchor] = top
     ? [x + r + 12, y - 3, 'start' as const]
-    : [x, y + r + 17, 'middle' as const];
-  const phoned = phone.value && !top;
+    : [x, isAbove ? y - r - 9 - lineHeight * lines.length : y + r + 17, 'middle' as const];
   return (
     <g class={classes[manager.state]}>
       {manager.state === 'asks' && !alone && <circle class="glow" cx={x} cy={y} r={r + 5} />}
@@ -183,21 +213,17 @@ function Manager(props: ManagerProps): JSX.Element {
           <text class="who" x={whoX} y={whoY} text-anchor={anchor}>
             {manager.name}
           </text>
-          {!phoned && (
+          {lines.map((line, i) => (
             <text
+              key={line}
               class={`what ${isCrossedOut(manager.state) ? 'bad' : ''}`}
               x={whoX}
-              y={whoY + 16}
+              y={whoY + lineHeight * (i + 1)}
               text-anchor={anchor}
             >
-              {manager.state === 'leads' ? t.term(manager.term) : roleOf(manager, situation)}
+              {line}
             </text>
-          )}
-          {manager.votes !== undefined && !alone && !phone.value && (
-            <text class="what" x={whoX} y={whoY + 32} text-anchor={anchor}>
-              {t.hasVotes(manager.votes.got, manager.votes.needed)}
-            </text>
-          )}
+          ))}
         </>
       )}
     </g>

@@ -124,7 +124,8 @@ function Update({
         <i class="meter" style={{ '--done': Math.min(1, updated / Math.max(1, wanted)) }} />
       )}
       {t.updateStates[update]}
-      {updated !== undefined && `${t.comma}${t.updatedCount(updated, wanted)}`}
+      {updated !== undefined &&
+        `${t.comma}${(update.startsWith('rollback') ? t.rolledBackCount : t.updatedCount)(updated, wanted)}`}
     </span>
   );
 }

@@ -8,7 +8,9 @@ import {
 } from '../../../observe/view-model.ts';
 import { servicesById, swarms } from '../diagram/swarms.ts';
 import { explain } from '../state/explanation.ts';
-import { machines } from '../state/world.ts';
+import { showsRaft } from '../state/lesson.ts';
+import { raftStage, updateChoice } from '../state/views.ts';
+import { machines, updates } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import type { Choice } from './menu.tsx';
 
@@ -49,6 +51,7 @@ export function machineActions(name: string): readonly (Action | Choice)[] {
     ...(role === 'none'
       ? [...joinActions(machine), { what: actions.initSwarm, line: 'docker swarm init', at: name }]
       : []),
+    ...(swarm === undefined ? [] : raftActions(swarm, name)),
     { what: actions.crash, line: `lab crash ${name}`, breaks: true },
     ...(truth === 'cut'
       ? recoveryAction(machine)
@@ -56,6 +59,27 @@ export function machineActions(name: string): readonly (Action | Choice)[] {
     { what: actions.freeze, line: `lab pause ${name}`, breaks: true },
     ...(swarm === undefined ? [] : [inSwarm(swarm, availabilityAction(name, availability))]),
     whyChoice(name),
+  ];
+}
+
+/** Experiments for a manager. A leader can be given a change, and a follower can start an election. */
+function raftActions({ managers, log }: SwarmView, name: string): readonly Action[] {
+  const { actions } = texts.value;
+  const state = managers.find((each) => each.name === name)?.state;
+  if (!showsRaft.value || managers.length < 2) return [];
+  if (state === 'leads') {
+    const config = `note${(log.at(-1)?.index ?? 0) + 1}`;
+    return raftStage.value === undefined
+      ? []
+      : [{ what: actions.write, line: `echo hello | docker config create ${config} - &`, at: name }];
+  }
+  if (state !== 'follows' && state !== 'asks') return [];
+  const rivals = managers.filter((each) => each.state === 'follows' || each.state === 'asks');
+  return [
+    { what: actions.timeOut, line: `lab timeout ${name}` },
+    ...(raftStage.value === undefined || rivals.length < 2
+      ? []
+      : [{ what: actions.timeOutAll, line: `lab timeout ${rivals.map((each) => each.name).join(' ')}` }]),
   ];
 }
 
@@ -137,7 +161,18 @@ export function serviceActions(service: ServiceViewModel): readonly (Action | Ch
     { what: actions.logs, line: `docker service logs ${name}` },
     { what: actions.remove(name), line: `docker service rm ${name}`, breaks: true },
   ];
-  return [whyChoice(name), ...commands.map((action) => inSwarm(swarmOfService(service), action))];
+  const view: Choice = {
+    what: actions.showUpdate,
+    choose: () => {
+      updateChoice.value = { serviceId: service.id };
+    },
+  };
+  const hasView = updates.value.some(({ serviceId }) => serviceId === service.id);
+  return [
+    whyChoice(name),
+    ...(hasView ? [view] : []),
+    ...commands.map((action) => inSwarm(swarmOfService(service), action)),
+  ];
 }
 
 /** Requests from outside. Every node accepts them, which shows best on one that has no task of the service. */

@@ -3,6 +3,7 @@
 import type { JSX } from 'preact';
 import { maxInline, ServiceTable } from '../diagram/services.tsx';
 import { services as allServices } from '../diagram/swarms.ts';
+import { isCauseHidden } from '../state/lesson.ts';
 import { phone, type Tab, tab } from '../state/preferences.ts';
 import { beside, machines, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -23,7 +24,7 @@ export function Side(): JSX.Element {
     ...(phone.value ? [] : (['lessons'] as const)),
   ];
   const open = tabs.includes(tab.value) ? tab.value : 'story';
-  const services = allServices.value.length;
+  const services = isCauseHidden.value ? 0 : allServices.value.length;
   const move = (event: KeyboardEvent) => {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (step === undefined) return;

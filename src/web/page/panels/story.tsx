@@ -18,13 +18,21 @@ import { suggestions } from './suggestions.ts';
 /** The number of entries shown. */
 const maxEntries = 60;
 
-const entries = computed(() => notableEvents(marks.value.timelineEvents));
+/** What a lesson before Raft leaves out. */
+const raftDetails: readonly TimelineEvent['what'][] = ['refused', 'split', 'discarded'];
+
+const entries = computed(() =>
+  notableEvents(marks.value.timelineEvents).filter(
+    ({ what }) => showsRaft.value || !raftDetails.includes(what),
+  ),
+);
 /** How many entries have happened by the moment that is shown. */
 const count = computed(() => {
   const next = entries.value.findIndex(({ at }) => at > now.value);
   return next < 0 ? entries.value.length : next;
 });
 const isQuorumLost = computed(() => swarm.value !== undefined && !hasQuorum(swarm.value));
+const splitTerm = computed(() => (showsRaft.value ? swarm.value?.split?.term : undefined));
 const candidate = computed(() => {
   const { leader, managers } = swarm.value ?? { leader: undefined, managers: [] };
   return leader === undefined && showsRaft.value
@@ -46,6 +54,11 @@ export function Story(): JSX.Element {
           <>
             <h2>{t.restoreQuorum}</h2>
             <p class="read">{t.restoreQuorumMore}</p>
+          </>
+        ) : splitTerm.value !== undefined ? (
+          <>
+            <h2>{t.splitTitle(splitTerm.value)}</h2>
+            <p class="read">{t.splitMore(splitTerm.value)}</p>
           </>
         ) : candidate.value === undefined ? (
           <h2>{past.length === 0 ? t.welcome : t.next}</h2>

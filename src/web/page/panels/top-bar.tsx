@@ -13,18 +13,24 @@ import { texts } from '../texts/texts.ts';
 import { renameBranch, showKeys, startOver } from './dialogs.tsx';
 import { type Choice, openMenu } from './menu.tsx';
 
+/** The site that hosts the page, relative to it. The site's build sets it. */
+const site = document.querySelector<HTMLMetaElement>('meta[name="site"]')?.content;
+
 export function Top(): JSX.Element {
   const t = texts.value;
   return (
     <header class="top">
-      <span class="brand">
+      <a
+        class="brand"
+        {...(site !== undefined && { href: `${site}${language.value === 'zh' ? 'zh' : 'index'}.html` })}
+      >
         <svg width="22" height="20" viewBox="0 0 22 20" aria-hidden="true">
           <circle class="lead" cx="11" cy="5" r="4" />
           <circle class="dot" cx="4" cy="15" r="3" />
           <circle class="dot" cx="18" cy="15" r="3" />
         </svg>{' '}
         swarmlab
-      </span>
+      </a>
       <Branches />
       <nav aria-label={t.page}>{phone.value ? <PhoneButtons /> : <Buttons />}</nav>
     </header>
@@ -111,6 +117,11 @@ function Buttons(): JSX.Element {
       <button type="button" class="quiet" onClick={showLessons}>
         {t.lessons}
       </button>
+      {site !== undefined && (
+        <a class="quiet" href={`${site}docs/index.html`}>
+          {t.manual}
+        </a>
+      )}
       <button type="button" class="quiet" onClick={() => edit()}>
         {t.files}
       </button>
@@ -151,6 +162,9 @@ function PhoneButtons(): JSX.Element {
   const t = texts.value;
   const other = theme.value === 'dark' ? 'light' : 'dark';
   const rest: readonly Choice[] = [
+    ...(site === undefined
+      ? []
+      : [{ what: t.manual, choose: () => location.assign(`${site}docs/index.html`) }]),
     { what: t.files, choose: () => edit() },
     ...saveChoices().map((choice) => ({ what: `${t.save}: ${choice.what}`, choose: choice.choose })),
     { what: t.openFile, choose: chooseFile },

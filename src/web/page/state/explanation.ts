@@ -40,7 +40,12 @@ export async function explain(subject: Subject, question = subject.task ?? subje
 }
 
 /** Explains a message between two machines. */
-export function explainFlight({ kind, event, from, to }: Flight): void {
+export function explainFlight({
+  kind,
+  event,
+  from,
+  to,
+}: Pick<Flight, 'kind' | 'event' | 'from' | 'to'>): void {
   void explain({ name: `${from} → ${to}` }, `message ${kind} ${event} ${to}`);
 }
 
@@ -66,6 +71,7 @@ export function subjectOf(timelineEvent: TimelineEvent): string | undefined {
     case 'removed':
     case 'scaled':
     case 'updated':
+    case 'rolled-back':
     case 'whole':
     case 'update-ended':
     case 'reconfigured':
@@ -83,6 +89,12 @@ export function subjectOf(timelineEvent: TimelineEvent): string | undefined {
     case 'cut-off':
     case 'believed':
       return timelineEvent.machine;
+    case 'refused':
+      return 'vote';
+    case 'discarded':
+      return 'discarded';
+    case 'split':
+      return 'election';
     case 'asks':
     case 'no-leader':
     case 'quorum-lost':

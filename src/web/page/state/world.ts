@@ -1,6 +1,7 @@
 // The page's view of the world: signals that the worker's messages set.
 
 import { batch, signal } from '@preact/signals';
+import type { UpdateViewModel } from '../../../observe/update-view.ts';
 import type { MachineViewModel, ViewModel } from '../../../observe/view-model.ts';
 import type { Branch, Frame, LinkViewModel, Marks, UserFile } from '../../protocol.ts';
 
@@ -18,6 +19,7 @@ export const swarm = signal<SwarmViewModel | undefined>(undefined);
 export const machines = signal<readonly MachineViewModel[]>([]);
 export const links = signal<readonly LinkViewModel[]>([]);
 export const marks = signal<Marks>(noMarks);
+export const updates = signal<readonly UpdateViewModel[]>([]);
 export const beside = signal<Frame['beside']>(undefined);
 export const branches = signal<readonly Branch[]>([]);
 /** The branch that is shown. */
@@ -33,6 +35,7 @@ export function takeFrame(frame: Frame): void {
     if (frame.picture !== undefined) swarm.value = frame.picture;
     if (frame.links !== undefined) links.value = frame.links;
     if (frame.marks !== undefined) marks.value = frame.marks;
+    if (frame.updates !== undefined) updates.value = frame.updates;
     if (frame.beside !== undefined || beside.value !== undefined) beside.value = frame.beside;
     machines.value = changed(machines.value, frame);
   });

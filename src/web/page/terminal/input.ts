@@ -4,6 +4,7 @@ import { computed, signal } from '@preact/signals';
 import { isDaemonDown } from '../../../observe/view-model.ts';
 import { openMenu } from '../panels/menu.tsx';
 import { edit } from '../state/editor.ts';
+import { isCauseHidden } from '../state/lesson.ts';
 import { terminal } from '../state/preferences.ts';
 import { historyOf, isIdle, markUsed, prompts, remember } from '../state/terminals.ts';
 import { machinesFor } from '../state/typing.ts';
@@ -32,7 +33,7 @@ let historyIndex = 0;
  */
 export const outage = computed(() => {
   const state = machines.value.find(({ name }) => name === terminal.value)?.truth;
-  if (!isDaemonDown(state)) return undefined;
+  if (!isDaemonDown(state) || isCauseHidden.value) return undefined;
   return { state, instead: state === 'stopped' ? undefined : machinesFor('docker')[0] };
 });
 

@@ -3,7 +3,7 @@
 import { useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { isDaemonDown } from '../../../observe/view-model.ts';
-import { lessonView } from '../state/lesson.ts';
+import { isCauseHidden, lessonView } from '../state/lesson.ts';
 import { phone, terminal } from '../state/preferences.ts';
 import { prompts, usedMachines } from '../state/terminals.ts';
 import { beside, end, machines, now, speed } from '../state/world.ts';
@@ -34,7 +34,7 @@ export function Tabs(): JSX.Element {
     <div class="machines">
       <div class="tablist" role="tablist" aria-label={t.terminals} onKeyDown={move}>
         {tabs.map(({ name, truth }) => {
-          const state = isDaemonDown(truth) ? t.outages[truth] : undefined;
+          const state = isDaemonDown(truth) && !isCauseHidden.value ? t.outages[truth] : undefined;
           return (
             <button
               key={name}

@@ -7,9 +7,11 @@ import { editorTexts } from './en/editor.ts';
 import { glossaryTexts } from './en/glossary.ts';
 import { headlineTexts } from './en/headline.ts';
 import { pageTexts } from './en/page.ts';
+import { raftTexts } from './en/raft.ts';
 import { storyTexts } from './en/story.ts';
 import { terminalTexts } from './en/terminal.ts';
 import { timelineTexts } from './en/timeline.ts';
+import { updateTexts } from './en/update.ts';
 import { whatIfTexts } from './en/what-if.ts';
 import { whyTexts } from './en/why.ts';
 
@@ -19,6 +21,8 @@ export const en = {
   ...editorTexts,
   ...headlineTexts,
   ...diagramTexts,
+  ...raftTexts,
+  ...updateTexts,
   ...timelineTexts,
   ...storyTexts,
   ...actionsTexts,

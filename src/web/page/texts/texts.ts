@@ -21,7 +21,10 @@ function withoutRaft(t: Texts): Texts {
   return {
     ...t,
     termLed: (_term, leader) => t.leaderIs(leader),
-    headline: (fact) => t.headline(fact.what === 'asks' ? { what: 'no leader', silent: fact.silent } : fact),
+    headline: (fact) => {
+      if (fact.what === 'split') return t.headline({ what: 'no leader', silent: undefined });
+      return t.headline(fact.what === 'asks' ? { what: 'no leader', silent: fact.silent } : fact);
+    },
     timelineEvent: (event) => {
       if (event.what === 'asks') return t.startsElection(event.machine);
       return event.what === 'leads' ? t.becomesLeader(event.machine) : t.timelineEvent(event);

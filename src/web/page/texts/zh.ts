@@ -8,9 +8,11 @@ import { editorTexts } from './zh/editor.ts';
 import { glossaryTexts } from './zh/glossary.ts';
 import { headlineTexts } from './zh/headline.ts';
 import { pageTexts } from './zh/page.ts';
+import { raftTexts } from './zh/raft.ts';
 import { storyTexts } from './zh/story.ts';
 import { terminalTexts } from './zh/terminal.ts';
 import { timelineTexts } from './zh/timeline.ts';
+import { updateTexts } from './zh/update.ts';
 import { whatIfTexts } from './zh/what-if.ts';
 import { whyTexts } from './zh/why.ts';
 
@@ -20,6 +22,8 @@ export const zh: Texts = {
   ...editorTexts,
   ...headlineTexts,
   ...diagramTexts,
+  ...raftTexts,
+  ...updateTexts,
   ...timelineTexts,
   ...storyTexts,
   ...actionsTexts,

@@ -135,6 +135,7 @@ const unflagged: ReadonlySet<TimelineEvent['what']> = new Set([
   'quorum-back',
   'believed',
   'asks',
+  'refused',
   'leads',
   'no-leader',
 ]);

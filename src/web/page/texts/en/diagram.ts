@@ -52,7 +52,6 @@ export const diagramTexts = {
   up: (up: number, all: number) => `${up} of ${all} ${all === 1 ? 'manager' : 'managers'} reachable`,
   needed: (needed: number) => `quorum is ${needed}`,
   noOtherMayFail: 'No other may fail.',
-  oneLog: 'Raft log',
   manager: 'Manager',
   /** Translations of the words in summaries of log entries. */
   logWords,
@@ -91,6 +90,7 @@ export const diagramTexts = {
   completed: (done: number, total: number) => `${done} of ${total} completed`,
   managersBelieve: (running: number, wanted: number) => `(managers believe ${running}/${wanted})`,
   updatedCount: (updated: number, wanted: number) => `${updated} of ${wanted} replaced and running`,
+  rolledBackCount: (done: number, wanted: number) => `${done} of ${wanted} on the earlier version`,
   wasDown: (time: number) => `was down for ${seconds(time)}`,
   updateStates: {
     updating: 'updating',

@@ -1,5 +1,6 @@
 // The headline in English.
 
+import { entryRange, votesText } from '../../../../observe/raft-text.ts';
 import type { Outage, Shortage } from '../../../../observe/view-model.ts';
 import type { Headline, Members } from '../../diagram/headline.ts';
 import { capital, few, list, many, seconds } from './format.ts';
@@ -135,6 +136,15 @@ export const headlineTexts = {
             ? 'There is no leader yet.'
             : `There has been no leader for ${seconds(fact.silent)}. Running tasks keep running.`,
         ];
+      case 'split':
+        return [`The vote of term ${fact.term} is split.`, `${votesText(fact)}.`];
+      case 'discarded':
+        return [
+          `${fact.machine} has discarded ${entryRange(fact.first, fact.last)}.`,
+          fact.commands[0] === undefined
+            ? 'Nothing that was committed is lost.'
+            : `“${fact.commands[0]}” never takes effect.`,
+        ];
       case 'no leader':
         return [
           fact.silent === undefined ? 'There is no leader yet.' : `No leader for ${seconds(fact.silent)}.`,
@@ -160,7 +170,7 @@ export const headlineTexts = {
       case 'updating':
         return [
           `${fact.service} is being ${fact.isRollback ? 'rolled back' : 'updated'}.`,
-          `${fact.updated} of ${fact.wanted} done. ${runningCount(fact)}`,
+          `${fact.updated} of ${fact.wanted} ${fact.isRollback ? 'on the earlier version' : 'done'}. ${runningCount(fact)}`,
         ];
       case 'twice':
         return [

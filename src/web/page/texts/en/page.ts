@@ -60,6 +60,7 @@ export const pageTexts = {
   opening: 'Restoring your swarm …',
 
   // The first visit.
+  manual: 'Manual',
   lessons: 'Lessons',
   diagramCover: [
     'Find the fault in the terminal.',

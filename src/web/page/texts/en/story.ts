@@ -1,15 +1,16 @@
 // English texts of the Story panel.
 
 import type { ContainerChange } from '../../../../observe/plain-containers.ts';
+import { discardText, refusalText, votesText } from '../../../../observe/raft-text.ts';
 import type { TimelineEvent } from '../../../protocol.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, many } from './format.ts';
 
 const updateEnds = {
-  completed: 'is complete',
-  paused: 'is paused',
-  rollback_paused: 'was rolled back, and the rollback is paused',
-  rollback_completed: 'was rolled back',
+  completed: ['completed the update', ''] as const,
+  paused: ['paused the update', ': too many new tasks failed'] as const,
+  rollback_paused: ['paused the rollback', ': too many tasks failed'] as const,
+  rollback_completed: ['completed the rollback', ''] as const,
 };
 
 function containerSentence(event: ContainerChange): Sentence {
@@ -29,7 +30,7 @@ export const storyTexts = {
   next: 'What you can do now',
   happened: 'What happened',
   earlier: (n: number) => `${n} earlier`,
-  election: (machine: string) => `The election timeout of ${machine} expired first.`,
+  election: (machine: string) => `The election timeout of ${machine} has expired.`,
   startsElection: (machine: string) => say`${b(machine)} starts an election.`,
   becomesLeader: (machine: string) => say`${b(machine)} becomes the leader.`,
   electionMore:
@@ -54,8 +55,24 @@ export const storyTexts = {
         return say`You updated ${b(timelineEvent.service)} to ${timelineEvent.image}.`;
       case 'whole':
         return say`${b(timelineEvent.service)} runs, ${timelineEvent.running} of ${timelineEvent.wanted}.`;
-      case 'update-ended':
-        return say`The update of ${b(timelineEvent.service)} ${updateEnds[timelineEvent.how]}.`;
+      case 'rolled-back':
+        return timelineEvent.by === 'user'
+          ? say`You rolled ${b(timelineEvent.service)} back to ${timelineEvent.image}.`
+          : say`The updater rolls ${b(timelineEvent.service)} back to ${timelineEvent.image}: too many new tasks failed, and the failure action is rollback.`;
+      case 'update-ended': {
+        const [what, why] = updateEnds[timelineEvent.how];
+        return say`The updater ${what} of ${b(timelineEvent.service)}${why}.`;
+      }
+      case 'timed-out':
+        return say`You made the election timeout of ${b(timelineEvent.machine)} expire.`;
+      case 'refused': {
+        const { machine, candidate, term, refusal } = timelineEvent;
+        return say`${b(machine)} ${refusalText(machine, candidate, term, refusal)}.`;
+      }
+      case 'split':
+        return say`Term ${timelineEvent.term} ends in a ${b('split vote')}: ${votesText(timelineEvent)}.`;
+      case 'discarded':
+        return say`${b(timelineEvent.machine)} ${discardText(timelineEvent, timelineEvent.leader)}.`;
       case 'task-failed':
         return say`${b(timelineEvent.task)} failed on ${timelineEvent.machine}: ${timelineEvent.error}.`;
       case 'power-lost':

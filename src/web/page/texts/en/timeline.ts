@@ -39,6 +39,12 @@ export const timelineTexts = {
         return `scale ${timelineEvent.service} to ${timelineEvent.to}`;
       case 'updated':
         return `update ${timelineEvent.service}`;
+      case 'rolled-back':
+        return `${timelineEvent.by === 'user' ? 'roll back' : 'automatic rollback of'} ${timelineEvent.service}`;
+      case 'split':
+        return 'split vote';
+      case 'discarded':
+        return `entry ${timelineEvent.first} discarded`;
       case 'power-lost':
         return `${timelineEvent.machine} loses power`;
       case 'power-back':

@@ -47,7 +47,6 @@ export const diagramTexts: typeof english = {
   up: (up, all) => `${up}/${all} 个管理节点可达`,
   needed: (needed) => `法定人数为 ${needed}`,
   noOtherMayFail: '不能再失去一个。',
-  oneLog: 'Raft 日志',
   manager: '管理节点',
   logWords: {
     'new leader': '新领导者',
@@ -97,6 +96,7 @@ export const diagramTexts: typeof english = {
   completed: (done, total) => `已完成 ${done}/${total}`,
   managersBelieve: (running, wanted) => `（管理节点认为 ${running}/${wanted}）`,
   updatedCount: (updated, wanted) => `${updated}/${wanted} 已替换并在运行`,
+  rolledBackCount: (done, wanted) => `${done}/${wanted} 运行先前的版本`,
   wasDown: (time) => `曾中断 ${seconds(time)}`,
   updateStates: {
     updating: '更新中',

@@ -4,6 +4,7 @@ import type { Outage, Shortage } from '../../../../observe/view-model.ts';
 import type { Members } from '../../diagram/headline.ts';
 import type { headlineTexts as english } from '../en/headline.ts';
 import { list, seconds } from './format.ts';
+import { entryRange, votesText } from './raft.ts';
 
 function membersUp({ managers, machines }: Members): string {
   return `${machines} 个节点在线，其中 ${managers} 个是管理节点。`;
@@ -85,6 +86,13 @@ export const headlineTexts: typeof english = {
             ? '还没有领导者。'
             : `已有 ${seconds(fact.silent)}没有领导者。正在运行的继续运行。`,
         ];
+      case 'split':
+        return [`任期 ${fact.term} 的选票被瓜分。`, `${votesText(fact)}。`];
+      case 'discarded':
+        return [
+          `${fact.machine} 丢弃了${entryRange(fact.first, fact.last)}。`,
+          fact.commands[0] === undefined ? '已提交的内容没有丢失。' : `“${fact.commands[0]}”永远不会生效。`,
+        ];
       case 'no leader':
         return [
           fact.silent === undefined ? '还没有领导者。' : `${seconds(fact.silent)}没有领导者。`,
@@ -107,7 +115,7 @@ export const headlineTexts: typeof english = {
       case 'updating':
         return [
           `${fact.service} 正在${fact.isRollback ? '回滚' : '更新'}。`,
-          `已完成 ${fact.updated}/${fact.wanted}。${runningCount(fact)}`,
+          `${fact.isRollback ? '运行先前版本的有' : '已完成'} ${fact.updated}/${fact.wanted}。${runningCount(fact)}`,
         ];
       case 'twice':
         return [`${list(fact.tasks)} 运行了两份。`, `${list(fact.machines)} 被网络隔断，保留着自己的副本。`];

@@ -37,6 +37,7 @@ export const pageTexts: typeof english = {
   startOverWarning: '它的命令、分支和文件都会丢失。如需保留当前分支，请先保存或分享。',
   discardSwarm: '放弃并继续',
   cancel: '取消',
+  manual: '手册',
   lessons: '课程',
   diagramCover: [
     '请在终端里排查故障。',

@@ -5,16 +5,17 @@ import type { ContainerChange } from '../../../../observe/plain-containers.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list } from './format.ts';
+import { entryRange, refusalReason, votesText } from './raft.ts';
 
 const beliefs = { ready: '就绪', down: '已下线', unknown: '未知', disconnected: '已断开' };
 
 const objects = { network: '网络', secret: '密钥', config: '配置', volume: '卷' };
 
 const updateEnds = {
-  completed: '已完成',
-  paused: '已暂停',
-  rollback_paused: '已回滚，但回滚暂停了',
-  rollback_completed: '已回滚',
+  completed: ['完成', '更新'] as const,
+  paused: ['暂停', '更新：失败的新任务太多'] as const,
+  rollback_paused: ['暂停', '回滚：失败的任务太多'] as const,
+  rollback_completed: ['完成', '回滚'] as const,
 };
 
 function containerSentence(event: ContainerChange): Sentence {
@@ -34,7 +35,7 @@ export const storyTexts: typeof english = {
   next: '你现在可以',
   happened: '发生了什么',
   earlier: (n) => `更早还有 ${n} 件`,
-  election: (machine) => `${machine} 的选举最先超时。`,
+  election: (machine) => `${machine} 的选举超时已到期。`,
   startsElection: (machine) => say`${b(machine)} 发起选举。`,
   becomesLeader: (machine) => say`${b(machine)} 成为领导者。`,
   electionMore: '管理节点在 10 到 19 秒内听不到领导者，就会请求其他节点投票。得票超过半数的节点成为领导者。',
@@ -57,8 +58,27 @@ export const storyTexts: typeof english = {
         return say`你把 ${b(timelineEvent.service)} 更新到 ${timelineEvent.image}。`;
       case 'whole':
         return say`${b(timelineEvent.service)} 运行中，${timelineEvent.running}/${timelineEvent.wanted}。`;
-      case 'update-ended':
-        return say`${b(timelineEvent.service)} 的更新${updateEnds[timelineEvent.how]}。`;
+      case 'rolled-back':
+        return timelineEvent.by === 'user'
+          ? say`你把 ${b(timelineEvent.service)} 回滚到 ${timelineEvent.image}。`
+          : say`更新器把 ${b(timelineEvent.service)} 回滚到 ${timelineEvent.image}：失败的新任务太多，而失败动作是 rollback。`;
+      case 'update-ended': {
+        const [verb, what] = updateEnds[timelineEvent.how];
+        return say`更新器${verb}了 ${b(timelineEvent.service)} 的${what}。`;
+      }
+      case 'timed-out':
+        return say`你让 ${b(timelineEvent.machine)} 的选举超时立即到期。`;
+      case 'refused': {
+        const { machine, candidate, term, refusal } = timelineEvent;
+        return say`${b(machine)} 在任期 ${term} 没有投票给 ${candidate}：${refusalReason(machine, refusal)}。`;
+      }
+      case 'split':
+        return say`任期 ${timelineEvent.term} 出现${b('选票瓜分')}：${votesText(timelineEvent)}。`;
+      case 'discarded': {
+        const { machine, first, last, term, leader, commands } = timelineEvent;
+        const effect = commands.length === 0 ? '' : `，所以“${commands.join('”、“')}”永远不会生效`;
+        return say`${b(machine)} 丢弃${entryRange(first, last)}（任期 ${term}）：领导者 ${leader} 的日志与之不同${effect}。`;
+      }
       case 'task-failed':
         return say`${b(timelineEvent.task)} 在 ${timelineEvent.machine} 上失败：${timelineEvent.error}。`;
       case 'power-lost':

@@ -38,6 +38,12 @@ export const timelineTexts: typeof english = {
         return `${timelineEvent.service} 调整为 ${timelineEvent.to}`;
       case 'updated':
         return `更新 ${timelineEvent.service}`;
+      case 'rolled-back':
+        return `${timelineEvent.by === 'user' ? '回滚' : '自动回滚'} ${timelineEvent.service}`;
+      case 'split':
+        return '选票瓜分';
+      case 'discarded':
+        return `条目 ${timelineEvent.first} 被丢弃`;
       case 'power-lost':
         return `${timelineEvent.machine} 断电`;
       case 'power-back':

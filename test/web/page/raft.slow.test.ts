@@ -1,0 +1,91 @@
+// The Raft view and the update view in the built page, with the mouse alone.
+
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { barriers, describePage, phone } from './in-browser.ts';
+
+const laptop = { viewport: { width: 1366, height: 768 } };
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+
+async function choose(page: Page, opener: string | RegExp, entry: RegExp): Promise<void> {
+  await press(page, opener);
+  await page.getByRole('menuitem', { name: entry }).click();
+}
+
+async function openRaftView(page: Page): Promise<void> {
+  await press(page, 'Pause');
+  await press(page, 'Raft');
+  await press(page, 'Messages and logs');
+}
+
+const headline = (page: Page, name: RegExp) => page.getByRole('heading', { level: 1, name }).waitFor();
+
+describePage('the Raft view and the update view', 'vite.web.config.ts', (open) => {
+  test('a split vote, message by message, with one message dropped', async () => {
+    const page = await open('/', laptop);
+    await openRaftView(page);
+    await choose(page, /^manager1: /, /^Lose power/);
+    await choose(page, /^manager2: /, /^Make all election timeouts expire/);
+    const request = page.locator('.in-flight li', { hasText: 'manager2 → manager3 vote request' });
+    await page.getByRole('button', { name: /^manager3: asks/ }).waitFor();
+    await press(page, 'Next message');
+    expect(await request.textContent()).toMatch(/term 3, log ends at \d+ of term 2/);
+    expect(await barriers(page)).toEqual([]);
+    await request.getByRole('button', { name: 'Drop' }).click();
+    await request.waitFor({ state: 'detached' });
+    await choose(page, /^Speed/, /^0.01×/);
+    await headline(page, /^The vote of term 3 is split/);
+    const story = await page.locator('.story').textContent();
+    expect(story).toContain('manager2 refuses manager3 its vote in term 3: it has voted for itself.');
+    expect(story).toContain('The vote-request from manager2 to manager3 is dropped.');
+    expect(story).not.toContain('manager3 refuses');
+  });
+
+  test('an entry conflicts, stays in view, and is overwritten', async () => {
+    const page = await open('/', { ...laptop, colorScheme: 'dark' });
+    await openRaftView(page);
+    await choose(page, /^manager1: /, /^Cut off/);
+    await choose(page, /^manager1: /, /^Send it a change/);
+    await choose(page, /^Speed/, /Slow motion for elections/);
+    await choose(page, /^Speed/, /^10×/);
+    const conflict = page.locator('.log .conflict');
+    await page.getByText(/^manager1 has entry \d+ of term 2, from “docker config create note/).waitFor();
+    const [cell, box] = [await conflict.boundingBox(), await page.locator('.log-box').boundingBox()];
+    expect(cell && box && cell.x > box.x + 150 && cell.x + cell.width <= box.x + box.width).toBe(true);
+    await choose(page, /^manager1: /, /^Restore the network/);
+    await page
+      .locator('.story')
+      .getByText(/manager1 discards entry \d+ of term 2.*"docker config create note/)
+      .waitFor();
+    await press(page, 'Pause');
+    expect(await conflict.count()).toBe(0);
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test('nothing marks the stopped managers of exercise 2', async () => {
+    const page = await open('/#lesson=e2&seed=1', laptop);
+    await page.getByRole('heading', { name: 'Scale the service' }).waitFor();
+    await page.getByRole('tab', { name: 'manager2', exact: true }).click();
+    await page.locator('.screen').getByText('manager2:~$').waitFor();
+    expect(await page.locator('.hands .dead').count()).toBe(0);
+    expect(await page.locator('.hands').textContent()).not.toMatch(/stopped|systemctl/);
+  });
+
+  test.each([
+    ['a laptop', laptop],
+    ['a phone', phone],
+  ])('on %s, lesson 15 shows why a late crash is not rolled back', async (_, options) => {
+    const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
+    await page.getByRole('button', { name: /^Run/ }).first().click();
+    const view = page.getByRole('region', { name: 'Update of app' });
+    await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
+    expect(await view.locator('.states .present').textContent()).toBe('completed');
+    expect(await view.locator('.lane').count()).toBe(5);
+    expect(await barriers(page)).toEqual([]);
+    await press(page, 'Close the update view');
+    await view.waitFor({ state: 'detached' });
+    await choose(page, /^app /, /^Show its last update/);
+    await view.waitFor();
+  });
+});
