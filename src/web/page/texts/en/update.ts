@@ -13,7 +13,7 @@ export function ratio(share: number): number {
 
 const verdicts: Readonly<Record<Verdict, string>> = {
   counted: 'counts',
-  late: 'too late to count',
+  late: 'too late',
   queued: 'not evaluated yet',
   missed: 'not counted',
   ignored: 'ignored',

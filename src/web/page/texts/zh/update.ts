@@ -6,7 +6,7 @@ import { list, seconds } from './format.ts';
 
 const verdicts = {
   counted: '计为失败',
-  late: '太晚，不计',
+  late: '太晚',
   queued: '尚未评估',
   missed: '未计入',
   ignored: '被忽略',
