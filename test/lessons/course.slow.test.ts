@@ -21,11 +21,10 @@ test('the lessons and the exercises are numbered from 1, each number once', () =
 });
 
 test.each(['en', 'zh'] as const)('no goal is shown as a command that succeeds or fails in %s', (language) => {
-  const goals = course().flatMap(({ folder }) =>
-    readLesson(join(folder, `${language}.md`)).steps.flatMap((step) =>
-      [step, ...step.causes, ...step.whatIfs].flatMap(({ until }) => until),
-    ),
-  );
+  const goals = course()
+    .map(({ folder }) => readLesson(join(folder, `${language}.md`)))
+    .flatMap((lesson) => ['1', '2', '3'].flatMap((seed) => variantOf(lesson, seed).steps))
+    .flatMap((step) => [step, ...step.whatIfs].flatMap(({ until }) => until));
   const texts = goals.map((expected) =>
     plainText(unmetText({ expected, found: '', isInvalid: false }, true, language).expected),
   );

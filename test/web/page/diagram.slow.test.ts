@@ -162,6 +162,7 @@ describePage('the diagram', 'test/web/page/vite.config.ts', (open) => {
     await page.getByRole('button', { name: 'Update to an image that fails' }).click();
     await run(25);
     await waitForHeadline(page, 'The update of web is paused.');
+    await page.getByRole('button', { name: 'Close the update view' }).click();
     expect(await clipped(page, '.node')).toEqual([]);
     expect(
       await page.locator('.node li:has([data-reported="failed"]) ~ li [data-wanted="run"]').count(),
