@@ -77,7 +77,10 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     ['a phone', phone],
   ])('on %s, lesson 15 shows why a late crash is not rolled back', async (_, options) => {
     const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
-    await page.getByRole('button', { name: /^Run the commands/ }).first().click();
+    await page
+      .getByRole('button', { name: /^Run the commands/ })
+      .first()
+      .click();
     const view = page.getByRole('region', { name: 'Update of app' });
     await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
     expect(await view.locator('.states .present').textContent()).toBe('completed');
