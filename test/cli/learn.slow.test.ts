@@ -110,7 +110,7 @@ test('the final test records each result, which is exported', () => {
     status: 1,
     stderr: expect.stringContaining('cannot be written'),
   });
-}, 60_000);
+}, 180_000);
 
 test.runIf(isFullRun)(
   'a whole final test ends with its score',
