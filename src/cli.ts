@@ -187,6 +187,7 @@ const check = program
   .addOption(new FlagAlias('--mended <file>', 'fixed'))
   .option('--diff', 'end the report with all fixes as a unified diff')
   .option('--markdown', 'print the report as Markdown')
+  .option('--verbose', 'print every finding and assumption in full, however long the report gets')
   .addOption(
     new Option(
       '--fail-on <severity>',

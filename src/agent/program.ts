@@ -4,6 +4,7 @@
 import { removeSession } from '../container/scheduler.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { defaultStartTime, defaultStopTime, nextOutput, randomDuration } from '../model/image-behaviour.ts';
+import { serverOf } from '../model/image-config.ts';
 import type { LogLine } from '../model/messages.ts';
 import { isTerminationSignal, killSignal } from '../model/signal.ts';
 import type { HealthCheck } from '../model/spec.ts';
@@ -384,8 +385,19 @@ function probe(context: AgentContext, container: Container): void {
 }
 
 /** Whether the check's command decides. An image's profile or a fault takes precedence. */
-function runsProbeCommand({ behaviour, config, health, lacks, probes }: Container): boolean {
+function runsProbeCommand({
+  behaviour,
+  config,
+  health,
+  healthCheck,
+  image,
+  lacks,
+  probes,
+}: Container): boolean {
+  // The check of a well-known server needs programs that are not simulated.
+  const isOfServer = serverOf(image)?.healthCheck?.test.join() === healthCheck?.test.join();
   const isScripted =
+    isOfServer ||
     behaviour.health !== undefined ||
     (behaviour.healthCheck !== undefined && !config.healthCheck?.test.length);
   return !isScripted && !probes.isScripted && health.hungAt === undefined && lacks === undefined;

@@ -10,7 +10,7 @@ import { settingsBeside } from '../stack-check/files.ts';
 import type { ResultWithFixes } from '../stack-check/fixes/fixed-result.ts';
 import { locator } from '../stack-check/locate.ts';
 import { StackRejection } from '../stack-check/rejection.ts';
-import { annotationOf } from '../stack-check/report/annotations.ts';
+import { annotationsOf } from '../stack-check/report/annotations.ts';
 import { errorJunit, reportJunit } from '../stack-check/report/junit.ts';
 import { errorProblem, type Problem, problemsOf } from '../stack-check/report/problems.ts';
 import { reportSarif } from '../stack-check/report/sarif.ts';
@@ -65,7 +65,7 @@ export class CiReports {
     const placed = problems.map((problem) => ({ ...problem, file: inRepository(problem.file) }));
     if (junit !== undefined) writeFileSync(junit, junitText);
     if (sarif !== undefined) writeFileSync(sarif, reportSarif(placed, uriOf));
-    if (annotations) for (const problem of placed) this.#print(annotationOf(problem));
+    if (annotations) for (const line of annotationsOf(placed)) this.#print(line);
   }
 }
 

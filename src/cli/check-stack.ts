@@ -12,14 +12,21 @@ import { checkWritable } from '../io/session-file.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
 import { bytesOfText, textOfBytes } from '../model/bytes.ts';
 import { checkProperty } from '../properties/conditions/parse.ts';
-import { withBaseline } from '../stack-check/acceptance.ts';
+import { baselineChanges, withEntries } from '../stack-check/acceptance.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../stack-check/check.ts';
 import { inSwarm } from '../stack-check/existing-swarm.ts';
-import { readBytes, settingsBeside, settingsPath, stackFileOf } from '../stack-check/files.ts';
+import {
+  existingSettings,
+  readBytes,
+  settingsBeside,
+  settingsPath,
+  stackFileOf,
+} from '../stack-check/files.ts';
 import type { Severity } from '../stack-check/finding.ts';
 import { fixStack, fixSwarm } from '../stack-check/fixes/check-with-fixes.ts';
 import type { ResultWithFixes } from '../stack-check/fixes/fixed-result.ts';
 import { untagged } from '../stack-check/images.ts';
+import { locator } from '../stack-check/locate.ts';
 import { StackRejection } from '../stack-check/rejection.ts';
 import { unusedAcceptanceText } from '../stack-check/report/content.ts';
 import { unifiedDiff } from '../stack-check/report/diff.ts';
@@ -28,7 +35,7 @@ import { errorJson, reportJson } from '../stack-check/report/json.ts';
 import { reportMarkdown } from '../stack-check/report/markdown.ts';
 import { findingsSummary, reportText, type TextOptions } from '../stack-check/report/text.ts';
 import { type StackResult, verdictOf } from '../stack-check/result.ts';
-import { readSettings, type Settings } from '../stack-check/settings.ts';
+import { readSettings, type Settings, UnfitSetting } from '../stack-check/settings.ts';
 import { showFinding } from '../stack-check/show.ts';
 import { type CiFlags, CiReports } from './check-ci.ts';
 import { HtmlFile, type HtmlFlags } from './html-file.ts';
@@ -48,6 +55,8 @@ export interface StackFlags extends HtmlFlags, CiFlags {
   readonly show?: number;
   readonly json?: boolean;
   readonly markdown?: boolean;
+  /** Whether a long report gives every finding and assumption in full. */
+  readonly verbose?: boolean;
   /** Where to write the stack file with all fixes applied. */
   readonly fixed?: string;
   /** Whether the report ends with the fixes as a unified diff. */
@@ -160,7 +169,8 @@ async function runCheck(
     progress.end();
     warnAboutUnusedSettings(settings, result);
     if (show !== undefined) await showFinding(result, show, painter(process.stdout), print);
-    else if (writeBaseline) saveBaseline(settingsPath(path), result);
+    else if (writeBaseline)
+      await saveBaseline(settingsPath(path), result, (accept) => subject.check({ ...settings, accept }));
     if (!hasReport) return exitCodes.passed;
     if (progress.isSlow && result.weaknesses.length > 0 && process.stderr.isTTY)
       printError(`${findingsSummary(result)}\n`);
@@ -181,9 +191,10 @@ async function runCheck(
     if (diff === true && json !== true)
       for (const { original, edited } of edits) printDiff(original, edited, markdown === true);
     return verdictOf(result) === 'held' ? exitCodes.passed : exitCodes.failed;
-  } catch (error) {
+  } catch (thrown) {
     progress.end();
-    if (!(error instanceof ScenarioFailure)) throw error;
+    if (!(thrown instanceof ScenarioFailure)) throw thrown;
+    const error = thrown instanceof UnfitSetting ? placedInSettings(thrown, path) : thrown;
     const isPlaced = error instanceof StackRejection;
     const message = isPlaced || files.length === 0 ? error.message : `${path}: ${error.message}`;
     printError(message.split('\n').map(printable).join('\n'));
@@ -203,19 +214,43 @@ function warnAboutUnusedFlags(flags: StackFlags): void {
   else if (json === true) warnIgnored('with --json', { '--markdown': markdown, '--diff': diff });
 }
 
-/** @param path that of `swarmlab.yml` */
-function saveBaseline(path: string, result: StackResult): void {
-  const { weaknesses } = result;
-  print(findingsSummary(result));
-  if (weaknesses.length === 0) {
+/** Unchanged if the setting came from a flag. */
+function placedInSettings(error: UnfitSetting, file: string): ScenarioFailure {
+  const [text, path] = settingsBeside(file);
+  const locate = locator([{ text, path }]);
+  const found = ['properties', 'promises', 'survive']
+    .map((key) => locate([key, error.line]))
+    .find((each) => each?.isExact);
+  return found === undefined ? error : new StackRejection(found.place, error.message);
+}
+
+/**
+ * Accepting a finding lets the trials behind it run, so this checks again until they show nothing new.
+ * @param path that of `swarmlab.yml`
+ */
+async function saveBaseline(
+  path: string,
+  first: StackResult,
+  recheck: (accept: Settings['accept']) => Promise<StackResult>,
+): Promise<void> {
+  print(findingsSummary(first));
+  const original = existsSync(path) ? readBytes(path, path) : new Uint8Array();
+  let text = fileText(original);
+  let findings = 0;
+  for (let result = first; baselineChanges(result).length > 0; ) {
+    if (result !== first) print(findingsSummary(result));
+    text = withEntries(text, baselineChanges(result));
+    findings += result.weaknesses.length;
+    if (!result.cells.some(({ isBlocked }) => isBlocked)) break;
+    result = await recheck(readSettings(text, path).accept);
+  }
+  if (text === fileText(original)) {
     print(`There is nothing to accept, so ${printable(path)} is unchanged.`);
     return;
   }
-  const original = existsSync(path) ? readBytes(path, path) : new Uint8Array();
-  writeFileSync(path, encodeLike(original, withBaseline(fileText(original), weaknesses)));
-  print(
-    `Accepted ${count(weaknesses.length, 'finding')} in ${printable(path)}. New findings still fail the check.`,
-  );
+  writeFileSync(path, encodeLike(original, text));
+  const what = findings === 0 ? 'the trials that cannot run' : count(findings, 'finding');
+  print(`Accepted ${what} in ${printable(path)}. New and more severe findings still fail the check.`);
 }
 
 /** `patch` needs the exact bytes, so control characters are escaped only on a terminal. */
@@ -228,15 +263,21 @@ function printDiff({ path, bytes }: Original, edited: Uint8Array, isMarkdown: bo
 
 /** The numbers of the findings depend on these flags, so printed commands repeat them. */
 function textOptions(path: string, files: readonly string[], flags: StackFlags): TextOptions {
-  const { swarm, name, envFile, property, survive } = flags;
-  const repeated = Object.entries({ swarm, name, dotenv: envFile, property, survive }).flatMap(
-    ([flag, values]) => [values ?? []].flat().map((value) => `--${flag} ${quoted(value)}`),
-  );
+  const { swarm, name, envFile, property, survive, failOn, verbose = false } = flags;
+  const repeated = Object.entries({
+    swarm,
+    name,
+    dotenv: envFile,
+    property,
+    survive,
+    'fail-on': failOn,
+  }).flatMap(([flag, values]) => [values ?? []].flat().map((value) => `--${flag} ${quoted(value)}`));
   const { stdout } = process;
   return {
     file: path,
     args: [...files.map((file) => `${flags.composeFile ? '-c ' : ''}${quoted(file)}`), ...repeated].join(' '),
     paint: painter(stdout),
+    isVerbose: verbose,
     ...(stdout.isTTY && stdout.columns > 0 && { columns: stdout.columns }),
   };
 }
@@ -284,6 +325,9 @@ function settingsFor(
   { property = [], survive = [], swarm, failOn = 'warning' }: StackFlags,
 ): Settings & CheckSettings {
   for (const line of property) checkProperty('--property', line);
+  const [read, ignored] = existingSettings(file);
+  if (ignored !== undefined)
+    printError(`warning: ${printable(ignored)} is ignored, because ${printable(read ?? '')} exists`);
   const saved = readSettings(...settingsBeside(file));
   if (swarm !== undefined) {
     const { managers, workers, labels } = saved;
@@ -302,7 +346,7 @@ function settingsFor(
 }
 
 /** Several stack files can share a swarmlab.yml, so a setting that matches nothing is not an error. */
-function warnAboutUnusedSettings({ images, roles }: Settings, result: StackResult): void {
+function warnAboutUnusedSettings({ images, roles, zeroDowntime = [] }: Settings, result: StackResult): void {
   const { services } = result;
   for (const entry of result.unusedAcceptances)
     printError(`warning: ${printable(unusedAcceptanceText(entry))}`);
@@ -310,7 +354,9 @@ function warnAboutUnusedSettings({ images, roles }: Settings, result: StackResul
     ...[...images.keys()].filter(
       (name) => !services.some(({ image }) => image === name || untagged(image) === name),
     ),
-    ...[...roles.keys()].filter((name) => !services.some((service) => service.name === name)),
+    ...[...roles.keys(), ...(zeroDowntime === true ? [] : zeroDowntime)].filter(
+      (name) => !services.some((service) => service.name === name),
+    ),
   ];
   for (const name of unused)
     printError(`warning: ${printable(name)} in swarmlab.yml matches no service or image here`);

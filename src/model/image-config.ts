@@ -72,11 +72,14 @@ export const unknownConfig: ImageConfig = {
 /** The configuration of an image; a local image is its own origin. */
 export function imageConfig({ name, built }: ImageOrigin): ImageConfig {
   if (built !== undefined) return built.config;
-  const build = parseImage(name).domain === 'docker.io' ? buildOf(name) : undefined;
+  const build = buildOf(name);
   if (build === undefined) return unknownConfig;
-  const { contents = 'unknown', cmd = [], ports = [] } = build;
+  const { contents = 'unknown', cmd = [], ports = [], volumes = [], healthCheck } = build;
   const exposedPorts = ports.map((port) => `${port}/tcp`).sort((a, b) => (a < b ? -1 : 1));
-  if (!build.runsCommand) return { ...unknownConfig, server: name, exposedPorts };
+  if (!build.runsCommand)
+    return { ...unknownConfig, server: name, exposedPorts, volumes, ...(healthCheck && { healthCheck }) };
+  // A base image of another registry may hold anything.
+  if (parseImage(name).domain !== 'docker.io') return unknownConfig;
   return { ...unknownConfig, contents, commandKnown: true, cmd, env: [defaultPath] };
 }
 

@@ -79,7 +79,7 @@ function findingPlate(
     labelled.at(-1)?.[1].push(rowContent(row));
   }
   return plate(
-    html`<h3><span class="badge ${severity === 'error' ? 'bad' : 'partial'}">${signs.bad} ${number} ${severity}</span> ${breaks} <code>(${name})</code></h3>`,
+    html`<h3>${number}. <span class="badge ${severity === 'error' ? 'bad' : 'partial'}">${signs.bad} ${severity}</span> ${breaks} <code>(${name})</code></h3>`,
     rows([...labelled, ['replay', command(`swarmlab check ${args} --show ${number}`)]]),
   );
 }

@@ -2,11 +2,11 @@
 
 import { isMap, parseDocument } from 'yaml';
 import { mountOf } from './causes.ts';
-import { type Finding, occurrences, type Severity } from './finding.ts';
+import { type Finding, occurrences } from './finding.ts';
 import type { Change } from './fixes/change.ts';
 import { applyChanges } from './fixes/edit-file.ts';
 import { changeLines } from './fixes/yaml-fragment.ts';
-import { type Cell, failsCheck, type StackResult } from './result.ts';
+import { type Cell, missingCells, type StackResult } from './result.ts';
 import type { StackService } from './services.ts';
 import type { Acceptance } from './settings.ts';
 
@@ -14,22 +14,25 @@ import type { Acceptance } from './settings.ts';
 export function withAcceptances(
   { cells, findings }: { readonly cells: readonly Cell[]; readonly findings: readonly Finding[] },
   services: readonly StackService[],
-  { accept, failOn }: { readonly accept: readonly Acceptance[]; readonly failOn: Severity },
+  accept: readonly Acceptance[],
 ): Pick<StackResult, 'cells' | 'weaknesses' | 'accepted' | 'unusedAcceptances'> {
   const covers = (entry: Acceptance, finding: Finding): boolean =>
-    [finding, ...partnersOf(finding, findings, services)].some((each) => matches(entry, each));
+    isAbout(entry, finding, findings, services) &&
+    (entry.severity !== 'warning' || finding.severity === 'warning');
   const entryFor = (finding: Finding) => accept.find((entry) => covers(entry, finding));
   const excuses = (entry: Acceptance, { service, verdict }: Cell): boolean =>
     entry.finding === 'not-tested' && verdict === 'not tested' && (entry.service ?? service) === service;
-  const weaknesses = findings.filter((finding) => entryFor(finding) === undefined);
-  // Letting a finding pass includes the tests that it prevents.
-  const doAllPass = findings.length > 0 && !weaknesses.some(({ severity }) => failsCheck(severity, failOn));
+  const weaknesses = findings
+    .filter((finding) => entryFor(finding) === undefined)
+    .map(
+      (finding): Finding =>
+        accept.some((entry) => isAbout(entry, finding, findings, services))
+          ? { ...finding, wasAcceptedAsWarning: true }
+          : finding,
+    );
   const judged = (cell: Cell): Cell => {
-    if (cell.verdict !== 'violated') {
-      const isExcused =
-        (cell.isBlocked === true && doAllPass) || accept.some((entry) => excuses(entry, cell));
-      return isExcused ? { ...cell, accepted: true } : cell;
-    }
+    if (cell.verdict !== 'violated')
+      return accept.some((entry) => excuses(entry, cell)) ? { ...cell, accepted: true } : cell;
     const open = weaknesses.filter(
       ({ service, name }) => service === cell.service && cell.findings.includes(name),
     );
@@ -45,16 +48,28 @@ export function withAcceptances(
     }),
     unusedAcceptances: accept.filter(
       (entry) =>
-        !findings.some((finding) => covers(entry, finding)) && !cells.some((cell) => excuses(entry, cell)),
+        !findings.some((finding) => isAbout(entry, finding, findings, services)) &&
+        !cells.some((cell) => excuses(entry, cell)),
     ),
   };
 }
 
-function matches({ finding, service }: Acceptance, found: Finding): boolean {
-  // A finding `update-loses` includes the warning about a bad image, so its entry does too.
-  const isIncluded =
-    finding === 'update-loses' && found.name === 'bad-image-spreads' && found.severity === 'warning';
-  return (finding === found.name || isIncluded) && (service ?? found.service) === found.service;
+/** Whether an entry names the finding, whatever its severity. */
+function isAbout(
+  { finding: name, service }: Acceptance,
+  finding: Finding,
+  all: readonly Finding[],
+  services: readonly StackService[],
+): boolean {
+  return [finding, ...partnersOf(finding, all, services)].some(
+    (each) => namesOf(each).includes(name) && (service ?? each.service) === each.service,
+  );
+}
+
+/** The warnings about a good and a bad image have one cause, and which of them is reported can change. */
+function namesOf({ name, severity, alsoBreaks }: Finding): readonly string[] {
+  const isEither = name === 'bad-image-spreads' || (name === 'update-loses' && alsoBreaks !== undefined);
+  return isEither && severity === 'warning' ? ['update-loses', 'bad-image-spreads'] : [name];
 }
 
 /** A finding about two services on one volume is accepted under the name of either. */
@@ -68,23 +83,37 @@ function partnersOf(
   return all.filter((other) => other.name === finding.name && mountOf(other, services) === mount);
 }
 
-/** The changes to `swarmlab.yml` that accept the findings. */
+type Acceptable = Pick<StackResult, 'weaknesses' | 'cells'>;
+
+/** The changes to `swarmlab.yml` that accept the findings as they are now. */
 export function acceptChanges(findings: readonly Finding[], reason: string): readonly Change[] {
-  const entries = occurrences(findings).map(({ name, service }) => ({
-    finding: name,
-    ...(service !== '' && { service }),
-    reason,
-  }));
+  return changesFor(
+    occurrences(findings).map(({ name, service, severity }) => ({
+      finding: name,
+      ...(service !== '' && { service }),
+      ...(severity === 'warning' && { severity }),
+      reason,
+    })),
+  );
+}
+
+/** The findings or, once all are accepted, the trials that they still prevent. */
+export function baselineChanges({ weaknesses, cells }: Acceptable): readonly Change[] {
+  if (weaknesses.length > 0) return acceptChanges(weaknesses, 'in the baseline');
+  const blocked = missingCells({ cells }).filter(({ isBlocked }) => isBlocked);
+  return changesFor(blocked.map(({ service, reason = '' }) => ({ finding: 'not-tested', service, reason })));
+}
+
+function changesFor(entries: readonly Readonly<Record<string, string>>[]): readonly Change[] {
   const distinct = new Map(entries.map((entry) => [JSON.stringify(entry), entry]));
   return [...distinct.values()].map((value) => ({ at: ['accept'], value, adds: true }));
 }
 
 /**
- * Adds entries for the findings to the text of a valid `swarmlab.yml`, and keeps everything else in it.
+ * Adds entries to the text of a valid `swarmlab.yml`, and keeps everything else in it.
  * @throws ScenarioFailure if its list of entries has an anchor that is used elsewhere
  */
-export function withBaseline(text: string, findings: readonly Finding[]): string {
-  const changes = acceptChanges(findings, 'in the baseline');
+export function withEntries(text: string, changes: readonly Change[]): string {
   if (changes.length === 0 || isMap(parseDocument(text).contents)) return applyChanges(text, changes);
   const newline = text.includes('\r\n') ? '\r\n' : '\n';
   const comments = text === '' || text.endsWith('\n') ? text : text + newline;

@@ -115,8 +115,7 @@ export function serviceAssumptions(
       }),
   );
   const withCheck = services.filter(
-    ({ profile: { hasHealthCheck, stated } }) =>
-      hasHealthCheck && (stated.hasHealthCheck === undefined || stated.isHealthCheckImplied),
+    ({ profile: { hasHealthCheck, stated } }) => hasHealthCheck && stated.isHealthCheckImplied,
   );
   const proxied = services.filter(({ probe }) => probe?.kind === 'proxy').map(({ name }) => name);
   const all: readonly Assumption[] = [
@@ -128,6 +127,7 @@ export function serviceAssumptions(
         isCondition: true,
       }),
     ),
+    ...services.flatMap(startConditions),
     ...withCheck.map(
       ({ image }): Assumption => ({
         about: 'health check',
@@ -146,6 +146,31 @@ export function serviceAssumptions(
         ]),
   ];
   return [...new Map(all.map((assumption) => [assumption.text, assumption])).values()];
+}
+
+function startConditions({
+  name,
+  image,
+  profile,
+  storage,
+  missingVariables: [variable],
+}: StackService): readonly Assumption[] {
+  const { respondsWithin } = profile.stated;
+  const volume = storage.find(({ holdsData }) => holdsData);
+  const conditions: Assumption[] = [];
+  if (variable !== undefined && volume !== undefined)
+    conditions.push({
+      about: 'variable',
+      text: `${volume.name} already has the data of ${name}: without ${variable}, ${image} exits instead of creating it`,
+      isCondition: true,
+    });
+  if (respondsWithin !== undefined)
+    conditions.push({
+      about: 'health check',
+      text: `${image} responds within ${respondsWithin}, after which its health check kills it`,
+      isCondition: true,
+    });
+  return conditions;
 }
 
 /** A cache, or a server whose data is elsewhere, without a volume. For any other server, that is a finding. */

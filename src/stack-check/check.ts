@@ -1,9 +1,8 @@
-// Checks a stack: deploys it once, then runs each trial in a copy of that world.
+// Checks a stack or a running swarm: runs the trials, applies the user's acceptances, and assembles the result.
 
 import { ScenarioFailure } from '../base/failure.ts';
+import { listOf } from '../base/wording.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
-import { ContainerTracker } from '../observe/running.ts';
-import { layoutOf } from '../session/faults/layout.ts';
 import { withAcceptances } from './acceptance.ts';
 import {
   imageAssumptions,
@@ -14,32 +13,30 @@ import {
 import { byCause, type Locate } from './causes.ts';
 import { generateSetup, setupInSwarm } from './cluster/cluster.ts';
 import { deploy } from './deploy.ts';
-import type { Severity } from './finding.ts';
-import { factsOf } from './judge/facts.ts';
-import { judge } from './judge/judge.ts';
+import { type Finding, findingNames, type Severity } from './finding.ts';
+import {
+  fixedSwarm,
+  fixedTexts,
+  fixLines,
+  promoted,
+  stackCandidates,
+  swarmCandidates,
+} from './fixes/apply.ts';
 import { locator } from './locate.ts';
+import { blockingFindings, largerSwarm, needsLargerSwarm, withRepaired } from './repairs.ts';
 import { withRepository } from './repository.ts';
-import type { Fact, StackResult, TrialGroup } from './result.ts';
-import { runTrial, type TrialBase, type TrialResult } from './run-trial.ts';
+import { type Fact, failsCheck, type StackResult } from './result.ts';
+import { runTrials, type TrialOptions, type Trials } from './run-trials.ts';
 import { importSwarm } from './running-services.ts';
-import { isLongRunning } from './services.ts';
 import { noSettings, type Settings } from './settings.ts';
-import type { SettledSwarm } from './settle.ts';
-import { openStack, type StackFile, sourcesOf } from './stack-file.ts';
-import { survivalTrials } from './survive.ts';
-import { lostAfterwards, rebooted, type Topology, trialsOf } from './trials.ts';
-import { baselineTrial, checkBaseline, unmetProperties, userProperties } from './user-properties.ts';
+import { openStack, type StackFile, sourcesOf, withTexts } from './stack-file.ts';
 
-export interface CheckSettings extends Partial<Settings> {
+export interface CheckSettings extends Partial<Settings>, TrialOptions {
   readonly seed?: string;
   /** The lowest severity that fails the check. Default: `warning`. */
   readonly failOn?: Severity;
   /** The nodes and objects of an existing swarm. Default: a swarm generated for the stack. */
   readonly cluster?: ClusterRequest;
-  /** Runs only the trials of these groups, and the deployment. Default: all. */
-  readonly groups?: ReadonlySet<TrialGroup>;
-  /** Called before each trial. `number` starts at 1. */
-  readonly onTrial?: (name: string, number: number, of: number) => void;
 }
 
 const defaults = { ...noSettings, seed: '1', failOn: 'warning' } as const;
@@ -49,13 +46,37 @@ export async function checkStack(file: StackFile, given: CheckSettings = {}): Pr
   const stack = openStack(file);
   const settings = withRepository({ ...defaults, ...given }, stack);
   const { cluster, seed } = settings;
+  const isReal = cluster !== undefined;
   if (stack.config.services.size === 0)
     throw new ScenarioFailure('it has no services, so there is nothing to check: name a stack file');
-  const setup = cluster === undefined ? generateSetup(stack, settings) : setupInSwarm(stack, cluster);
-  const base = await deploy(stack, setup, seed, settings);
-  const result = await runTrials(base, settings, locator(sourcesOf(file)));
+  const setup = isReal ? setupInSwarm(stack, cluster) : generateSetup(stack, settings);
+  const trials = await runTrials(await deploy(stack, setup, seed, settings), settings, isReal);
+  const { managers, workers, services } = trials;
+  const repair: Repair = async (findings) => {
+    const machines = cluster ?? { managers, workers };
+    const fixes = findings.flatMap((finding) =>
+      needsLargerSwarm(finding) ? [] : stackCandidates(finding, trials, machines, stack).slice(0, 1),
+    );
+    const repaired = openStack(withTexts(file, fixedTexts(file, fixes)));
+    const fixed = fixedSwarm(machines, fixes, isReal);
+    const swarm =
+      'cluster' in fixed
+        ? settings
+        : {
+            ...settings,
+            ...largerSwarm(
+              { ...fixed, labels: settings.labels },
+              findings.filter(needsLargerSwarm),
+              services,
+            ),
+          };
+    const own = 'cluster' in fixed ? setupInSwarm(repaired, fixed.cluster) : generateSetup(repaired, swarm);
+    // The judges get the user's settings, so that a repair confirms no guess.
+    return await runTrials(await deploy(repaired, own, seed, swarm), settings, isReal);
+  };
+  const result = await resultOf(trials, settings, locator(sourcesOf(file)), repair);
   const assumptions = [
-    ...(cluster === undefined ? labelAssumptions(base.services, setup.cluster, settings) : []),
+    ...(isReal ? [] : labelAssumptions(services, setup.cluster, settings)),
     ...result.assumptions,
     ...variableAssumptions(stack.unset),
   ];
@@ -79,96 +100,83 @@ export async function checkSwarm(
   lines: readonly string[] = [],
 ): Promise<StackResult> {
   const settings = { ...defaults, ...given };
-  const base = await importSwarm(cluster, settings.seed, settings, lines);
-  return {
-    stack: 'the swarm',
-    ...(await runTrials(base, { ...settings, cluster }, () => undefined)),
-    made: [],
+  const run = async (swarm: ClusterRequest, commands: readonly string[]): Promise<Trials> =>
+    await runTrials(await importSwarm(swarm, settings.seed, settings, commands), settings, true);
+  const trials = await run(cluster, lines);
+  const repair: Repair = (findings) => {
+    const fixes = findings.flatMap((finding) => swarmCandidates(finding, trials, cluster).slice(0, 1));
+    return run(promoted(cluster, fixes), [...lines, ...fixLines(fixes)]);
   };
+  return { stack: 'the swarm', ...(await resultOf(trials, settings, () => undefined, repair)), made: [] };
 }
 
-async function runTrials(
-  settled: SettledSwarm,
-  settings: Settings & CheckSettings & { readonly failOn: Severity },
+/**
+ * Runs the trials again, with the causes of these findings repaired as far as that is possible.
+ * @throws ScenarioFailure if a repair cannot be applied
+ */
+type Repair = (findings: readonly Finding[]) => Promise<Trials>;
+
+type Grading = Settings & { readonly failOn: Severity };
+
+async function resultOf(
+  first: Trials,
+  settings: Grading,
   locate: Locate,
+  repair: Repair,
 ): Promise<Omit<StackResult, 'stack' | 'made'>> {
-  const { session, services, failed, starved, deployment } = settled;
-  const { machines } = session.swarm;
-  const up = services.filter(({ name }) => !failed.has(name));
-  const base: TrialBase = {
-    session,
-    services: up.filter((service) => isLongRunning(service) && !starved.has(service.name)),
-  };
-  const topology: Topology = {
-    machines: machines.map(({ name }) => name),
-    managers: machines.filter(({ role }) => role === 'manager').map(({ name }) => name),
-    leader: session.swarm.leader() ?? '',
-    services: base.services,
-  };
-  const isWanted = (group: TrialGroup): boolean => settings.groups?.has(group) ?? true;
-  const trials = [
-    ...trialsOf(topology),
-    ...settings.survive.flatMap((line) => survivalTrials(line, layoutOf(session.swarm).machines)),
-  ].filter(({ group }) => isWanted(group));
-  const properties = userProperties(settings.properties, up);
-  const baseline = properties.length > 0 ? [(await runTrial(baselineTrial, base, properties)).result] : [];
-  baseline.forEach(checkBaseline);
-  const results: TrialResult[] = [];
-  for (const [i, trial] of (base.services.length === 0 ? [] : trials).entries()) {
-    settings.onTrial?.(trial.name, i + 1, trials.length);
-    results.push((await runTrial(trial, base, properties)).result);
-  }
-  if (isWanted('rebooted')) results.push(...(await afterReboots(topology, base)));
-  // A part of the trials, as in the search for a fix, says nothing about `sometimes`.
-  const failures = settings.groups ? [] : unmetProperties(properties, [...baseline, ...results]);
-  const managers = topology.managers.length;
-  const workers = machines.length - managers;
-  const surroundings = { managers, workers, isReal: settings.cluster !== undefined, settings };
-  const { cells, findings } = judge(settled, [{ ...deployment, failures }, ...results], surroundings);
+  const { cells, findings, services, ...trials } = await behindToleratedFindings(first, settings, repair);
   const located = findings.map((finding) =>
     finding.service === ''
       ? finding
       : { ...finding, ...locate(['services', finding.service, ...finding.cause])?.place },
   );
-  const judged = withAcceptances({ cells, findings: located }, services, settings);
-  const down = findings.find(({ service }) => failed.has(service));
-  const { took } = deployment.observed;
+  const judged = withAcceptances({ cells, findings: located }, services, settings.accept);
   return {
     failOn: settings.failOn,
-    managers,
-    workers,
-    tried: results.length,
-    comesUp: down === undefined ? { after: took } : { not: `${down.breaks}: ${down.why}`, waited: took },
+    ...trials,
     services,
     ...judged,
     weaknesses: byCause(judged.weaknesses, services, locate),
-    facts: [...(machines.length === 1 ? [singleMachineNote] : []), ...factsOf(base.services, cells, results)],
     assumptions: serviceAssumptions(services, settings),
     assumed: imageAssumptions(services),
   };
 }
 
-const singleMachineNote: Fact = {
-  name: 'one-machine-swarm',
-  services: [],
-  text: 'everything runs on one machine, and is down while that machine is',
-};
-
-/** Rolling reboots may leave all replicas on one machine. If so, this also tests the loss of that machine. */
-async function afterReboots(topology: Topology, base: TrialBase): Promise<readonly TrialResult[]> {
-  const spread = topology.services.filter(
-    ({ spec, hosts, probe }) =>
-      spec.mode.kind === 'replicated' && probe !== undefined && new Set(hosts).size > 1,
-  );
-  if (spread.length === 0) return [];
-  const { session } = await runTrial(rebooted(topology), base);
-  const running = ContainerTracker.of(session.swarm);
-  const together = spread.flatMap(({ fullName }) => {
-    const hosts = running.list(fullName).map(({ machine }) => machine);
-    return new Set(hosts).size === 1 ? hosts.slice(0, 1) : [];
-  });
-  const results: TrialResult[] = [];
-  for (const machine of new Set(together))
-    results.push((await runTrial(lostAfterwards(machine, topology), { ...base, session })).result);
-  return results;
+/** Adds the verdicts that are prevented by findings which do not fail the check. */
+async function behindToleratedFindings(
+  trials: Trials,
+  { accept, failOn }: Grading,
+  repair: Repair,
+): Promise<Trials> {
+  const { accepted, weaknesses } = withAcceptances(trials, trials.services, accept);
+  const tolerated = [
+    ...accepted.map(({ weakness }) => weakness),
+    ...weaknesses.filter(({ severity }) => !failsCheck(severity, failOn)),
+  ].filter(({ name }) => blockingFindings.includes(name));
+  if (tolerated.length === 0 || !trials.cells.some(({ isBlocked }) => isBlocked)) return trials;
+  let repaired: Trials;
+  try {
+    repaired = await repair(tolerated);
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return trials;
+    throw error;
+  }
+  const { cells, findings } = withRepaired(trials, repaired);
+  const judged = [
+    ...new Set(
+      trials.cells.flatMap(({ service, isBlocked }, i) => (isBlocked && !cells[i]?.isBlocked ? service : [])),
+    ),
+  ];
+  const causes = listOf([...new Set(tolerated.map(({ name }) => name))]);
+  const note: Fact = {
+    name: 'repaired',
+    services: judged,
+    text: `${listOf(judged, 6)}: the trials that ${causes} prevents were judged as if it were repaired`,
+  };
+  return {
+    ...trials,
+    cells,
+    findings: findings.toSorted((a, b) => findingNames.indexOf(a.name) - findingNames.indexOf(b.name)),
+    facts: [...trials.facts, ...(judged.length === 0 ? [] : [note])],
+  };
 }

@@ -1,8 +1,7 @@
 // Where a service keeps its data, as far as its command, environment and mounts show.
 
-import { knownImages } from '../model/known-images.ts';
 import type { ContainerSpec } from '../model/spec.ts';
-import type { ImageProfile } from './images.ts';
+import { type ImageProfile, rowOf } from './images.ts';
 import { isDataTarget } from './storage.ts';
 
 /** The command and the environment as one string. Flags come first, because they override variables. */
@@ -16,21 +15,26 @@ export function optionValue(settings: string, options: string): string | undefin
   return new RegExp(`(?:^|[\\s"'])(?:${names})[= ]["']?([^\\s"';]*)`).exec(settings)?.[1];
 }
 
-/** The profile with the data directories of this container. */
-export function withDataDirectory(profile: ImageProfile, container: ContainerSpec): ImageProfile {
-  const { kind = '', data, declaresVolume, isDataGuessed } = profile;
+/**
+ * The profile with the data directories of this container.
+ * @param hasUnreadOptions whether it has variables in an `env_file` or a Dockerfile
+ */
+export function withDataDirectory(
+  profile: ImageProfile,
+  container: ContainerSpec,
+  hasUnreadOptions: boolean,
+): ImageProfile {
+  const { data, isDataGuessed, isRebuilt } = profile;
   if (data?.length === 0 || profile.stated.data !== undefined) return profile;
   const settings = settingsOf(container);
-  const { dataOptions: options, dataWith, data: usual } = knownImages.get(kind) ?? {};
-  const paths = options === undefined ? undefined : optionValue(settings, options)?.split(',');
+  const { dataOptions, dataWith: [option, other] = [] } = rowOf(profile);
+  const paths = dataOptions === undefined ? undefined : optionValue(settings, dataOptions)?.split(',');
   if (paths !== undefined)
-    return {
-      ...profile,
-      data: paths.every((path) => path.startsWith('/')) ? paths : undefined,
-      declaresVolume: declaresVolume && paths[0] === data?.[0],
-    };
-  if (data === usual && dataWith?.[0].test(settings)) return { ...profile, data: dataWith[1] };
+    return { ...profile, data: paths.every((path) => path.startsWith('/')) ? paths : undefined };
   const isConfirmed = container.mounts.some(({ target }) => isDataTarget(target, profile));
+  // Without a mount for its data, an option that makes one needless is likely among those that are not read.
+  const isLikely = other?.length === 0 && hasUnreadOptions && !isConfirmed;
+  if (!isRebuilt && (isLikely || option?.test(settings))) return { ...profile, data: other };
   return isDataGuessed && !isConfirmed ? { ...profile, data: undefined } : profile;
 }
 
@@ -39,8 +43,8 @@ const serverSettings =
   /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|hcl|json)$|^\/etc\/(?!localtime|timezone|ssl)|\/conf(?:ig|\.d)?\/?$/;
 
 /** The path of a settings file that can move the data directory, or put the data in another store. */
-export function settingsFileOf({ kind = '' }: ImageProfile, container: ContainerSpec): string | undefined {
-  if (knownImages.get(kind)?.hasFixedData) return undefined;
+export function settingsFileOf(profile: ImageProfile, container: ContainerSpec): string | undefined {
+  if (rowOf(profile).hasFixedData) return undefined;
   const { mounts, configs, secrets, command, args } = container;
   const named = [...command, ...args].flatMap((word) => word.split(/[\s=]/));
   return [...named, ...[...configs, ...secrets, ...mounts].map(({ target }) => target)].find(

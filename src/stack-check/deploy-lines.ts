@@ -61,11 +61,15 @@ const forever = '8760h';
  * States how an image behaves. This overrides the commands and health checks of the stack file, which could
  * only fail in a container that lacks the files of the real image.
  */
-export function imageLine(image: string, { respondsAfter, stopsIn, hasHealthCheck }: ImageProfile): string {
+export function imageLine(
+  image: string,
+  { respondsAfter, stopsIn, hasHealthCheck, healthCheck }: ImageProfile,
+): string {
   // With a HEALTHCHECK of unknown settings, all that is known is that the task starts when the program responds.
-  const start = hasHealthCheck
-    ? `--start ${respondsAfter} --listens-after 0s`
-    : `--listens-after ${respondsAfter}`;
+  const start =
+    hasHealthCheck && healthCheck === undefined
+      ? `--start ${respondsAfter} --listens-after 0s`
+      : `--listens-after ${respondsAfter}`;
   return `lab image ${quoted(image)} ${start} --stop ${stopsIn} --exit 0 --after ${forever}`;
 }
 

@@ -1,6 +1,6 @@
 // Reads the variables of `--env-file`, in the `.env` format of Docker Compose.
 
-import { ScenarioFailure } from '../base/failure.ts';
+import { StackRejection } from './rejection.ts';
 
 /** A comment, an empty line, or `[export] NAME[=VALUE]`. A quoted value may span lines. */
 const entry =
@@ -10,7 +10,7 @@ const entry =
  * @param file the file name, for error messages
  * @param env the variables so far, which values may refer to
  * @returns `env` with the file's variables added or replaced
- * @throws ScenarioFailure with the number of the first invalid line. It omits the line, which may be a secret.
+ * @throws StackRejection with the number of the first invalid line. It omits the line, which may be a secret.
  */
 export function readEnvFile(
   content: string,
@@ -24,7 +24,7 @@ export function readEnvFile(
     const match = entry.exec(text);
     if (match === null) {
       const line = text.slice(0, at).split('\n').length;
-      throw new ScenarioFailure(`${file}:${line}: expected NAME=VALUE, with any quotes closed`);
+      throw new StackRejection({ file, line }, 'expected NAME=VALUE, with any quotes closed');
     }
     const [, name, doubleQuoted, singleQuoted, bare] = match;
     const template = doubleQuoted?.replace(/\\(["\\])/g, '$1') ?? bare;
@@ -34,7 +34,8 @@ export function readEnvFile(
   return variables;
 }
 
-function expanded(template: string, variables: ReadonlyMap<string, string>): string {
+/** Replaces `$NAME`, `${NAME}` and `${NAME:-DEFAULT}`. */
+export function expanded(template: string, variables: ReadonlyMap<string, string>): string {
   return template.replace(
     /\$\$|\$\{(\w+)(?::?-([^}]*))?\}|\$([A-Za-z_]\w*)/g,
     (_, braced?: string, fallback = '', plain?: string) => {

@@ -1,13 +1,13 @@
 // Reads a user's stack files, with their variables, Dockerfiles and settings.
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import { quoted } from '../base/shell-words.ts';
-import { mappingAt, stringAt } from '../docker/compose/read.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
+import { buildSections, isComposeFileName } from './builds.ts';
 import { readDockerfile } from './dockerfile.ts';
 import { readEnvFile } from './env-file.ts';
 import { inSwarm } from './existing-swarm.ts';
@@ -66,8 +66,14 @@ export function settingsBeside(file: string): readonly [text: string, path: stri
   return [existsSync(path) ? readText(path, path) : '', path];
 }
 
+/** `swarmlab.yml`, or `swarmlab.yaml` if only that exists. */
 export function settingsPath(file: string): string {
-  return join(dirname(file), 'swarmlab.yml');
+  return existingSettings(file)[0] ?? join(dirname(file), 'swarmlab.yml');
+}
+
+/** The settings files next to a file. Only the first is read. */
+export function existingSettings(file: string): readonly string[] {
+  return ['swarmlab.yml', 'swarmlab.yaml'].map((name) => join(dirname(file), name)).filter(existsSync);
 }
 
 /** @throws ScenarioFailure if an option is invalid, or docker rejects the files */
@@ -100,14 +106,20 @@ export function stackFileOf(
 
 /** A Dockerfile that is not on this disk, such as that of a git URL, says nothing. */
 function buildsOf(file: StackFile, folder: string): NonNullable<StackFile['builds']> {
-  return [...openStack(file).config.services.values()].flatMap((service) => {
-    const build = mappingAt(service, 'build');
-    if (build === undefined) return [];
-    const path = resolve(folder, stringAt(build, 'context'), stringAt(build, 'dockerfile') || 'Dockerfile');
-    if (!existsSync(path) || !statSync(path).isFile()) return [];
-    const settings = readDockerfile(readText(path, path), stringAt(build, 'target'));
-    return settings === undefined ? [] : [[stringAt(service, 'image'), settings] as const];
+  // The shortest name is that of the main file.
+  const names = readdirSync(folder)
+    .filter(isComposeFileName)
+    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  const composeTexts = names.flatMap((name) => textIfFile(join(folder, name)) ?? []);
+  return buildSections(openStack(file), composeTexts).flatMap(({ image, context, dockerfile, target }) => {
+    const text = textIfFile(resolve(folder, context, dockerfile || 'Dockerfile'));
+    const settings = text === undefined ? undefined : readDockerfile(text, target);
+    return settings === undefined ? [] : [[image, settings] as const];
   });
+}
+
+function textIfFile(path: string): string | undefined {
+  return existsSync(path) && statSync(path).isFile() ? readText(path, path) : undefined;
 }
 
 /** @param what names the file in an error message */

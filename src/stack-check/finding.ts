@@ -31,29 +31,6 @@ export const findingNames = [
 
 export type FindingName = (typeof findingNames)[number];
 
-export const findingDescriptions: Readonly<Record<FindingName, string>> = {
-  'never-comes-up': 'The service does not run even without a failure',
-  'network-full': 'A network has no address left for new tasks',
-  'no-shared-network': 'A service shares no network with a service that it needs',
-  'needs-manager': 'A program that needs the API of a manager can run on a worker',
-  'data-not-in-volume': 'Data is written outside the volume, or under a different name each time',
-  'two-writers': 'Two containers write to the same files',
-  'volume-split': 'Services that mount one local volume run on different machines',
-  'data-swapped': 'Replicas take their identity from their slot, but their data stays on the machine',
-  'data-left-behind': 'Data stays on a machine when its service moves',
-  'replicas-diverge': 'Servers that do not replicate their data answer under one name',
-  'promise-broken': 'One of your properties is violated',
-  'members-apart': 'Members of a cluster do not find each other',
-  'no-majority': 'The loss of one machine costs the managers their quorum',
-  'never-back': 'The service does not run again after a failure, although a machine is available',
-  'machine-tied': 'A constraint or a bind mount ties the service to one machine',
-  'no-room': 'The replicas fit only while all machines are up',
-  'update-stuck': 'An update to a good image does not complete',
-  'bad-image-spreads': 'A bad image takes the service down',
-  'update-loses': 'An update loses requests, or the quorum of a cluster',
-  'loss-silences': 'Requests fail for too long after a machine is lost',
-};
-
 /** An error follows from the file and swarm's rules. A warning also rests on a guess. */
 export type Severity = 'error' | 'warning';
 
@@ -96,6 +73,8 @@ export interface Finding extends Place {
   readonly measured?: RequestStats;
   /** The names of other trials with the same finding. */
   readonly also: readonly string[];
+  /** It is an error now, and its entry under `accept:` is for a warning. */
+  readonly wasAcceptedAsWarning?: true;
   /** What else has this cause: other services that use the same anchor, volume or path. */
   readonly sameCause: readonly Finding[];
 }

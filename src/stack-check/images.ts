@@ -9,8 +9,11 @@ import {
   type ImageKind,
   kindOf,
   knownImages,
+  repackagers,
+  upstreamPublishers,
   type Writer,
 } from '../model/known-images.ts';
+import type { HealthCheck } from '../model/spec.ts';
 
 /** What the user's settings and repository say about an image. */
 export interface ImageSettings {
@@ -30,6 +33,8 @@ export interface ImageSettings {
   readonly retriesConnections?: boolean;
   /** `hasHealthCheck` is only implied by the stack file. */
   readonly isHealthCheckImplied?: true;
+  /** The health check in the stack file kills a container that has not responded after this time. */
+  readonly respondsWithin?: string;
   /** The image from which its Dockerfile starts. */
   readonly base?: string;
 }
@@ -52,8 +57,10 @@ export interface ImageProfile {
   readonly isProxy: boolean;
   /** Whether the image has a `HEALTHCHECK`. Undefined if unknown: then it is simulated without one. */
   readonly hasHealthCheck: boolean | undefined;
-  /** The image declares its data directory as a `VOLUME`, which hides a mount of a parent directory. */
-  readonly declaresVolume: boolean;
+  /** The `HEALTHCHECK` that its simulated containers have, from the table. */
+  readonly healthCheck: HealthCheck | undefined;
+  /** Its entry in the table, or that of the server that it is built on. */
+  readonly build: Build | undefined;
   /** Such as `postgres`; undefined for an unknown image. */
   readonly kind: string | undefined;
   readonly releasesWork: boolean;
@@ -63,9 +70,8 @@ export interface ImageProfile {
 
 const defaultTimes = { respondsAfter: '5s', stopsIn: '1s' };
 
-/** The publishers of the original images. */
-const upstream =
-  /^(?:library|percona|mysql|mongodb|mssql|clickhouse|redis|valkey|grafana|prom|prometheus|portainer|jenkins|gitlab|hashicorp|vaultwarden|elasticsearch|opensearchproject|cockroachdb|coreos|minio)\//;
+/** A program that responds after this time loses no more requests than any other replacement. */
+export const immediateStartup = '1s';
 
 export function profileOf(image: string, stated: ImageSettings = {}): ImageProfile {
   const own = originOf(image);
@@ -74,26 +80,42 @@ export function profileOf(image: string, stated: ImageSettings = {}): ImageProfi
   const origin =
     own.known === undefined && base.known?.writer !== undefined && !base.known.isProxy ? base : own;
   const { repository, kind, known, build } = origin;
-  const { respondsAfter, stopsIn, writer = 'any', hasHealthCheck } = { ...defaultTimes, ...known, ...stated };
-  const data = stated.data ?? dataDirectories(origin);
+  const implied = stated.respondsWithin !== undefined && { respondsAfter: immediateStartup };
+  const { respondsAfter, stopsIn } = { ...defaultTimes, ...implied, ...known, ...stated };
+  const usual = dataDirectories(origin);
+  const data = stated.data ?? usual;
+  const writer = stated.writer ?? (usual?.length === 0 ? undefined : known?.writer) ?? 'any';
   const isDurable = known?.isDatabase === true || known?.needsVolume === true;
+  const isRebuilt = known !== undefined && !upstreamPublishers.test(repository);
+  const inheritsCheck = base.build?.healthCheck !== undefined;
   return {
     respondsAfter,
     stopsIn,
     data,
-    isDataGuessed: (isDurable || writer !== 'any') && data === known?.data && !upstream.test(repository),
-    isRebuilt: known !== undefined && !upstream.test(repository),
+    isDataGuessed: isRebuilt && (isDurable || writer !== 'any') && data === known.data,
+    isRebuilt,
     writer,
     needsVolume: isDurable && data?.length !== 0,
     isDatabase: known?.isDatabase === true && data?.length !== 0,
     isClustered: known?.isClustered === true,
     isProxy: known?.isProxy === true,
-    hasHealthCheck: hasHealthCheck ?? (isOfficial(base) ? false : undefined),
-    declaresVolume: build?.declaresVolume === true && stated.data === undefined && data?.length === 1,
+    hasHealthCheck: stated.hasHealthCheck ?? (inheritsCheck || isOfficial(base) ? inheritsCheck : undefined),
+    healthCheck: own.build?.healthCheck,
+    build,
     kind,
     releasesWork: stated.releasesWork ?? ((known ?? build) !== undefined && stated.base === undefined),
     stated,
   };
+}
+
+/** The row of a profile in the table. Empty for an unknown image. */
+export function rowOf({ kind = '' }: ImageProfile): Partial<ImageKind> {
+  return knownImages.get(kind) ?? {};
+}
+
+/** The values of one column of the table, for what applies to any image. */
+export function columnOf<Key extends keyof ImageKind>(key: Key): readonly NonNullable<ImageKind[Key]>[] {
+  return [...knownImages.values()].map((row) => row[key]).filter((value) => value !== undefined);
 }
 
 /** The row and the build of an image in the table of well-known images. */
@@ -120,12 +142,12 @@ function isOfficial({ repository, known, build }: Origin): boolean {
 }
 
 function dataDirectories({ repository, tag, known }: Origin): readonly string[] | undefined {
-  if (known?.data === undefined || known.data.length === 0) return known?.data;
-  const [, own] = known.dataOf?.find(([image]) => image.test(`${repository}:${tag}`)) ?? [];
-  if (own !== undefined) return own;
+  const [, own] = known?.dataOf?.find(([image]) => image.test(`${repository}:${tag}`)) ?? [];
+  if (own !== undefined || known?.data === undefined || known.data.length === 0) return own ?? known?.data;
   // Other builds of a program may keep its data elsewhere.
-  const isRepackaged = /(?:^|\/)(?:bitnami\w*|linuxserver)\//.test(repository);
-  return isRepackaged || (known.isDatabase && !upstream.test(repository)) ? undefined : known.data;
+  const mayDiffer =
+    repackagers.test(repository) || (known.isDatabase && !upstreamPublishers.test(repository));
+  return mayDiffer ? undefined : known.data;
 }
 
 /** @param overrides by image name, with or without the tag */
@@ -139,4 +161,9 @@ export function settingsOfImage(
 /** Removes the tag and the digest, but not the port of a registry. */
 export function untagged(image: string): string {
   return image.replace(/@.*$/, '').replace(/:[^:/]*$/, '');
+}
+
+/** Empty if the reference has none. */
+export function tagOf(image: string): string {
+  return attempt(ParseFailure, () => parseImage(image))?.tag ?? '';
 }

@@ -9,10 +9,10 @@ import { type KeyPath, locator, type Place, placeText } from './locate.ts';
 import type { UnsetVariable } from './variables.ts';
 import type { Source } from './written.ts';
 
-/** Docker rejects the stack. The message starts with the place. */
+/** A file has a mistake, such as one for which docker rejects the stack. The message starts with the place. */
 export class StackRejection extends ScenarioFailure {
   readonly place: Place;
-  /** Docker's message. */
+  /** The message without the place. */
   readonly reason: string;
 
   /** @param unset the variables whose stand-ins may have caused it */
@@ -24,6 +24,33 @@ export class StackRejection extends ScenarioFailure {
     this.place = place;
     this.reason = reason;
   }
+}
+
+/** Characters that look like spaces, where YAML needs one: in the indentation, and after a key or a dash. */
+const falseSpaces = [
+  [
+    /^(?:[^\S\n]*(?:- *)?|[^\n#:"']*: *)[\u00a0\u2007\u202f](?=.*\S)/m,
+    'has a no-break space, which YAML does not take as a space: replace it',
+  ],
+  [/^ *\t(?=.*\S)/m, 'is indented with a tab, which YAML does not allow: use spaces'],
+] as const;
+
+/** Names such a character in a rejected file. Docker's message does not, and an editor does not show it. */
+export function invisibleMistake(sources: readonly Source[], error: string): StackRejection | undefined {
+  for (const { path, text } of sources) {
+    // Scripts in block scalars may well contain tabs.
+    const hasSyntaxError = parseDocument(text, { uniqueKeys: false }).errors.length > 0;
+    for (const [pattern, remedy] of falseSpaces.slice(0, hasSyntaxError ? 2 : 1)) {
+      const index = text.search(pattern);
+      if (index < 0) continue;
+      const line = text.slice(0, index).split('\n').length;
+      return new StackRejection(
+        { ...(path !== undefined && { file: path }), line },
+        `${error}\nLine ${line} ${remedy}.`,
+      );
+    }
+  }
+  return undefined;
 }
 
 /** The place of an error in the YAML itself. Go names the line before a construct, or none, so it is asked second. */

@@ -1,10 +1,12 @@
 // Adds what the user's repository says about its images to the settings, so that the check need not guess it.
 
-import { booleanAt, mappingAt, stringAt, stringsAt } from '../docker/compose/read.ts';
+import { booleanAt, mappingAt, numberAt, stringAt, stringsAt } from '../docker/compose/read.ts';
 import type { Mapping } from '../docker/compose/value.ts';
-import { type ImageSettings, profileOf, settingsOfImage } from './images.ts';
+import { formatDuration, parseDuration } from '../model/duration.ts';
+import { type ImageProfile, type ImageSettings, profileOf, settingsOfImage } from './images.ts';
 import type { Settings } from './settings.ts';
 import type { OpenStack } from './stack-file.ts';
+import { healthTimeout } from './timing.ts';
 
 /** `swarmlab.yml` overrides a Dockerfile, and both override what the stack file implies. */
 export function withRepository<S extends Settings>(settings: S, { config, builds }: OpenStack): S {
@@ -12,10 +14,11 @@ export function withRepository<S extends Settings>(settings: S, { config, builds
   const built = new Map(builds);
   const images = new Set(services.map((service) => stringAt(service, 'image')));
   const settingsOf = (image: string): ImageSettings => {
-    const stated = { ...built.get(image), ...settingsOfImage(image, settings.images) };
+    const given = { ...built.get(image), ...settingsOfImage(image, settings.images) };
     const checks = services
       .filter((service) => stringAt(service, 'image') === image)
       .map((service) => mappingAt(service, 'healthcheck'));
+    const stated = { ...given, ...impliedStartup(profileOf(image, given), checks) };
     if (checks.every((check) => check && isDisabled(check))) return { ...stated, hasHealthCheck: false };
     // Times without a test only make sense for a check of the image.
     const isImplied = checks.some(
@@ -26,6 +29,27 @@ export function withRepository<S extends Settings>(settings: S, { config, builds
       : stated;
   };
   return { ...settings, images: new Map([...images].map((image) => [image, settingsOf(image)])) };
+}
+
+/** If nothing is known about an image, its author's health check says more about its startup than the default does. */
+function impliedStartup(
+  { kind, stated, respondsAfter }: ImageProfile,
+  checks: readonly (Mapping | undefined)[],
+): ImageSettings {
+  const timeouts = checks.flatMap((check) => {
+    if (check === undefined || isDisabled(check)) return [];
+    const microseconds = (key: string): number => Math.round((numberAt(check, key) ?? 0) / 1000);
+    return healthTimeout({
+      startPeriod: microseconds('start_period'),
+      interval: microseconds('interval'),
+      retries: numberAt(check, 'retries') ?? 0,
+    });
+  });
+  const shortest = Math.min(...timeouts);
+  const isGuessed = kind === undefined && stated.respondsAfter === undefined;
+  return isGuessed && shortest <= parseDuration(respondsAfter)
+    ? { respondsWithin: formatDuration(shortest) }
+    : {};
 }
 
 function isDisabled(check: Mapping): boolean {

@@ -48,6 +48,8 @@ export interface Fact {
     | 'waits-for-room'
     | 'one-machine'
     | 'one-machine-swarm'
+    | 'one-manager'
+    | 'repaired'
     | 'bad-release';
   /** The services it concerns, by their names in the stack file. */
   readonly services: readonly string[];

@@ -2,10 +2,10 @@
 // findings apply to the service, and which fixes are safe.
 
 import { second } from '../model/duration.ts';
-import { knownImages } from '../model/known-images.ts';
 import type { ContainerSpec, ServiceSpec } from '../model/spec.ts';
 import { optionValue, settingsOf, withDataDirectory } from './data-directory.ts';
-import type { ImageProfile } from './images.ts';
+import { columnOf, type ImageProfile, rowOf } from './images.ts';
+import { runsClientTool, runsOnce, startsServer } from './programs.ts';
 import { isIn } from './storage.ts';
 
 export const roles = [
@@ -32,29 +32,39 @@ export interface InferredRole {
 }
 
 /** The profile of an image, corrected for what this service does with it. */
-export function serviceProfile(image: ImageProfile, name: string, spec: ServiceSpec): ImageProfile {
+export function serviceProfile(
+  image: ImageProfile,
+  name: string,
+  spec: ServiceSpec,
+  hasEnvFile: boolean,
+): ImageProfile {
   const { container } = spec.task;
   if (runsOnce(container) || runsClientTool(image, container) || isHelper(image, name, spec))
     return { ...withoutServer(image), data: undefined, isProxy: false };
   const profile =
     image.kind === undefined && image.data === undefined ? customBuild(image, container) : image;
   const settings = settingsOf(container);
-  const { clusteredWith, persistsWith, statelessWith, storedElsewhereWith } =
-    knownImages.get(profile.kind ?? '') ?? {};
+  const row = rowOf(profile);
   // Its mounts may still hold files that matter, as those of an unknown image do.
-  if (statelessWith?.test(settings)) return { ...withoutServer(profile), data: profile.stated.data };
+  if (row.statelessWith?.test(settings)) return { ...withoutServer(profile), data: profile.stated.data };
+  const located = withDataDirectory(profile, container, hasEnvFile || profile.stated.base !== undefined);
+  if (located.data !== profile.data && located.data?.length === 0) return withoutServer(located);
+  const persists =
+    (profile.build?.persistsWith ?? row.persistsWith)?.test(settings) && located.data?.length !== 0;
   return {
-    ...withDataDirectory(profile, container),
-    ...(clusteredWith?.test(settings) && { writer: 'own', isClustered: true }),
-    ...(/discovery\.type=single-node/.test(settings) && { isClustered: false }),
-    ...(persistsWith?.test(settings) && { needsVolume: true }),
-    ...((storedElsewhereWith?.test(settings) || isReadReplica(container)) && { needsVolume: false }),
+    ...located,
+    ...(row.clusteredWith?.test(settings) && { writer: 'own', isClustered: true }),
+    ...(row.aloneWith?.test(settings) && { isClustered: false }),
+    ...(persists && { needsVolume: true }),
+    ...((row.storedElsewhereWith?.test(settings) || isReadReplica(profile, container)) && {
+      needsVolume: false,
+    }),
   };
 }
 
 /** Whether the server only follows another one. */
-export function isReadReplica(container: ContainerSpec): boolean {
-  return /REPLICATION_MODE=(?:slave|replica)\b|--(?:replicaof|slaveof)\b/i.test(settingsOf(container));
+export function isReadReplica(profile: ImageProfile, container: ContainerSpec): boolean {
+  return rowOf(profile).followerWith?.test(settingsOf(container)) === true;
 }
 
 export function withoutServer(profile: ImageProfile): ImageProfile {
@@ -69,52 +79,24 @@ export interface Cluster {
 }
 
 /** The cluster that a clustered service belongs to. */
-export function clusterIdentity({ kind }: ImageProfile, { task: { container } }: ServiceSpec): Cluster {
-  const name = optionValue(
-    settingsOf(container),
-    '--replSet MONGODB_REPLICA_SET_NAME cluster.name CASSANDRA_CLUSTER_NAME --initial-cluster-token ETCD_INITIAL_CLUSTER_TOKEN',
-  );
-  const line = [...container.command, ...container.args].join(' ');
-  if (kind === 'redis-sentinel' || /--sentinel\b|(?:^|[\s/])redis-sentinel /.test(line))
-    return { type: 'Sentinel group', name };
-  return { type: kind === 'mongo' ? 'replica set' : `${kind?.replace(/-cluster$/, '')} cluster`, name };
+export function clusterIdentity(profile: ImageProfile, { task: { container } }: ServiceSpec): Cluster {
+  const settings = settingsOf(container);
+  const { clusterOptions, clusterType: [options, type] = [] } = rowOf(profile);
+  return {
+    type: (options?.test(settings) && type) || `${profile.kind} cluster`,
+    name: clusterOptions && optionValue(settings, clusterOptions),
+  };
 }
 
-const finiteCommand =
-  /^(?:\S*\/)?(?:chown|chmod|chgrp|mkdir|cp|mv|rm|ln|touch|tar|sed|echo|cd|set|exit|true|curl|wget|psql|pg_dump\w*|pg_restore|mysqldump|mongodump|mongorestore|kafka-topics\S*|(?:traefik )?storeconfig|sleep \d\d?)(?:\s|$)/;
-
-/** Whether the command consists only of programs that do their work and exit. */
-function runsOnce({ command, args }: ContainerSpec): boolean {
-  const script = [...command, ...args].join(' ').replace(/^(?:\S*\/)?(?:ba|a)?sh -\w*c /, '');
-  const commands = script.split(/&&|[;|\n]|& /).filter((each) => each.trim() !== '');
-  return commands.length > 0 && commands.every((each) => finiteCommand.test(each.trim()));
-}
-
-const databaseDirectory =
-  /^\/(?:var\/lib\/(?:postgresql|mysql|rabbitmq|cassandra|clickhouse|influxdb2?)|data\/db|usr\/share\/(?:elastic|open)search\/data)\b/;
+const databaseDirectories = columnOf('recognizedBy');
 
 /** An unknown image that mounts the data directory of a database, or names an SQLite file. */
 function customBuild(profile: ImageProfile, { mounts, env }: ContainerSpec): ImageProfile {
   const hasDatabaseFiles =
-    mounts.some(({ target, readOnly }) => !readOnly && databaseDirectory.test(target)) ||
-    env.some((variable) => /=.*\bsqlite/i.test(variable));
+    mounts.some(
+      ({ target, readOnly }) => !readOnly && databaseDirectories.some((path) => path.test(target)),
+    ) || env.some((variable) => /=.*\bsqlite/i.test(variable));
   return hasDatabaseFiles ? { ...profile, writer: 'single' } : profile;
-}
-
-const serverCommand =
-  /(?:^|[;&|\n]|\bexec|\s-\w*c|entrypoint\.sh|\bgosu \S+)\s*(?:\S*\/)?(?:postgres|mysqld|mysqld_safe|mariadbd|mongod|redis-server|valkey-server|etcd|sqlservr|influxd|run\.sh)(?:\s|$)/;
-const clientCommand =
-  /(?:^|[\s;&|(/])(?:pg_\w+|psql|mysql(?:dump|admin|check)?|mariadb(?:-dump|-admin)?|mongo(?:s|sh|dump|restore|import|export)?|(?:redis|valkey)-cli|etcdctl|cqlsh|sqlcmd|influx|mc|kafka-(?:topics|console|configs)\S*|[\w-]*(?:backup|dump|restore)[\w-]*(?:\.sh)?)(?:\s|$)|^(?:\S*cockroach )?(?:init|sql)\b/;
-
-/** Whether the image of a database or a queue runs one of its tools instead of the server. */
-function runsClientTool({ kind, writer }: ImageProfile, { command, args, env }: ContainerSpec): boolean {
-  const line = [...command, ...args].join(' ');
-  if (kind === undefined || writer === 'any' || (line.startsWith('-') && command.length === 0)) return false;
-  if (kind === 'vault' || kind === 'consul')
-    return (
-      /(?:^| )agent\b/.test(line) && (kind === 'vault' || !/server|bootstrap|config/i.test(`${line} ${env}`))
-    );
-  return clientCommand.test(line) && !serverCommand.test(line) && !/^(?:\S+ )?(?:server|start)\b/.test(line);
 }
 
 /** Service names that say that the work is done once. */
@@ -130,7 +112,7 @@ function isHelper(
   name: string,
   { task, endpoint }: ServiceSpec,
 ): boolean {
-  const { command, args, mounts } = task.container;
+  const { mounts } = task.container;
   if (kind === undefined || writer === 'any' || (endpoint?.ports.length ?? 0) > 0) return false;
   const hasData = mounts.some(({ type, target }) =>
     data === undefined ? type === 'volume' : data.some((path) => isIn(path, target) || isIn(target, path)),
@@ -138,11 +120,7 @@ function isHelper(
   if (hasData) return false;
   if (data !== undefined && /(?:^|[-_.])(?:backups?|dump|restore)$/i.test(name)) return true;
   // The seed or bootstrap node of a cluster is a server.
-  return (
-    oneOffName.test(name) &&
-    !/seed|bootstrap/i.test(name) &&
-    !serverCommand.test([...command, ...args].join(' '))
-  );
+  return oneOffName.test(name) && !/seed|bootstrap/i.test(name) && !startsServer(task.container);
 }
 
 export interface RoleEvidence {
@@ -158,13 +136,14 @@ export interface RoleEvidence {
 
 /** A restart delay this long is a way to run a command periodically. */
 const scheduleDelay = 600 * second;
+const jobLabels = columnOf('jobLabel');
 
 export function inferRole({ name, spec, profile, writesTo, members }: RoleEvidence): InferredRole {
   const { kind, writer, isClustered, isProxy } = profile;
   const is = (role: Role, roleReason: string): InferredRole => ({ role, roleReason });
   const isServer = writer !== 'any' || isProxy || (spec.endpoint?.ports.length ?? 0) > 0;
   if (spec.mode.kind.endsWith('-job')) return is('job', `mode ${spec.mode.kind}`);
-  if (spec.labels.some(([key]) => key === 'swarm.cronjob.schedule')) return is('job', 'has a cron schedule');
+  if (spec.labels.some(([key]) => jobLabels.includes(key))) return is('job', 'has a cron schedule');
   if (!isServer && spec.task.restart?.condition === 'none') return is('job', 'is never restarted');
   if (spec.task.restart?.condition === 'on-failure' && runsOnce(spec.task.container))
     return is('job', 'its command ends, and is restarted only if it fails');
@@ -172,7 +151,7 @@ export function inferRole({ name, spec, profile, writesTo, members }: RoleEviden
     return is('job', 'by its name, and is restarted only if it fails');
   if (!isServer && (spec.task.restart?.delay ?? 0) >= scheduleDelay)
     return is('job', 'is scheduled by its restart delay');
-  if (isProxy) return is('proxy', kind === 'proxy' ? 'by its image' : `${kind} image`);
+  if (isProxy) return is('proxy', `${kind} image`);
   if (isClustered && members > 1)
     return is('quorum member', `${clusterIdentity(profile, spec).type} of ${members}`);
   if (writer !== 'any')

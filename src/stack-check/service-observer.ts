@@ -31,6 +31,8 @@ export interface ServiceObservation {
   readonly readyImages: readonly string[];
   /** Whether a container ran that did not run at the start. */
   readonly wasReplaced: boolean;
+  /** The machines on which its containers ran. */
+  readonly machines: readonly string[];
   /** Set if a replica ran on a machine without its data. `replicas` is the most that did so at once. */
   readonly lostData: LostData | undefined;
   /** Set if two containers used the same files, and must not. */
@@ -74,6 +76,7 @@ export class ServiceObserver {
   readonly #initial: readonly RunningContainer[];
   readonly #localData: readonly Storage[];
   readonly #exclusive: readonly Storage[];
+  readonly #machines = new Set<string>();
   #ready: readonly RunningContainer[] = [];
   #isStable = true;
   #backAt: number;
@@ -119,6 +122,7 @@ export class ServiceObserver {
     const needed = role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
     if (this.#ready.length < needed) this.#downtime += requestInterval;
     this.#wasReplaced ||= running.some(({ task }) => !this.#initial.some((old) => old.task.id === task.id));
+    for (const { machine } of running) this.#machines.add(machine);
     for (const volume of this.#localData) this.#checkData(volume, running);
     for (const storage of this.#exclusive) this.#checkOverlap(storage, running);
   }
@@ -177,6 +181,7 @@ export class ServiceObserver {
       backAfter: this.#isStable ? (this.#backAt - this.#began) / second : undefined,
       readyImages: this.#ready.map(({ task }) => task.spec.container.image),
       wasReplaced: this.#wasReplaced,
+      machines: [...this.#machines],
       lostData: this.#lostData,
       overlap: this.#overlap,
       update: state?.get('service', this.service.id)?.updateStatus?.state,

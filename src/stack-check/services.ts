@@ -3,13 +3,15 @@
 import type { Swarm } from '../cluster/swarm.ts';
 import { isExternal } from '../docker/compose/convert/namespace.ts';
 import { stringsAt } from '../docker/compose/read.ts';
+import { missingVariables } from '../model/known-images.ts';
 import type { Service } from '../model/objects.ts';
-import type { PortConfig, ServiceSpec } from '../model/spec.ts';
+import type { ContainerSpec, PortConfig, ServiceSpec } from '../model/spec.ts';
 import { desiredTaskCount } from '../observe/converged.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import type { Reader } from '../store/reader.ts';
+import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder } from './dependencies.ts';
-import { type ImageProfile, profileOf, settingsOfImage } from './images.ts';
+import { columnOf, type ImageProfile, profileOf, rowOf, settingsOfImage } from './images.ts';
 import { clusterIdentity, type InferredRole, inferRole, serviceProfile, withoutServer } from './roles.ts';
 import type { Settings } from './settings.ts';
 import type { OpenStack } from './stack-file.ts';
@@ -35,6 +37,10 @@ export interface StackService extends InferredRole {
   readonly usesHostNetwork: boolean;
   /** Whether it has variables in a file, which is not read. */
   readonly hasEnvFile: boolean;
+  /** The variables of which its image needs one to create its data, if the stack file sets none. */
+  readonly missingVariables: readonly string[];
+  /** Whether the user wants a finding for any downtime in its updates. */
+  readonly needsZeroDowntime: boolean;
   /** Its named volumes and bind mounts. */
   readonly storage: readonly Storage[];
   /** The services of the stack that it names. */
@@ -58,7 +64,13 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
     const { id, spec, endpoint } = service;
     const { container } = spec.task;
     const image = new Map(spec.labels).get('com.docker.stack.image') ?? container.image.replace(/@.*$/, '');
-    const inferred = serviceProfile(profileOf(image, settingsOfImage(image, settings.images)), name, spec);
+    const hasEnvFile = stringsAt(stack?.config.services.get(name) ?? new Map(), 'env_file').length > 0;
+    const inferred = serviceProfile(
+      profileOf(image, settingsOfImage(image, settings.images)),
+      name,
+      spec,
+      hasEnvFile,
+    );
     const profile =
       settings.roles.get(name) === 'stateless' ? { ...withoutServer(inferred), data: [] } : inferred;
     const ports = endpoint?.ports.filter(({ publishedPort }) => publishedPort > 0) ?? [];
@@ -74,7 +86,9 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
       usesHostNetwork: spec.task.networks.some(
         ({ target }) => state.get('network', target)?.spec.name === 'host',
       ),
-      hasEnvFile: stringsAt(stack?.config.services.get(name) ?? new Map(), 'env_file').length > 0,
+      hasEnvFile,
+      missingVariables: stack === undefined || hasEnvFile ? [] : unsetVariables(profile, container),
+      needsZeroDowntime: settings.zeroDowntime === true || (settings.zeroDowntime?.includes(name) ?? false),
       storage: container.mounts.flatMap((mount) => {
         const written = stack && writtenSource(stack.contents, name, mount.target);
         const volume = stack?.config.volumes.get(written ?? '');
@@ -109,6 +123,19 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
   });
 }
 
+function unsetVariables(
+  { build, stated }: ImageProfile,
+  { command, args, env }: ContainerSpec,
+): readonly string[] {
+  if (build === undefined || stated.base !== undefined || command.length > 0) return [];
+  // A variable that the file names may get its value only when the stack is deployed.
+  return missingVariables(
+    build,
+    args,
+    env.map((variable) => `${variable.split('=')[0]}=set`),
+  );
+}
+
 /** In the order of the stack file. */
 function deployedServices(
   state: Reader,
@@ -136,19 +163,19 @@ export function clusterOf<S extends Pick<StackService, 'profile' | 'spec'>>(
   });
 }
 
+const proxyRoutes = columnOf('routes');
+
 /** @param isNeeded whether another service names it */
 function internalProbe(state: Reader, { labels, task }: ServiceSpec, isNeeded: boolean): Probe | undefined {
   if (!task.networks.some(({ target }) => state.get('network', target)?.spec.driver === 'overlay'))
     return undefined;
   const settings = [
     ...[...labels, ...task.container.labels].map(([key, value]) => `${key}=${value}`),
-    ...task.container.env.filter((variable) => variable.startsWith('VIRTUAL_')),
+    ...task.container.env,
   ].join('\n');
-  const isRouted =
-    /^(?:traefik\.|caddy(?:_\d+)?[.=]|com\.df\.|VIRTUAL_HOST=)/m.test(settings) &&
-    !/^traefik\.enable=false$/m.test(settings);
-  if (!isRouted) return isNeeded ? { kind: 'dependency' } : undefined;
-  const [, port] = /(?:\.port=|VIRTUAL_PORT=|upstreams (?:\w+ )?)(\d+)/.exec(settings) ?? [];
+  const route = proxyRoutes.find(({ by, unless }) => by.test(settings) && !unless?.test(settings));
+  if (route === undefined) return isNeeded ? { kind: 'dependency' } : undefined;
+  const [, port] = route.port?.exec(settings) ?? [];
   return { kind: 'proxy', ...(port !== undefined && { port: Number(port) }) };
 }
 
@@ -176,11 +203,20 @@ export function isPinned({ spec }: StackService): boolean {
   );
 }
 
-/** Whether it is a RabbitMQ server whose node name, and so its data directory, changes with each container. */
-export function lacksNodeName({ profile, spec }: StackService): boolean {
-  const { env, hostname } = spec.task.container;
-  const hasFixedName = hostname !== '' || env.some((variable) => /^RABBITMQ_NODE_?NAME=/.test(variable));
-  return profile.kind === 'rabbitmq' && profile.isClustered && !hasFixedName;
+/** Whether it is a server that keeps its data under its hostname, which changes with each container. */
+export function lacksNodeName({ profile, spec: { task } }: StackService): boolean {
+  const isNamed = rowOf(profile).namedByHostUnless?.test(settingsOf(task.container)) ?? true;
+  return profile.isClustered && !isNamed && task.container.hostname === '';
+}
+
+export function hasHostPort({ spec, usesHostNetwork }: StackService): boolean {
+  return usesHostNetwork || (spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host') ?? false);
+}
+
+/** Whether clients reach any of its replicas under one name or port. A database has clients, even if no file names them. */
+export function hasOneAddress(service: StackService): boolean {
+  const { probe, profile, role } = service;
+  return (probe !== undefined || (profile.isDatabase && role === 'single writer')) && !hasHostPort(service);
 }
 
 export function startsFirst({ spec }: StackService): boolean {
@@ -192,6 +228,20 @@ export function needsExclusiveAccess({ role, profile }: StackService): boolean {
   return (
     role === 'single writer' || role === 'quorum member' || (role === 'proxy' && profile.writer === 'single')
   );
+}
+
+/** Whether two of its containers can run at the same time without a risk to its data. */
+export function toleratesOverlap(service: StackService): boolean {
+  return (
+    (service.role === 'stateless' || service.role === 'proxy') &&
+    !needsExclusiveAccess(service) &&
+    !service.storage.some(({ holdsData }) => holdsData)
+  );
+}
+
+/** Whether a new container can start beside the old one. */
+export function canOverlap(service: StackService): boolean {
+  return toleratesOverlap(service) && !hasHostPort(service);
 }
 
 /** Its volumes that hold data and stay on a machine. The tasks of a global service never leave theirs. */

@@ -2,11 +2,24 @@
 
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../base/failure.ts';
-import { boolean, type Check, list, mapOf, number, oneOf, options, text, time } from '../base/validate.ts';
+import {
+  boolean,
+  type Check,
+  isRecord,
+  list,
+  mapOf,
+  number,
+  oneOf,
+  options,
+  text,
+  time,
+} from '../base/validate.ts';
 import { optionOrAlias } from '../campaign/option-alias.ts';
 import { checkProperty } from '../properties/conditions/parse.ts';
-import { type FindingName, findingNames } from './finding.ts';
+import { type FindingName, findingNames, type Severity } from './finding.ts';
 import type { ImageSettings } from './images.ts';
+import { type KeyPath, locator } from './locate.ts';
+import { invisibleMistake, StackRejection } from './rejection.ts';
 import { type Role, roles } from './roles.ts';
 import type { PathScope, StorageSettings } from './storage.ts';
 
@@ -23,6 +36,8 @@ export interface Settings {
   /** The number of machines that have a label, by `KEY=VALUE`. */
   readonly labels: ReadonlyMap<string, number>;
   readonly properties: readonly string[];
+  /** The services for which any downtime in an update is a finding, or all. */
+  readonly zeroDowntime?: readonly string[] | true;
   readonly accept: readonly Acceptance[];
   readonly survive: readonly string[];
 }
@@ -32,6 +47,8 @@ export interface Acceptance {
   readonly finding: FindingName | 'one-machine' | 'not-tested';
   /** Absent: every service. */
   readonly service?: string;
+  /** The highest severity that it accepts. Default: `error`. */
+  readonly severity?: Severity;
   readonly reason: string;
 }
 
@@ -63,6 +80,7 @@ interface SettingsYaml {
   readonly properties?: readonly string[];
   /** The released name of `properties`. */
   readonly promises?: readonly string[];
+  readonly zero_downtime?: readonly string[] | boolean;
   readonly accept?: readonly AcceptanceYaml[];
   readonly survive?: readonly string[];
 }
@@ -79,6 +97,12 @@ const subnet: Check = (place, value) => {
   const isAddress = address?.split('.').every((octet) => Number(octet) < 256) === true;
   if (!isAddress || Number(length) < 8 || Number(length) > 28)
     throw new ScenarioFailure(`${place} must be an IPv4 subnet from /8 to /28, such as 10.11.0.0/16`);
+};
+
+const serviceChoice: Check = (place, value) => {
+  if (Array.isArray(value)) list(text)(place, value);
+  else if (typeof value !== 'boolean')
+    throw new ScenarioFailure(`${place} must be true or a list of services, such as [web, api]`);
 };
 
 const findingName = oneOf(...findingNames, 'one-machine', 'not-tested');
@@ -109,8 +133,15 @@ const check = options<SettingsYaml>({
   labels: mapOf(machineCount),
   properties: list(property),
   promises: list(property),
+  zero_downtime: serviceChoice,
   accept: list(
-    options<AcceptanceYaml>({ finding: findingName, weakness: findingName, service: text, reason: text }),
+    options<AcceptanceYaml>({
+      finding: findingName,
+      weakness: findingName,
+      service: text,
+      severity: oneOf('warning', 'error'),
+      reason: text,
+    }),
   ),
   survive: list(text),
 });
@@ -126,22 +157,66 @@ export const noSettings: Settings = {
 };
 
 /**
- * @param file the file name, for error messages
- * @throws ScenarioFailure with the place of the first invalid setting
+ * @param path that of the file, for error messages
+ * @throws StackRejection with the line of the first invalid setting
  */
-export function readSettings(content: string, file: string): Settings {
+export function readSettings(content: string, path: string): Settings {
+  const source = { path, text: content };
+  const reject = (line: number | undefined, message: string): StackRejection =>
+    invisibleMistake([source], message) ?? new StackRejection({ file: path, line: line ?? 1 }, message);
   const document = parseDocument(content);
   const [error] = document.errors;
-  if (error !== undefined) throw new ScenarioFailure(`${file}: ${error.message.split(/:?\n/)[0]}`);
+  if (error !== undefined) throw reject(error.linePos?.[0].line, error.message.split(/:?\n/)[0] ?? '');
   const written: SettingsYaml = document.toJS() ?? {};
   // A key with nothing below it, such as an `accept:` whose last entry was removed.
   const yaml: SettingsYaml =
     document.get('accept') === undefined && document.has('accept') ? { ...written, accept: [] } : written;
+  const name = path.replace(/^.*[/\\]/, '');
+  const errorIn = (value: unknown) => attemptSettings(value, name);
+  const settings = errorIn(yaml);
+  if (typeof settings !== 'string') return settings;
+  const keys = culprit(yaml, (part) => errorIn(part) === settings);
+  throw reject(locator([source])(keys)?.place.line, settings);
+}
+
+/** The keys of the first entry with which a value is wrong: the entries before it do not cause that yet. */
+function culprit(value: unknown, isWrong: (part: unknown) => boolean): KeyPath {
+  if (!isRecord(value) && !Array.isArray(value)) return [];
+  const entries: readonly (readonly [string | number, unknown])[] = Array.isArray(value)
+    ? [...value.entries()]
+    : Object.entries(value);
+  const upTo = (i: number, last: unknown): unknown => {
+    const kept = entries.slice(0, i + 1).map(([key, child], j) => [key, j === i ? last : child] as const);
+    return Array.isArray(value) ? kept.map(([, child]) => child) : Object.fromEntries(kept);
+  };
+  const i = entries.findIndex(([, child], j) => isWrong(upTo(j, child)));
+  const [key, child] = entries[i] ?? [];
+  // A key that is unknown is wrong with any value.
+  if (key === undefined || isWrong(upTo(i, undefined))) return key === undefined ? [] : [key];
+  return [key, ...culprit(child, (part) => isWrong(upTo(i, part)))];
+}
+
+/** @returns the message if they are invalid */
+function attemptSettings(yaml: unknown, file: string): Settings | string {
+  try {
+    assertSettings(yaml, file);
+    return settingsFrom(yaml, file);
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return error.message;
+    throw error;
+  }
+}
+
+function assertSettings(yaml: unknown, file: string): asserts yaml is SettingsYaml {
   check(file, yaml);
+}
+
+function settingsFrom(yaml: SettingsYaml, file: string): Settings {
   const { images = {}, properties = [], promises = [], accept = [], survive = [], ...rest } = yaml;
-  const { roles: roleByService = {}, storage = {}, labels = {}, ...size } = rest;
+  const { roles: roleByService = {}, storage = {}, labels = {}, zero_downtime: zeroDowntime, ...size } = rest;
   return {
     ...size,
+    ...(zeroDowntime && { zeroDowntime }),
     roles: new Map(Object.entries(roleByService)),
     storage: new Map(Object.entries(storage)),
     labels: new Map(Object.entries(labels).map(([label, n]) => [label.replace(/\s*==?\s*/, '='), n])),
@@ -156,12 +231,17 @@ export function readSettings(content: string, file: string): Settings {
 
 function acceptanceOf(place: string, entry: AcceptanceYaml): Acceptance {
   const finding = optionOrAlias(place, entry, 'finding', 'weakness');
-  const { service, reason } = entry;
+  const { service, severity, reason } = entry;
   if (finding === undefined)
     throw new ScenarioFailure(`${place} needs a finding: the name in parentheses in the report`);
   if (reason === undefined)
     throw new ScenarioFailure(`${place} needs a reason: say why the finding is acceptable`);
-  return { finding, ...(service !== undefined && { service }), reason };
+  return {
+    finding,
+    ...(service !== undefined && { service }),
+    ...(severity !== undefined && { severity }),
+    reason,
+  };
 }
 
 function imageSettingsOf(place: string, image: ImageYaml): ImageSettings {
@@ -176,4 +256,25 @@ function imageSettingsOf(place: string, image: ImageYaml): ImageSettings {
     ...(releases_work !== undefined && { releasesWork: releases_work }),
     ...(retries_connections !== undefined && { retriesConnections: retries_connections }),
   };
+}
+
+/** A property or a failure to survive that does not fit the stack. It may come from `swarmlab.yml` or from a flag. */
+export class UnfitSetting extends ScenarioFailure {
+  readonly line: string;
+
+  constructor(line: string, message: string) {
+    super(message);
+    this.line = line;
+  }
+}
+
+/** @throws UnfitSetting for the first line that `read` rejects */
+export function eachSetting<T>(lines: readonly string[], read: (line: string) => readonly T[]): readonly T[] {
+  return lines.flatMap((line) => {
+    try {
+      return read(line);
+    } catch (error) {
+      throw error instanceof ScenarioFailure ? new UnfitSetting(line, error.message) : error;
+    }
+  });
 }

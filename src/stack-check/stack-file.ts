@@ -15,7 +15,7 @@ import { ConstraintError, parseConstraints } from '../model/constraint.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { parseImage } from '../model/image.ts';
 import type { ImageSettings } from './images.ts';
-import { StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
+import { invisibleMistake, StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
 import { placeholder, resolveVariables, type UnsetVariable } from './variables.ts';
 import type { Source } from './written.ts';
 
@@ -87,6 +87,8 @@ export function openStack(file: StackFile): OpenStack {
     unset.map((each) => (each.standIn === undefined ? each : { ...each, standIn: '' })),
   );
   if (typeof second !== 'string') return second;
+  const invisible = invisibleMistake(sources, first);
+  if (invisible !== undefined) throw invisible;
   const search = searchCause(sources, contents, first);
   let step = search.next();
   while (!step.done) {
@@ -98,7 +100,10 @@ export function openStack(file: StackFile): OpenStack {
 
 function contentOf(source: Source): Mapping {
   const content = orClientError(() => readYaml(source.text));
-  if (typeof content === 'string') throw new StackRejection(syntaxErrorPlace(source, content), content);
+  if (typeof content === 'string')
+    throw (
+      invisibleMistake([source], content) ?? new StackRejection(syntaxErrorPlace(source, content), content)
+    );
   return content;
 }
 

@@ -2,7 +2,7 @@
 
 import { hasPath } from '../cluster/volumes.ts';
 import type { Mount } from '../model/spec.ts';
-import type { ImageProfile } from './images.ts';
+import { columnOf, type ImageProfile } from './images.ts';
 
 /** `shared`: all machines mount the same file system there. `local`: each machine has its own, if any. */
 export type PathScope = 'shared' | 'local';
@@ -42,7 +42,7 @@ export function storageOf(
     !readOnly &&
     scope !== 'system' &&
     isDataTarget(target, profile) &&
-    !(type === 'bind' && profile.data === undefined && settingsDirectory.test(target));
+    !(type === 'bind' && profile.data === undefined && isSettingsDirectory(target));
   const path = type === 'bind' ? source : boundDevice(new Map(options));
   return {
     type: type === 'bind' ? 'bind' : 'volume',
@@ -101,8 +101,13 @@ const disposableTarget = /\/(?:te?mp|\.?cache|logs?|run|node_modules|static|stat
 const settingsFile =
   /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|pem|crt|key|sh|sql|template|hcl|vcl|alloy|env|htpasswd|php|js|py|html|txt)$|\/\w+file$/;
 
+const serverSettings = columnOf('settingsDirectory');
+
 /** Directories that the operator fills, if they are mounted from the host. */
-const settingsDirectory = /[/_](?:ssl|tls|secrets|conf\.d|provisioning)\/?$|^\/etc\/(?:mysql|prometheus)\/?$/;
+function isSettingsDirectory(target: string): boolean {
+  const path = target.replace(/\/$/, '');
+  return /[/_](?:ssl|tls|secrets|conf\.d|provisioning)$/.test(path) || serverSettings.includes(path);
+}
 
 export function isSettingsFile(target: string): boolean {
   return settingsFile.test(target);

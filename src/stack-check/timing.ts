@@ -1,15 +1,31 @@
 // How long the containers of a service take to start and to stop, in microseconds.
 
 import { parseDuration, second } from '../model/duration.ts';
-import type { StackService } from './services.ts';
+import type { HealthCheck } from '../model/spec.ts';
+import { immediateStartup } from './images.ts';
+import { hasHealthCheck, type StackService } from './services.ts';
 
 export function startupTime({ profile }: StackService): number {
   return parseDuration(profile.respondsAfter);
 }
 
+/** Whether a container can take requests as soon as swarm counts it as running. */
+export function isReadyWhenRunning(service: StackService): boolean {
+  return hasHealthCheck(service) || startupTime(service) <= parseDuration(immediateStartup);
+}
+
+/** The time after which a health check kills a container that has never passed it. */
+export function healthTimeout({
+  startPeriod,
+  interval,
+  retries,
+}: Pick<HealthCheck, 'startPeriod' | 'interval' | 'retries'>): number {
+  return startPeriod + (interval || 30 * second) * (retries || 3);
+}
+
 /** The time until a new container counts as running. */
 function readyTime(service: StackService): number {
-  const check = service.spec.task.container.healthCheck;
+  const check = service.spec.task.container.healthCheck ?? service.profile.healthCheck;
   return startupTime(service) + (check === undefined ? 0 : check.interval || 30 * second);
 }
 

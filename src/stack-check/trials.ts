@@ -3,7 +3,7 @@
 import { quoted } from '../base/shell-words.ts';
 import type { PlanLine } from '../session/plan/plan.ts';
 import { badImageLifetime, badImageLine, imageLine } from './deploy-lines.ts';
-import { untagged } from './images.ts';
+import { tagOf, untagged } from './images.ts';
 import type { TrialGroup } from './result.ts';
 import type { StackService } from './services.ts';
 
@@ -46,15 +46,20 @@ export function trialsOf(topology: Topology): readonly Trial[] {
   ];
 }
 
-/** The tag of the image that never responds and exits soon. */
+/** Ends the tag of the image that never responds and exits soon. */
 export const badTag = 'swarmlab-bad';
-/** The tag of the image that behaves like the current one. */
+/** Ends the tag of the image that behaves like the current one. */
 const goodTag = 'swarmlab-next';
+
+/** The tag starts with the current one, which selects the variant of a well-known image. */
+function nextImage(image: string, suffix: string): string {
+  return `${untagged(image)}:${(tagOf(image) || 'latest').slice(0, 100)}-${suffix}`;
+}
 
 /** The commands that update all services to another tag, as a deployment with new images does. */
 function updateLines(services: readonly StackService[], tag: string): readonly TrialCommand[] {
   const lineOf = tag === badTag ? badImageLine : imageLine;
-  const images = services.map((service) => ({ service, image: `${untagged(service.image)}:${tag}` }));
+  const images = services.map((service) => ({ service, image: nextImage(service.image, tag) }));
   return [
     ...new Set(images.map(({ service, image }) => lineOf(image, service.profile))),
     ...images.map(

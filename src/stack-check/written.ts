@@ -21,6 +21,14 @@ function definitionsOf(contents: readonly Mapping[], service: string): readonly 
     .reverse();
 }
 
+export function writtenImage(contents: readonly Mapping[], service: string): string {
+  return (
+    definitionsOf(contents, service)
+      .map((definition) => stringAt(definition, 'image'))
+      .find((image) => image !== '') ?? ''
+  );
+}
+
 export function writtenSource(
   contents: readonly Mapping[],
   service: string,

@@ -86,6 +86,28 @@ test('a registry lists what was pushed to it, for as long as it has its data', a
   ]);
 });
 
+test('the volume that an image declares hides a mount of its parent', async () => {
+  const { out } = await run(`for version in 16 18; do
+      docker service create -q --name db$version --mount src=rows$version,dst=/var/lib/postgresql postgres:$version > /dev/null
+      docker exec $(docker ps -q -f name=db$version) sh -c 'mkdir -p /var/lib/postgresql/data; touch /var/lib/postgresql/data/row'
+      docker service update -q --force db$version > /dev/null
+      echo $version: $(docker exec $(docker ps -q -f name=db$version) ls /var/lib/postgresql/data)
+    done
+    docker inspect -f '{{json .Config.Volumes}}' $(docker ps -q -f name=db16)`);
+  expect(out).toBe('16:\n18: row\n{"/var/lib/postgresql/data":{}}\n');
+});
+
+test('a task waits for the health check of its image, which passes without running', async () => {
+  const { out, all } = await run(`docker service create -d --name viewer dockersamples/visualizer > /dev/null
+    docker service create -d --name metrics --no-healthcheck gcr.io/cadvisor/cadvisor:v0.49.1 > /dev/null
+    for pause in 20 20; do sleep $pause; echo $(docker service ls --format '{{.Replicas}}'); done
+    docker pull -q gcr.io/cadvisor/cadvisor:v0.49.1 > /dev/null
+    docker image inspect -f '{{.Config.Healthcheck.Interval}}' gcr.io/cadvisor/cadvisor:v0.49.1
+    lab story --all >&2`);
+  expect(out).toBe('1/1 0/1\n1/1 1/1\n30s\n');
+  expect(all).not.toContain('not simulated');
+});
+
 test('the story says once which database would exit without a password', async () => {
   const { out } = await run(`create() { docker service create -q --replicas 2 --name "$@" > /dev/null; }
     create bare mysql; create empty -e POSTGRES_PASSWORD= postgres:16 -c fsync=off

@@ -71,7 +71,7 @@ test('the help has a section for each kind of check, and hides the old flag name
     );
   expect(sections).toEqual([
     'Options: --property --json --junit --html --help',
-    'Stack file options: --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --fail-on --sarif --annotations --write-baseline',
+    'Stack file options: --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --verbose --fail-on --sarif --annotations --write-baseline',
     'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --by --invariants --workers --shard --queue',
   ]);
 });
@@ -110,7 +110,7 @@ test('a stack check warns about campaign flags, takes the old flag names, and pr
 
 test('a stack check takes its name and variables from flags, and quotes them in the command it prints', () => {
   const [stack, env] = [join(folder, 'my shop.yml'), join(folder, 'shop.env')];
-  writeFileSync(stack, "services:\n  db: { image: 'postgres:$TAG' }\n");
+  writeFileSync(stack, "services:\n  db: { image: 'postgres:$TAG', env_file: db.env }\n");
   writeFileSync(env, 'TAG=16\n');
   const { out } = check(stack, '--name', 'live', '--env-file', env);
   expect(out).toMatch(/^live: failed with 1 finding\./);
@@ -137,7 +137,7 @@ test('stack files come from -c and from standard input, in order', () => {
   }
 });
 
-test('the workflow of the guide passes with a warning, annotates it and leaves a SARIF file', () => {
+test('the workflow of the guide fails with a warning about data, annotates it and leaves a SARIF file', () => {
   const [, workflow = ''] =
     /^```yaml test=.*\n([^`]*)```/m.exec(readFileSync('docs/guides/checking.md', 'utf8')) ?? [];
   const { steps } = parse(workflow).jobs.check;
@@ -145,10 +145,10 @@ test('the workflow of the guide passes with a warning, annotates it and leaves a
   const cwd = mkdtempSync(join(folder, 'repository-'));
   writeFileSync(join(cwd, 'swarmlab.yml'), 'managers: 1\nworkers: 0\n');
   writeFileSync(join(cwd, 'shop.yml'), 'services:\n  web: { image: nginx }\n');
-  writeFileSync(join(cwd, 'production.yml'), 'services:\n  mailer: { image: example/mailer }\n');
+  writeFileSync(join(cwd, 'production.yml'), 'services:\n  queue: { image: rabbitmq }\n');
   const env = { ...process.env, GITHUB_WORKSPACE: cwd };
   const { status, stdout } = spawnSync(process.execPath, [cli, ...args], { cwd, env, encoding: 'utf8' });
-  expect([status, stdout]).toEqual([0, expect.stringContaining('\n::warning file=production.yml,line=2,')]);
+  expect([status, stdout]).toEqual([1, expect.stringContaining('\n::warning file=production.yml,line=2,')]);
   expect(readFileSync(join(cwd, steps.at(-1).with.sarif_file), 'utf8')).toContain('"uri": "production.yml"');
 });
 

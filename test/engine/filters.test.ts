@@ -45,7 +45,12 @@ beforeAll(() => {
   });
   send('/services/create', {
     Name: 'db',
-    TaskTemplate: { ContainerSpec: { Image: 'postgres:16' } },
+    TaskTemplate: {
+      ContainerSpec: {
+        Image: 'postgres:16',
+        Mounts: [{ Type: 'tmpfs', Target: '/var/lib/postgresql/data' }],
+      },
+    },
     EndpointSpec: {
       Ports: [{ PublishMode: 'host', TargetPort: 5432, PublishedPort: 15432, Protocol: 'tcp' }],
     },

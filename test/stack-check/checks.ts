@@ -4,6 +4,9 @@ import { type CheckSettings, checkStack } from '../../src/stack-check/check.ts';
 import { occurrences } from '../../src/stack-check/finding.ts';
 import type { StackResult, TrialGroup } from '../../src/stack-check/result.ts';
 
+/** The keys of a database that starts. */
+export const postgres = 'image: postgres:16, environment: [POSTGRES_PASSWORD=x]';
+
 export const fileOf = (text: string) => ({ stack: 'shop', path: 'shop.yml', text, env: new Map() });
 
 /** On one machine, unless the settings say otherwise. */

@@ -8,13 +8,15 @@ import Ajv from 'ajv-draft-04';
 import addFormats from 'ajv-formats';
 import { afterAll, describe, expect, test } from 'vitest';
 import { type StackFlags, stackCommand } from '../../src/cli/check-stack.ts';
-import { withBaseline } from '../../src/stack-check/acceptance.ts';
+import { acceptChanges, withEntries } from '../../src/stack-check/acceptance.ts';
 import { checkStack } from '../../src/stack-check/check.ts';
-import { annotationOf } from '../../src/stack-check/report/annotations.ts';
+import { stackFileOf } from '../../src/stack-check/files.ts';
+import { annotationsOf } from '../../src/stack-check/report/annotations.ts';
 import { errorProblem } from '../../src/stack-check/report/problems.ts';
+import { reportSarif } from '../../src/stack-check/report/sarif.ts';
 import { readSettings } from '../../src/stack-check/settings.ts';
 import { captured } from '../cli/captured.ts';
-import { check, fileOf } from './checks.ts';
+import { check, fileOf, postgres } from './checks.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-stack-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -49,7 +51,7 @@ test('several files are merged, and each finding and fix names the file that cau
   const at = repository({
     'base.yml': `services:
   db: { image: postgres:16, volumes: ['rows:/var/lib/postgresql/data'] }
-  mailer: { image: example/mailer }
+  mailer: { image: example/mailer, deploy: { replicas: 2 } }
   shop: { image: example/shop, build: { context: shop, dockerfile: Prod }, ports: ['80:80'] }
 volumes: { rows: {} }
 `,
@@ -92,12 +94,12 @@ volumes: { rows: {} }
 
 describe('a baseline', () => {
   test('accepts the current findings, and no later one', async () => {
-    const at = repository({ 'shop.yml': "services:\n  'no': { image: postgres:16 }\n" });
+    const at = repository({ 'shop.yml': `services:\n  'no': { ${postgres} }\n` });
     expect((await run([at('shop.yml')], { writeBaseline: true })).code).toBe(0);
     expect(readFileSync(at('swarmlab.yml'), 'utf8')).toBe(
       `${oneMachine}accept:\n  - { finding: data-not-in-volume, service: "no", reason: in the baseline }\n`,
     );
-    writeFileSync(at('more.yml'), 'services: { mailer: { image: example/mailer } }');
+    writeFileSync(at('more.yml'), 'services: { mailer: { image: example/mailer, deploy: { replicas: 2 } } }');
     const { code, out } = await run([at('shop.yml'), at('more.yml')], { failOn: 'error', json: true });
     expect([code, JSON.parse(out)]).toMatchObject([
       0,
@@ -105,8 +107,47 @@ describe('a baseline', () => {
     ]);
   });
 
+  test('does not cover the error that a warning has become', async () => {
+    const stack = (deploy: string) =>
+      `services:\n  db: { ${postgres}, volumes: ['rows:/var/lib/postgresql/data']${deploy} }\nvolumes: { rows: {} }`;
+    const at = repository({
+      'shop.yml': stack(', deploy: { placement: { constraints: [node.role == manager] } }'),
+      'later.yml': stack(''),
+      'swarmlab.yml': 'workers: 0\n',
+    });
+    await run([at('shop.yml')], { writeBaseline: true });
+    expect(readFileSync(at('swarmlab.yml'), 'utf8')).toContain(
+      '{ finding: data-left-behind, service: db, severity: warning, reason',
+    );
+    expect((await run([at('shop.yml')])).code).toBe(0);
+    const { code, out, err } = await run([at('later.yml')]);
+    expect([code, out]).toEqual([
+      1,
+      expect.stringMatching(/error: db starts without its data.*\n.*\n +new +it has become an error/),
+    ]);
+    expect(err).not.toContain('matches nothing');
+  });
+
+  test('includes what the accepted findings hid, and the trials that no repair lets run', async () => {
+    const at = repository({
+      'shop.yml': `services:
+  site: { image: nginx }
+  db: { ${postgres}, deploy: { placement: { constraints: [node.role == worker] } } }
+  odd: { image: nginx, deploy: { placement: { constraints: [node.role == worker, node.role != worker] } } }`,
+    });
+    await run([at('shop.yml')], { writeBaseline: true });
+    const { accept } = readSettings(readFileSync(at('swarmlab.yml'), 'utf8'), 'x');
+    expect(accept.map(({ finding, service }) => `${finding} ${service}`)).toEqual([
+      'never-comes-up db',
+      'never-comes-up odd',
+      'data-not-in-volume db',
+      'not-tested odd',
+    ]);
+    expect((await run([at('shop.yml')])).code).toBe(0);
+  });
+
   test('keeps every line of the settings', async () => {
-    const { weaknesses } = await check('services: { db: { image: postgres:16 } }', ['new image']);
+    const { weaknesses } = await check(`services: { db: { ${postgres} } }`, ['new image']);
     const old = '{ weakness: no-room, reason: small } ';
     for (const text of [
       '',
@@ -116,7 +157,7 @@ describe('a baseline', () => {
       `accept: # ours\r\n- ${old}# why\r\n# end\r\nworkers: 1`,
       `accept: [${old}] # ours\n`,
     ]) {
-      const written = withBaseline(text, weaknesses);
+      const written = withEntries(text, acceptChanges(weaknesses, 'in the baseline'));
       expect(readSettings(written, 'x').accept).toEqual([
         ...readSettings(text, 'x').accept,
         { finding: 'data-not-in-volume', service: 'db', reason: 'in the baseline' },
@@ -127,9 +168,93 @@ describe('a baseline', () => {
 });
 
 test("users' text cannot end an annotation or start another", () => {
-  expect(annotationOf(errorProblem('100% a\r\n::error::b', { file: 'a,b:c\n.yml' }))).toBe(
+  expect(annotationsOf([errorProblem('100% a\r\n::error::b', { file: 'a,b:c\n.yml' })]).join()).toBe(
     '::error file=a%2Cb%3Ac%0A.yml,line=1,title=swarmlab%3A not-checked::100%25 a\\x0d%0A\\x3a:error::b',
   );
+});
+
+test('the last annotation that GitHub shows lists the others', () => {
+  const problems = (length: number) =>
+    Array.from({ length }, (_, i) => errorProblem(`p${i + 1}`, { file: 'a.yml', line: i + 1 }));
+  expect(annotationsOf(problems(10)).at(-1)).toMatch(/not-checked::p10$/);
+  const lines = annotationsOf(problems(12));
+  expect([lines.length, lines.at(-1)]).toEqual([
+    10,
+    expect.stringMatching(/::3 more errors.*a\.yml:10: p10 .*a\.yml:12: p12 /),
+  ]);
+});
+
+test('SARIF doubles braces, and has help for every rule', () => {
+  const [{ tool, results }] = JSON.parse(
+    reportSarif([errorProblem('set { a: {0} }', { file: 'a.yml' })], String),
+  ).runs;
+  expect(results[0].message.text).toBe('set {{ a: {{0}} }}');
+  for (const rule of tool.driver.rules)
+    expect(rule.help.text.length).toBeGreaterThan(rule.shortDescription.text.length + 10);
+});
+
+describe('the files beside the stack file', () => {
+  test.each([
+    ['swarmlab.yml', 'managers: 1\nworkrs: 2\n', 2],
+    [
+      'swarmlab.yml',
+      `${oneMachine}accept:\n- { finding: no-room, reason: x }\n- { finding: no-room }\n- { finding: no-room }\n`,
+      6,
+    ],
+    ['swarmlab.yml', 'images:\n  a: { stops_in: 1s }\n  b:\n    stops_in: 1s\n    responds_after: soon\n', 5],
+    ['swarmlab.yml', `${oneMachine}properties:\n- site responds\n- sight responds\n`, 6],
+    ['swarmlab.yml', `${oneMachine}survive:\n- any 3 workers\n`, 5],
+    ['swarmlab.yml', 'managers: 1\nimages: [\n  a: b: c\n', 3],
+    ['live.env', 'A=1\nB="2\n', 2],
+  ])('a mistake in %s is annotated there: %j', async (name, text, line) => {
+    const at = repository({
+      'shop.yml': 'services: { site: { image: nginx } }',
+      'live.env': '',
+      [name]: text,
+    });
+    const { code, out } = await run([at('shop.yml')], { annotations: true, envFile: [at('live.env')] });
+    expect([code, out]).toEqual([1, expect.stringContaining(`/${name},line=${line},`)]);
+  });
+
+  test('swarmlab.yaml is read, unless swarmlab.yml exists too', async () => {
+    const at = repository({
+      'shop.yml': 'services: { site: { image: nginx } }',
+      'swarmlab.yaml': `${oneMachine}zero_downtime: true`,
+    });
+    expect(await run([at('shop.yml')])).toMatchObject({
+      code: 0,
+      err: expect.stringContaining('swarmlab.yaml is ignored'),
+    });
+    rmSync(at('swarmlab.yml'));
+    expect((await run([at('shop.yml')])).out).toContain('(update-loses)');
+  });
+
+  test('a compose file says how an image is built', () => {
+    const at = repository({
+      'compose.yaml': `x-built: &built { build: { context: checked } }
+services:
+  api: { <<: *built, image: 'example/api:dev', mem_limit: 1g }
+  front: { image: 'example/all:front', build: checked }
+  named: { image: '\${REGISTRY}/named:\${TAG:-1}', build: plain }
+  pulled: { image: example/pulled }`,
+      'docker-compose.broken.yml': 'services: *none',
+      'checked/Dockerfile': 'FROM node\nHEALTHCHECK CMD true\n',
+      'plain/Dockerfile': 'FROM python\n',
+    });
+    const images = [
+      'example/api:1',
+      'example/all:front',
+      'example/all:back',
+      '$REGISTRY/named:1',
+      'example/pulled',
+    ];
+    const text = `services:${images.map((image, i) => `\n  s${i}: { image: '${image}' }`).join('')}`;
+    expect(stackFileOf([{ path: at('stack.yml'), text }], {}).builds).toEqual([
+      ['example/api:1', { base: 'node', hasHealthCheck: true }],
+      ['example/all:front', { base: 'node', hasHealthCheck: true }],
+      ['registry/named:1', { base: 'python' }],
+    ]);
+  });
 });
 
 describe('what docker rejects has a file and a line', () => {
@@ -149,6 +274,14 @@ describe('what docker rejects has a file and a line', () => {
     [service('mem_limit: 1g'), 5, 'unsupported options'],
     [service('ports: [80'), 6, 'yaml: '],
     [service('labels: *none'), 5, 'unknown anchor'],
+    ['services:\n  web:\n\timage: web\n', 3, '\nLine 3 is indented with a tab'],
+    ['services:\n  web:\n\u00a0\u00a0\u00a0\u00a0image: web\n', 3, '\nLine 3 has a no-break space'],
+    [service('ports:\u00a0[80]'), 5, '\nLine 5 has a no-break space'],
+    [
+      service('# \u00a0a note\n    command: |\n      a\n      \tb\n    memory: 3'),
+      9,
+      'memory is not allowed$',
+    ],
     [`version: '3.2'\n${service('healthcheck:\n      start_period: 1s')}`, 7, 'start_period'],
     ['services:\n  web:\n    image: Web\n', 3, 'invalid image reference'],
     ['services:\n  api: { image: api }\n  web: { hostname: web }\n', 3, 'no image specified'],

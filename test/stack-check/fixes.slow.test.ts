@@ -26,6 +26,7 @@ test('fixes are chained and minimal, and no finding is left with all of them app
   const original = `services:
   db:
     image: postgres:16   # since 2019
+    env_file: db.env
   site:
     image: nginx:1.27
     ports: ['80:80']
@@ -40,6 +41,7 @@ test('fixes are chained and minimal, and no finding is left with all of them app
   expect(result.mended).toBe(`services:
   db:
     image: postgres:16   # since 2019
+    env_file: db.env
     volumes:
       - "db-data:/var/lib/postgresql/data"
     deploy:

@@ -45,12 +45,17 @@ describe('the verdict follows from the cells', () => {
     expect(headline(result)[0]).toContain('passed, 1 check accepted as not tested');
   });
 
-  test('accepting a finding includes the trials that it prevents', async () => {
+  test('the trials that an accepted finding prevents are judged as if it were repaired', async () => {
     const text = `
   api: { image: nginx }
   big: { image: nginx, deploy: { ${where('node.role == worker')} } }`;
     const accept = [{ finding: 'never-comes-up', reason: 'it has machines elsewhere' }] as const;
-    expect(verdictOf(await check(text, ['new image'], { accept }))).toBe('held');
+    const result = await check(text, ['new image'], { accept });
+    expect([verdictOf(result), result.cells[3]]).toMatchObject(['held', { service: 'big', verdict: 'held' }]);
+    const hidden = text.replace('big: { image: nginx', 'big: { image: mongo');
+    expect(found(await check(hidden, ['new image'], { accept }))).toEqual(['data-not-in-volume big']);
+    const never = text.replace('node.role == worker', 'node.role == worker, node.role != worker');
+    expect(verdictOf(await check(never, ['new image'], { accept }))).toBe('not tested');
   });
 
   test('an update with a long delay is followed to its end', async () => {

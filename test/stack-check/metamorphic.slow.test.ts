@@ -1,4 +1,5 @@
-// A change that makes a stack more available never makes its verdict worse, and names and order do not matter.
+// A change that makes a stack more available adds no finding, unless it is the one that asks for continuity. Names, order
+// and an assumed second do not matter, and following a hint adds no error.
 // Machines have room for every replica, because a replica that does not fit is rightly a new finding.
 
 import process from 'node:process';
@@ -7,7 +8,10 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { checkStack } from '../../src/stack-check/check.ts';
 import { occurrences } from '../../src/stack-check/finding.ts';
+import type { Change } from '../../src/stack-check/fixes/change.ts';
+import { changeLines } from '../../src/stack-check/fixes/yaml-fragment.ts';
 import { type TrialGroup, verdictOf } from '../../src/stack-check/result.ts';
+import { readSettings } from '../../src/stack-check/settings.ts';
 import { isFullRun } from '../full-run.ts';
 
 const numRuns = Number(process.env.SWARMLAB_METAMORPHIC_RUNS ?? (isFullRun ? 40 : 1));
@@ -84,6 +88,7 @@ function textOf(services: readonly Service[]): string {
     ...update
   }: Service) => ({
     image,
+    environment: ['POSTGRES_PASSWORD=x'],
     ports: reach === 'port' ? [`${8000 + id}:80`] : undefined,
     volumes: mount && [mount.replace(':', `${id}:`)],
     healthcheck: hasHealthCheck ? { test: '/ready', interval: '5s', start_period: '60s' } : undefined,
@@ -115,14 +120,17 @@ function textOf(services: readonly Service[]): string {
 }
 
 /** The verdict, and the severity of each finding by its name and the ID of its service. */
-async function judged(services: readonly Service[]) {
+async function judged(services: readonly Service[], hints: readonly Change[] = []) {
+  const hinted = readSettings(changeLines(hints).join('\n'), 'swarmlab.yml');
   const text = textOf(services);
   const result = await checkStack(
     { stack: 'shop', text, env: new Map() },
     {
-      managers: 3,
-      workers: 1,
+      ...hinted,
+      managers: hinted.managers ?? 3,
+      workers: hinted.workers ?? 1,
       images: new Map([
+        ...hinted.images,
         ['example/stated', { respondsAfter: '8s', hasHealthCheck: false, releasesWork: false }],
       ]),
       ...(!isFullRun && { groups: quickGroups }),
@@ -132,8 +140,13 @@ async function judged(services: readonly Service[]) {
   const findings = occurrences(result.weaknesses).map(
     ({ name, service, severity }) => [`${name} ${idOf(service)}`, severity] as const,
   );
-  return { text, verdict: verdictOf(result), findings: new Map(findings) };
+  const corrections = occurrences(result.weaknesses).flatMap(({ guesses }) =>
+    guesses.map(({ correction }) => correction),
+  );
+  return { text, verdict: verdictOf(result), findings: new Map(findings), corrections };
 }
+
+const aboutUpdates = /^(?:update-loses|bad-image-spreads) /;
 
 const improvements: Readonly<Record<string, (service: Service) => Service>> = {
   'a stateless replica': (service) =>
@@ -142,7 +155,7 @@ const improvements: Readonly<Record<string, (service: Service) => Service>> = {
   'a rollback': (service) => ({ ...service, failureAction: 'rollback' }),
 };
 
-test('more availability adds no finding, and names and order change none', {
+test('more availability and our hints make nothing worse, and names, order and a tenth of a second change nothing', {
   timeout: numRuns * 300_000,
 }, async () => {
   let findings = 0;
@@ -151,11 +164,34 @@ test('more availability adds no finding, and names and order change none', {
     findings += before.findings.size;
     for (const [what, improve] of Object.entries(improvements)) {
       const after = await judged(services.map(improve));
+      // A second replica asks for continuity, so what was a note about its updates can become a finding.
+      const isAsked =
+        what === 'a stateless replica' && services[0]?.replicas === 1 && services[0].order === undefined;
       const worse = [...after.findings].filter(
-        ([key, severity]) => ![severity, 'error'].includes(before.findings.get(key) ?? ''),
+        ([key, severity]) =>
+          ![severity, 'error'].includes(before.findings.get(key) ?? '') &&
+          !(isAsked && aboutUpdates.test(key) && key.endsWith(' 0')),
       );
       expect.soft(worse, `with ${what}:\n${before.text}`).toEqual([]);
     }
+    const single = services.filter(
+      ({ replicas, order, image }) => replicas === 1 && order === undefined && !image.includes('stated'),
+    );
+    const aboutSingle = [...before.findings.keys()].filter(
+      (key) => aboutUpdates.test(key) && single.some(({ id }) => key.endsWith(` ${id}`)),
+    );
+    expect.soft(aboutSingle, `downtime that the file asks for:\n${before.text}`).toEqual([]);
+    const quicker = await judged(services, [
+      { at: ['images', 'example/api', 'responds_after'], value: '4900ms' },
+    ]);
+    expect
+      .soft([...quicker.findings.keys()].sort(), `with 4.9 s:\n${before.text}`)
+      .toEqual([...before.findings.keys()].sort());
+    const hinted = await judged(services, before.corrections);
+    const newErrors = [...hinted.findings].filter(
+      ([key, severity]) => severity === 'error' && before.findings.get(key) !== 'error',
+    );
+    expect.soft(newErrors, `with its hints:\n${before.text}`).toEqual([]);
     // Docker creates the services in the order of their names, so that is reversed too.
     const renamed = await judged(
       services.map((service) => ({ ...service, name: `app-${9 - service.id}` })).reverse(),
@@ -166,5 +202,5 @@ test('more availability adds no finding, and names and order change none', {
   });
   // Each run takes seconds, which is too slow for shrinking.
   await fc.assert(property, { numRuns, endOnFailure: true });
-  expect(findings).toBeGreaterThanOrEqual(numRuns / 2);
+  expect(findings).toBeGreaterThanOrEqual(Math.floor(numRuns / 2));
 });

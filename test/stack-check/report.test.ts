@@ -10,7 +10,7 @@ import { reportText } from '../../src/stack-check/report/text.ts';
 
 const text = `services:
   files: { image: example/files, volumes: ["/srv/a\\e[31m&lt;:/x"] }
-  db: { image: postgres:16 }
+  db: { image: postgres:16, environment: [POSTGRES_PASSWORD=x] }
   web: { image: nginx }
   migrate: { image: example/api, deploy: { mode: replicated-job } }
 `;
@@ -24,7 +24,20 @@ test('the text has the worst finding first, with its line, and fits a terminal',
   );
   expect(report).toMatch(/^migrate(?: +n\/a){7}$/m);
   expect(report).toContain('/srv/a\\x1b[31m');
-  expect(report.split('\n').filter((line) => line.length > 80)).toEqual([]);
+  // Code is not wrapped, so that it can be pasted.
+  expect(report.split('\n').filter((line) => line.length > 80 && !line.includes('- { finding'))).toEqual([]);
+});
+
+test('a long report fits on two screens, names every finding, and is whole on request', () => {
+  for (const copies of [5, 20]) {
+    const many = { ...result, weaknesses: Array.from({ length: copies }, () => result.weaknesses).flat() };
+    const options = { file: 'shop.yml', args: 'shop.yml', paint: noColour, columns: 120 };
+    const report = reportText(many, options);
+    expect(report.split('\n').length).toBeLessThanOrEqual(100);
+    expect(report.match(/^\d+ {2}(?:error|warning): /gm)).toHaveLength(2 * copies);
+    expect(report).toMatch(/^ {3}why .*swarmlab check shop\.yml --verbose/ms);
+    expect(reportText(many, { ...options, isVerbose: true }).match(/^ {3}when /gm)).toHaveLength(2 * copies);
+  }
 });
 
 test('Markdown shows severities, and names as they are', () => {

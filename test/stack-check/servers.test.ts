@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { checkStack } from '../../src/stack-check/check.ts';
 import { adviceFor } from '../../src/stack-check/fixes/advice.ts';
 import { fixesFor } from '../../src/stack-check/fixes/candidates.ts';
+import { checkAndFix } from '../../src/stack-check/fixes/check-with-fixes.ts';
 import type { StackResult, TrialGroup } from '../../src/stack-check/result.ts';
 import { openStack } from '../../src/stack-check/stack-file.ts';
 import { found } from './checks.ts';
@@ -74,6 +75,94 @@ describe('data directories', () => {
   });
 });
 
+describe('the table of images', () => {
+  const at = (path: string) => `volumes: ['rows:${path}']`;
+  const password = 'environment: [POSTGRES_PASSWORD=x';
+
+  test.each([
+    [true, `image: influxdb, ${at('/var/lib/influxdb')}`],
+    [false, `image: influxdb:1.8, ${at('/var/lib/influxdb')}`],
+    [true, `image: elasticsearch:8.15.0, ${at('/data')}`],
+    [
+      false,
+      `image: docker.elastic.co/elasticsearch/elasticsearch:8.15.0, ${at('/usr/share/elasticsearch/data')}`,
+    ],
+    [false, `image: elasticsearch:8.15.0, environment: { node.roles: '[]', path.logs: /logs }`],
+    [false, 'image: elasticsearch:7.17.0, environment: [node.master=false, node.data=false]'],
+    [true, `image: elasticsearch:8.15.0, environment: { node.roles: 'ingest, data_hot' }`],
+    [true, `image: zookeeper, ${at('/data')}`],
+    [false, `image: zookeeper, volumes: ['rows:/data', '/srv/log:/datalog']`],
+    [true, 'image: redis, command: --save 60 1'],
+    [false, `image: redis, command: [--save, '', --port, '7000']`],
+    [true, 'image: bitnami/redis'],
+    [false, 'image: bitnami/redis, environment: [REDIS_AOF_ENABLED=no]'],
+    [true, `image: quay.io/keycloak/keycloak, command: start-dev, ${at('/opt/keycloak/data/import')}`],
+    [false, `image: quay.io/keycloak/keycloak, command: start-dev, ${at('/opt/keycloak/data')}`],
+    [false, 'image: quay.io/keycloak/keycloak, environment: [KC_DB=postgres]'],
+    [false, 'image: quay.io/keycloak/keycloak, env_file: login.env'],
+    [
+      true,
+      `image: postgres:16, ${password}, PGDATA=/var/lib/postgresql/data/own], ${at('/var/lib/postgresql')}`,
+    ],
+    [false, `image: postgres:16, ${password}, PGDATA=/var/lib/postgresql/own], ${at('/var/lib/postgresql')}`],
+    [false, `image: postgres:18, ${password}], ${at('/var/lib/postgresql')}`],
+    [false, `image: cassandra, ${at('/var/lib/cassandra')}`],
+  ])('loses its data: %s, with %s', async (isLost, keys) => {
+    expect(found(await check(`\n  db: { ${keys} }`, ['new image']))).toEqual(
+      isLost ? ['data-not-in-volume db'] : [],
+    );
+  });
+
+  test('a missing password is an error without a volume, and a condition with one', async () => {
+    const result = await check(`
+  bare: { image: mysql:8 }
+  kept: { image: postgres:16, ${at('/var/lib/postgresql/data')} }
+  filed: { image: postgres:16, env_file: db.env }
+  passed: { image: postgres:16, environment: [POSTGRES_PASSWORD] }
+  secret: { image: mariadb, environment: [MARIADB_ROOT_PASSWORD_FILE=/run/secrets/root] }
+  old: { image: postgres:9.6.1 }
+  client: { image: postgres:16, command: sleep 1d }`);
+    expect([found(result), conditions(result)]).toEqual([
+      ['never-comes-up bare'],
+      [expect.stringMatching(/^rows already has the data of kept: without POSTGRES_PASSWORD/)],
+    ]);
+  });
+
+  test('a new volume is no fix for a missing password', async () => {
+    const { weaknesses } = await checkAndFix(fileOf('\n  db: { image: postgres:16 }'), {
+      managers: 1,
+      workers: 0,
+      groups: new Set(['new image']),
+    });
+    expect(weaknesses.map(({ mend, advice }) => advice ?? mend?.changes.length)).toEqual([
+      expect.stringContaining('POSTGRES_PASSWORD'),
+      expect.any(Number),
+    ]);
+  });
+
+  test('the health check of an image counts, in the versions that have it', async () => {
+    const service = (name: string, tag: string, port: number) =>
+      `\n  ${name}: { image: 'swarmpit/swarmpit:${tag}', ports: ['${port}:8080'], deploy: { update_config: { order: start-first } } }`;
+    const result = await check(service('now', 'latest', 80) + service('old', '1.9', 81), ['new image']);
+    expect([found(result), result.cells[1]?.requests?.lost]).toEqual([['update-loses old'], 0]);
+  });
+
+  test('a global database is split, unless each is reached on its own machine', async () => {
+    const global = `image: mongo, ${at('/data/db')}, deploy: { mode: global }`;
+    expect(found(await check(`\n  db: { ${global} }`, [], 1, 1))).toEqual(['data-left-behind db']);
+    expect(
+      found(
+        await check(
+          `\n  db: { ${global}, ports: [{ target: 27017, published: 27017, mode: host }] }`,
+          [],
+          1,
+          1,
+        ),
+      ),
+    ).toEqual([]);
+  });
+});
+
 describe('roles', () => {
   test('each cluster is counted and named on its own', async () => {
     const { services } = await check(`
@@ -123,7 +212,7 @@ describe('a reason accounts for the size of the loss', () => {
   test('a late replacement is blamed on the restart delay', async () => {
     const text = `\n  api: { image: example/api, ports: ['80:80'], deploy: { restart_policy: { delay: 150s } } }`;
     const { weaknesses, services } = await check(text, ['machine lost'], 3);
-    expect(weaknesses.map((each) => adviceFor(each, services[0]))).toEqual([
+    expect(weaknesses.map((each) => adviceFor(each, services))).toEqual([
       expect.stringContaining('restart_policy'),
     ]);
   });

@@ -64,7 +64,9 @@ test.each([
     'properties: [leader, node worker1 redy]',
     'swarmlab.yml.properties[1]: node NODE STATE: a state is one of',
   ],
-  ['images: {', 'swarmlab.yml: '],
+  ['images: {', 'swarmlab.yml:1: '],
+  ['zero_downtime: web', 'must be true or a list of services'],
+  ['accept: [{ finding: no-room, severity: low, reason: x }]', 'severity'],
   ['- a list', 'swarmlab.yml must be an object'],
 ])('%s is refused', (text, complaint) => {
   expect(() => read(text)).toThrow(complaint);

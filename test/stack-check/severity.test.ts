@@ -3,13 +3,14 @@
 import { describe, expect, test } from 'vitest';
 import { checkStack } from '../../src/stack-check/check.ts';
 import { readDockerfile } from '../../src/stack-check/dockerfile.ts';
+import { adviceFor } from '../../src/stack-check/fixes/advice.ts';
 import { checkAndFix } from '../../src/stack-check/fixes/check-with-fixes.ts';
 import { changeLines } from '../../src/stack-check/fixes/yaml-fragment.ts';
 import { profileOf } from '../../src/stack-check/images.ts';
 import { headline } from '../../src/stack-check/report/content.ts';
 import { type TrialGroup, verdictOf } from '../../src/stack-check/result.ts';
 import { readSettings } from '../../src/stack-check/settings.ts';
-import { check, fileOf, found, graded } from './checks.ts';
+import { check, fileOf, found, graded, postgres } from './checks.ts';
 
 const updates: readonly TrialGroup[] = ['new image', 'bad image'];
 const startFirst = 'update_config: { order: start-first, failure_action: rollback }';
@@ -43,7 +44,7 @@ describe('a warning', () => {
     expect([verdictOf(result), headline(result)[0]]).toEqual(['held', 'shop: passed, with 1 warning.']);
     expect(verdictOf({ ...result, failOn: 'warning' })).toBe('violated');
     expect(
-      verdictOf(await check('services: { db: { image: postgres:16 } }', ['new image'], { failOn: 'error' })),
+      verdictOf(await check(`services: { db: { ${postgres} } }`, ['new image'], { failOn: 'error' })),
     ).toBe('violated');
   });
 
@@ -62,8 +63,8 @@ describe('a warning', () => {
 configs: { own: { file: ./own.conf } }
 volumes: { points: {} }
 services:
-  plain: { image: mariadb:11 }
-  tuned: { image: mariadb:11, ${settings} }
+  plain: { image: mariadb:11, env_file: db.env }
+  tuned: { image: mariadb:11, env_file: db.env, ${settings} }
   series: { image: influxdb:2.7, volumes: ['points:/var/lib/influxdb'] }
   metrics: { image: prom/prometheus, command: [--config.file=/etc/own.yml] }
   queries: { image: grafana/loki:3.1.0, command: [-target=read] }
@@ -120,7 +121,7 @@ describe('what the repository says', () => {
 });
 
 describe('one standard for outages', () => {
-  test('neither the order nor a single replica excuses an outage', async () => {
+  test('downtime is a finding if the file asks for continuity, and else one note', async () => {
     const result = await check(
       `services:
   careful: { image: example/a, ports: ['80:80'], deploy: { ${startFirst} } }
@@ -131,15 +132,61 @@ describe('one standard for outages', () => {
   site: { image: nginx, ports: ['83:80'] }`,
       updates,
     );
-    expect(graded(result)).toEqual([
-      'error bad-image-spreads reckless',
-      'warning bad-image-spreads worker',
-      'warning update-loses careful',
-      'warning update-loses plain',
+    expect(graded(result)).toEqual(['error bad-image-spreads reckless', 'warning update-loses careful']);
+    expect(result.facts.filter(({ services }) => services.length > 0)).toEqual([
+      {
+        name: 'one-copy',
+        services: ['plain', 'worker', 'site'],
+        text: expect.stringMatching(/down for up to [\d.]+ s in each update.*roll back.*start-first/),
+      },
     ]);
-    expect(result.weaknesses.at(-1)?.alsoBreaks).toBe('a bad image takes plain down until you roll back');
-    expect(result.facts).toContainEqual(expect.objectContaining({ name: 'bad-release', services: ['site'] }));
     expect(result.cells.filter(({ verdict }) => verdict === 'not applicable')).toEqual([]);
+  });
+
+  test('the user can ask for findings about a single replica', async () => {
+    const text = `services:
+  site: { image: nginx, ports: ['80:80'] }
+  worker: { image: example/worker }
+  other: { image: example/other }`;
+    const asked = readSettings('zero_downtime: [site, worker]', 'x');
+    const { weaknesses, ...result } = await checkAndFix(fileOf(text), {
+      ...asked,
+      managers: 1,
+      workers: 0,
+      groups: new Set(updates),
+    });
+    expect(graded({ ...result, weaknesses })).toEqual([
+      'error update-loses site',
+      'error update-loses worker',
+    ]);
+    expect(weaknesses[0]?.mend?.changes).toContainEqual(expect.objectContaining({ value: 'start-first' }));
+    const doubted = readSettings('images: { nginx: { releases_work: false } }', 'x');
+    expect(found(await check(text, updates, doubted))).toEqual(['bad-image-spreads site']);
+  });
+
+  test.each(['3s', '4900ms', '5s', '20s', undefined])(
+    'a startup time of %s decides no verdict',
+    async (respondsAfter) => {
+      const service = (name: string, port: number, deploy: string) =>
+        `\n  ${name}: { image: example/a, ports: ['${port}:80'], deploy: { ${deploy} } }`;
+      const text = `services:${service('one', 80, '')}${service('two', 81, 'replicas: 2')}${service('all', 82, 'replicas: 2, update_config: { parallelism: 2 }')}`;
+      const images = new Map([['example/a', respondsAfter === undefined ? {} : { respondsAfter }]]);
+      expect(graded(await check(text, updates, { images }))).toEqual([
+        'error update-loses all',
+        'warning update-loses two',
+      ]);
+    },
+  );
+
+  test('an impatient health check says that an unknown image starts quickly', async () => {
+    const text = 'services: { api: { image: example/api, healthcheck: { test: /ready, interval: 1s } } }';
+    const result = await check(text, ['new image']);
+    expect([found(result), result.assumptions]).toMatchObject([
+      [],
+      [{ text: expect.stringContaining('responds within 3s'), isCondition: true }],
+    ]);
+    const slow = readSettings('images: { example/api: { responds_after: 4s } }', 'x');
+    expect(graded(await check(text, [], slow))).toEqual(['error never-comes-up api']);
   });
 
   test('a fix lengthens an outage only to protect data, and says so', async () => {
@@ -215,12 +262,12 @@ test('services that share a cause through an anchor or a volume have one finding
   const result = await check(
     `x-app: &app
   image: example/app
-  deploy: { labels: [traefik.enable=true] }
+  deploy: { replicas: 2, labels: [traefik.enable=true] }
 volumes: { rows: {} }
 services:
   a: *app
   b: { <<: *app, hostname: b }
-  c: { image: example/app, deploy: { labels: [traefik.enable=true] } }
+  c: { image: example/app, deploy: { replicas: 2, labels: [traefik.enable=true] } }
   d: { image: postgres:16, volumes: ['rows:/var/lib/postgresql/data'] }
   e: { image: postgres:16, volumes: ['rows:/var/lib/postgresql/data'] }`,
     ['new image'],
@@ -234,25 +281,70 @@ services:
     ]),
   ).toEqual([
     ['two-writers', 9, 'd', 'e'],
-    ['update-loses', 3, 'a', 'b'],
+    ['update-loses', 2, 'a', 'b'],
     ['update-loses', 8, 'c'],
   ]);
 });
 
-test('a machine that rejects a new task does not hide that an update stops all replicas', async () => {
-  const settings = readSettings('images: { example/shop: { responds_after: 8s } }', 'x');
-  const textOf = (parallelism: number) => `services:
-  shop:
-    image: example/shop:1
-    ports: ['80:80']
-    volumes: [/srv/app.conf:/etc/app.conf:ro]
-    ${ready}
-    deploy: { replicas: 2, update_config: { parallelism: ${parallelism} } }`;
-  const [together, inTurn] = await Promise.all(
-    [0, 1].map(async (parallelism) =>
-      found(await check(textOf(parallelism), ['new image'], { ...settings, workers: 7 })),
-    ),
-  );
-  expect(together).toContain('update-loses shop');
-  expect(inTurn).toEqual(['machine-tied shop']);
+describe('a bind mount that machines lack', () => {
+  const textOf = (deploy: string, mount = '/srv/app.conf:/etc/app.conf:ro') =>
+    `services: { shop: { image: example/shop:1, ports: ['80:80'], volumes: ['${mount}'], ${ready}, deploy: { replicas: 2, ${deploy} } } }`;
+
+  test('hides no other finding, also once it is accepted', async () => {
+    const accept = [{ finding: 'machine-tied', reason: 'it is copied' }] as const;
+    const together = await check(textOf('update_config: { parallelism: 0 }'), ['new image'], {
+      workers: 5,
+      accept,
+    });
+    expect(graded(together)).toEqual(['error update-loses shop']);
+    expect(found(await check(textOf(''), ['new image'], { workers: 5 }))).toEqual(['machine-tied shop']);
+  });
+
+  test('uses up no restart attempts, which would be an error that rests on a guess', async () => {
+    const text = textOf('restart_policy: { max_attempts: 1 }');
+    expect(graded(await check(text, ['machine drained'], { workers: 5 }))).toEqual([
+      'warning machine-tied shop',
+    ]);
+  });
+
+  test('is to be copied only if nothing writes to it', async () => {
+    const adviceWith = async (mount: string) => {
+      const { weaknesses, services } = await check(textOf('', mount), [], { workers: 1 });
+      return weaknesses.map((finding) => adviceFor(finding, services)).join();
+    };
+    expect(await adviceWith('./themes:/app/themes:ro')).toContain('copy them to every machine');
+    expect(await adviceWith('./uploads:/app/uploads')).toMatch(/^use shared storage, or pin/);
+  });
+});
+
+describe('following a hint adds no error', () => {
+  const db = (deploy: string) =>
+    `volumes: { rows: {} }\nservices: { db: { ${postgres}, volumes: ['rows:/var/lib/postgresql/data'], deploy: { placement: { constraints: [node.role == manager] }, ${deploy} } } }`;
+  const onDefaultSwarm = (text: string) =>
+    checkStack(fileOf(text), { workers: 0, groups: new Set(['machine drained']) });
+
+  test('one manager is a note, unless its loss is to be survived', async () => {
+    expect((await onDefaultSwarm(db(''))).weaknesses[0]?.guesses).toMatchObject([
+      { correction: { at: ['managers'], value: 1 } },
+    ]);
+    const result = await check(db(''), ['machine lost'], { workers: 1 });
+    expect([found(result), result.facts[0]?.name]).toEqual([[], 'one-manager']);
+    expect(result.cells[1]).toMatchObject({ group: 'machine lost', verdict: 'not applicable' });
+    expect(found(await check(db(''), ['asked for'], { workers: 1, survive: ['manager1'] }))).toEqual([
+      'no-majority ',
+    ]);
+    expect(found(await check(db(''), ['machine lost'], { managers: 2 }))).toContain('no-majority ');
+  });
+
+  test('one manager is not suggested where it would give two writers, or no room', async () => {
+    expect((await onDefaultSwarm(db('replicas: 2'))).weaknesses[0]).toMatchObject({
+      guesses: [],
+      why: expect.stringContaining('two containers would write'),
+    });
+    const spread = db('').replace(
+      'services: { ',
+      'services: { door: { image: nginx, deploy: { replicas: 3, placement: { max_replicas_per_node: 1, constraints: [node.role == manager] } } }, ',
+    );
+    expect(graded(await onDefaultSwarm(spread))).toEqual(['error data-left-behind db']);
+  });
 });

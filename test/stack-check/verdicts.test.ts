@@ -1,9 +1,11 @@
 // One small stack for each kind of verdict. Three machines keep the number of trials low.
 
 import { describe, expect, test } from 'vitest';
+import { noColour } from '../../src/base/screen.ts';
 import { type CheckSettings, checkStack } from '../../src/stack-check/check.ts';
 import { headline } from '../../src/stack-check/report/content.ts';
 import { type StackResult, type TrialGroup, verdictOf } from '../../src/stack-check/result.ts';
+import { showFinding } from '../../src/stack-check/show.ts';
 import { found } from './checks.ts';
 
 /** Images whose releases the tests do not doubt. */
@@ -23,7 +25,8 @@ const cell = ({ cells }: StackResult, service: string, group: TrialGroup) =>
 const conditions = ({ assumptions }: StackResult) =>
   assumptions.filter(({ isCondition }) => isCondition).map(({ text }) => text);
 const on = (machine: string) => `deploy: { placement: { constraints: [node.hostname == ${machine}] } }`;
-const rows = "image: postgres:16, volumes: ['rows:/var/lib/postgresql/data']";
+const rows =
+  "image: postgres:16, environment: [POSTGRES_PASSWORD=x], volumes: ['rows:/var/lib/postgresql/data']";
 const local = 'volumes: { rows: {} }';
 const nfs = "volumes: { rows: { driver_opts: { type: nfs, o: addr=10.0.0.5, device: ':/rows' } } }";
 
@@ -35,12 +38,12 @@ describe('every service is observed', () => {
   api: { image: example/api, deploy: { ${allAtOnce} } }
   worker: { image: example/worker, deploy: { ${allAtOnce} } }`);
     expect(result.services.map(({ probe }) => probe?.kind)).toEqual(['proxy', 'dependency', undefined]);
-    expect(found(result)).toEqual(['bad-image-spreads worker', 'update-loses shop', 'update-loses api']);
+    expect(found(result)).toEqual(['update-loses shop', 'update-loses api', 'bad-image-spreads worker']);
     expect(cell(result, 'api', 'machine drained')?.requests?.sent).toBeGreaterThan(0);
   });
 
   test('a crash loop is not a recovery', async () => {
-    const result = await check('  mailer: { image: example/mailer }');
+    const result = await check('  mailer: { image: example/mailer, deploy: { replicas: 2 } }');
     expect(cell(result, 'mailer', 'bad image')).toMatchObject({
       verdict: 'violated',
       staysSilent: true,
@@ -59,16 +62,19 @@ describe('every service is observed', () => {
     expect(verdictOf(result)).toBe('not tested');
   });
 
-  test('a good image that is rolled back is not a successful update', async () => {
+  test('a task on a machine without its directory is a finding, and the replay shows the rejection', async () => {
     const result = await check(`
   shop:
-    image: example/shop
+    image: nginx
     volumes: ['/srv/my files:/media']
     deploy: { update_config: { order: start-first, failure_action: rollback } }`);
-    expect(cell(result, 'shop', 'new image')).toMatchObject({ verdict: 'violated', update: 'rolled back' });
+    expect(cell(result, 'shop', 'new image')).toMatchObject({ verdict: 'violated' });
     expect(result.weaknesses).toMatchObject([
       { name: 'machine-tied', line: 4, why: expect.stringMatching(/^\/srv\/my files is a directory/) },
     ]);
+    const story: string[] = [];
+    await showFinding(result, 1, noColour, (line) => story.push(line));
+    expect(story.join('\n')).toMatch(/bind source path does not exist: \/srv\/my files.*roll/s);
   });
 
   test('a stack in which nothing keeps running does not pass', async () => {

@@ -148,13 +148,11 @@ export function noteNotSimulated(
   context.note({ kind: 'container.not-simulated', container: key, name: ownerOf(container), role, what });
 }
 
-/** The entrypoint of a database checks its variables only before it starts the server. */
-function noteMissingVariables(context: AgentContext, container: Container, [first]: readonly string[]): void {
+function noteMissingVariables(context: AgentContext, container: Container, args: readonly string[]): void {
   const { image, config, env, behaviour } = container;
   const server = serverOf(image);
   if (server === undefined || image.commandKnown || config.entrypoint.length > 0) return;
-  const startsServer = first === undefined || first.startsWith('-') || first === server.cmd?.[0];
-  const variables = startsServer && behaviour.run === undefined ? missingVariables(server, env) : [];
+  const variables = behaviour.run === undefined ? missingVariables(server, args, env) : [];
   if (variables.length > 0)
     context.note({ kind: 'container.missing-variables', name: ownerOf(container), variables });
 }

@@ -1,22 +1,36 @@
 // What the user can do about a finding without a verified fix. These remedies need knowledge or a decision
 // that only the operator has.
 
+import { listOf } from '../../base/wording.ts';
 import type { Finding } from '../finding.ts';
+import { rowOf } from '../images.ts';
 import { allStoppedFirst } from '../judge/update.ts';
-import { hasHealthCheck, needsExclusiveAccess, type StackService } from '../services.ts';
+import {
+  canOverlap,
+  hasHealthCheck,
+  needsExclusiveAccess,
+  type StackService,
+  startsFirst,
+  volumeSharers,
+} from '../services.ts';
 import { isSettingsFile } from '../storage.ts';
 import { healthTest } from './health-tests.ts';
-import { toleratesOverlap } from './rules.ts';
 
 /** A sentence without a full stop; undefined if there is nothing to add to the finding. */
-export function adviceFor({ name, cause }: Finding, service: StackService | undefined): string | undefined {
+export function adviceFor(
+  { name, cause, service: serviceName }: Finding,
+  all: readonly StackService[],
+): string | undefined {
+  const service = all.find((each) => each.name === serviceName);
   if (service === undefined) return undefined;
   switch (name) {
     case 'update-loses':
     case 'bad-image-spreads':
       return updateAdvice(service);
     case 'loss-silences':
-      return 'shorten the delay in restart_policy, or run another replica if the service allows it';
+      return `shorten the delay in restart_policy${canOverlap(service) ? ', or run another replica' : ''}`;
+    case 'never-comes-up':
+      return cause[0] === 'environment' ? `set one of ${listOf(service.missingVariables, 10)}` : undefined;
     case 'update-stuck':
       return cause.includes('order')
         ? 'make room for one more task, or set order: stop-first, with which each replica is down while it is replaced'
@@ -28,19 +42,17 @@ export function adviceFor({ name, cause }: Finding, service: StackService | unde
     case 'machine-tied':
       if (cause[0] !== 'volumes')
         return 'remove the constraint if nothing needs that machine. Fixes never remove one';
-      return isSettingsFile(cause[1] ?? '')
-        ? 'deliver the file as a config or a secret, or copy it to every machine'
-        : 'put the path on shared storage, or copy it to every machine';
+      return pathAdvice(service, cause[1] ?? '', all);
     case 'data-left-behind':
     case 'volume-split':
-      if (service.role === 'quorum member')
-        return 'run each member as its own service, pinned to the machine that has its volume';
-      return needsExclusiveAccess(service) && service.replicas > 1
-        ? 'run one replica, pinned to the machine that has the right data, or set up replication. These replicas must not share their files'
-        : 'use shared storage, or pin every user of the volume to the machine that has the right data';
-    case 'data-not-in-volume':
-      if (service.replicas > 1) return 'run each replica as its own service, with its own volume and machine';
-      return `back up the data, and mount a volume at ${service.profile.data?.[0] ?? 'the data directory'}, on a machine that ${service.name} is pinned to. Fixes never move a volume`;
+      return dataAdvice(service, 'volume');
+    case 'data-not-in-volume': {
+      const { data = ['the data directory'] } = service.profile;
+      const paths = listOf(rowOf(service.profile).needsAllData ? data : data.slice(0, 1));
+      if (service.replicas > 1 && service.profile.writer === 'own')
+        return `run each replica as its own service, with its own machine and its own volume at ${paths}`;
+      return `back up the data, ${service.replicas > 1 ? 'run one replica, ' : ''}and mount a volume at ${paths}, on a machine that ${service.name} is pinned to. Fixes never move a volume`;
+    }
     case 'two-writers':
       return service.role === 'quorum member'
         ? 'give each member its own files: set max_replicas_per_node: 1 for local storage, or put {{.Task.Slot}} in the name of the volume'
@@ -50,7 +62,7 @@ export function adviceFor({ name, cause }: Finding, service: StackService | unde
         ? `set condition: any. If ${service.name} is meant to run only once, give it the role job in swarmlab.yml`
         : undefined;
     case 'needs-manager':
-      return 'add the constraint node.role == manager, and copy any local files to that machine first';
+      return 'pin it to one manager, and move its local files to that machine first';
     case 'network-full':
       return cause[0] === 'ports'
         ? 'publish fewer services, or recreate the ingress network with a larger subnet and set ingress in swarmlab.yml'
@@ -64,15 +76,38 @@ export function adviceFor({ name, cause }: Finding, service: StackService | unde
   }
 }
 
+/** Only files that no service writes can be copied: the copies of others would drift apart. */
+function pathAdvice(service: StackService, target: string, all: readonly StackService[]): string {
+  const mount = service.storage.find((each) => each.target === target);
+  if (mount !== undefined && (mount.holdsData || volumeSharers(service, mount, all).length > 0))
+    return dataAdvice(service, 'directory');
+  if (isSettingsFile(target)) return 'deliver the file as a config or a secret, or copy it to every machine';
+  return mount?.readOnly
+    ? 'put the files into the image or on shared storage, or copy them to every machine'
+    : 'put the directory on shared storage. If nothing writes to it, it can also be part of the image';
+}
+
+function dataAdvice(service: StackService, what: 'volume' | 'directory'): string {
+  if (service.role === 'quorum member')
+    return `run each member as its own service, pinned to the machine that has its ${what}`;
+  const isExclusive = needsExclusiveAccess(service);
+  if (isExclusive && service.replicas > 1)
+    return 'run one replica, pinned to the machine that has the right data, or set up replication. These replicas must not share their files';
+  const order = isExclusive && startsFirst(service) ? '. Either needs order: stop-first' : '';
+  return `use shared storage, or pin every user of the ${what} to the machine that has the right data${order}`;
+}
+
 /** Everything that the service lacks for an update without an outage, or for the recovery from a bad one. */
 function updateAdvice(service: StackService): string | undefined {
   const { name, image, role, replicas, spec } = service;
   if (role === 'quorum member')
     return 'update one member at a time, with a delay that is longer than a member needs to rejoin. A health check hides a member from DNS until it passes, which can keep the cluster from forming';
   const stopsAll = allStoppedFirst(service) !== undefined;
+  if (stopsAll && replicas === 1 && service.needsZeroDowntime && !canOverlap(service))
+    return `set up replication, or take ${name} out of zero_downtime: two of its containers cannot use the same data or port`;
   const keys = [
     stopsAll && replicas > 1 && 'parallelism: 1',
-    stopsAll && replicas === 1 && toleratesOverlap(service) && 'order: start-first',
+    stopsAll && replicas === 1 && canOverlap(service) && 'order: start-first',
     spec.update?.failureAction !== 'rollback' && !service.profile.releasesWork && 'failure_action: rollback',
   ].filter((key) => key !== false);
   const unknown =

@@ -5,10 +5,11 @@ import { quoted } from '../../base/shell-words.ts';
 import { isExternal } from '../../docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../docker/compose/read.ts';
 import { parseDuration, second } from '../../model/duration.ts';
-import { knownImages } from '../../model/known-images.ts';
 import { settingsFileOf } from '../data-directory.ts';
 import type { Finding } from '../finding.ts';
+import { rowOf } from '../images.ts';
 import {
+  canOverlap,
   hasHealthCheck,
   lacksNodeName,
   needsExclusiveAccess,
@@ -18,12 +19,12 @@ import {
 } from '../services.ts';
 import type { OpenStack } from '../stack-file.ts';
 import { isIn, isSettingsFile } from '../storage.ts';
+import { isReadyWhenRunning } from '../timing.ts';
 import { replicasVariable } from '../written.ts';
 import type { Content } from './change.ts';
 import { combined, type Fix } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';
 import { probeInterval } from './outages.ts';
-import { toleratesOverlap } from './rules.ts';
 
 export interface FixContext {
   /** As deployed with the fixes that were chosen so far. */
@@ -112,7 +113,7 @@ function startupSeconds({ profile }: StackService): number {
   return Math.ceil(parseDuration(profile.respondsAfter) / second);
 }
 
-/** @param losesRequests whether a good image does too. Without a health check, no setting of the update helps then. */
+/** @param losesRequests whether a good image does too. If it is running before it is ready, no setting of the update helps then. */
 function saferUpdates(context: FixContext, losesRequests: boolean): readonly Option[] {
   const { service } = context;
   const { spec, replicas } = service;
@@ -129,13 +130,13 @@ function saferUpdates(context: FixContext, losesRequests: boolean): readonly Opt
   const startFirst =
     order !== 'start-first' &&
     supports(context, 4) &&
-    toleratesOverlap(service) &&
-    service.probe !== undefined &&
-    !spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host') &&
+    canOverlap(service) &&
+    (service.probe !== undefined || service.needsZeroDowntime) &&
     update('order', 'start-first', 'the old and the new version run side by side during an update');
   const isChecked = check !== false || hasHealthCheck(service);
   return [
-    (!losesRequests || hasHealthCheck(service)) && oneByOne,
+    (!losesRequests || isReadyWhenRunning(service)) && oneByOne,
+    losesRequests && isReadyWhenRunning(service) && startFirst,
     !losesRequests && together(oneByOne, rollBack),
     ...(hasHealthCheck(service) || losesRequests
       ? []
@@ -252,7 +253,7 @@ function exclusiveAccess(service: StackService): Option {
   return startsFirst(service) && { changes: [], commands: [], price };
 }
 
-/** Mounts a new volume at the data directory. RabbitMQ needs a fixed hostname instead, to find its data. */
+/** Mounts a new volume at the data directory. A server that names its data after its host also needs a fixed hostname. */
 function persistence(context: FixContext): Option {
   const { service, stack } = context;
   const { name, fullName, spec, profile } = service;
@@ -294,9 +295,7 @@ function configs(context: FixContext): Option {
       /^\.\.?\//.test(file) &&
       isSettingsFile(target) &&
       !/\.(?:pem|key|sh|env|htpasswd|php|js|py|html)$/.test(target) &&
-      (readOnly ||
-        profile.data?.length === 0 ||
-        knownImages.get(profile.kind ?? '')?.hasReadOnlySettings === true),
+      (readOnly || profile.data?.length === 0 || rowOf(profile).hasReadOnlySettings === true),
   );
   if (stack === undefined || !areSettings || !supports(context, 3)) return false;
   const taken = new Map<string, unknown>(stack.config.configs);

@@ -38,6 +38,8 @@ export function affectedGroups(finding: Finding, before: StackResult): readonly 
 /** Whether the finding is gone, with evidence: a cell that is no longer tested shows nothing. */
 export function isFixed(finding: Finding, before: StackResult, after: StackResult): boolean {
   if (after.weaknesses.some((other) => isSame(finding, other))) return false;
+  // A new volume turns a missing password into a condition, which an empty volume cannot meet.
+  if (finding.name === 'never-comes-up' && finding.cause[0] === 'environment') return false;
   const cells = violatedCells(finding, before).flatMap((cell) => sameCell(cell, after) ?? []);
   const untested = cells.filter((cell) => !wasJudged(cell));
   // The loss after rolling reboots runs only if they leave all replicas on one machine.
@@ -66,12 +68,6 @@ export function worseCells(
     if (!wasJudged(cell)) return old?.verdict === 'held' && group !== 'leader lost during an update';
     const wasHidden = known.has('no-majority ') || blocked.some((name) => known.has(`${name} ${service}`));
     if (wasHidden && (old === undefined || !wasJudged(old))) return false;
-    // A bind mount that machines reject hides what an update does.
-    if (
-      known.has(`machine-tied ${service}`) &&
-      findings.every((name) => name === 'update-loses' || name === 'bad-image-spreads')
-    )
-      return false;
     if (findings.some((name) => !known.has(`${name} ${service}`))) return true;
     return changed.has(service) && verdict === 'violated' && old?.verdict === 'held';
   });

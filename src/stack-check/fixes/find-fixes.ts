@@ -301,9 +301,6 @@ function fixesOf(steps: readonly Step[]): readonly Fix[] {
 }
 
 function withAdvice(finding: Finding, { services }: StackResult): FindingWithFix {
-  const advice = adviceFor(
-    finding,
-    services.find(({ name }) => name === finding.service),
-  );
+  const advice = adviceFor(finding, services);
   return advice === undefined ? finding : { ...finding, advice };
 }

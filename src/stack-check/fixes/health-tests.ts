@@ -2,8 +2,8 @@
 // programs are known. Most tests open a TCP connection, which is right for any protocol and any URL layout.
 
 import { attempt, ParseFailure } from '../../model/failure.ts';
-import { parseImage } from '../../model/image.ts';
 import { type Build, buildOf } from '../../model/known-images.ts';
+import { tagOf } from '../images.ts';
 import type { StackService } from '../services.ts';
 
 const netcat = (port: number): string => `nc -z 127.0.0.1 ${port}`;
@@ -13,17 +13,16 @@ const tests: Readonly<Record<NonNullable<Build['healthTool']>, (port: number) =>
   bash,
   nc: netcat,
   'bash or nc': (port) => `${bash(port)} || ${netcat(port)}`,
-  pg_isready: (port) => `pg_isready -h 127.0.0.1 -p ${port}`,
-  mysqladmin: (port) => `mysqladmin ping -h 127.0.0.1 -P ${port}`,
 };
 
 /** A shell command that succeeds once the service accepts connections; undefined if none is known. */
 export function healthTest({ image, port, probe }: StackService): string | undefined {
-  const { tag = '' } = attempt(ParseFailure, () => parseImage(image)) ?? {};
+  const tag = tagOf(image);
   const routed = probe?.kind === 'proxy' ? probe.port : undefined;
   const number = port?.protocol === 'tcp' ? port.targetPort : routed;
   if (number === undefined || /windows|nanoserver/.test(tag)) return undefined;
-  const tool = attempt(ParseFailure, () => buildOf(image))?.healthTool;
+  const { healthTool: tool, healthCommand } = attempt(ParseFailure, () => buildOf(image)) ?? {};
+  if (healthCommand !== undefined) return healthCommand.replace('{port}', String(number));
   if (tag.includes('alpine') && (tool === undefined || tool === 'bash or nc')) return netcat(number);
   return tool && tests[tool](number);
 }

@@ -3,7 +3,7 @@
 
 import { second } from '../../model/duration.ts';
 import type { Mount, ServiceSpec } from '../../model/spec.ts';
-import { needsExclusiveAccess, type StackService } from '../services.ts';
+import { needsExclusiveAccess, type StackService, toleratesOverlap } from '../services.ts';
 
 /** @returns the rule that the change from `before` to `after` breaks; undefined if it is safe */
 export function brokenRule(before: StackService, after: StackService | undefined): string | undefined {
@@ -43,15 +43,6 @@ function timesOf({ task: { container, restart }, update, rollback }: ServiceSpec
     restart?.delay ?? defaultWait,
     ...[update, rollback].flatMap((config) => [config?.delay, config?.monitor || defaultWait]),
   ].map((time) => time ?? 0);
-}
-
-/** Whether two of its containers can run at the same time without a risk to its data. */
-export function toleratesOverlap(service: StackService): boolean {
-  return (
-    (service.role === 'stateless' || service.role === 'proxy') &&
-    !needsExclusiveAccess(service) &&
-    !service.storage.some(({ holdsData }) => holdsData)
-  );
 }
 
 function addsWriter(before: StackService, after: StackService): boolean {

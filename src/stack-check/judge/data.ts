@@ -1,16 +1,18 @@
 // Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
 
 import { listOf } from '../../base/wording.ts';
-import { knownImages } from '../../model/known-images.ts';
 import { majority } from '../../raft/quorum.ts';
 import { settingsFileOf } from '../data-directory.ts';
 import type { Guess } from '../finding.ts';
+import { rowOf } from '../images.ts';
 import { seconds } from '../report/format.ts';
 import {
   areRivals,
   clusterOf,
+  hasOneAddress,
   lacksNodeName,
   localData,
+  needsExclusiveAccess,
   type StackService,
   startsFirst,
   volumeSharers,
@@ -24,15 +26,19 @@ import {
   severalMachinesGuesses,
   singleWriterGuess,
 } from './guesses.ts';
+import { hasMountSource } from './paths.ts';
 import type { Reason, Subject, Violation } from './violation.ts';
 
 export function dataLost(subject: Subject): Violation | undefined {
   const { service, trial, seen } = subject;
   const unpersisted = whyNotPersisted(service);
-  if (unpersisted === undefined) return trial.group === 'deploy' ? splitVolume(subject) : leftBehind(subject);
   // The members of a cluster restore each other's data, unless all of them are replaced at once.
   const isLost = service.role === 'quorum member' ? trial.group === 'power cut' : seen.wasReplaced;
-  if (!isLost || trial.group === 'deploy') return undefined;
+  if (unpersisted === undefined || !isLost || trial.group === 'deploy') {
+    const hasDataInVolume = unpersisted === undefined || rowOf(service.profile).needsAllData;
+    if (!hasDataInVolume) return undefined;
+    return trial.group === 'deploy' ? splitVolume(subject) : leftBehind(subject);
+  }
   return {
     name: 'data-not-in-volume',
     promise: 'data',
@@ -47,7 +53,7 @@ function whyNotPersisted(service: StackService): Reason | undefined {
   const { mounts } = spec.task.container;
   if (lacksNodeName(service) && storage.some(({ holdsData }) => holdsData))
     return {
-      why: 'RabbitMQ stores its data under its hostname, and without a fixed hostname each container gets a new one',
+      why: `${profile.kind} stores its data under its hostname, and without a fixed hostname each container gets a new one`,
       cause: ['hostname'],
     };
   // A tmpfs mount says that the data is disposable.
@@ -56,36 +62,68 @@ function whyNotPersisted(service: StackService): Reason | undefined {
     mounts.some(({ type, target }) => type === 'tmpfs' && holdsAny(target, profile.data))
   )
     return undefined;
-  const { data: paths, declaresVolume } = profile;
-  const isPersistent = ({ target, holdsData }: Storage): boolean =>
-    holdsData &&
-    (declaresVolume
-      ? paths?.some((path) => isIn(target, path) && isIn(path, target)) === true
-      : holdsAny(target, paths));
-  const near = storage.find(({ holdsData }) => holdsData);
-  // Other servers often get a volume for just the part of their directory that matters.
-  if (profile.isDatabase ? storage.some(isPersistent) : near !== undefined) return undefined;
-  const [path] = paths ?? [];
-  const stray = storage.find(({ target }) => knownImages.get(profile.kind ?? '')?.data?.includes(target));
-  if (path === undefined || near === undefined)
+  const { data: paths, isDatabase } = profile;
+  const { needsAllData, data: usual } = rowOf(profile);
+  const nearTo = (path: string | undefined) =>
+    storage.find(
+      ({ target, holdsData }) =>
+        holdsData && (path === undefined || isIn(path, target) || isIn(target, path)),
+    );
+  const isKept = (path: string): boolean =>
+    storage.some(({ target, holdsData }) => {
+      if (!holdsData) return false;
+      // Other servers often get a volume for just the part of their directory that matters.
+      return isIn(path, target)
+        ? hidingVolume(service, target, path) === undefined
+        : !isDatabase && isIn(target, path);
+    });
+  const isPersisted =
+    paths === undefined
+      ? storage.some(({ target, holdsData }) => holdsData && (!isDatabase || holdsAny(target, paths)))
+      : needsAllData
+        ? paths.every(isKept)
+        : paths.some(isKept);
+  if (isPersisted) return undefined;
+  const lost = paths?.filter((each) => !isKept(each)) ?? [];
+  const path = lost.find((each) => nearTo(each) !== undefined) ?? lost[0];
+  const near = nearTo(path);
+  const guesses = dataDirectoryGuess(service, path ?? 'its data directory');
+  if (path === undefined || near === undefined) {
+    const stray = storage.find(({ target, holdsData }) => !holdsData && usual?.includes(target));
+    const result = needsAllData && nearTo(undefined) ? 'lacks that part of its data' : 'starts empty';
     return {
-      why: `no named volume or host directory is mounted at ${path ?? 'its data directory'}, so each new container starts empty${stray ? `; ${stray.name} is at ${stray.target}, which this version does not use` : ''}`,
-      guesses: dataDirectoryGuess(service),
+      why: `no named volume or host directory is mounted at ${path ?? 'its data directory'}, so each new container ${result}${stray ? `; ${stray.name} is at ${stray.target}, which this version does not use` : ''}`,
+      guesses,
       cause: ['volumes'],
     };
+  }
   return {
-    why: isIn(near.target, path)
-      ? `this version keeps its data in ${path}, and ${near.name} is mounted below that, at ${near.target}`
-      : `the image declares its own volume at ${path}, which hides ${near.name} at ${near.target}`,
-    guesses: dataDirectoryGuess(service),
+    why: isIn(path, near.target)
+      ? `each container gets its own anonymous volume at ${hidingVolume(service, near.target, path)}, which hides ${near.name} at ${near.target}`
+      : `this version keeps its data in ${path}, and ${near.name} is mounted below that, at ${near.target}`,
+    guesses,
     cause: ['volumes', near.target],
   };
 }
 
+/** The anonymous volume, of the image or the file, that lies between a mount and a directory below it. */
+function hidingVolume(
+  { profile, spec, storage }: StackService,
+  target: string,
+  path: string,
+): string | undefined {
+  const anonymous = spec.task.container.mounts.flatMap((mount) => (mount.source === '' ? mount.target : []));
+  return [...(profile.build?.volumes ?? []), ...anonymous].find(
+    (volume) =>
+      isIn(path, volume) &&
+      isIn(volume, target) &&
+      !storage.some((each) => isIn(each.target, volume) && isIn(volume, each.target)),
+  );
+}
+
 /** A database certainly writes to its data directory, unless something that the check does not read moves it. */
-function dataDirectoryGuess(service: StackService): readonly Guess[] {
+function dataDirectoryGuess(service: StackService, path: string): readonly Guess[] {
   const { profile, spec, storage, hasEnvFile } = service;
-  const path = profile.data?.[0] ?? 'its data directory';
   const file = settingsFileOf(profile, spec.task.container);
   const writable = storage.filter(
     ({ readOnly, scope, target }) =>
@@ -144,8 +182,7 @@ function splitVolume(subject: Subject): Violation | undefined {
     };
   }
   // Clients expect one set of data behind the name of a server, even if it runs on every machine.
-  const isOneServer =
-    role === 'single writer' && service.probe !== undefined && service.port?.publishMode !== 'host';
+  const isOneServer = role === 'single writer' && hasOneAddress(service);
   const volume = (
     isOneServer
       ? storage.filter(({ scope, holdsData }) => scope === 'local' && holdsData)
@@ -163,9 +200,11 @@ function splitVolume(subject: Subject): Violation | undefined {
     name: 'data-left-behind',
     promise: 'data',
     breaks: `the replicas of ${name} see different files in ${volume.name}`,
-    why: `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine, and they run on ${machinesOf(service)}`,
-    guesses: guessesAbout(subject, volume),
-    cause: ['volumes', volume.target],
+    ...localDataReason(
+      subject,
+      volume,
+      `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine, and they run on ${machinesOf(service)}`,
+    ),
   };
 }
 
@@ -178,6 +217,8 @@ function leftBehind(subject: Subject): Violation | undefined {
   const { lostData } = subject.seen;
   if (lostData === undefined) return undefined;
   const { volume, from, to } = lostData;
+  // A machine without the directory rejects the task instead.
+  if (!hasMountSource(subject, volume, to)) return undefined;
   if (service.role === 'quorum member' && service.replicas > 1) {
     // A minority gets its data back from the others. A member that is a service of its own can be pinned.
     const cluster = clusterOf(service, all);
@@ -189,18 +230,33 @@ function leftBehind(subject: Subject): Violation | undefined {
     name: 'data-left-behind',
     promise: 'data',
     breaks: `${service.name} starts without its data`,
-    why: `the ${volume.type === 'bind' ? 'directory' : 'volume'} ${volume.name} stays on ${from}, and ${service.name} starts on ${to} with an empty one`,
-    guesses: guessesAbout(subject, volume),
-    cause: ['volumes', volume.target],
+    ...localDataReason(
+      subject,
+      volume,
+      `the ${volume.type === 'bind' ? 'directory' : 'volume'} ${volume.name} stays on ${from}, and ${service.name} starts on ${to} with an empty one`,
+    ),
   };
 }
 
-function guessesAbout(subject: Subject, volume: Storage): readonly Guess[] {
-  return [
-    ...severalMachinesGuesses(subject),
-    ...scopeGuess(volume),
-    ...keptFilesGuess(subject.service, volume),
-  ];
+/** The reason for a finding about data that stays on a machine, with what it rests on. */
+function localDataReason(subject: Subject, volume: Storage, why: string): Reason {
+  const { service } = subject;
+  const cause = ['volumes', volume.target];
+  const placement = [...severalMachinesGuesses(subject), ...scopeGuess(volume)];
+  const kept = keptFilesGuess(service, volume);
+  // Correcting those guesses would only exchange this finding for `two-writers`.
+  const wouldShareFiles =
+    needsExclusiveAccess(service) &&
+    exclusiveAccessGuess(service, volume).length === 0 &&
+    service.spec.mode.kind === 'replicated' &&
+    (service.replicas > 1 || startsFirst(service)) &&
+    !volume.source.includes('{{');
+  if (!wouldShareFiles || placement.length === 0) return { why, cause, guesses: [...placement, ...kept] };
+  return {
+    why: `${why}. On a single machine or on shared storage, two containers would write to the same files instead`,
+    cause,
+    guesses: kept,
+  };
 }
 
 /** Services may use one volume only for their logs or caches, and never read each other's files. */

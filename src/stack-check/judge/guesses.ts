@@ -5,7 +5,7 @@ import { usableConstraints } from '../../model/constraint.ts';
 import type { FindingName, Guess } from '../finding.ts';
 import type { Content } from '../fixes/change.ts';
 import { untagged } from '../images.ts';
-import { hasHealthCheck, isPinned, type StackService } from '../services.ts';
+import { hasHealthCheck, hasHostPort, isPinned, type StackService } from '../services.ts';
 import type { Storage } from '../storage.ts';
 import type { Subject } from './violation.ts';
 
@@ -85,24 +85,38 @@ export function scopeGuess({ name, scope, isScopeGuessed }: Storage, text?: stri
   );
 }
 
-function isOnManagers({ spec }: StackService): boolean {
+export function isOnManagers({ spec }: StackService): boolean {
   return spec.task.placement.constraints.some((each) =>
     /node\.role\s*(?:==\s*manager|!=\s*worker)/i.test(each),
   );
 }
 
 /** The labels that its constraints require, as `KEY=VALUE`. */
-function labelsOf({ spec }: StackService): readonly string[] {
+export function labelsOf({ spec }: StackService): readonly string[] {
   return usableConstraints(spec.task.placement.constraints)
     .filter(({ operator, label }) => operator === '==' && label !== '')
     .map(({ label, value }) => `${label}=${value}`);
 }
 
-/** That its constraints allow more than one machine. */
-export function severalMachinesGuesses({ service, swarm: { isReal, settings } }: Placed): readonly Guess[] {
+/** Whether its replicas cannot all run on one machine. */
+function needsSeveralMachines(service: StackService): boolean {
+  const { spec, replicas } = service;
+  const perMachine =
+    hasHostPort(service) && service.port !== undefined ? 1 : spec.task.placement.maxReplicas || replicas;
+  return spec.mode.kind === 'replicated' && replicas > perMachine;
+}
+
+/** That its constraints allow more than one machine, unless another part of the stack could not run otherwise. */
+export function severalMachinesGuesses({
+  service,
+  all,
+  swarm: { isReal, settings },
+}: Subject): readonly Guess[] {
   if (isReal) return [];
-  const labels = labelsOf(service);
-  const hasManagersGuess = isOnManagers(service) && settings.managers === undefined;
+  const spread = all.filter(needsSeveralMachines);
+  const labels = labelsOf(service).filter((label) => !spread.flatMap(labelsOf).includes(label));
+  const hasManagersGuess =
+    isOnManagers(service) && settings.managers === undefined && !spread.some(isOnManagers);
   return [
     ...labels.flatMap((label) =>
       guess(!settings.labels.has(label), `several machines have the label ${label}`, ['labels', label], 1),
@@ -115,9 +129,11 @@ export function workersGuess({ isReal, settings }: Subject['swarm']): readonly G
   return guess(!isReal && settings.workers === undefined, 'the swarm has workers', ['workers'], 0);
 }
 
+export const largeIngress = '10.11.0.0/16';
+
 export function ingressGuess({ isReal, settings }: Subject['swarm']): readonly Guess[] {
   const isGuessed = !isReal && settings.ingress === undefined;
-  return guess(isGuessed, 'your ingress network is no larger', ['ingress'], '10.11.0.0/16');
+  return guess(isGuessed, 'your ingress network is no larger', ['ingress'], largeIngress);
 }
 
 /**
@@ -160,5 +176,6 @@ export function acceptedGuess(
   text: string,
   reason: string,
 ): readonly Guess[] {
-  return [{ text, correction: { at: ['accept'], value: { finding, service: name, reason }, adds: true } }];
+  const value = { finding, service: name, severity: 'warning', reason };
+  return [{ text, correction: { at: ['accept'], value, adds: true } }];
 }

@@ -9,10 +9,10 @@ import type { StackService } from '../services.ts';
 import type { SettledSwarm } from '../settle.ts';
 import { cellOf } from './cells.ts';
 import { dataLost, twoWriters } from './data.ts';
-import { pathOnSeveralMachines } from './paths.ts';
+import { missingPath, pathOnSeveralMachines } from './paths.ts';
 import { recovery } from './recovery.ts';
 import { divergingReplicas, swappedData } from './replicas.ts';
-import { membersApart, needsManager, neverUp, unreachableDependency } from './start.ts';
+import { membersApart, missingVariable, needsManager, neverUp, unreachableDependency } from './start.ts';
 import { badUpdate, goodUpdate } from './update.ts';
 import {
   blocked,
@@ -26,10 +26,12 @@ import {
 } from './violation.ts';
 
 const judges: readonly ((subject: Subject) => Judgement)[] = [
+  missingVariable,
   unreachableDependency,
   needsManager,
   membersApart,
   pathOnSeveralMachines,
+  missingPath,
   dataLost,
   twoWriters,
   divergingReplicas,
@@ -66,9 +68,7 @@ export function judge(base: SettledSwarm, results: readonly TrialResult[], swarm
     })),
     {
       name: '',
-      trials: results.map(
-        (result): JudgedTrial => ({ result, judgements: judgeSwarm(result, swarm.managers) }),
-      ),
+      trials: results.map((result): JudgedTrial => ({ result, judgements: judgeSwarm(result, swarm) })),
     },
   ];
   const cells = rows.flatMap(({ name, trials }) =>
@@ -105,6 +105,16 @@ function judgeService(
   const seen = observed.services.get(service.name);
   if (seen === undefined) return only(whyNotObserved(service));
   // Without a quorum no task is replaced, so the trial says nothing about the service.
+  if (lostOnlyManager(result, swarm)) {
+    // A service on other machines is judged by the loss of those.
+    const isElsewhere =
+      trial.group === 'machine lost' && !service.hosts.some((host) => trial.touched.includes(host));
+    return only(
+      isElsewhere
+        ? undefined
+        : notApplicable('the only manager is lost, and nothing is replaced until it is back'),
+    );
+  }
   if (lostQuorum(result)) return only(blocked('the managers lost their quorum'));
   const subject = {
     service,
@@ -130,26 +140,28 @@ function lostQuorum({ trial, observed: { leaderless } }: TrialResult): boolean {
   return trial.group === 'power cut' ? leaderless === Number.POSITIVE_INFINITY : leaderless > maxLeaderless;
 }
 
-/** Replaces each violation of a service that is only a symptom of another one with that one. */
+/** The user who states that there is one manager knows that it can be lost, unless they ask to survive that. */
+function lostOnlyManager(result: TrialResult, { managers, isReal }: Surroundings): boolean {
+  const { group } = result.trial;
+  return managers === 1 && !isReal && group !== 'asked for' && group !== 'power cut' && lostQuorum(result);
+}
+
+/** Joins the violations that a good and a bad image cause for the same reason. */
 function withRootCauses(trials: readonly JudgedTrial[]): readonly JudgedTrial[] {
   const all = trials.flatMap(({ judgements }) => judgements.filter(isViolation));
-  const tied = all.find(({ name, cause }) => name === 'machine-tied' && cause[0] === 'volumes');
   const loses = all.find(({ name }) => name === 'update-loses');
   const spreads = all.find(
     ({ name, cause }) => name === 'bad-image-spreads' && !cause.includes('failure_action'),
   );
-  // If a good image already loses requests, a bad one does so for the same reason.
-  const both = loses && spreads && { ...loses, alsoBreaks: spreads.breaks };
-  const rootOf = (judgement: Judgement): Judgement => {
-    if (!isViolation(judgement) || (judgement !== loses && judgement !== spreads)) return judgement;
-    // While machines reject its tasks, what an update loses depends on where they happen to land.
-    const isGuessed = ((both ?? judgement).guesses?.length ?? 0) > 0;
-    return (isGuessed ? tied : undefined) ?? both ?? judgement;
-  };
+  if (loses === undefined || spreads === undefined) return trials;
+  const both = { ...loses, alsoBreaks: spreads.breaks };
+  const rootOf = (judgement: Judgement): Judgement =>
+    judgement === loses || judgement === spreads ? both : judgement;
   return trials.map((trial) => ({ ...trial, judgements: trial.judgements.map(rootOf) }));
 }
 
-function judgeSwarm(result: TrialResult, managers: number): readonly Judgement[] {
+function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgement[] {
+  const { managers } = swarm;
   const properties = result.failures.map(
     ({ promise: text, found }): Violation => ({
       name: 'promise-broken',
@@ -159,7 +171,7 @@ function judgeSwarm(result: TrialResult, managers: number): readonly Judgement[]
       cause: [],
     }),
   );
-  if (!lostQuorum(result)) return properties;
+  if (!lostQuorum(result) || lostOnlyManager(result, swarm)) return properties;
   const noMajority: Violation = {
     name: 'no-majority',
     promise: 'commands',
@@ -173,7 +185,7 @@ function judgeSwarm(result: TrialResult, managers: number): readonly Judgement[]
   return [...properties, noMajority];
 }
 
-/** One finding for each cause, with the first trial that shows it. */
+/** One finding for each cause, with the first trial that shows it without a guess, or else the first of all. */
 function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly Finding[] {
   // A bad image and a lost leader complicate an update, so any other trial is the simpler example.
   const isCompound = ({ result: { trial } }: JudgedTrial): number => Number(/^bad|^leader/.test(trial.group));
@@ -183,9 +195,11 @@ function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly F
     for (const violation of judgements.filter(isViolation)) {
       const key = violation.name === 'promise-broken' ? violation.breaks : violation.name;
       const known = findings.get(key);
-      if (known === undefined) findings.set(key, findingOf(violation, service, result));
-      else if (known.try !== trial && !known.also.includes(trial))
-        findings.set(key, { ...known, also: [...known.also, trial] });
+      const found = findingOf(violation, service, result);
+      const isMoreCertain = known?.severity === 'warning' && found.severity === 'error';
+      const best = known === undefined || isMoreCertain ? found : known;
+      const names = new Set([...(known ? [known.try, ...known.also] : []), trial]);
+      findings.set(key, { ...best, also: [...names].filter((name) => name !== best.try) });
     }
   }
   return [...findings.values()];

@@ -1,16 +1,14 @@
-// The one standard for outages. What a service may lose depends on its program and its data, and never on its
-// update order or its number of replicas, so the more available of two setups never gets the worse verdict.
+// The one standard for outages. Every service is measured alike. What its file asks for decides whether the
+// outage of an update is a finding or a note.
 
 import { parseDuration, second } from '../../model/duration.ts';
 import { badImageLifetime } from '../deploy-lines.ts';
-import type { StackService } from '../services.ts';
-import { restartTime, startupTime } from '../timing.ts';
+import { hasHostPort, needsExclusiveAccess, type StackService, startsFirst } from '../services.ts';
+import { restartTime } from '../timing.ts';
 import type { Subject } from './violation.ts';
 
 /** What any update may lose, in seconds of requests. */
 const maxUpdateLoss = 2;
-/** A program that responds in less time than this can simply be restarted. */
-const quickStartup = 5 * second;
 /** The seconds that swarm adds to a restart: it removes the old task from the network, and probes the new one. */
 const swarmDelay = 10;
 /** The seconds that swarm may take to notice a lost machine, elect a leader and schedule a replacement. */
@@ -40,17 +38,20 @@ export function outageLimit({ service, trial }: Subject): number {
   }
 }
 
-/** Whether an update may cost one restart: that is brief, or the new container cannot run beside the old one. */
+/** Whether an update may cost one restart, because no other container can take the requests meanwhile. */
 export function mayRestart(service: StackService): boolean {
-  const { profile, role, storage, spec, replicas } = service;
-  const hasOnlyCopy = profile.needsVolume && replicas === 1;
-  return (
-    startupTime(service) < quickStartup ||
-    hasOnlyCopy ||
-    profile.writer === 'single' ||
-    role === 'quorum member' ||
-    storage.some(({ holdsData }) => holdsData) ||
-    service.usesHostNetwork ||
-    (spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host') ?? false)
-  );
+  const isAlone = service.replicas === 1 && !startsFirst(service);
+  return !service.needsZeroDowntime && (isAlone || needsExclusiveAccess(service) || hasHostPort(service));
+}
+
+/** Whether the user's files ask that the service keeps running during an update. */
+export function asksForContinuity(service: StackService): boolean {
+  const { spec, replicas, probe, profile, role } = service;
+  // Most global services are agents, which serve only their own machine.
+  const isAgent =
+    spec.mode.kind === 'global' &&
+    (probe === undefined ||
+      probe.kind === 'dependency' ||
+      (profile.kind !== undefined && role === 'stateless'));
+  return service.needsZeroDowntime || (!isAgent && (replicas > 1 || startsFirst(service)));
 }

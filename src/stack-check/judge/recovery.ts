@@ -8,7 +8,6 @@ import { isOutOfAddresses } from '../task-error.ts';
 import { storesNeededBy } from '../trials.ts';
 import { acceptedGuess, earlyExitGuess, roomGuess } from './guesses.ts';
 import { outageLimit, outageOf, replacementTime } from './outage.ts';
-import { missingPath } from './paths.ts';
 import { networkFull } from './start.ts';
 import { blocked, type Judgement, type Subject, type Violation } from './violation.ts';
 
@@ -30,7 +29,7 @@ export function recovery(subject: Subject): Judgement {
   const isMachineFailure = machineFailures.includes(trial.group);
   if (!isMachineFailure && !isUpdated) return undefined;
   if (waitsForMachine(subject)) return needlessPin(subject);
-  return missingPath(subject) ?? notRecovered(subject) ?? longOutage(subject);
+  return notRecovered(subject) ?? longOutage(subject);
 }
 
 export function hasUpdateEnded({ update }: Subject['seen']): boolean {

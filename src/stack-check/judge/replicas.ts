@@ -1,9 +1,10 @@
 // Violations of servers with several replicas. Protocols are not simulated, so they follow from the deployment.
 
+import { peerOptions } from '../../model/known-images.ts';
 import { settingsFileOf, settingsOf } from '../data-directory.ts';
 import type { Guess } from '../finding.ts';
 import { isReadReplica } from '../roles.ts';
-import { clusterOf } from '../services.ts';
+import { clusterOf, hasOneAddress } from '../services.ts';
 import {
   dataGuess,
   noClusterGuess,
@@ -15,9 +16,8 @@ import type { Subject, Violation } from './violation.ts';
 
 /** Finds servers that each have their own data, although clients reach them by one name or one port. */
 export function divergingReplicas(subject: Subject): Violation | undefined {
-  const { name, spec, replicas, probe, port, storage } = subject.service;
-  const hasOneAddress = probe !== undefined && port?.publishMode !== 'host';
-  if (subject.trial.group !== 'deploy' || replicas < 2 || !hasOneAddress) return undefined;
+  const { name, spec, replicas, storage } = subject.service;
+  if (subject.trial.group !== 'deploy' || replicas < 2 || !hasOneAddress(subject.service)) return undefined;
   const guesses = unrelatedGuesses(subject);
   // Replicas of a single writer with files are judged by those files.
   const hasFiles = storage.some(({ holdsData, source }) => holdsData && !source.includes('{{'));
@@ -32,10 +32,6 @@ export function divergingReplicas(subject: Subject): Violation | undefined {
     cause: ['deploy', isGlobal ? 'mode' : 'replicas'],
   };
 }
-
-/** Options that tell a member of a cluster where the others are. */
-const peerOptions =
-  /cluster|seed|peer|route|discovery|join|quorum|voter|servers|zookeeper|connect|cookie|wsrep|replset|sentinel|master|bootstrap|patroni|partner|tasks\.|\.\.\./i;
 
 /** What it rests on that the replicas know nothing of each other. Undefined if they do, or need not. */
 function unrelatedGuesses(subject: Subject): readonly Guess[] | undefined {
@@ -56,7 +52,7 @@ function unrelatedGuesses(subject: Subject): readonly Guess[] | undefined {
     role !== 'single writer' ||
     profile.writer !== 'single' ||
     profile.data?.length === 0 ||
-    isReadReplica(container)
+    isReadReplica(profile, container)
   )
     return undefined;
   return hasUnreadSettings || profile.kind === undefined

@@ -1,11 +1,12 @@
 // Violations that show without any failure: a service does not come up, or cannot reach what it needs.
 
-import { formatDuration, parseDuration, second } from '../../model/duration.ts';
-import { knownImages } from '../../model/known-images.ts';
+import { formatDuration, parseDuration } from '../../model/duration.ts';
 import { settingsOf } from '../data-directory.ts';
 import { shareNetwork } from '../dependencies.ts';
+import { rowOf } from '../images.ts';
 import { definesHealthCheck, type StackService } from '../services.ts';
 import { isIngressFull, isOutOfAddresses } from '../task-error.ts';
+import { healthTimeout } from '../timing.ts';
 import { acceptedGuess, ingressGuess, roomGuess, startupGuess, workersGuess } from './guesses.ts';
 import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
 
@@ -16,12 +17,12 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
   if (isOutOfAddresses(error)) return { ...networkFull(error, swarm), ...symptom };
   const isUnplaced = error.includes('no suitable node');
   const check = spec.task.container.healthCheck;
-  const healthTimeout = check && check.startPeriod + (check.interval || 30 * second) * (check.retries || 3);
-  if (!isUnplaced && healthTimeout !== undefined && healthTimeout <= parseDuration(profile.respondsAfter)) {
+  const timeout = check && healthTimeout(check);
+  if (!isUnplaced && timeout !== undefined && timeout <= parseDuration(profile.respondsAfter)) {
     return {
       ...symptom,
       name: 'never-comes-up',
-      why: `its health check gives up after ${formatDuration(healthTimeout)}, before the program responds, so every container is killed`,
+      why: `its health check gives up after ${formatDuration(timeout)}, before the program responds, so every container is killed`,
       guesses: startupGuess(service),
       cause: ['healthcheck'],
     };
@@ -47,6 +48,20 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
           )
         : []),
     ],
+  };
+}
+
+/** A database without a mount for its data has to create it at each start. With one, the report states a condition. */
+export function missingVariable({ service, trial }: Subject): Violation | undefined {
+  const { name, image, missingVariables, storage } = service;
+  if (trial.group !== 'deploy' || missingVariables.length === 0 || storage.some(({ holdsData }) => holdsData))
+    return undefined;
+  return {
+    name: 'never-comes-up',
+    promise: 'back',
+    breaks: `${name} exits at startup`,
+    why: `${image} creates its data only if ${missingVariables[0]} or one of its alternatives is set`,
+    cause: ['environment'],
   };
 }
 
@@ -92,7 +107,7 @@ export function needsManager({ service, trial, swarm }: Subject): Violation | un
   const isPlaced = spec.task.placement.constraints.some((each) => !each.includes('node.platform.'));
   if (trial.group !== 'deploy' || swarm.workers === 0 || socket === undefined || isPlaced) return undefined;
   const settings = settingsOf(spec.task.container);
-  const [options, unless] = knownImages.get(profile.kind ?? '')?.needsManager ?? [];
+  const [options, unless] = rowOf(profile).needsManager ?? [];
   if (!options?.test(settings) || unless?.test(settings)) return undefined;
   return {
     name: 'needs-manager',

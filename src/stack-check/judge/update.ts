@@ -3,10 +3,10 @@
 import { seconds } from '../report/format.ts';
 import { hasHealthCheck, type StackService, startsFirst } from '../services.ts';
 import { isOutOfAddresses } from '../task-error.ts';
+import { isReadyWhenRunning } from '../timing.ts';
 import { badTag } from '../trials.ts';
 import { badReleaseGuess, healthCheckGuess, roomGuess, startupGuess } from './guesses.ts';
-import { mayRestart, outageLimit, outageOf } from './outage.ts';
-import { missingPath } from './paths.ts';
+import { asksForContinuity, mayRestart, outageLimit, outageOf } from './outage.ts';
 import { hasUpdateEnded } from './recovery.ts';
 import { networkFull } from './start.ts';
 import {
@@ -42,17 +42,7 @@ function incomplete(subject: Subject): Violation | undefined {
   if (update !== 'updating') {
     const ending = update === 'paused' ? 'pauses' : 'is rolled back';
     const breaks = `the update of ${service.name} ${ending} although the image works`;
-    const why = rejection || 'a new task fails';
-    const missing = missingPath(subject);
-    if (missing === undefined) return { ...stuck, breaks, why, cause: updateConfig };
-    // Such an update loses too much wherever its tasks land, so the rejection must not hide that.
-    const isAlwaysLost = !mayRestart(service) && allStoppedFirst(service) !== undefined;
-    return (
-      (isAlwaysLost ? outage(subject) : undefined) ?? {
-        ...missing,
-        breaks: `${missing.breaks}, so its update ${ending}`,
-      }
-    );
+    return { ...stuck, breaks, why: rejection || 'a new task fails', cause: updateConfig };
   }
   const error = shortfall?.pendingError ?? '';
   if (error === '') return undefined;
@@ -78,34 +68,50 @@ function incomplete(subject: Subject): Violation | undefined {
 
 function outage(subject: Subject): Violation | undefined {
   const { service, seen } = subject;
-  const lost = outageOf(subject) ?? 0;
-  if (lost <= outageLimit(subject)) return undefined;
-  const { requests } = seen;
-  const { guesses = [], ...reason } = whyLost(service);
+  const { name, needsZeroDowntime } = service;
+  const { requests, downtime } = seen;
+  const lost = outageOf(subject) ?? (needsZeroDowntime ? downtime : 0);
+  const reason = lost > 0 && asksForContinuity(service) ? whyLost(subject, lost) : undefined;
+  if (reason === undefined) return undefined;
+  const lacks = service.role === 'quorum member' ? 'has no quorum' : 'is down';
   return {
     name: 'update-loses',
     promise: 'change',
     ...reason,
-    guesses: [...guesses, ...startupGuess(service)],
     ...(lost === requests?.lostSeconds
-      ? { breaks: `${service.name} loses ${seconds(lost)} of requests during an update`, measured: requests }
-      : { breaks: `${service.name} has no quorum for ${seconds(lost)} during an update` }),
+      ? { breaks: `${name} loses ${seconds(lost)} of requests during an update`, measured: requests }
+      : { breaks: `${name} ${lacks} for ${seconds(lost)} during an update` }),
   };
 }
 
-function whyLost(service: StackService): Reason {
+/**
+ * What the file lacks; undefined if the outage is tolerated. A startup time that is only assumed gives the length of
+ * an outage, and is not compared with a limit.
+ */
+function whyLost(subject: Subject, lost: number): Reason | undefined {
+  const { service } = subject;
   const { respondsAfter, stated } = service.profile;
-  const responds = stated.respondsAfter === undefined ? 'is assumed to respond' : 'responds';
-  return (
-    allStoppedFirst(service) ??
-    withoutHealthCheck(
-      service,
-      `a new container counts as ready at once, but ${responds} only after ${respondsAfter}`,
-    ) ?? {
-      why: 'old replicas stop before the new ones respond',
-      cause: updateConfig,
-    }
+  // The replicas of a single writer do not stand in for each other, which is a finding of its own.
+  const stopped =
+    service.role !== 'single writer' || service.needsZeroDowntime ? allStoppedFirst(service) : undefined;
+  if (stopped !== undefined) return stopped;
+  const isAssumed = stated.respondsAfter === undefined;
+  const isTooLong = lost > outageLimit(subject);
+  if (isReadyWhenRunning(service))
+    return isTooLong && hasHealthCheck(service)
+      ? {
+          why: 'old replicas stop before the new ones respond',
+          cause: updateConfig,
+          guesses: startupGuess(service),
+        }
+      : undefined;
+  if (isAssumed ? mayRestart(service) : !isTooLong) return undefined;
+  const responds = isAssumed ? 'is assumed to respond' : 'responds';
+  const reason = withoutHealthCheck(
+    service,
+    `a new container counts as ready at once, but ${responds} only after ${respondsAfter}`,
   );
+  return reason && { ...reason, guesses: [...(reason.guesses ?? []), ...startupGuess(service)] };
 }
 
 /** Undefined if an old replica runs while the first new one starts. Only then can a health check help. */
@@ -158,10 +164,10 @@ export function badUpdate(subject: Subject): Judgement {
   };
 }
 
-/** The releases of well-known images work, and no client waits for an agent that runs on every machine. */
-function isBadReleaseTolerated({ profile, spec, probe }: StackService): boolean {
-  const isAgent = spec.mode.kind === 'global' && probe === undefined;
-  return profile.releasesWork || (isAgent && profile.stated.releasesWork === undefined);
+/** The releases of well-known images work. For others, the file has to ask for more than a rollback by hand. */
+function isBadReleaseTolerated(service: StackService): boolean {
+  const { releasesWork, stated } = service.profile;
+  return releasesWork || (!asksForContinuity(service) && stated.releasesWork === undefined);
 }
 
 function whySpreads(service: StackService): Reason {

@@ -13,6 +13,8 @@ export interface Surroundings {
   /** Whether it is a copy of the user's swarm. If not, all that the settings leave open is guessed. */
   readonly isReal: boolean;
   readonly settings: Settings;
+  /** The sources of bind mounts that a machine got only for the trials, by machine. */
+  readonly suppliedPaths: ReadonlyMap<string, readonly string[]>;
 }
 
 /** One service in one trial. */

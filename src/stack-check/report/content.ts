@@ -25,8 +25,10 @@ export function headline(result: StackResult): readonly [string, string] {
   const excused = number('not tested') - missing.length;
   const errors = weaknesses.filter(({ severity }) => severity === 'error').length;
   const warnings = weaknesses.length - errors;
+  const aboutData = weaknesses.filter(({ promise }) => promise === 'data').length;
   const caveats = [
-    warnings > 0 && `with ${count(warnings, 'warning')}`,
+    warnings > 0 &&
+      `with ${count(warnings, 'warning')}${aboutData === 0 ? '' : ` (${aboutData} about lost or split data)`}`,
     accepted.length > 0 && count(accepted.length, 'accepted finding'),
     assumptions.some(({ isCondition }) => isCondition) && 'on the conditions below',
     excused > 0 && `${count(excused, 'check')} accepted as not tested`,
@@ -134,6 +136,8 @@ function cellText(cell: Cell, numbers: ReadonlyMap<string, number>): string {
 export interface Section {
   readonly title: string;
   readonly lines: readonly string[];
+  /** The verdict can be understood without it. */
+  readonly isBackground?: true;
 }
 
 /** The sections after the table. Empty ones are left out. */
@@ -145,18 +149,19 @@ export function sections(result: StackResult): readonly Section[] {
     unjudged(result.cells.filter((cell) => cell.verdict === verdict)).map(
       ({ what, why }) => `${what}: ${why}`,
     );
-  return [
+  const all: readonly Section[] = [
     { title: 'This result holds only if', lines: assumptionTexts(true) },
     { title: 'Not tested', lines: reasons('not tested') },
-    { title: 'Not applicable', lines: reasons('not applicable') },
+    { title: 'Not applicable', lines: reasons('not applicable'), isBackground: true },
     {
       title: 'Accepted',
       lines: accepted.map(({ weakness: { breaks, when }, reason }) => `${breaks} when ${when}: ${reason}`),
     },
     { title: 'Notes', lines: facts.map(({ text }) => text) },
-    { title: 'Created for the simulation', lines: made },
+    { title: 'Created for the simulation', lines: made, isBackground: true },
     {
       title: 'Roles',
+      isBackground: true,
       lines: grouped(services, roleText).map(
         ([text, same]) => `${same.map(({ name }) => name).join(', ')}: ${text}`,
       ),
@@ -174,7 +179,8 @@ export function sections(result: StackResult): readonly Section[] {
         ),
       ],
     },
-  ].filter(({ lines }) => lines.length > 0);
+  ];
+  return all.filter(({ lines }) => lines.length > 0);
 }
 
 function roleText({ role, roleReason, probe }: StackService): string {

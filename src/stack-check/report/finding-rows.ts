@@ -2,7 +2,7 @@
 
 import { count, listOf } from '../../base/wording.ts';
 import { acceptChanges } from '../acceptance.ts';
-import { type Finding, occurrences } from '../finding.ts';
+import { type Finding, occurrences, servicesIn } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
 import type { FindingWithFix, Fix, ResultWithFixes } from '../fixes/fixed-result.ts';
 import { changeLines } from '../fixes/yaml-fragment.ts';
@@ -36,6 +36,33 @@ export function findingRows(finding: FindingWithFix, result: ResultWithFixes, fi
   ];
 }
 
+/** The same in three rows at most. */
+export function briefRows(finding: FindingWithFix, result: ResultWithFixes, file: string): readonly Row[] {
+  const { mend, advice, why, assumes } = finding;
+  const others = servicesIn(finding).slice(1);
+  const same = others.length === 0 ? '' : `. The same for ${listOf(others, 6)}`;
+  const isRepeated = mend && result.weaknesses.find((other) => other.mend === mend) !== finding;
+  return [
+    ...row('why', `${finding.line === undefined ? '' : `${placeText({ file, ...finding })}: `}${why}${same}`),
+    ...row('assumes', assumes),
+    ...(mend === undefined
+      ? row('advice', advice)
+      : row('fix', isRepeated ? 'included above' : fixSummary(mend))),
+  ];
+}
+
+/** Names what a fix changes. It is not enough to apply it. */
+function fixSummary({ changes, commands }: Fix): string {
+  const keys = changes.flatMap(
+    ({ at }) => (at[0] === 'services' ? at.slice(2).filter((key) => key !== 'deploy')[0] : at[0]) ?? [],
+  );
+  const steps = [
+    commands.length > 0 && 'run commands on a manager',
+    keys.length > 0 && `change ${listOf([...new Set(keys)], 5)}`,
+  ];
+  return `verified: ${steps.filter((step) => step !== false).join(', and ')}`;
+}
+
 /** What happens and why, and what that rests on. */
 export function causeRows(finding: Finding): readonly Row[] {
   const { name, when, why, also, alsoBreaks, sameCause, severity } = finding;
@@ -49,6 +76,11 @@ export function causeRows(finding: Finding): readonly Row[] {
   const guesses = [...new Map(all.map((guess) => [JSON.stringify(guess.correction), guess])).values()];
   return [
     ...row('same for', others.length > 0 && `${listOf(others, others.length)}, with the same cause`),
+    ...row(
+      'new',
+      occurrences([finding]).some((each) => each.wasAcceptedAsWarning) &&
+        'it has become an error, and swarmlab.yml accepts only the warning',
+    ),
     ...row('when', when),
     ...row('why', why),
     ...row('also', also.length > 0 && `when ${also.slice(0, 2).join('; ')}${more}`),

@@ -1,22 +1,16 @@
 // The result as messages about lines of files, which is what SARIF and the annotations of GitHub show.
 
-import type { FindingName, Severity } from '../finding.ts';
+import type { Severity } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import type { Place } from '../locate.ts';
 import { verdictOf } from '../result.ts';
 import type { Acceptance } from '../settings.ts';
 import { headline, unusedAcceptanceText } from './content.ts';
 import { causeRows, fixRows, plainLines } from './finding-rows.ts';
-
-/** The rules that are not findings. */
-export const otherRules = {
-  'not-checked': 'The stack could not be checked, for example because docker rejects it',
-  'not-tested': 'A trial could not be run or finished',
-  'unused-acceptance': 'An entry under accept: in swarmlab.yml matches nothing',
-} as const;
+import type { Rule } from './rules.ts';
 
 export interface Problem extends Required<Place> {
-  readonly rule: FindingName | keyof typeof otherRules;
+  readonly rule: Rule;
   readonly severity: Severity;
   /** One line. */
   readonly title: string;

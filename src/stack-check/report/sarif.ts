@@ -2,14 +2,16 @@
 
 import type { Log, Result } from 'sarif';
 import { release } from '../../base/release.ts';
-import { findingDescriptions } from '../finding.ts';
-import { otherRules, type Problem } from './problems.ts';
+import type { Problem } from './problems.ts';
+import { ruleTexts } from './rules.ts';
 
 /** @param uriOf turns the path of a file into a URI reference */
 export function reportSarif(problems: readonly Problem[], uriOf: (path: string) => string): string {
-  const rules = Object.entries({ ...findingDescriptions, ...otherRules }).map(([id, text]) => ({
+  const rules = Object.entries(ruleTexts).map(([id, [summary, remedy]]) => ({
     id,
-    shortDescription: { text },
+    shortDescription: { text: summary },
+    fullDescription: { text: `${summary}.` },
+    help: { text: literal(`${summary}. ${remedy}.`) },
   }));
   const results = problems.map(
     ({ rule, severity, title, details, file, line, subject }): Result => ({
@@ -37,7 +39,7 @@ export function reportSarif(problems: readonly Problem[], uriOf: (path: string) 
   return `${JSON.stringify(log, undefined, 2)}\n`;
 }
 
-/** In a message, `[text](target)` is a link and `{0}` is a placeholder. */
+/** In a message, `[text](target)` is a link and braces mark a placeholder. */
 function literal(text: string): string {
-  return text.replace(/\[([^\]]*)\](?=\()/g, '\\[$1\\]').replace(/\{\d+\}/g, '{$&}');
+  return text.replace(/\[([^\]]*)\](?=\()/g, '\\[$1\\]').replace(/[{}]/g, '$&$&');
 }

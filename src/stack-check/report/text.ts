@@ -6,8 +6,8 @@ import { alignColumns } from '../../docker/table.ts';
 import type { Finding } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { type StackResult, verdictOf } from '../result.ts';
-import { headline, resultTable, sections } from './content.ts';
-import { acceptRow, findingRows, type Row } from './finding-rows.ts';
+import { headline, resultTable, type Section, sections } from './content.ts';
+import { acceptRow, briefRows, findingRows, type Row } from './finding-rows.ts';
 import { printable } from './format.ts';
 
 export interface TextOptions {
@@ -18,27 +18,56 @@ export interface TextOptions {
   readonly paint: Paint;
   /** The width at which prose is wrapped. Default: no wrapping. */
   readonly columns?: number;
+  /** Whether the report may be longer than two screens. */
+  readonly isVerbose?: boolean;
 }
 
+/** Two screens. */
+const maxLines = 100;
+/** The lines of each section in a shortened report. */
+const maxSectionLines = 4;
+
+/** How much of each finding a report shows, worst first. Findings beyond these two numbers get only their title. */
+interface Detail {
+  readonly full: number;
+  readonly brief: number;
+}
+
+/** A report that is too long shortens its sections, and then its findings from the last one. */
 export function reportText(result: ResultWithFixes, options: TextOptions): string {
+  const whole = layout(result, options);
+  const fits = (text: string): boolean => text.split('\n').length <= maxLines;
+  if (options.isVerbose || fits(whole)) return whole;
+  const { length } = result.weaknesses;
+  for (let step = 0; step < 2 * length; step++) {
+    const text = layout(result, options, { full: length - step, brief: 2 * length - step });
+    if (fits(text)) return text;
+  }
+  return layout(result, options, { full: 0, brief: 0 });
+}
+
+/** @param detail absent for the whole report */
+function layout(result: ResultWithFixes, options: TextOptions, detail?: Detail): string {
   const { paint, columns = Number.POSITIVE_INFINITY } = options;
   const [verdict, summary] = headline(result);
   const { headings, rows, legend } = resultTable(result);
   const headingRows = [0, 1].map((line) => ['', ...headings.map((heading) => heading[line])]);
   const table = [...headingRows, ...rows].map((row) => row.map((cell = '') => printable(cell)).join('\t'));
   const prose = (lines: readonly string[]): string => wrapped(lines.join('\n'), columns);
+  const findings = result.weaknesses.map((finding, i) => {
+    const { full = i + 1, brief = 0 } = detail ?? {};
+    const heading = prose([title(finding, i + 1, paint)]);
+    if (i >= full && i >= brief) return `${heading}\n`;
+    const own = (i < full ? findingRows : briefRows)(finding, result, options.file);
+    return `${[heading, ...own.flatMap((row) => rowLines(row, options))].join('\n')}\n\n`;
+  });
   return [
     prose([paint(verdictOf(result) === 'held' ? 'green' : 'red', printable(verdict)), summary]),
-    ...result.weaknesses.map((finding, i) =>
-      [
-        prose([title(finding, i + 1, paint)]),
-        ...findingRows(finding, result, options.file).flatMap((row) => rowLines(row, options)),
-      ].join('\n'),
-    ),
-    nextSteps(result, options),
+    findings.join('').trim(),
+    detail === undefined ? nextSteps(result, options) : prose(shortenedSteps(result, options)),
     alignColumns(table.join('\n'), { minWidth: 0, padding: 2 }).replace(/^ *\n| +$/gm, ''),
     prose([paint('dim', legend)]),
-    ...sections(result).map(({ title, lines }) =>
+    ...(detail === undefined ? sections(result) : shortened(sections(result))).map(({ title, lines }) =>
       [
         `${title}:`,
         ...lines.map((line) => `  - ${wrapped(printable(line), columns - 4).replace(/\n */g, '\n    ')}`),
@@ -47,6 +76,27 @@ export function reportText(result: ResultWithFixes, options: TextOptions): strin
   ]
     .filter((part) => part !== '' && part !== paint('dim', ''))
     .join('\n\n');
+}
+
+function shortened(all: readonly Section[]): readonly Section[] {
+  return all
+    .filter(({ isBackground }) => !isBackground)
+    .map(({ title, lines }) => {
+      const shown = lines.slice(0, maxSectionLines - 1);
+      return {
+        title,
+        lines: lines.length > maxSectionLines ? [...shown, `and ${lines.length - shown.length} more`] : lines,
+      };
+    });
+}
+
+function shortenedSteps({ weaknesses }: StackResult, { args }: TextOptions): readonly string[] {
+  const more =
+    'Add --diff for the fixes, --show 1 to replay a finding, or --write-baseline to accept them all.';
+  return [
+    `This report is shortened. For all of it: swarmlab check ${printable(args)} --verbose`,
+    ...(weaknesses.length > 0 ? [more] : []),
+  ];
 }
 
 /** The verdict, and one line for each finding. */

@@ -18,7 +18,7 @@ export async function check(
     );
     post({
       kind: 'report',
-      report: reportText(result, { file: name, args: quoted(name), paint: noColour }),
+      report: reportText(result, { file: name, args: quoted(name), paint: noColour, isVerbose: true }),
       fixed: result.mended,
     });
   } catch (error) {

@@ -2,7 +2,7 @@
 services:
   login:
     image: quay.io/keycloak/keycloak:26.0
-    command: start
+    command: start --db postgres
     ports: ["8080:8080"]
     healthcheck:
       test: ["CMD-SHELL", "exec 3<>/dev/tcp/localhost/9000"]

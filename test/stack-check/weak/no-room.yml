@@ -1,4 +1,4 @@
-# no-room report, update-loses report
+# no-room report
 services:
   search:
     image: example/search:2

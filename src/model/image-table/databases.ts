@@ -1,0 +1,290 @@
+// Rows of the table of well-known images: databases and object stores.
+
+import { type Build, bitnami, healthCheck, member, type Rows, script } from './row.ts';
+
+const database = { writer: 'single', isDatabase: true } as const;
+const databaseMember = { ...member, isDatabase: true } as const;
+const bitnamiFollower = /REPLICATION_MODE=(?:slave|replica)\b/i;
+
+const mysql = {
+  respondsAfter: '8s',
+  stopsIn: '3s',
+  data: ['/var/lib/mysql'],
+  dataOptions: '--datadir',
+  followerWith: bitnamiFollower,
+  serverPrograms: 'mysqld mysqld_safe mariadbd',
+  tools: 'mysql mysqladmin mysqlcheck mariadb mariadb-admin',
+  oneOffTools: 'mysqldump mariadb-dump',
+};
+const mysqlPasswords = 'MYSQL_ROOT_PASSWORD MYSQL_ALLOW_EMPTY_PASSWORD MYSQL_RANDOM_ROOT_PASSWORD';
+const galeraOptions = /wsrep[-_]cluster/i;
+const percona: Build = { volumes: ['/var/lib/mysql', '/var/log/mysql'] };
+
+/** From version 18 on, the data is in a directory per version, so the volume belongs one level higher. */
+const postgresData = { before18: '/var/lib/postgresql/data', since18: '/var/lib/postgresql' };
+const officialPostgres = (tag: string): RegExp =>
+  new RegExp(`^(?:library|postgis|pgvector|timescale)/[^:]*:${tag}`);
+const postgresVolumes: NonNullable<Build['variants']> = [
+  [/^(?:9|1[0-7])\b/, { volumes: [postgresData.before18] }],
+  [/^(?:1[89]|[2-8]\d|latest$|alpine$|$)/, { volumes: [postgresData.since18] }],
+];
+const postgresPrograms = {
+  serverPrograms: 'postgres',
+  tools: 'pg_*',
+  oneOffTools: 'psql pg_dump* pg_restore',
+};
+
+const influxdb3 = ['/var/lib/influxdb3', '/home/influxdb3/.influxdb3'];
+
+export const databases: Rows = {
+  galera: {
+    names: 'percona-xtradb-cluster *galera*',
+    sources: ['percona/percona-docker/percona-xtradb-cluster-8.0'],
+    ...mysql,
+    ...databaseMember,
+    builds: { 'percona/percona-xtradb-cluster': percona },
+  },
+  patroni: {
+    names: '*patroni* spilo* postgresql-repmgr',
+    sources: ['zalando/spilo/postgres-appliance/Dockerfile'],
+    respondsAfter: '8s',
+    ...databaseMember,
+    dataOptions: 'PGDATA PATRONI_POSTGRESQL_DATA_DIR',
+    ...postgresPrograms,
+  },
+  postgres: {
+    names: 'postgres postgresql postgresql-1* postgis timescaledb* pgvector pgvecto-rs *-postgresql citus',
+    sources: [
+      'docker-library/postgres',
+      'postgis/docker-postgis',
+      'timescale/timescaledb-docker-ha/Dockerfile',
+    ],
+    respondsAfter: '3s',
+    data: ['/var/lib/postgresql/data'],
+    ...database,
+    dataOptions: '-D data_directory PGDATA POSTGRESQL_DATA_DIR',
+    dataOf: [
+      bitnami('postgresql'),
+      [/^timescale\/timescaledb-ha:/, ['/home/postgres/pgdata/data']],
+      [officialPostgres('.*pg(?:9|1[0-7])'), [postgresData.before18]],
+      [officialPostgres('(?:.*pg\\d|1[89]|[2-8]\\d|latest$|alpine$)'), [postgresData.since18]],
+      [officialPostgres('\\d'), [postgresData.before18]],
+      [officialPostgres(''), Object.values(postgresData)],
+    ],
+    ...postgresPrograms,
+    followerWith: bitnamiFollower,
+    recognizedBy: /^\/var\/lib\/postgresql\b/,
+    builds: {
+      'library/postgres': {
+        entrypoint: script,
+        cmd: ['postgres'],
+        ports: [5432],
+        requires: 'POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD',
+        healthCommand: 'pg_isready -h 127.0.0.1 -p {port}',
+        variants: [
+          // Images from before 2020 start without a password. An exact version may be that old.
+          [
+            /^(?:9\.[0-3]\b|9\.\d\.|1[01]\.|12\.[01]\b)/,
+            { volumes: [postgresData.before18], requires: undefined },
+          ],
+          ...postgresVolumes,
+        ],
+      },
+      'postgis/postgis': { variants: postgresVolumes },
+    },
+  },
+  mongo: {
+    names: 'mongo mongodb mongodb-*-server percona-server-mongodb',
+    sources: ['docker-library/mongo/8.0', 'percona/percona-docker/percona-server-mongodb-8.0'],
+    respondsAfter: '5s',
+    data: ['/data/db'],
+    ...database,
+    dataOptions: '--dbpath',
+    dataOf: [bitnami('mongodb')],
+    dataWith: [/--configsvr\b/, ['/data/configdb']],
+    clusteredWith: /--replSet|REPLICA_SET_MODE=/i,
+    clusterOptions: '--replSet MONGODB_REPLICA_SET_NAME',
+    clusterType: [/^/, 'replica set'],
+    serverPrograms: 'mongod',
+    tools: 'mongo mongos mongosh mongoimport mongoexport',
+    oneOffTools: 'mongodump mongorestore',
+    recognizedBy: /^\/data\/db\b/,
+    builds: {
+      'library/mongo': {
+        entrypoint: script,
+        cmd: ['mongod'],
+        ports: [27_017],
+        volumes: ['/data/configdb', '/data/db'],
+        healthTool: 'bash',
+      },
+      'percona/percona-server-mongodb': { volumes: ['/data/db'] },
+    },
+  },
+  mysql: {
+    names: 'mysql mysql-server percona percona-server',
+    sources: [
+      'docker-library/mysql/8.4',
+      'mysql/mysql-docker/mysql-server/8.0',
+      'percona/percona-docker/percona-server-8.0',
+    ],
+    ...mysql,
+    dataOf: [bitnami('mysql')],
+    clusteredWith: galeraOptions,
+    ...database,
+    recognizedBy: /^\/var\/lib\/mysql\b/,
+    settingsDirectory: '/etc/mysql',
+    builds: {
+      'library/mysql': {
+        entrypoint: script,
+        cmd: ['mysqld'],
+        ports: [3306, 33_060],
+        volumes: mysql.data,
+        requires: mysqlPasswords,
+        healthCommand: 'mysqladmin ping -h 127.0.0.1 -P {port}',
+      },
+      'library/percona': percona,
+      'percona/percona-server': percona,
+      'mysql/mysql-server': {
+        entrypoint: ['/entrypoint.sh'],
+        cmd: ['mysqld'],
+        ports: [3306, 33_060, 33_061],
+        healthCheck: healthCheck('/healthcheck.sh'),
+      },
+    },
+  },
+  mariadb: {
+    names: 'mariadb',
+    sources: ['MariaDB/mariadb-docker/11.8'],
+    ...mysql,
+    dataOf: [bitnami('mariadb')],
+    clusteredWith: galeraOptions,
+    respondsAfter: '5s',
+    ...database,
+    builds: {
+      'library/mariadb': {
+        entrypoint: script,
+        cmd: ['mariadbd'],
+        ports: [3306],
+        volumes: mysql.data,
+        requires: `MARIADB_ROOT_PASSWORD MARIADB_ROOT_PASSWORD_HASH MARIADB_ALLOW_EMPTY_ROOT_PASSWORD MARIADB_RANDOM_ROOT_PASSWORD ${mysqlPasswords}`,
+        healthTool: 'bash',
+      },
+    },
+  },
+  mssql: {
+    names: 'mssql/server mssql-server* azure-sql-edge',
+    sources: ['microsoft/mssql-docker'],
+    respondsAfter: '15s',
+    data: ['/var/opt/mssql/data'],
+    ...database,
+    dataOptions: 'MSSQL_DATA_DIR',
+    serverPrograms: 'sqlservr',
+    tools: 'sqlcmd',
+  },
+  influxdb: {
+    names: 'influxdb',
+    sources: ['influxdata/influxdata-docker/influxdb', 'docker-library/docs/influxdb'],
+    respondsAfter: '5s',
+    data: ['/var/lib/influxdb2', '/var/lib/influxdb', ...influxdb3],
+    ...database,
+    dataOptions: '--engine-path --data-dir INFLUXD_ENGINE_PATH INFLUXDB_DATA_DIR',
+    dataOf: [
+      [/^library\/influxdb:[01]\b/, ['/var/lib/influxdb']],
+      [/^library\/influxdb:(?:2\b|alpine$)/, ['/var/lib/influxdb2']],
+      [/^library\/influxdb:(?:3\b|core$|enterprise$)/, influxdb3],
+      // The tag moved from version 2 to version 3 in 2026, and a machine may have either.
+      [/^library\/influxdb:latest$/, ['/var/lib/influxdb2', ...influxdb3]],
+    ],
+    serverPrograms: 'influxd',
+    tools: 'influx',
+    recognizedBy: /^\/var\/lib\/influxdb2?\b/,
+    builds: {
+      'library/influxdb': {
+        variants: [
+          [/^1\b/, { volumes: ['/var/lib/influxdb'] }],
+          [/^2\b/, { volumes: ['/etc/influxdb2', '/var/lib/influxdb2'] }],
+        ],
+      },
+    },
+  },
+  couchdb: {
+    names: 'couchdb',
+    sources: ['apache/couchdb-docker/3.5.1'],
+    respondsAfter: '5s',
+    data: ['/opt/couchdb/data'],
+    ...databaseMember,
+    builds: { 'library/couchdb': { volumes: ['/opt/couchdb/data'] } },
+  },
+  neo4j: {
+    names: 'neo4j',
+    sources: ['neo4j/docker-neo4j/docker-image-src'],
+    respondsAfter: '15s',
+    data: ['/data'],
+    ...database,
+    builds: { 'library/neo4j': { volumes: ['/data', '/logs'] } },
+  },
+  clickhouse: {
+    names: 'clickhouse clickhouse-server',
+    sources: ['ClickHouse/ClickHouse/docker/server'],
+    respondsAfter: '8s',
+    data: ['/var/lib/clickhouse'],
+    ...databaseMember,
+    recognizedBy: /^\/var\/lib\/clickhouse\b/,
+    builds: { 'clickhouse/clickhouse-server': { volumes: ['/var/lib/clickhouse'] } },
+  },
+  cassandra: {
+    names: 'cassandra scylla',
+    sources: ['docker-library/cassandra/5.0'],
+    respondsAfter: '45s',
+    ...databaseMember,
+    dataOf: [[/^library\/cassandra:/, ['/var/lib/cassandra/data']]],
+    clusterOptions: 'CASSANDRA_CLUSTER_NAME',
+    tools: 'cqlsh',
+    recognizedBy: /^\/var\/lib\/cassandra\b/,
+    builds: { 'library/cassandra': { volumes: ['/var/lib/cassandra'] } },
+  },
+  cockroach: {
+    names: 'cockroach',
+    sources: ['cockroachdb/cockroach/build/deploy/Dockerfile'],
+    respondsAfter: '8s',
+    ...databaseMember,
+    dataOptions: '--store',
+    clientWith: [/^(?:\S*cockroach )?(?:init|sql)\b/],
+  },
+  etcd: {
+    names: 'etcd etcd-*',
+    sources: ['etcd-io/etcd/Dockerfile'],
+    respondsAfter: '3s',
+    ...databaseMember,
+    dataOptions: '--data-dir ETCD_DATA_DIR',
+    clusterOptions: '--initial-cluster-token ETCD_INITIAL_CLUSTER_TOKEN',
+    serverPrograms: 'etcd',
+    tools: 'etcdctl',
+  },
+  elasticsearch: {
+    names: 'elasticsearch elasticsearch-oss opensearch',
+    sources: ['elastic/elasticsearch/docs/reference/setup/install/docker'],
+    respondsAfter: '30s',
+    stopsIn: '3s',
+    ...databaseMember,
+    dataOptions: 'path.data -Epath.data',
+    dataOf: [
+      [/^(?:library|elasticsearch)\/elasticsearch/, ['/usr/share/elasticsearch/data']],
+      [/^opensearchproject\//, ['/usr/share/opensearch/data']],
+    ],
+    // A node that is neither master nor data node only passes requests on.
+    statelessWith:
+      /node\.roles=(?:[\s"'[\],]|ingest|ml|remote_cluster_client|transform)*(?:$| [\w.-]+=)|^(?=.*node\.master=false)(?=.*node\.data=false)/s,
+    aloneWith: /discovery\.type=single-node/,
+    clusterOptions: 'cluster.name',
+    recognizedBy: /^\/usr\/share\/(?:elastic|open)search\/data\b/,
+  },
+  minio: {
+    names: 'minio',
+    sources: ['minio/minio/Dockerfile.release'],
+    respondsAfter: '5s',
+    ...databaseMember,
+    tools: 'mc',
+    builds: { 'minio/minio': { volumes: ['/data'] } },
+  },
+};

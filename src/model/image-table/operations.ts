@@ -1,0 +1,283 @@
+// Rows of the table of well-known images: monitoring, consoles, CI and secret stores.
+
+import { type Build, commonLog, durableMember, healthCheck, type Rows } from './row.ts';
+
+const durable = { writer: 'single', needsVolume: true } as const;
+const localSocket = [/^/, /DOCKER_HOST=/] as const;
+
+const cadvisor: Build = {
+  ports: [8080],
+  healthCheck: healthCheck('/usr/bin/healthcheck.sh', { interval: 30, timeout: 3, startPeriod: 5 }),
+  variants: [[/^v?0\.(?:[12]?\d|3[0-2])\./, { healthCheck: undefined }]],
+};
+const redisCommander: Build = {
+  healthCheck: healthCheck(['/redis-commander/bin/healthcheck.js'], { interval: 60, timeout: 2 }),
+};
+const gitlab: Build = {
+  volumes: ['/etc/gitlab', '/var/log/gitlab', '/var/opt/gitlab'],
+  healthCheck: healthCheck('/opt/gitlab/bin/gitlab-healthcheck --fail', {
+    interval: 60,
+    timeout: 30,
+    retries: 5,
+  }),
+};
+
+export const operations: Rows = {
+  exporter: {
+    names: '*exporter',
+    sources: ['prometheus/node_exporter/Dockerfile'],
+    respondsAfter: '1s',
+    data: [],
+  },
+  collector: {
+    names: 'promtail fluentd fluent-bit telegraf alloy filebeat metricbeat',
+    sources: ['fluent/fluentd-docker-image', 'influxdata/influxdata-docker/telegraf'],
+    respondsAfter: '1s',
+    data: [],
+  },
+  prometheus: {
+    names: 'prometheus *-prometheus',
+    sources: ['prometheus/prometheus/Dockerfile'],
+    respondsAfter: '8s',
+    writer: 'own',
+    needsVolume: true,
+    data: ['/prometheus'],
+    dataOptions: '--storage.tsdb.path --storage.local.path -storage.local.path',
+    statelessWith: /--enable-feature=\S*agent|--agent\b/,
+    hasFixedData: true,
+    hasReadOnlySettings: true,
+    settingsDirectory: '/etc/prometheus',
+    builds: {
+      'prom/prometheus': {
+        entrypoint: ['/bin/prometheus'],
+        cmd: ['--config.file=/etc/prometheus/prometheus.yml', '--storage.tsdb.path=/prometheus'],
+        ports: [9090],
+        volumes: ['/prometheus'],
+      },
+    },
+  },
+  alertmanager: {
+    names: 'alertmanager *-alertmanager alertmanager-swarm',
+    sources: ['prometheus/alertmanager/Dockerfile'],
+    respondsAfter: '1s',
+    data: ['/alertmanager'],
+    needsVolume: true,
+    writer: 'own',
+    dataOptions: '--storage.path',
+    hasFixedData: true,
+    hasReadOnlySettings: true,
+    builds: { 'prom/alertmanager': { volumes: ['/alertmanager'] } },
+  },
+  grafana: {
+    names: 'grafana grafana-oss grafana-enterprise *-grafana',
+    sources: ['grafana/grafana/packaging/docker'],
+    respondsAfter: '12s',
+    data: ['/var/lib/grafana'],
+    ...durable,
+    dataOptions: 'GF_PATHS_DATA',
+    statelessWith: /GF_DATABASE_(?:HOST|URL|TYPE=(?!sqlite))/i,
+    builds: { 'grafana/grafana': { entrypoint: ['/run.sh'], ports: [3000], healthTool: 'bash' } },
+  },
+  loki: {
+    names: 'loki',
+    sources: ['grafana/loki/cmd/loki/Dockerfile'],
+    respondsAfter: '45s',
+    data: ['/loki'],
+    dataOptions: '-common.path-prefix --common.path-prefix',
+    statelessWith:
+      /-target[= ](?:(?:read|querier|query-frontend|query-scheduler|distributor)(?:,|(?= |$)))+(?= |$)/,
+    writer: 'own',
+    needsVolume: true,
+    hasReadOnlySettings: true,
+  },
+  cadvisor: {
+    names: 'cadvisor',
+    sources: ['google/cadvisor/deploy/Dockerfile'],
+    respondsAfter: '3s',
+    data: [],
+    builds: { 'cadvisor/cadvisor': cadvisor, 'google/cadvisor': cadvisor },
+  },
+  'swarm tool': {
+    names: 'swarm-cronjob shepherd gantry docker-flow-swarm-listener dockersamples/visualizer',
+    sources: [
+      'crazy-max/swarm-cronjob/Dockerfile',
+      'containrrr/shepherd/Dockerfile',
+      'docker-flow/docker-flow-swarm-listener/Dockerfile',
+      'dockersamples/docker-swarm-visualizer/Dockerfile',
+    ],
+    respondsAfter: '3s',
+    data: [],
+    needsManager: localSocket,
+    jobLabel: 'swarm.cronjob.schedule',
+    builds: {
+      'dockersamples/visualizer': {
+        ports: [8080],
+        healthCheck: healthCheck('node /app/healthcheck.js || exit 1'),
+      },
+      'dockerflow/docker-flow-swarm-listener': {
+        ports: [8080],
+        healthCheck: healthCheck('wget -qO- "http://localhost:8080/v1/docker-flow-swarm-listener/ping"', {
+          interval: 10,
+          timeout: 5,
+          startPeriod: 5,
+        }),
+      },
+    },
+  },
+  swarmpit: {
+    names: 'swarmpit/swarmpit',
+    sources: ['swarmpit/swarmpit/Dockerfile'],
+    respondsAfter: '20s',
+    data: [],
+    needsManager: localSocket,
+    builds: {
+      'swarmpit/swarmpit': {
+        ports: [8080],
+        healthCheck: healthCheck('curl --fail -s http://localhost:8080'),
+        variants: [[/^1\.\d\b/, { healthCheck: undefined }]],
+      },
+    },
+  },
+  kibana: {
+    names: 'kibana kibana-oss opensearch-dashboards',
+    sources: ['elastic/elasticsearch/docs/reference/setup/install/docker'],
+    respondsAfter: '30s',
+    data: [],
+  },
+  'database console': {
+    names: 'adminer phpmyadmin mongo-express redis-commander',
+    sources: ['TimWolla/docker-adminer', 'phpmyadmin/docker', 'joeferner/redis-commander/Dockerfile'],
+    respondsAfter: '3s',
+    data: [],
+    builds: { 'rediscommander/redis-commander': redisCommander, 'joeferner/redis-commander': redisCommander },
+  },
+  'portainer/agent': {
+    names: 'portainer/agent',
+    sources: ['portainer/agent/build/linux/Dockerfile'],
+    respondsAfter: '3s',
+    data: [],
+  },
+  agent: {
+    names: 'swarmpit/agent dozzle',
+    sources: ['swarmpit/agent/Dockerfile'],
+    respondsAfter: '3s',
+    data: [],
+  },
+  portainer: {
+    names: 'portainer portainer-ce portainer-ee',
+    sources: ['portainer/portainer/build/linux/Dockerfile'],
+    respondsAfter: '3s',
+    data: ['/data'],
+    ...durable,
+    dataOptions: '--data',
+    builds: {
+      'portainer/portainer-ce': { entrypoint: ['/portainer'], ports: [8000, 9000, 9443], volumes: ['/data'] },
+    },
+  },
+  registry: {
+    names: 'registry',
+    sources: ['distribution/distribution-library-image/Dockerfile'],
+    respondsAfter: '1s',
+    data: ['/var/lib/registry'],
+    needsVolume: true,
+    dataOptions: 'REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY',
+    statelessWith: /REGISTRY_(?:PROXY_REMOTEURL|STORAGE[=_](?:s3|gcs|azure|swift))/i,
+    builds: {
+      'library/registry': {
+        entrypoint: ['/entrypoint.sh'],
+        cmd: ['/etc/distribution/config.yml'],
+        ports: [5000],
+        volumes: ['/var/lib/registry'],
+        requestLog: `${commonLog} "" "{agent}"`,
+        repositories: '/var/lib/registry/docker/registry/v2/repositories',
+        healthTool: 'nc',
+        variants: [[/^2\b/, { cmd: ['/etc/docker/registry/config.yml'] }]],
+      },
+    },
+  },
+  jenkins: {
+    names: 'jenkins',
+    sources: ['jenkinsci/docker/debian'],
+    respondsAfter: '60s',
+    data: ['/var/jenkins_home'],
+    ...durable,
+    dataOptions: 'JENKINS_HOME',
+    builds: { 'jenkins/jenkins': { volumes: ['/var/jenkins_home'] } },
+  },
+  gitea: {
+    names: 'gitea forgejo',
+    sources: ['go-gitea/gitea/Dockerfile'],
+    respondsAfter: '8s',
+    ...durable,
+    builds: { 'gitea/gitea': { volumes: ['/data'], variants: [[/rootless/, { volumes: [] }]] } },
+  },
+  gitlab: {
+    names: 'gitlab gitlab-ce gitlab-ee',
+    sources: ['gitlabhq/omnibus-gitlab/docker/Dockerfile'],
+    respondsAfter: '240s',
+    data: ['/etc/gitlab', '/var/opt/gitlab'],
+    ...durable,
+    builds: { 'gitlab/gitlab-ce': gitlab, 'gitlab/gitlab-ee': gitlab },
+  },
+  sonarqube: {
+    names: 'sonarqube',
+    sources: ['SonarSource/docker-sonarqube/community-build'],
+    respondsAfter: '120s',
+    data: ['/opt/sonarqube/data'],
+    ...durable,
+    storedElsewhereWith: /SONAR\w*_JDBC_URL=/,
+  },
+  keycloak: {
+    names: 'keycloak',
+    sources: [
+      'keycloak/keycloak/quarkus/container/Dockerfile',
+      'keycloak/keycloak/docs/guides/server/db.adoc',
+    ],
+    respondsAfter: '20s',
+    data: [],
+    ...durable,
+    // Without a database server, it keeps its users in a file.
+    dataOf: [[/^keycloak\/keycloak:/, ['/opt/keycloak/data/h2']]],
+    dataWith: [/(?:KC_DB|--db)(?:[= ](?!dev-file)|[_-]url)|--optimized/i, []],
+    builds: {
+      'keycloak/keycloak': {
+        entrypoint: ['/opt/keycloak/bin/kc.sh'],
+        ports: [8080, 8443, 9000],
+        healthTool: 'bash',
+      },
+    },
+  },
+  vaultwarden: {
+    names: 'vaultwarden/server',
+    sources: ['dani-garcia/vaultwarden/docker/Dockerfile.debian'],
+    respondsAfter: '3s',
+    data: ['/data'],
+    needsVolume: true,
+    dataOptions: 'DATA_FOLDER',
+    builds: {
+      'vaultwarden/server': {
+        volumes: ['/data'],
+        healthCheck: healthCheck(['/healthcheck.sh'], { interval: 60, timeout: 10 }),
+      },
+    },
+  },
+  vault: {
+    names: 'vault',
+    sources: ['hashicorp/docker-vault/0.X'],
+    respondsAfter: '2s',
+    ...durableMember,
+    storedElsewhereWith: /VAULT_LOCAL_CONFIG=.*\b(?:consul|s3|gcs|postgresql|mysql)\b/i,
+    clientWith: [/(?:^| )agent\b/],
+    builds: { 'library/vault': { volumes: ['/vault/file', '/vault/logs'] } },
+  },
+  consul: {
+    names: 'consul',
+    sources: ['hashicorp/docker-consul/0.X'],
+    respondsAfter: '8s',
+    data: ['/consul/data'],
+    ...durableMember,
+    dataOptions: '-data-dir --data-dir',
+    clientWith: [/(?:^| )agent\b/, /server|bootstrap|config/i],
+    builds: { 'library/consul': { volumes: ['/consul/data'] } },
+  },
+};

@@ -1,0 +1,130 @@
+// Rows of the table of well-known images: caches and queues.
+
+import { type Build, bitnami, durableMember, either, member, type Rows, script } from './row.ts';
+
+const rabbitPorts = [4369, 5671, 5672, 15_691, 15_692, 25_672];
+/** Unlike the official image, it logs every write to disk by default. */
+const bitnamiRedis: Build = { persistsWith: /^(?!.*(?:REDIS_AOF_ENABLED=|--appendonly )no)/s };
+
+export const queues: Rows = {
+  redis: {
+    names: 'redis redis-stack* valkey keydb dragonfly',
+    sources: [
+      'redis/docker-library-redis/7.4',
+      'docker-library/docs/redis',
+      'valkey-io/valkey-container/8.0',
+      'bitnami/containers/bitnami/redis',
+    ],
+    respondsAfter: '1s',
+    data: ['/data'],
+    writer: 'single',
+    dataOptions: '--dir',
+    dataOf: [bitnami('redis'), bitnami('valkey')],
+    clusteredWith: /--cluster-enabled[= ]yes|--sentinel|redis-sentinel/i,
+    persistsWith: /--appendonly[= ]["']?yes|--save[= ]["']?[1-9]/,
+    followerWith: /REPLICATION_MODE=(?:slave|replica)\b|--(?:replicaof|slaveof)\b/i,
+    clusterType: [/--sentinel\b|(?:^|[\s/])redis-sentinel /, 'Sentinel group'],
+    serverPrograms: 'redis-server valkey-server',
+    tools: 'redis-cli valkey-cli',
+    builds: {
+      'library/redis': {
+        entrypoint: script,
+        cmd: ['redis-server'],
+        ports: [6379],
+        volumes: ['/data'],
+        ...either,
+      },
+      'valkey/valkey': { volumes: ['/data'] },
+      'bitnami/redis': bitnamiRedis,
+      'bitnamilegacy/redis': bitnamiRedis,
+    },
+  },
+  'redis-cluster': {
+    names: 'redis-cluster',
+    sources: ['bitnami/bitnami-docker-redis-cluster'],
+    respondsAfter: '3s',
+    ...member,
+    clusterType: [/^/, 'redis cluster'],
+    tools: 'redis-cli',
+  },
+  'redis-sentinel': {
+    names: 'redis-sentinel valkey-sentinel',
+    sources: ['bitnami/bitnami-docker-redis-sentinel'],
+    respondsAfter: '3s',
+    ...member,
+    clusterType: [/^/, 'Sentinel group'],
+  },
+  memcached: {
+    names: 'memcached',
+    sources: ['docker-library/memcached/1'],
+    respondsAfter: '1s',
+    data: [],
+    builds: { 'library/memcached': { entrypoint: script, cmd: ['memcached'], ports: [11_211], ...either } },
+  },
+  rabbitmq: {
+    names: 'rabbitmq',
+    sources: ['docker-library/rabbitmq'],
+    respondsAfter: '20s',
+    data: ['/var/lib/rabbitmq'],
+    ...durableMember,
+    dataOptions: 'RABBITMQ_MNESIA_BASE RABBITMQ_MNESIA_DIR',
+    namedByHostUnless: /RABBITMQ_NODE_?NAME=/,
+    recognizedBy: /^\/var\/lib\/rabbitmq\b/,
+    builds: {
+      'library/rabbitmq': {
+        entrypoint: script,
+        cmd: ['rabbitmq-server'],
+        ports: rabbitPorts,
+        volumes: ['/var/lib/rabbitmq'],
+        ...either,
+        variants: [[/management/, { ports: [...rabbitPorts, 15_671, 15_672] }]],
+      },
+    },
+  },
+  kafka: {
+    names: 'kafka cp-kafka redpanda',
+    sources: ['confluentinc/kafka-images/kafka'],
+    respondsAfter: '12s',
+    stopsIn: '8s',
+    ...durableMember,
+    dataOptions: 'KAFKA_LOG_DIRS KAFKA_CFG_LOG_DIRS',
+    tools: 'kafka-console* kafka-configs*',
+    oneOffTools: 'kafka-topics*',
+    builds: { 'confluentinc/cp-kafka': { volumes: ['/etc/kafka/secrets', '/var/lib/kafka/data'] } },
+  },
+  zookeeper: {
+    names: 'zookeeper cp-zookeeper',
+    sources: ['31z4/zookeeper-docker', 'docker-library/docs/zookeeper'],
+    respondsAfter: '5s',
+    ...durableMember,
+    // The second directory has the transactions since the last snapshot.
+    dataOf: [[/^library\/zookeeper:/, ['/data', '/datalog']]],
+    needsAllData: true,
+    dataOptions: 'ZOO_DATA_LOG_DIR ZOO_DATA_DIR',
+    builds: { 'library/zookeeper': { volumes: ['/data', '/datalog', '/logs'] } },
+  },
+  nats: {
+    names: 'nats',
+    sources: ['nats-io/nats-docker', 'docker-library/docs/nats'],
+    respondsAfter: '1s',
+    ...member,
+    dataOptions: '-sd --store_dir',
+    persistsWith: /(?:^| )--?(?:js|jetstream)\b/,
+  },
+  mosquitto: {
+    names: 'eclipse-mosquitto mosquitto',
+    sources: ['eclipse-mosquitto/mosquitto/docker/2.0-openssl'],
+    respondsAfter: '1s',
+    data: ['/mosquitto/data'],
+    writer: 'single',
+    builds: {
+      'library/eclipse-mosquitto': {
+        entrypoint: ['/docker-entrypoint.sh'],
+        cmd: ['/usr/sbin/mosquitto', '-c', '/mosquitto/config/mosquitto.conf'],
+        ports: [1883],
+        volumes: ['/mosquitto/data', '/mosquitto/log'],
+        healthTool: 'nc',
+      },
+    },
+  },
+};

@@ -1,0 +1,164 @@
+// The columns of the table of well-known images. A row is a kind of program, from any publisher. Its `builds` are
+// single repositories, as their Dockerfiles describe them. Patterns for options are tested on the command and the
+// variables of a container, joined by spaces.
+
+import { second } from '../duration.ts';
+import type { HealthCheck } from '../spec.ts';
+
+/**
+ * `single`: one process at a time, or the files are corrupted. `own`: each replica has its own data, like the
+ * members of a cluster. `any`: no limit.
+ */
+export type Writer = 'single' | 'own' | 'any';
+
+/** An image that holds the BusyBox tools and no other programs. `old-alpine` is Alpine up to 3.10. */
+export type BaseImage = 'alpine' | 'old-alpine' | 'busybox';
+
+/** What holds for one repository. */
+export interface Build {
+  readonly entrypoint?: readonly string[];
+  readonly cmd?: readonly string[];
+  /** The command is a shell or an interpreter, and is simulated. That of a server is only shown. */
+  readonly runsCommand?: boolean;
+  readonly contents?: BaseImage;
+  /** The TCP ports of `EXPOSE`. */
+  readonly ports?: readonly number[];
+  /** The paths of `VOLUME`, sorted. */
+  readonly volumes?: readonly string[];
+  /** Its `HEALTHCHECK`. The command is only shown: it passes once the program responds. */
+  readonly healthCheck?: HealthCheck | undefined;
+  /** The line that it logs for a request: `{client}`, `{time}`, `{request}`, `{status}`, `{bytes}` and `{agent}` are filled in. */
+  readonly requestLog?: string | undefined;
+  /** It is an image registry, which keeps its tags below this directory. */
+  readonly repositories?: string;
+  /** Space-separated variables. Without data from an earlier run, it exits unless one of them is set. */
+  readonly requires?: string | undefined;
+  /** Replaces that of its row. */
+  readonly persistsWith?: RegExp;
+  /**
+   * What can test its port in a health check. `bash or nc` is for an image with a Debian variant, which has bash,
+   * and an Alpine variant, which has nc.
+   */
+  readonly healthTool?: 'bash' | 'nc' | 'bash or nc' | undefined;
+  /** A better test than that of a port. `{port}` is filled in. */
+  readonly healthCommand?: string;
+  /** What differs for some tags. The first match wins. */
+  readonly variants?: readonly (readonly [tag: RegExp, build: Build])[];
+}
+
+export interface ImageKind {
+  /**
+   * Space-separated patterns for the last part of the repository, or for all of it if they contain a slash.
+   * `*` is a wildcard.
+   */
+  readonly names: string;
+  /**
+   * The Dockerfiles and documentation that the row was compared with, as paths on GitHub. Images of other
+   * publishers match only by their name.
+   */
+  readonly sources: readonly [string, ...string[]];
+  /** From the slowest third of the observed times. No source states it. */
+  readonly respondsAfter: string;
+  readonly stopsIn?: string;
+
+  /** The data directories. Empty for a stateless image, absent if they vary. */
+  readonly data?: readonly string[];
+  /** Each data directory needs a mount. Otherwise they are alternatives. */
+  readonly needsAllData?: true;
+  /** Space-separated flags and variables that move the data directory. */
+  readonly dataOptions?: string;
+  /** The data directories of some publishers and versions, by a pattern for `repository:tag`. The first match wins. */
+  readonly dataOf?: readonly (readonly [image: RegExp, data: readonly string[]])[];
+  /** An option that selects other data directories without naming them, or none. */
+  readonly dataWith?: readonly [option: RegExp, data: readonly string[]];
+  /** The options with which it uses a database or an object store, or only forwards. Its mounts may still matter. */
+  readonly statelessWith?: RegExp;
+  /** The options with which it needs no volume, although only one of it may run. */
+  readonly storedElsewhereWith?: RegExp;
+  /** The options that make a cache or an in-memory broker keep its data. */
+  readonly persistsWith?: RegExp;
+  /** It keeps its data under its hostname, unless this option names it. */
+  readonly namedByHostUnless?: RegExp;
+  /** No settings file can move its data directory. */
+  readonly hasFixedData?: true;
+  /** It has data, and never writes to its settings files. */
+  readonly hasReadOnlySettings?: true;
+  /** A mount at such a path shows that an unknown image contains this server. */
+  readonly recognizedBy?: RegExp;
+  /** A mount at this path holds settings, also in an unknown image. */
+  readonly settingsDirectory?: string;
+  readonly writer?: Writer;
+  readonly isDatabase?: true;
+  /** It has the only copy of its data. Databases always do. */
+  readonly needsVolume?: true;
+
+  /** Several replicas form a cluster that replicates their data. */
+  readonly isClustered?: true;
+  /** The options that make a single server a member of a cluster. */
+  readonly clusteredWith?: RegExp;
+  /** The options that keep a server from forming a cluster. */
+  readonly aloneWith?: RegExp;
+  /** The options with which it only follows another server. */
+  readonly followerWith?: RegExp;
+  /** Space-separated flags and variables that give the name of its cluster. */
+  readonly clusterOptions?: string;
+  /** What its cluster is called, if its options match the pattern. Default: `KIND cluster`. */
+  readonly clusterType?: readonly [options: RegExp, type: string];
+
+  /** Space-separated patterns for the programs that start the server. `*` is a wildcard. */
+  readonly serverPrograms?: string;
+  /** The same for its other programs, which keep no data. */
+  readonly tools?: string;
+  /** The same for tools that do their work and exit. */
+  readonly oneOffTools?: string;
+  /** It is only a client of other servers if its options match the first and not the second. */
+  readonly clientWith?: readonly [options: RegExp, unless?: RegExp];
+  /** It uses the swarm's API, which only a manager's socket serves, if its options match the first and not the second. */
+  readonly needsManager?: readonly [options: RegExp, unless: RegExp];
+  /** It starts the services that have this label as jobs. */
+  readonly jobLabel?: string;
+
+  readonly isProxy?: true;
+  /** How a service asks this proxy for requests. The patterns are for its labels and variables, one in each line. */
+  readonly routes?: { readonly by: RegExp; readonly unless?: RegExp; readonly port?: RegExp };
+
+  /** By the path of the repository, such as `library/nginx`. */
+  readonly builds?: Readonly<Record<string, Build>>;
+}
+
+export type Rows = Readonly<Record<string, ImageKind>>;
+
+export const member = { writer: 'own', isClustered: true } as const;
+export const durableMember = { ...member, needsVolume: true } as const;
+export const either = { healthTool: 'bash or nc' } as const;
+export const script = ['docker-entrypoint.sh'];
+export const commonLog = '{client} - - [{time}] "{request}" {status} {bytes}';
+
+/** The entrypoint scripts of `bash`, `node` and `php` only run their arguments, so they are left out. */
+export function runs(...cmd: string[]): Build {
+  return { cmd, runsCommand: true };
+}
+
+/** An entry of `dataOf` for Bitnami's build. */
+export function bitnami(name: string): readonly [RegExp, readonly string[]] {
+  return [new RegExp(`(?:^|/)bitnami\\w*/${name}\\b`), [`/bitnami/${name}/data`]];
+}
+
+/**
+ * @param command a string for the shell form
+ * @param settings in seconds. One that is absent has docker's default.
+ */
+export function healthCheck(
+  command: string | readonly string[],
+  settings: Partial<Omit<HealthCheck, 'test' | 'startInterval'>> = {},
+): HealthCheck {
+  const { interval = 0, timeout = 0, startPeriod = 0, retries = 0 } = settings;
+  return {
+    test: typeof command === 'string' ? ['CMD-SHELL', command] : ['CMD', ...command],
+    interval: interval * second,
+    timeout: timeout * second,
+    retries,
+    startPeriod: startPeriod * second,
+    startInterval: 0,
+  };
+}

@@ -1,0 +1,68 @@
+// A finding that does not fail the check must not hide others. If it prevents trials, they run again as if its cause
+// were repaired. A repair only has to let them run: unlike a fix, it is neither verified nor proposed.
+
+import type { Finding, FindingName } from './finding.ts';
+import { isOnManagers, labelsOf, largeIngress } from './judge/guesses.ts';
+import type { Evaluation } from './judge/judge.ts';
+import type { Cell } from './result.ts';
+import type { StackService } from './services.ts';
+import type { Settings } from './settings.ts';
+
+/** The findings that can prevent a trial. */
+export const blockingFindings: readonly FindingName[] = [
+  'never-comes-up',
+  'network-full',
+  'no-majority',
+  'never-back',
+  'update-stuck',
+];
+
+type SwarmSettings = Required<Pick<Settings, 'managers' | 'workers' | 'labels'>> & Pick<Settings, 'ingress'>;
+
+/** Whether the repair of a finding is a change of the swarm, and not of the stack. */
+export function needsLargerSwarm({ cause }: Finding): boolean {
+  return cause[0] === 'ports' || cause.includes('placement') || cause.includes('resources');
+}
+
+/** A generated swarm with the machines and addresses that the services of these findings lack. */
+export function largerSwarm(
+  swarm: SwarmSettings,
+  findings: readonly Finding[],
+  all: readonly StackService[],
+): SwarmSettings {
+  const unplaced = all.filter(({ name }) =>
+    findings.some(({ service, cause }) => service === name && cause[0] !== 'ports'),
+  );
+  const needed = (services: readonly StackService[]): number =>
+    Math.max(0, ...services.map(({ replicas }) => replicas));
+  return {
+    managers: Math.max(swarm.managers, needed(unplaced.filter(isOnManagers))),
+    workers: swarm.workers + needed(unplaced.filter((service) => !isOnManagers(service))),
+    labels: new Map([...swarm.labels].filter(([label]) => !unplaced.flatMap(labelsOf).includes(label))),
+    ...(findings.some(({ cause }) => cause[0] === 'ports') && { ingress: largeIngress }),
+  };
+}
+
+/** Fills the cells that were blocked, and adds the findings that their services have once the cause is repaired. */
+export function withRepaired(original: Evaluation, repaired: Evaluation): Evaluation {
+  const blocked = new Set(original.cells.flatMap(({ service, isBlocked }) => (isBlocked ? service : [])));
+  const revealed = repaired.findings.filter(
+    ({ name, service }) =>
+      blocked.has(service) && !original.findings.some((old) => old.name === name && old.service === service),
+  );
+  const merged = (cell: Cell): Cell => {
+    const other = repaired.cells.find(
+      ({ service, group }) => service === cell.service && group === cell.group,
+    );
+    if (other === undefined) return cell;
+    if (cell.isBlocked) return other;
+    const added = other.findings.filter((name) =>
+      revealed.some((each) => each.name === name && each.service === cell.service),
+    );
+    return added.length === 0 ? cell : { ...other, findings: [...cell.findings, ...added] };
+  };
+  const cells = original.cells.map(merged);
+  const isShown = ({ name, service }: Finding): boolean =>
+    cells.some((cell) => cell.service === service && cell.findings.includes(name));
+  return { cells, findings: [...original.findings, ...revealed.filter(isShown)] };
+}
