@@ -55,6 +55,18 @@ export function missingVariables(
   return names.some((name) => given.includes(name)) ? [] : names;
 }
 
+/**
+ * The volumes that a server's image declares for something other than its data, such as logs.
+ * @param options its arguments and variables. One that moves the data directory leaves all of them unused.
+ */
+export function sideVolumes(image: string, options: readonly string[]): readonly string[] {
+  const { data = [], dataOf = [], dataOptions } = knownImages.get(kindOf(parseImage(image).path) ?? '') ?? {};
+  const isMoved = options.some((option) => dataOptions?.split(' ').includes(option.split('=')[0] ?? ''));
+  const paths = isMoved ? [] : [...data, ...dataOf.flatMap(([, own]) => own)];
+  const holdsData = (volume: string): boolean => paths.some((path) => `${path}/`.startsWith(`${volume}/`));
+  return buildOf(image)?.volumes?.filter((volume) => !holdsData(volume)) ?? [];
+}
+
 /** The kind of a repository, such as `postgres` for `bitnami/postgresql`; undefined if it is not known. */
 export function kindOf(repository: string): string | undefined {
   const last = repository.slice(repository.lastIndexOf('/') + 1);

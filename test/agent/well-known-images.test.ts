@@ -97,6 +97,16 @@ test('the volume that an image declares hides a mount of its parent', async () =
   expect(out).toBe('16:\n18: row\n{"/var/lib/postgresql/data":{}}\n');
 });
 
+test('only the declared volumes that hold data count for `keeps its data`', async () => {
+  const { out } = await run(`for each in 'docs /data/db mongo' 'rows /var/lib/postgresql postgres:16'; do
+      set -- $each
+      docker service create -q --name $1 --mount src=$1,dst=$2 $3 > /dev/null
+      docker service update -q --force $1 > /dev/null
+      if lab expect "$1 keeps its data" > /dev/null; then echo kept; else echo lost; fi
+    done`);
+  expect(out).toBe('kept\nlost\n');
+});
+
 test('a task waits for the health check of its image, which passes without running', async () => {
   const { out, all } = await run(`docker service create -d --name viewer dockersamples/visualizer > /dev/null
     docker service create -d --name metrics --no-healthcheck gcr.io/cadvisor/cadvisor:v0.49.1 > /dev/null

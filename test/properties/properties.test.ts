@@ -5,7 +5,7 @@ import { type Line, runLines, verdict } from './run.ts';
 
 const create = 'docker service create -d --name web -p 80:80 --replicas 3 nginx';
 const web: Line = ['5s', create];
-const db: Line = ['5s', 'docker service create -d --name db --mount source=data,target=/data postgres'];
+const db: Line = ['5s', 'docker service create -d --name db --mount source=data,target=/data example/db'];
 const moveDb: Line = [
   '30s',
   "docker node update --availability drain $(docker service ps db --format '{{.Node}}')",

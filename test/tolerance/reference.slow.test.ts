@@ -50,7 +50,7 @@ test.each([
       const file = write(
         'generated.sh',
         `lab cluster --managers ${managers} --workers ${workers}`,
-        'docker service create -q --name db --mount src=data,dst=/data postgres:17',
+        'docker service create -q --name db --mount src=data,dst=/var/lib/postgresql/data postgres:17',
         `docker service create ${detach} --name web -p 80:80 --replicas ${replicas} ${placement} nginx`,
       );
       const options = { properties, upTo: 2, seeds: [seed] };

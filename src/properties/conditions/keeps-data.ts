@@ -2,6 +2,7 @@
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import { volumeEntries } from '../../cluster/volume-files.ts';
+import { sideVolumes } from '../../model/known-images.ts';
 import type { Task } from '../../model/objects.ts';
 import type { Mount } from '../../model/spec.ts';
 import { taskName } from '../../model/task-name.ts';
@@ -105,8 +106,14 @@ function usesVolume({ spec }: Task, { source, target }: Mount): boolean {
   return mount?.source === source || isTemplate;
 }
 
-function localVolumes({ container: { mounts } }: RunningContainer): readonly Mount[] {
-  return mounts.filter(({ type, driver }) => type === 'volume' && (driver === '' || driver === 'local'));
+function localVolumes({ container: { mounts, image, config } }: RunningContainer): readonly Mount[] {
+  const side = image.server === undefined ? [] : sideVolumes(image.server, [...config.cmd, ...config.env]);
+  return mounts.filter(
+    ({ type, driver, target }) =>
+      type === 'volume' &&
+      (driver === '' || driver === 'local') &&
+      (!side.includes(target) || config.mounts.some((own) => own.target === target)),
+  );
 }
 
 function lossText({ task, machine }: RunningContainer, target: string): string {

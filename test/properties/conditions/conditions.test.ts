@@ -54,7 +54,7 @@ describe('the parser', () => {
 
 describe('lab wait and lab expect', () => {
   const setup = `docker service create -d --name web -p 80:80 --replicas 2 nginx
-docker service create -d --name db --mount source=data,target=/data postgres`;
+docker service create -d --name db --mount source=data,target=/data example/db`;
 
   async function failedAssertions(script: string) {
     return (
