@@ -36,4 +36,6 @@ for _ in {1..30}; do
 done
 echo "$NODE: $status"
 [ "$status" = 'Ready Reachable' ]
-lab expect tasks web 3 --message 'the service kept running during the backup'
+# The engine has stopped the task that ran there.
+lab wait converged web
+lab expect tasks web 3 --message 'the service is whole again after the backup'

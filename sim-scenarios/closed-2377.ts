@@ -67,8 +67,8 @@ export default [
       );
       lab.wait('1m');
       lab.openPort('manager1', '2377');
-      // The leader's connection recovers at its next TCP retransmission, within 26 s.
-      lab.until('the leader to step down', () => lab.leader() === undefined, '30s');
+      // The leader's connection recovers at its next TCP retransmission, within 53 s.
+      lab.until('the leader to step down', () => lab.leader() === undefined, '1m');
       const next = lab.untilLeader('5m');
       lab.expect('there was another election', lab.term(next) > term + 1);
       lab.untilNode('manager1', 'ready');

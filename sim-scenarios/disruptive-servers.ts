@@ -80,7 +80,7 @@ export default [
         'The link is restored. manager3 responds to the leader with its higher term, which forces an election.',
       );
       lab.heal();
-      lab.until('the leader to step down', () => lab.leader() === undefined, '30s');
+      lab.until('the leader to step down', () => lab.leader() === undefined, '1m');
       const next = lab.untilLeader('5m');
       lab.expect('the new term is higher than any term of manager3', lab.term(next) > term + asked);
       settled(lab);

@@ -46,7 +46,7 @@ export default [
       );
       const term = lab.term('manager3');
       lab.heal();
-      lab.until('the leader to step down', () => lab.leader() === undefined, '30s');
+      lab.until('the leader to step down', () => lab.leader() === undefined, '1m');
       const down = lab.seconds;
       const next = lab.untilLeader('5m');
       lab.say(

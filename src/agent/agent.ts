@@ -111,7 +111,7 @@ export function dropTasksAtShutdown(context: AgentContext, state: AgentState): v
   const drains = [...state.containers.values()].some(
     (each) => each.networked && !isStandalone(each) && isUp(each),
   );
-  if (drains && context.random(`shutdown/${context.host}`, 2) === 0) state.exitsEarly = true;
+  if (drains && context.random(`shutdown/${context.host}`, 5) > 0) state.exitsEarly = true;
   dropTasks(context, state);
 }
 

@@ -138,8 +138,10 @@ export interface AgentContext {
   random(stream: string, bound: number): number;
   /** The node's current description: hardware, engine and labels. */
   description(): NodeDescription;
-  /** Whether this host runs a manager. If so, its agent talks only to that one (R-R187). */
+  /** Whether this host runs a manager. If so, its agent opens its sessions with that one (R-R187). */
   runsManager(): boolean;
+  /** Whether that manager has just restarted, and the daemon does not count as part of the swarm yet (R-R241). */
+  isManagerStarting(): boolean;
   /** Sends a call to the manager on a host. It may be lost silently. */
   call(manager: string, call: DispatcherCall): void;
   /** Sends a call for a standalone container to the manager on a host. It may be lost silently. */

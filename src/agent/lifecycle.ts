@@ -118,7 +118,11 @@ export function cancelRestarts(context: AgentContext, container: Container): voi
 /** Stops a container because its daemon exits. Its restart policy applies again when the daemon starts. */
 export function stopForShutdown(context: AgentContext, container: Container): void {
   clearTimer(context, container, 'restart');
-  if (container.phase === 'running' && !container.stopped)
+  if (container.timers.has('signal')) {
+    // The daemon does not wait until the load balancers have drained a task.
+    clearTimer(context, container, 'signal');
+    setTimer(context, container, 'signal', 0);
+  } else if (container.phase === 'running' && !container.stopped)
     stopManually(context, container, undefined, undefined);
 }
 

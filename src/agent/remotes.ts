@@ -15,7 +15,7 @@ const chancesPerWeight = 1_000;
 
 /** The host of the manager to talk to; undefined when none is known. */
 export function chooseManager(context: AgentContext, state: AgentState): string | undefined {
-  if (context.runsManager()) return context.host;
+  if (context.runsManager() && !context.isManagerStarting()) return context.host;
   let total = 0;
   for (const remote of state.remotes.values()) total += chancesOf(remote);
   if (total === 0) return undefined;
@@ -42,9 +42,9 @@ export function updateManagers(state: AgentState, managers: readonly ManagerPeer
   }
 }
 
-/** The list of managers as it is kept on the disk. */
+/** The list of managers as it is kept on the disk: by node ID. */
 export function knownManagers(state: AgentState): readonly ManagerPeer[] {
-  return [...state.remotes.values()].map(({ peer }) => peer);
+  return [...state.remotes.values()].map(({ peer }) => peer).sort((a, b) => (a.nodeId < b.nodeId ? -1 : 1));
 }
 
 /** Lowers the weight of a manager whose session has ended or could not be opened. */

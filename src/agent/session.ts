@@ -3,7 +3,7 @@
 
 import { millisecond, second } from '../model/duration.ts';
 import { equalData } from '../model/equal.ts';
-import type { DispatcherReply } from '../model/messages.ts';
+import { agentCallTimeout, type DispatcherReply } from '../model/messages.ts';
 import { assert, unreachable } from '../sim/assert.ts';
 import { applyAssignments } from './assignments.ts';
 import { requestPendingAttachments } from './attachments.ts';
@@ -17,6 +17,8 @@ import type { AgentState, OpenSession, PendingCall } from './state.ts';
 
 const backoffBase = 100 * millisecond;
 const backoffMax = 8 * second;
+/** How often Linux repeats the first packet of a connection, within the call's timeout (R-R240). */
+const retransmissionInterval = second;
 /** How often an agent checks whether its node has changed (R-R189). */
 const descriptionInterval = 20 * second;
 
@@ -33,10 +35,23 @@ export function connect(context: AgentContext, state: AgentState): void {
     return;
   }
   state.description = context.description();
-  const { description } = state;
-  const request = { method: 'dispatcher.session', description, addr: context.addr } as const;
-  const pending = sendCall(context, state, manager, request);
-  state.session = { phase: 'opening', manager, pending };
+  requestSession(context, state, manager, agentCallTimeout / retransmissionInterval - 1);
+}
+
+function requestSession(
+  context: AgentContext,
+  state: AgentState,
+  manager: string,
+  retransmissions: number,
+  id?: number,
+): void {
+  const request = {
+    method: 'dispatcher.session',
+    description: state.description,
+    addr: context.addr,
+  } as const;
+  const pending = sendCall(context, state, manager, request, retransmissionInterval, id);
+  state.session = { phase: 'opening', manager, pending, retransmissions };
 }
 
 /** Closes the session permanently. */
@@ -83,7 +98,12 @@ function end(context: AgentContext, state: AgentState): void {
 
 /** Handles the timeout of a call to a manager. */
 export function callTimedOut(context: AgentContext, state: AgentState): void {
-  const opening = state.session.phase === 'opening';
+  const { session } = state;
+  const opening = session.phase === 'opening';
+  if (opening && session.retransmissions) {
+    requestSession(context, state, session.manager, session.retransmissions - 1, session.pending.call);
+    return;
+  }
   const deadline = 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
   fail(context, state, opening ? 'session initiation timed out' : deadline);
 }
@@ -211,7 +231,8 @@ function handleSessionMessage(
 ): void {
   const listed = knownManagers(state);
   updateManagers(state, managers);
-  if (!equalData(listed, managers)) context.save('managers', { kind: 'managers', managers });
+  const known = knownManagers(state);
+  if (!equalData(listed, known)) context.save('managers', { kind: 'managers', managers: known });
   nodeChanged(state, node, networks, dataPathPort);
   context.onNodeUpdate(node);
 }

@@ -17,7 +17,13 @@ export interface PendingCall {
 export type Session =
   /** Backing off after a failure (R-R185). */
   | { readonly phase: 'waiting'; readonly timer: number }
-  | { readonly phase: 'opening'; readonly manager: string; readonly pending: PendingCall }
+  | {
+      readonly phase: 'opening';
+      readonly manager: string;
+      readonly pending: PendingCall;
+      /** How often the call will be sent again before it times out (R-R240). */
+      readonly retransmissions?: number;
+    }
   | OpenSession
   /** The agent has been stopped and opens no further session. */
   | { readonly phase: 'closed' };
@@ -90,7 +96,7 @@ export interface AgentState {
   /** The description last sent to a manager. */
   description: NodeDescription;
   descriptionTimer: number | undefined;
-  /** By host. Not used on a host that runs a manager. */
+  /** By host. A host that runs a manager uses them only while that starts. */
   readonly remotes: Map<string, Remote>;
   /** The ID of the last call or pull. */
   lastCall: number;

@@ -90,6 +90,10 @@ export class HostAgentContext implements AgentContext {
     return this.#memory.manager !== undefined && !this.#memory.manager.expelled;
   }
 
+  isManagerStarting(): boolean {
+    return this.#memory.managerStarting === true;
+  }
+
   call(manager: string, call: DispatcherCall): void {
     this.#context.send(manager, { kind: 'call', route: [this.host], forwarded: false, call });
   }

@@ -4,6 +4,7 @@ import { type AgentRecord, type AgentState, bootAgent, startAgent } from '../age
 import { type KeptContainer, standalonePrefix } from '../agent/container.ts';
 import { restoreStandalone } from '../agent/standalone.ts';
 import { createAgentState } from '../agent/state.ts';
+import { closeManager } from '../manager/manager.ts';
 import type { ManagerOptions } from '../manager/state.ts';
 import { managerFiles } from '../manager/storage.ts';
 import type { CallError } from '../model/messages.ts';
@@ -109,11 +110,17 @@ export function deleteSwarmState(context: NodeContext, memory: NodeMemory): void
   memory.lockKey = '';
 }
 
+/** Stops the node's manager, if it has one. The disk is unchanged. */
+export function stopManager(context: NodeContext, memory: NodeMemory): void {
+  if (memory.manager !== undefined) closeManager(context, memory.manager);
+  memory.manager = undefined;
+}
+
 /** Drops the node's in-memory swarm state, which stops its manager and agent. The disk is unchanged. */
 export function stopSwarmComponents(context: NodeContext, memory: NodeMemory): void {
   memory.identity = undefined;
   memory.expiredAt = undefined;
-  memory.manager = undefined;
+  stopManager(context, memory);
   memory.agent = undefined;
   memory.daemon = createAgentState(memory.daemon.description, memory.daemon);
   if (memory.joining !== undefined) context.cancel(memory.joining.timer);

@@ -17,7 +17,6 @@ import {
   stopSwarmComponents,
   withAgent,
 } from './identity.ts';
-import { joinManagers } from './join.ts';
 import { isStoppedLocked, lockedError } from './lock.ts';
 import { breakStaleStreams } from './logs.ts';
 import type { Identity, NodeCommand, NodeConfig, NodeMemory } from './types.ts';
@@ -77,7 +76,7 @@ function initSwarm(
 /**
  * Restarts this manager as the only member, from its committed state (R-R113, R-R150). Its own tasks are
  * stopped first. It restarts without its unlock key, so with autolock the disk stays locked and the node
- * stays stopped.
+ * stays stopped. The node advertises the given address or else the machine's own, but Raft keeps the old one (R-R242).
  */
 function forceNewCluster(
   context: NodeContext,
@@ -95,30 +94,12 @@ function forceNewCluster(
     answerError(context, command, lockedError);
   } else {
     withAgent(context, config, memory, (agentContext, agent) => dropTasks(agentContext, agent));
-    memory.manager = restartAsNewCluster(context, manager, managerOptions(config, memory));
-    advertise(context, config, memory, identity, advertised);
+    const addr = advertisedAddress(config, { advertised });
+    if (addr !== advertisedAddress(config, identity))
+      setIdentity(context, memory, { ...identity, advertised: addr });
+    memory.manager = restartAsNewCluster(context, manager, addr, managerOptions(config, memory));
     context.note({ kind: 'answer', command, joined: identity });
   }
-}
-
-/**
- * Makes the only manager of a new cluster advertise the given address, or else the machine's own. That differs
- * from its old one if its state was restored from another machine.
- */
-function advertise(
-  context: NodeContext,
-  config: NodeConfig,
-  memory: NodeMemory,
-  identity: Identity,
-  advertised: string | undefined,
-): void {
-  const addr = advertisedAddress(config, { advertised });
-  if (addr !== advertisedAddress(config, identity))
-    setIdentity(context, memory, { ...identity, advertised: addr });
-  const member = memory.manager?.members.get(memory.manager.self.raftId);
-  if (member === undefined || (member.addr === addr && member.host === context.host)) return;
-  if (memory.joining !== undefined) context.cancel(memory.joining.timer);
-  joinManagers(context, config, memory, context.host, { ...identity, managers: [] });
 }
 
 /** Why this node cannot handle a command for managers (R-R208). */

@@ -1,9 +1,9 @@
 // `docker swarm join`: the node fetches the root certificate, requests its own certificate with its token,
 // joins the Raft group if it is a manager, and then starts its agent (R-R116, R-R119 to R-R123).
 
+import { connectionError, connectionRefused } from '../manager/error-messages.ts';
 import { joinManager } from '../manager/manager.ts';
-import { sendReply } from '../manager/reply.ts';
-import { writeMember } from '../manager/storage.ts';
+import { reject } from '../manager/router.ts';
 import type { ControlReply, ControlResult, ManagerCall } from '../model/calls.ts';
 import { defaultListenPort } from '../model/defaults.ts';
 import { millisecond, second } from '../model/duration.ts';
@@ -193,9 +193,7 @@ function proceed(
       const { raftId, members } = result;
       const self = members.find((member) => member.raftId === raftId);
       if (self === undefined || joining.certificate === undefined) return;
-      // A running manager has registered its new address.
-      if (memory.manager?.self.raftId === raftId) writeMember(context, self);
-      else memory.manager = joinManager(context, self, members, managerOptions(config, memory));
+      memory.manager = joinManager(context, self, members, managerOptions(config, memory));
       joined(context, config, memory, joining, joining.certificate);
       return;
     }
@@ -228,13 +226,6 @@ function trustError(
   return connectionError(
     `authentication handshake failed: tls: failed to verify certificate: ${x509Error(presented, now)}`,
   );
-}
-
-function connectionError(reason: string): CallError {
-  return {
-    code: 'Unavailable',
-    message: `connection error: desc = ${JSON.stringify(`transport: ${reason}`)}`,
-  };
 }
 
 /** Adds to a joining node's first call what it learns in the TLS handshake with this manager. */
@@ -298,18 +289,19 @@ function joined(
 }
 
 /**
- * Refuses a joining node's connection, because only managers listen. Other calls, which come from the swarm's
- * own nodes, are dropped and time out.
+ * Refuses the connection of a joining node or an agent, because only managers listen. Other calls are dropped and
+ * time out.
  */
 export function refuseConnection(
   context: NodeContext,
   { addr }: NodeConfig,
-  { route, call }: CallMessage<ManagerCall>,
+  message: CallMessage<ManagerCall>,
 ): void {
-  if (call.method !== 'swarm.root' && call.method !== 'swarm.join') return;
+  const { call } = message;
+  if (call.method !== 'swarm.root' && call.method !== 'swarm.join' && call.method !== 'dispatcher.session')
+    return;
   const port = (call.method === 'swarm.root' && call.port) || defaultListenPort;
-  const error = connectionError(`Error while dialing: dial tcp ${addr}:${port}: connect: connection refused`);
-  sendReply(context, route, { method: 'control.failed', id: call.id, error });
+  reject(context, message, connectionRefused(`${addr}:${port}`));
 }
 
 /** Reports the timeout to the client. The join continues. */

@@ -12,6 +12,7 @@ import {
   deleteSwarmState,
   type NodeContext,
   nextCallId,
+  stopManager,
   withAgent,
   withDaemon,
 } from './identity.ts';
@@ -85,7 +86,7 @@ export function refuseLeave(context: NodeContext, command: number, reply: Contro
 
 /** Stops the node without notifying the swarm: a manager that leaves with `--force` still counts (R-R137). */
 function stopNode(context: NodeContext, config: NodeConfig, memory: NodeMemory, command: number): void {
-  memory.manager = undefined;
+  stopManager(context, memory);
   breakStaleStreams(context, memory);
   memory.leaving = { command };
   withAgent(context, config, memory, (agentContext, agent) => stopAgent(agentContext, agent));

@@ -44,7 +44,6 @@ import { handleInit, notManagerError } from './init.ts';
 import {
   beginJoin,
   joinAnswered,
-  joinManagers,
   joinRetry,
   joinTimedOut,
   refuseConnection,
@@ -70,7 +69,7 @@ import {
   renewalAnswered,
 } from './role.ts';
 import { beginShutdown, continueShutdown } from './shutdown.ts';
-import { beginStartup, stopAwaitingSwarm } from './startup.ts';
+import { beginManagerStartup, beginStartup, stopAwaitingSwarm } from './startup.ts';
 import type { KeptNode, NodeCommand, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 import { createVolume, readVolumeInfo, readVolumes, removeVolume, writeVolume } from './volumes.ts';
 
@@ -143,15 +142,11 @@ function resume(context: NodeContext, config: NodeConfig, memory: NodeMemory, ke
       kept?.election === undefined
         ? restartManager(context, stored, options)
         : replaceManager(context, stored, options, kept.election);
+    if (kept === undefined) beginManagerStartup(context, memory);
   }
   resumeAgent(context, config, memory, identity, kept?.containers ?? []);
-  if (saved === undefined) {
-    // The node went down while it joined or left the Raft group.
-    if (identity.role === 'manager') becomeManager(context, config, memory, identity);
-  } else if (saved.member.addr !== addr) {
-    // Its own manager forwards the request to the leader (R-R121).
-    joinManagers(context, config, memory, context.host, { ...identity, managers: [] });
-  }
+  // The node went down while it joined or left the Raft group.
+  if (saved === undefined && identity.role === 'manager') becomeManager(context, config, memory, identity);
 }
 
 function isManagerRecord(record: SwarmTypes['record']): record is ManagerRecord {
@@ -176,6 +171,7 @@ export function handleNode(
     case 'raft.resolve':
     case 'raft.resolved':
     case 'raft.probed':
+    case 'raft.closed':
     case 'raft.healthy':
       if (memory.manager === undefined) return;
       handleManager(context, memory.manager, body, context.from);
@@ -251,6 +247,9 @@ export function handleNode(
       return;
     case 'node.startup-limit':
       stopAwaitingSwarm(context, config, memory);
+      return;
+    case 'node.manager-ready':
+      delete memory.managerStarting;
       return;
     case 'node.join-retry':
       joinRetry(context, config, memory);

@@ -7,7 +7,7 @@ import type { ControlReply } from '../model/calls.ts';
 import { hour, millisecond, second } from '../model/duration.ts';
 import type { Node } from '../model/objects.ts';
 import { checkExpiry, isRenewalDue, isValidAt, validityFrom } from './certificate.ts';
-import { type NodeContext, nextCallId, setIdentity } from './identity.ts';
+import { type NodeContext, nextCallId, setIdentity, stopManager } from './identity.ts';
 import { joinManagers } from './join.ts';
 import { removeLock } from './lock.ts';
 import { breakStaleStreams } from './logs.ts';
@@ -117,7 +117,7 @@ export function renewalAnswered(
 
 /** Stops the manager and deletes its Raft data. */
 function dropManager(context: NodeContext, memory: NodeMemory): void {
-  memory.manager = undefined;
+  stopManager(context, memory);
   breakStaleStreams(context, memory);
   if (memory.joining !== undefined) context.cancel(memory.joining.timer);
   memory.joining = undefined;

@@ -1,19 +1,19 @@
 // How a daemon ends on a machine that has power.
 //
-// In an orderly shutdown (moby: cmd/dockerd/daemon.go) the API closes, the agent stops and removes the containers
-// of its tasks, the swarm components stop, all other containers get their stop signal, and the process exits.
+// In an orderly shutdown (moby: cmd/dockerd/daemon.go) the API closes, the agent drops its tasks, and the swarm
+// components stop without waiting for them. Then all containers get their stop signal, and the process exits.
 //
 // A killed daemon leaves its containers running, and the kernel goes on routing requests to them. The next daemon
 // stops them before it does anything else (moby: daemon/daemon.go, restore).
 //
-// The managers are never told: they miss the node's heartbeats.
+// The leader is never told: it misses the node's heartbeats. A manager's connections close, however.
 
 import { dropTasksAtShutdown, stopAgent, withContainer } from '../agent/agent.ts';
-import { isStandalone, isUp } from '../agent/container.ts';
+import { isUp } from '../agent/container.ts';
 import type { NetworkTimer } from '../agent/context.ts';
 import { stopForShutdown } from '../agent/lifecycle.ts';
 import { millisecond, second } from '../model/duration.ts';
-import { type NodeContext, withAgent, withDaemon } from './identity.ts';
+import { type NodeContext, stopManager, withAgent, withDaemon } from './identity.ts';
 import { refuseConnection } from './join.ts';
 import { breakStaleStreams } from './logs.ts';
 import { refuse } from './requests.ts';
@@ -31,7 +31,7 @@ export interface StopRequest {
 
 /** A shutdown in progress. */
 export interface Shutdown {
-  /** What it waits for: the containers of its tasks, all that remain, or the successor of a killed daemon. */
+  /** Whether it drops its tasks, waits for its containers, or waits for the successor of a killed daemon. */
   phase: 'tasks' | 'containers' | 'successor';
   /** When it stops waiting, by this host's clock. */
   deadline: number;
@@ -41,8 +41,6 @@ export interface Shutdown {
   machine?: true;
 }
 
-/** How long the daemon waits for its agent (moby: daemon/cluster/noderunner.go). */
-const agentTimeout = 15 * second;
 /** systemd's default `TimeoutStopSec`, after which it kills what is left. */
 const stopTimeout = 90 * second;
 /** `RestartSec` (moby: contrib/init/systemd/docker.service). */
@@ -60,7 +58,7 @@ export function beginShutdown(
   { restart, signal, machine }: StopRequest,
 ): void {
   const isFirst = memory.shutdown === undefined;
-  const shutdown = memory.shutdown ?? { phase: 'tasks', deadline: context.now() + agentTimeout, restart };
+  const shutdown = memory.shutdown ?? { phase: 'tasks', deadline: context.now() + stopTimeout, restart };
   memory.shutdown = shutdown;
   // Neither a signal nor `systemctl` undoes a decision that ranks above it.
   if (machine || (signal === undefined && !shutdown.machine)) shutdown.restart = restart;
@@ -73,7 +71,7 @@ export function beginShutdown(
   if (signal === 'KILL') {
     shutdown.phase = 'successor';
     shutdown.deadline = context.now() + restartDelay;
-    memory.manager = undefined;
+    stopManager(context, memory);
   }
   if (isFirst) continueShutdown(context, config, memory);
 }
@@ -82,20 +80,16 @@ export function beginShutdown(
 export function continueShutdown(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
   const { shutdown } = memory;
   if (shutdown === undefined) return;
-  const hasContainers = (): boolean =>
-    [...memory.daemon.containers.values()].some(
-      (container) => isUp(container) && (shutdown.phase === 'containers' || !isStandalone(container)),
-    );
+  const hasContainers = (): boolean => [...memory.daemon.containers.values()].some(isUp);
   const isWaiting = (): boolean =>
     context.now() < shutdown.deadline && (shutdown.phase === 'successor' || hasContainers());
   if (shutdown.phase === 'successor' && !isWaiting()) {
     shutdown.phase = 'containers';
     // systemd does not limit the time that the daemon takes to start.
     shutdown.deadline = shutdown.machine ? context.now() + stopTimeout : Number.MAX_SAFE_INTEGER;
-  } else if (shutdown.phase === 'tasks' && !isWaiting()) {
+  } else if (shutdown.phase === 'tasks') {
     shutdown.phase = 'containers';
-    shutdown.deadline += stopTimeout - agentTimeout;
-    memory.manager = undefined;
+    stopManager(context, memory);
     breakStaleStreams(context, memory);
     withAgent(context, config, memory, stopAgent);
   }

@@ -3,7 +3,7 @@
 
 import type { Container } from '../agent/container.ts';
 import { restartStandalone } from '../agent/standalone.ts';
-import { second } from '../model/duration.ts';
+import { millisecond, second } from '../model/duration.ts';
 import { type NodeContext, withDaemon } from './identity.ts';
 import type { NodeConfig, NodeMemory } from './types.ts';
 
@@ -18,6 +18,15 @@ export interface Startup {
 /** `swarmConnectTimeout` (moby: daemon/cluster/cluster.go). */
 const swarmTimeout = 20 * second;
 
+/** The pause between the node's health checks of its manager, of which the first comes too early (R-R241). */
+const managerPollInterval = 500 * millisecond;
+
+/** Call it when a manager has restarted from its disk, before its agent starts. */
+export function beginManagerStartup(context: NodeContext, memory: NodeMemory): void {
+  memory.managerStarting = true;
+  context.later(managerPollInterval, { kind: 'node.manager-ready' });
+}
+
 export function beginStartup(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
   const awaitsSwarm = memory.agent !== undefined;
   const swarmLimit = awaitsSwarm ? context.later(swarmTimeout, { kind: 'node.startup-limit' }) : undefined;
@@ -30,7 +39,7 @@ export function beginStartup(context: NodeContext, config: NodeConfig, memory: N
 export function continueStartup(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
   const { startup, daemon, agent } = memory;
   if (startup === undefined) return;
-  if (agent?.sessionId !== '') stopAwaitingSwarm(context, config, memory);
+  if (agent?.sessionId !== '' && !memory.managerStarting) stopAwaitingSwarm(context, config, memory);
   const isStarting = (key: string): boolean => daemon.containers.get(key)?.phase === 'starting';
   if (startup.swarmLimit === undefined && !startup.containers.some(isStarting)) delete memory.startup;
 }

@@ -40,7 +40,7 @@ export interface SavedSwarm {
 
 /** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
-  ['14e5069054ff', ['f53b12a60d53', '3b53f4cdf0e5', '835c540bf7e8']],
+  ['c36358e7903c', ['14e5069054ff', 'f53b12a60d53', '3b53f4cdf0e5', '835c540bf7e8']],
 ]);
 
 /** Whether a note reports a state change, as opposed to traffic, log lines or the reply to a call. */
@@ -227,7 +227,7 @@ export class Swarm extends NodeCommands {
     this.#apply({ kind: 'write-files', host, files });
   }
 
-  /** Gives a machine another IP address. Its manager uses the address from its next start on. */
+  /** Gives a machine another IP address. Raft keeps the address with which its manager has joined (R-R242). */
   setAddress(host: string, addr: string): void {
     const config = this.world.configOf(host);
     assert(config.role === 'node', 'the registry has no address');

@@ -155,6 +155,8 @@ export interface NodeMemory {
   agent: AgentState | undefined;
   /** Set until the daemon answers requests. */
   startup?: Startup;
+  /** Set from a manager's restart until the daemon has a connection to it (R-R241). */
+  managerStarting?: true;
   /** Set from when the daemon is told to stop until it exits. */
   shutdown: Shutdown | undefined;
   joining: Joining | undefined;
@@ -336,6 +338,7 @@ export type NodeTimer =
   | { readonly kind: 'node.look-up-limit'; readonly call: number }
   | { readonly kind: 'node.shutdown' }
   | { readonly kind: 'node.startup-limit' }
+  | { readonly kind: 'node.manager-ready' }
   | { readonly kind: 'node.join-retry' }
   | { readonly kind: 'node.join-limit'; readonly command: number }
   | { readonly kind: 'node.renew' }

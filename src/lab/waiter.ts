@@ -80,7 +80,7 @@ export class Waiter extends Inspector {
    * Waits until there is a leader, and returns its name. The default limit allows 30 s for managers to
    * reconnect after an outage (R-R232), and 60 s for the election.
    */
-  untilLeader(limit = '90s'): string {
+  untilLeader(limit = '2m'): string {
     const never = () => leaderBlocker(this.#swarm);
     this.waitUntil('a leader', () => this.leader() !== undefined, limit, { never });
     return this.leader() ?? '';

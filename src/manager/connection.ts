@@ -9,10 +9,10 @@ import { unreachable } from '../sim/assert.ts';
 export type Connection =
   /** Everything sent is acknowledged. */
   | { readonly state: 'idle' }
-  /** Not used since the manager restarted. If the peer turns out to be silent, it was never established. */
+  /** Not used since either manager restarted. If the peer turns out to be silent, it was never established. */
   | { readonly state: 'new'; readonly elapsed: number | undefined }
-  /** Data has been unacknowledged for `elapsed`, and TCP retransmits it. */
-  | { readonly state: 'unacknowledged'; readonly elapsed: number }
+  /** Data has been unacknowledged for `elapsed`, and TCP retransmits it. `slow` selects the schedule. */
+  | { readonly state: 'unacknowledged'; readonly elapsed: number; readonly slow?: true }
   /** A connection attempt has been running for `elapsed`, after `failures` earlier ones. */
   | { readonly state: 'dialing'; readonly elapsed: number; readonly failures: number }
   /** gRPC waits before the next attempt. */
@@ -21,15 +21,13 @@ export type Connection =
 /** A random integer in [0, bound). */
 type Random = (bound: number) => number;
 
-/** Linux's TCP_RTO_MIN, which is the retransmission timeout on a fast network. */
-const minRetransmissionTimeout = 200 * millisecond;
+/** The retransmission timeout on a fast network: Linux's TCP_RTO_MIN of 200 ms, and the slack of its timers. */
+const minRetransmissionTimeout = 208 * millisecond;
 /** When Linux gives up on unacknowledged data, with the default tcp_retries2. */
 const giveUpAt = 924_600 * millisecond;
 /** Linux sends three ARP requests, one second apart, before it reports a host as unreachable. */
 const arpInterval = second;
 const arpTimeout = 3 * arpInterval;
-/** When the ARP entry of a silent host fails: the mean reachable time, the delay before probing, the probes. */
-const arpEntryFailsAt = 30 * second + 5 * second + arpTimeout;
 /** gRPC's default backoff, with the maximum that SwarmKit sets. */
 const backoff = { base: second, multiplier: 1.6, max: 8 * second, jitter: 0.2 };
 
@@ -43,20 +41,26 @@ const firstProbe = 3 * second;
  * The times of TCP's retransmissions. The timeout doubles each time, but once the ARP entry has failed, the
  * resulting "host unreachable" undoes each doubling (R-R232).
  */
-function retransmissionSchedule(): { readonly times: readonly number[]; readonly longestTimeout: number } {
+function retransmissionTimes(longestTimeout: number): readonly number[] {
   const times: number[] = [];
   let timeout = minRetransmissionTimeout;
   for (let at = timeout; at < giveUpAt; at += timeout) {
     if (at >= firstProbe) times.push(at);
-    if (at < arpEntryFailsAt) timeout *= 2;
+    timeout = Math.min(2 * timeout, longestTimeout);
   }
-  return { times, longestTimeout: timeout };
+  return times;
 }
 
-const retransmissions = retransmissionSchedule();
+/** The ARP entry fails after a random time: before the eighth retransmission, or else before the ninth. */
+const longestTimeouts = { fast: 128 * minRetransmissionTimeout, slow: 256 * minRetransmissionTimeout };
+const eighthRetransmission = 255 * minRetransmissionTimeout;
+const retransmissions = {
+  fast: retransmissionTimes(longestTimeouts.fast),
+  slow: retransmissionTimes(longestTimeouts.slow),
+};
 
 /** The longest that a connection stays unusable after its peer is reachable again, in whole ticks. */
-export const maxReconnectDelay = Math.ceil(retransmissions.longestTimeout / second) * second;
+export const maxReconnectDelay = Math.ceil(longestTimeouts.slow / second) * second;
 
 export const idle: Connection = { state: 'idle' };
 export const unused: Connection = { state: 'new', elapsed: undefined };
@@ -65,6 +69,11 @@ export const unused: Connection = { state: 'new', elapsed: undefined };
 export function isUsable(connection: Connection): boolean {
   if (connection.state === 'unacknowledged') return connection.elapsed <= firstProbe;
   return connection.state === 'idle' || connection.state === 'new';
+}
+
+/** Whether an attempt to connect has failed, so that gRPC fails calls at once (R-R239). */
+export function hasFailed(connection: Connection): boolean {
+  return connection.state === 'backoff' || connection.state === 'dialing';
 }
 
 /** The connection after a message was sent that the peer will respond to. */
@@ -102,7 +111,11 @@ export function advanceConnection(
     case 'unacknowledged': {
       const elapsed = connection.elapsed + interval;
       if (elapsed >= giveUpAt) return dial(0);
-      return { connection: { ...connection, elapsed }, probe: isDue(retransmissions.times, elapsed) };
+      const slow = connection.slow || (isDue([eighthRetransmission], elapsed) && random(2) === 0);
+      return {
+        connection: { state: 'unacknowledged', elapsed, ...(slow && { slow }) },
+        probe: isDue(retransmissions[slow ? 'slow' : 'fast'], elapsed),
+      };
     }
     case 'dialing': {
       const elapsed = connection.elapsed + interval;

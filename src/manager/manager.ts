@@ -9,7 +9,7 @@ import { unreachable } from '../sim/assert.ts';
 import { createStore, restore } from '../store/store.ts';
 import { unused } from './connection.ts';
 import type { ManagerBody, ManagerContext } from './context.ts';
-import { fireTimer } from './leadership.ts';
+import { endLeadership, fireTimer } from './leadership.ts';
 import {
   generateRaftId,
   handleJoinerHealthy,
@@ -24,6 +24,7 @@ import {
   checkPeerTimeouts,
   connect,
   connectionAnswered,
+  connectionClosed,
   connectionRefused,
   expectsResponse,
   isConnected,
@@ -33,7 +34,7 @@ import {
 import { raftEnvironment } from './raft-environment.ts';
 import { stepAndReport } from './raft-notes.ts';
 import { campaignIfAlone, expel, roundSaved, runRounds } from './round.ts';
-import { retryCalls, routeCall } from './router.ts';
+import { closeSessions, forwardQueuedCalls, retryCalls, routeCall } from './router.ts';
 import type { ManagerOptions, ManagerState } from './state.ts';
 import { type StoredManager, writeIdentity } from './storage.ts';
 
@@ -110,13 +111,16 @@ export function replaceManager(
  * Force-new-cluster (R-R150): discards what is not committed, removes every other member by an entry that
  * counts as committed, and restarts the manager alone. If its own membership is not committed yet, it is
  * added in the same way. Services, nodes, tokens and tasks are kept.
+ * @param addr what the node advertises from now on. The member's address in the log stays (R-R242).
  */
 export function restartAsNewCluster(
   context: ManagerContext,
   manager: ManagerState,
+  addr: string,
   options: ManagerOptions,
 ): ManagerState {
-  const { raft, self } = manager;
+  const { raft } = manager;
+  const self = { ...manager.self, addr };
   const { committed } = raft.log;
   const snapshot = raft.log.newestSnapshot;
   const kept = raft.log.entries.filter(
@@ -202,6 +206,16 @@ function start(
   return manager;
 }
 
+/** Ends a manager on a machine that has power: its peers and agents see their connections close (R-R238). */
+export function closeManager(context: ManagerContext, manager: ManagerState): void {
+  endLeadership(context, manager);
+  closeSessions(context, manager);
+  const { raftId } = manager.self;
+  for (const member of manager.members.values()) {
+    if (member.raftId !== raftId) context.send(member.host, { kind: 'raft.closed', raftId });
+  }
+}
+
 /** Handles a timer, a finished disk write or a message of another manager. */
 export function handleManager(
   context: ManagerContext,
@@ -247,8 +261,13 @@ export function handleManager(
       context.send(from, { kind: 'raft.probed', raftId: body.raftId, listening: true });
       break;
     case 'raft.probed':
-      if (body.listening) connectionAnswered(manager, body.raftId);
-      else connectionRefused(context, manager, body.raftId);
+      if (body.listening) {
+        connectionAnswered(manager, body.raftId);
+        forwardQueuedCalls(context, manager, body.raftId);
+      } else connectionRefused(context, manager, body.raftId);
+      break;
+    case 'raft.closed':
+      connectionClosed(context, manager, body.raftId);
       break;
     case 'raft.check':
       context.send(from, { ...body, kind: 'raft.healthy' });

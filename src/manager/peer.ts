@@ -55,6 +55,8 @@ export type PeerMessage =
    */
   | { readonly kind: 'raft.probe'; readonly raftId: number }
   | { readonly kind: 'raft.probed'; readonly raftId: number; readonly listening: boolean }
+  /** The manager with that Raft ID has stopped, and its machine closes the connections to it (R-R238). */
+  | { readonly kind: 'raft.closed'; readonly raftId: number }
   /** A health check of a node that requests a vote or wants to join (R-R43, R-R121), and its response. */
   | { readonly kind: 'raft.check'; readonly purpose: 'vote' | 'join'; readonly check: number }
   | { readonly kind: 'raft.healthy'; readonly purpose: 'vote' | 'join'; readonly check: number };

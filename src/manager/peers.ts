@@ -5,7 +5,7 @@
 import type { Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import { reportSnapshot, reportUnreachable } from '../raft/index.ts';
-import { advanceConnection, afterRefusal, afterSend, idle, isUsable } from './connection.ts';
+import { advanceConnection, afterRefusal, afterSend, idle, isUsable, unused } from './connection.ts';
 import type { ManagerContext } from './context.ts';
 import type { RaftMessage } from './peer.ts';
 import type { ManagerState } from './state.ts';
@@ -92,6 +92,18 @@ export function connectionAnswered({ peers }: ManagerState, raftId: number): voi
 export function connectionRefused(context: ManagerContext, { peers }: ManagerState, raftId: number): void {
   const peer = peers.get(raftId);
   if (peer !== undefined) peer.connection = afterRefusal(peer.connection, jitter(context));
+}
+
+/**
+ * Records that a peer has closed its connection (R-R238). gRPC dials again for the next message. Between a leader
+ * and its follower that is at once, so the attempt is refused.
+ */
+export function connectionClosed(context: ManagerContext, manager: ManagerState, raftId: number): void {
+  const peer = manager.peers.get(raftId);
+  if (peer === undefined) return;
+  peer.connection = unused;
+  const { leader, id } = manager.raft;
+  if (leader === raftId || leader === id) connectionRefused(context, manager, raftId);
 }
 
 /** At every tick, advances the timers of the connections, and sends the packets that are due. */

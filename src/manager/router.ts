@@ -10,17 +10,19 @@ import type {
   Member,
 } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
-import type { CallError, CallMessage } from '../model/messages.ts';
+import { agentCallTimeout, type CallError, type CallMessage } from '../model/messages.ts';
+import { assert } from '../sim/assert.ts';
+import { hasFailed, isUsable } from './connection.ts';
 import type { ManagerContext } from './context.ts';
 import { handleQuery } from './control/query.ts';
 import { subscribe, unsubscribe } from './dispatcher/logs.ts';
-import { lostLeadership } from './error-messages.ts';
+import { connectionRefused, lostLeadership } from './error-messages.ts';
 import { HostLeaderContext } from './leader-context.ts';
 import { dispatch } from './leadership.ts';
 import { requestJoin } from './membership/join.ts';
-import { awaitAcknowledgement, isConnected } from './peers.ts';
+import { awaitAcknowledgement } from './peers.ts';
 import { sendReply } from './reply.ts';
-import type { Leadership, ManagerState } from './state.ts';
+import type { Leadership, ManagerState, Peer, WaitingCall } from './state.ts';
 
 /** The pause before held calls are tried again. */
 const retryInterval = second;
@@ -39,13 +41,32 @@ export function routeCall(
   manager: ManagerState,
   message: CallMessage<ManagerCall>,
 ): void {
-  if (tryCall(context, manager, message)) return;
+  if (isRetransmission(manager, message) || tryCall(context, manager, message)) return;
   if (manager.leaderless > leaderlessTicks) {
     reject(context, message, { code: 'Unknown', message: noLeader });
     return;
   }
   manager.waiting.push({ message, deadline: context.now() + callTimeout });
   scheduleRetry(context, manager);
+}
+
+/** Records an agent's session call, and says whether it has arrived before (R-R240). */
+function isRetransmission(
+  manager: ManagerState,
+  { call, route, forwarded }: CallMessage<ManagerCall>,
+): boolean {
+  const [host] = route;
+  if (call.method !== 'dispatcher.session' || forwarded || host === undefined) return false;
+  if (manager.sessionCalls?.get(host) === call.id) return true;
+  manager.sessionCalls = (manager.sessionCalls ?? new Map<string, number>()).set(host, call.id);
+  return false;
+}
+
+/** Breaks the sessions of the agents that are connected to this manager. */
+export function closeSessions(context: ManagerContext, { sessionCalls = new Map() }: ManagerState): void {
+  const error = { code: 'Unavailable', message: 'error reading from server: EOF' } as const;
+  for (const [host, id] of sessionCalls)
+    sendReply(context, [host], { method: 'dispatcher.error', id, error });
 }
 
 /** Tries the held calls again. */
@@ -85,12 +106,44 @@ function tryCall(context: ManagerContext, manager: ManagerState, message: CallMe
     reject(context, message, { code: 'ResourceExhausted', message: error });
     return true;
   }
-  // A forwarded call shares the connection with Raft's messages. On a stalled one it times out (R-R235).
-  if (!isConnected(manager, leader.raftId)) return true;
-  awaitAcknowledgement(manager, leader.raftId);
-  const route = message.route.at(-1) === context.host ? message.route : [...message.route, context.host];
-  context.send(leader.host, { kind: 'call', route, forwarded: true, call: message.call });
+  const peer = manager.peers.get(leader.raftId);
+  assert(peer !== undefined, 'a reachable leader is a peer');
+  const { call } = message;
+  if (hasFailed(peer.connection)) {
+    // A single call waits for a leader that answers, and a stream fails (R-R239).
+    if (call.method !== 'dispatcher.session') return false;
+    reject(context, message, connectionRefused(leader.addr));
+  } else if (isUsable(peer.connection)) forward(context, manager, leader, message);
+  else {
+    const deadline = context.now() + (call.method.startsWith('dispatcher.') ? agentCallTimeout : callTimeout);
+    peer.queued = [...unexpired(context, peer), { message, deadline }];
+  }
   return true;
+}
+
+/** A forwarded call shares the connection with Raft's messages (R-R235). */
+function forward(
+  context: ManagerContext,
+  manager: ManagerState,
+  { raftId, host }: Member,
+  message: CallMessage<ManagerCall>,
+): void {
+  awaitAcknowledgement(manager, raftId);
+  const route = message.route.at(-1) === context.host ? message.route : [...message.route, context.host];
+  context.send(host, { kind: 'call', route, forwarded: true, call: message.call });
+}
+
+/** Sends the calls that a stalled connection has held up, unless their callers have given up. */
+export function forwardQueuedCalls(context: ManagerContext, manager: ManagerState, raftId: number): void {
+  const peer = manager.peers.get(raftId);
+  const member = manager.members.get(raftId);
+  if (peer === undefined || member === undefined) return;
+  for (const { message } of unexpired(context, peer)) forward(context, manager, member, message);
+  delete peer.queued;
+}
+
+function unexpired(context: ManagerContext, { queued = [] }: Peer): readonly WaitingCall[] {
+  return queued.filter(({ deadline }) => context.now() < deadline);
 }
 
 /** Serves a call as leader. Until the leadership has started, it can read but not write (R-R28). */
@@ -173,7 +226,12 @@ function isBlacklisted(manager: ManagerState, nodeId: string): boolean {
   return cluster?.blacklist.includes(nodeId) === true;
 }
 
-function reject(context: ManagerContext, { call, route }: CallMessage<ManagerCall>, error: CallError): void {
+/** Responds to a call with an error. */
+export function reject(
+  context: ManagerContext,
+  { call, route }: CallMessage<ManagerCall>,
+  error: CallError,
+): void {
   const reply: ManagerReply = call.method.startsWith('dispatcher.')
     ? { method: 'dispatcher.error', id: call.id, error }
     : { method: 'control.failed', id: call.id, error };

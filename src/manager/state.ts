@@ -18,6 +18,8 @@ export interface Peer {
   /** Whether a snapshot is on its way to it. */
   snapshotSent: boolean;
   connection: Connection;
+  /** The forwarded calls that wait behind the unacknowledged data of a stalled connection (R-R235). */
+  queued?: readonly WaitingCall[];
 }
 
 /**
@@ -56,7 +58,7 @@ export interface Leadership {
   readonly joins: Join[];
 }
 
-/** A call that waits until a leader is known (R-R29). */
+/** A call that waits until a leader is known (R-R29), or can be reached. */
 export interface WaitingCall {
   readonly message: CallMessage<ManagerCall>;
   readonly deadline: number;
@@ -113,6 +115,8 @@ export interface ManagerState {
   leaderless: number;
   readonly waiting: WaitingCall[];
   retrying: boolean;
+  /** By the agent's host, the last session call that has arrived on a connection to this manager. */
+  sessionCalls?: Map<string, number>;
   snapshotIndex: number;
   /** Whether it has learned that it was removed from the Raft group; the manager has stopped then (R-R44). */
   expelled: boolean;

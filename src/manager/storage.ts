@@ -26,11 +26,6 @@ export function writeIdentity(context: ManagerContext, member: Member, log: read
   context.replace(logFile, log);
 }
 
-/** Writes the new address of a member. */
-export function writeMember(context: ManagerContext, member: Member): void {
-  context.replace(identityFile, [{ kind: 'raft.identity', member }]);
-}
-
 /** Writes the entries first and the hard state second (R-R13). A received snapshot replaces the whole log. */
 export function writeRound(context: ManagerContext, round: Ready<EntryData, SnapshotData>): void {
   if (round.snapshot === null && round.hardState === null && round.entries.length === 0) return;

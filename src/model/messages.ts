@@ -1,6 +1,7 @@
 // The messages that nodes exchange over the simulated network. Managers and agents communicate only through
 // them. All are plain data.
 
+import { second } from './duration.ts';
 import type { ImageOrigin } from './image-config.ts';
 import type { Network, Node, NodeDescription, Task, TaskStatus } from './objects.ts';
 import type { FileSpec, Labels, Platform, VolumeSpec } from './spec.ts';
@@ -135,6 +136,9 @@ export interface TaskReport {
   readonly taskId: string;
   readonly status: TaskStatus;
 }
+
+/** An agent's timeout for the reply to a call, and for the first message of a stream (R-R167, R-R186). */
+export const agentCallTimeout = 5 * second;
 
 /** A manager that an agent can connect to. */
 export interface ManagerPeer {

@@ -8,8 +8,10 @@ import { createReadyWorker, createWorker, latency, reported, task, type Worker }
 type Method = DispatcherCall['method'];
 
 /** The times at which calls of one kind were sent. */
+/** When each call was first sent. */
 function times(worker: Worker, method: Method): number[] {
-  return worker.calls.filter(({ call }) => call.method === method).map(({ at }) => at);
+  const calls = worker.calls.filter(({ call }) => call.method === method);
+  return calls.filter(({ call }, i) => call.id !== calls[i - 1]?.call.id).map(({ at }) => at);
 }
 
 function cutOff(worker: Worker): void {
@@ -49,6 +51,16 @@ describe('a session', () => {
     worker.advance(1);
     expect(worker.agent.session.phase).toBe('waiting');
     expect(worker.agent.sessionError).toBe('session initiation timed out');
+  });
+
+  it('is opened within a second once the network is back, by the same call (R-R240)', () => {
+    const worker = createWorker();
+    cutOff(worker);
+    worker.advance(2_500 * millisecond);
+    mend(worker);
+    worker.advance(second);
+    expect(worker.agent.session.phase).toBe('open');
+    expect(times(worker, 'dispatcher.session')).toHaveLength(1);
   });
 
   it('is retried after backoffs below 0.1, 0.3, 0.7, 1.5, 3.1, 6.3, 8, 8 s (R-R185, E-101)', () => {
@@ -369,7 +381,7 @@ describe('a leftover of an older session', () => {
     while (worker.agent.session.phase !== 'waiting') worker.advance(millisecond);
     worker.stop();
     worker.advance(hour);
-    expect(worker.calls).toHaveLength(1);
+    expect(times(worker, 'dispatcher.session')).toHaveLength(1);
   });
 });
 

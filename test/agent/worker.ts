@@ -175,6 +175,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     random,
     description: () => worker.description,
     runsManager: () => worker.runsManager,
+    isManagerStarting: () => false,
     call(manager, call) {
       worker.calls.push({ at: now, manager, call });
       if (!worker.lost('call')) later(latency, () => (outside ?? manage)(call));

@@ -5,7 +5,7 @@ import { dockerParts, runDocker } from './docker/run.ts';
 import { runOrchestration } from './orchestration/run.ts';
 import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
-import { runRealSwarm, scriptNames } from './real-swarm/run.ts';
+import { returnNames, runRealSwarm, scriptNames } from './real-swarm/run.ts';
 import { pageNames } from './rules/pages.ts';
 import { runRules } from './rules/run.ts';
 
@@ -22,6 +22,7 @@ const SUITES = new Map<string, Suite>([
   ['orchestration', { parts: [], run: runOrchestration }],
   ['docker', { parts: dockerParts(), run: runDocker }],
   ['real-swarm', { parts: scriptNames, run: runRealSwarm }],
+  ['returns', { parts: returnNames, run: runRealSwarm }],
   ['rules', { parts: pageNames, run: runRules }],
 ]);
 

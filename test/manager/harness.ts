@@ -84,6 +84,8 @@ export function createReactorHarness(
   const newId = () => String(++lastId).padStart(25, '0');
 
   function random(stream: string, bound: number): number {
+    // No dispatcher runs beside the reactor, so it cannot start first.
+    if (stream === 'leader-start') return 0;
     const drawn = nextRandom(streams.get(stream) ?? seedOf(stream));
     streams.set(stream, drawn);
     return drawn % bound;

@@ -25,7 +25,6 @@ const mistaken: Record<string, readonly (string | undefined)[]> = {
   // An update takes the slots in random order (R-O75).
   'after-you.ts': ['check 6: the one that waits, though a port is free: expected ["edge.1"]', undefined],
   // After a long outage, managers take more than a few seconds to reconnect (R-R232).
-  'closed-2377.ts': [`check 5: ${stepDown}`, undefined, undefined],
   'disruptive-servers.ts': ['check 5: its term: expected 2', undefined, `check 6: ${stepDown}`, undefined],
   'healing-hurts.ts': [`check 4: ${stepDown}`, undefined],
   // The old member stays reachable, because a new manager responds at its address.

@@ -21,7 +21,8 @@ describe.each(scripts)('%s', (name) => {
   test('passes, with or without observers', async () => {
     const first = await run(name, '1');
     expect(first.exitCode, first.said.slice(-500)).toBe(0);
-    const watched = await run(name, '1', true);
+    // Only a run with invariants can say which of them it has left unchecked.
+    const { unchecked: _, ...watched } = await run(name, '1', true);
     expect(watched).toEqual(first);
   });
 

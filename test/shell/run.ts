@@ -14,7 +14,10 @@ import type { Session } from '../../src/session/session.ts';
 export async function runWith(
   script: string,
   files: Readonly<Record<string, string>> = {},
-  { invariants = false, ...options }: Pick<ScriptOptions, 'invariants' | 'onSession'> = {},
+  {
+    invariants = false,
+    ...options
+  }: Pick<ScriptOptions, 'invariants' | 'onSession'> & { seed?: string } = {},
 ) {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-script-'));
   for (const [path, text] of Object.entries({ ...files, 'script.sh': script })) {

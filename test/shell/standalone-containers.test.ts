@@ -203,13 +203,13 @@ describe('networks', () => {
 });
 
 describe('a daemon that is stopped', () => {
-  test('drains its tasks, refuses connections, and keeps its shell', async () => {
+  test('does not drain its tasks, refuses connections, and keeps its shell', async () => {
     expect(
       await linesOf(`
         quiet docker service create -q --name web --replicas 2 -p 80:80 nginx; sleep 5
-        # The load balancers get 2 s to drain the task.
-        (start=$(date +%s); ssh worker1 systemctl stop docker; echo $(($(date +%s) - start)) | grep -c '^[23]$') &
-        for i in $(seq 40); do curl -s -m 1 manager1 > /dev/null || echo lost; sleep 0.1; done; wait
+        # Real daemons were gone within a second, before the 2 s in which the load balancers drain a task.
+        start=$(date +%s); ssh worker1 systemctl stop docker; echo $(($(date +%s) - start)) | grep -c '^[01]$'; sleep 1
+        for i in $(seq 10); do curl -s -m 1 manager1 > /dev/null || echo lost; done
         curl -s -m 1 worker1; echo $?; ssh worker1 curl -s manager1 | cut -d' ' -f2-
         quiet lab mend; sleep 5; docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' web | grep -oE '^Complete|No such container'`),
     ).toEqual(['1', '7', 'on manager1', expect.stringMatching(/^(Complete|No such container)$/)]);

@@ -48,7 +48,7 @@ test('a backup is restored on another machine, with its unlock key', async () =>
     docker swarm init --force-new-cluster > /dev/null; sleep 60
     docker service ls --format '{{.Name}}'; docker ps --format '{{.Image}}'
     docker node inspect self -f '{{.Description.Hostname}} {{.ManagerStatus.Addr}}'`);
-  expect(all).toBe('locked\nbefore\nnginx:latest\nspare 192.168.99.102:2377\n');
+  expect(all).toBe('locked\nbefore\nnginx:latest\nspare 192.168.99.100:2377\n');
 });
 
 test('changes that are not simulated fail and are undone', async () => {

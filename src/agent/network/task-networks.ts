@@ -69,6 +69,9 @@ function ipv4Subnets(network: Network): readonly Subnet[] {
   return subnetsOf(network).flatMap(({ subnet }) => parseSubnet(subnet) ?? []);
 }
 
+/** R-R241. */
+export const swarmNotActiveError = 'cannot create a swarm scoped network when swarm is not active';
+
 /** The connections of a task's container; or why one of its networks cannot be created on this node. */
 export function createNetworks(
   context: AgentContext,
@@ -81,6 +84,8 @@ export function createNetworks(
   for (const attachment of networks) {
     const created = subnetsTakenBy(connections.flatMap(({ instance }) => instance ?? []));
     const { networkId, nodeLocal } = attachment;
+    const isPredefined = nodeLocal === undefined && attachment.addresses.length === 0;
+    if (!isPredefined && context.isManagerStarting()) return swarmNotActiveError;
     if (nodeLocal === undefined) {
       const overlay = state.network.known.get(networkId);
       const taken = [...bridgeSubnets(userNetworks, state), ...created];

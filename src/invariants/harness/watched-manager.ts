@@ -25,6 +25,8 @@ export class WatchedManager {
   raftSummary: RaftSummary;
   watchedLeadership: WatchedLeadership | undefined;
   readonly #disk: DiskTracker;
+  /** By node ID, the last session call that has arrived from its agent. */
+  readonly #sessionCalls = new Map<string, number>();
   #voteRequest: VoteRequestContext | undefined;
 
   constructor(host: string, manager: ManagerState, epoch: WatchedCluster) {
@@ -93,6 +95,11 @@ export class WatchedManager {
       case 'call': {
         const { call } = body;
         const { method } = call;
+        if (method === 'dispatcher.session' && !body.forwarded) {
+          // A retransmission is no new call.
+          if (this.#sessionCalls.get(call.nodeId) === call.id) return;
+          this.#sessionCalls.set(call.nodeId, call.id);
+        }
         if (method !== 'dispatcher.heartbeat') this.#runLeaderChecks();
         for (const check of cluster.observers.forCall(method)) check(call, manager, host);
         this.watchedLeadership?.afterCall(call, output.replies);

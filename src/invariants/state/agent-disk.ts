@@ -49,8 +49,9 @@ function expectRecords({ remotes, tasks, containers }: AgentState, expect: Expec
   const peers = [...remotes.values()].map(({ peer }) => peer);
   expect('managers', (record) => {
     if (record.kind !== 'managers') return false;
-    // A machine that has left and joined again is listed twice, but is one remote.
-    return equalData([...new Map(record.managers.map((peer) => [peer.host, peer])).values()], peers);
+    // A machine that has left and joined again may be listed twice, but is one remote.
+    const saved = new Map(record.managers.map((peer) => [peer.host, peer]));
+    return saved.size === remotes.size && peers.every((peer) => equalData(saved.get(peer.host), peer));
   });
   for (const [id, { task }] of tasks)
     expect(`task/${id}`, (record) => record.kind === 'task' && equalData(record.task, task));

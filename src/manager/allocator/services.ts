@@ -162,9 +162,12 @@ function allocateVirtualIps(
   const virtualIps = old.filter(({ networkId }) => wanted.includes(networkId));
   // The list grows in place: if an address cannot be taken, those added before are freed with the rest.
   state.services.set(service.id, { ports, virtualIps });
-  for (const networkId of wanted) {
-    if (virtualIps.some((virtualIp) => virtualIp.networkId === networkId)) continue;
-    const before = previous.find((virtualIp) => virtualIp.networkId === networkId);
+  // A new network that the spec names twice gets two addresses.
+  const missing = wanted.filter((id) => !virtualIps.some(({ networkId }) => networkId === id));
+  for (const networkId of missing) {
+    const before = previous.find(
+      (each) => each.networkId === networkId && !virtualIps.some(({ addr }) => addr === each.addr),
+    );
     const virtualIp = takeAddressOn(state, networkId, before?.addr ?? '');
     if (virtualIp === undefined) return undefined;
     virtualIps.push(virtualIp);

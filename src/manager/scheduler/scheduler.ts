@@ -4,6 +4,7 @@
 import { millisecond, second } from '../../model/duration.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Reactor, ReactorContext } from '../reactor.ts';
+import { putNode } from './nodes.ts';
 import { commitDecision, decide, type SchedulerJob, undoDecisions } from './pass.ts';
 import { handleEvent, loadState, type SchedulerState } from './state.ts';
 import { freeVolumes } from './volumes.ts';
@@ -25,6 +26,12 @@ export const longestBurst = second;
 export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, SchedulerJob> = {
   start(context) {
     const state = loadState(context.store);
+    if (state.queue.size + state.preassigned.size > 0 && startsAfterDispatcher(context)) {
+      for (const node of context.store.list('node')) {
+        if (node.status.state === 'ready')
+          putNode(state.nodes, { ...node, status: { ...node.status, state: 'unknown' } });
+      }
+    }
     // The first pass starts at once (R-S4).
     startPass(context, state);
     return state;
@@ -71,6 +78,14 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
     drainInbox(context, state);
   },
 };
+
+/**
+ * Whether the dispatcher has marked the nodes as unknown before the scheduler reads them. Both start at once and take
+ * the store's lock; the odds are those of recorded restarts (R-S47).
+ */
+function startsAfterDispatcher(context: SchedulerContext): boolean {
+  return context.random('leader-start', 5) > 0;
+}
 
 /** Debounces a commit (R-S5). */
 function handleCommit(context: SchedulerContext, state: SchedulerState): void {

@@ -85,36 +85,16 @@ describe('a request to join the Raft group', () => {
     expect(managerAt(swarm, 'manager1').members.size).toBe(3);
   });
 
-  it('E-80: of a manager that restarts with another address updates it on all members', () => {
-    const swarm = assembledSwarm(3, 0);
-    const { nodeId, raftId } = managerAt(swarm, 'manager2').self;
-    crash(swarm, 'manager2');
-    swarm.setAddress('manager2', '192.168.99.200');
-    restart(swarm, 'manager2');
-    swarm.advance(5 * second);
-    for (const host of ['manager1', 'manager2', 'manager3']) {
-      expect(managerAt(swarm, host).members.get(raftId)?.addr).toBe('192.168.99.200:2377');
-      expect(new Client(swarm, host).nodes().managers.get(nodeId)?.addr).toBe('192.168.99.200:2377');
-    }
-    expect(managerAt(swarm, 'manager2').self.addr).toBe('192.168.99.200:2377');
-    expect(nodeOf(swarm, 'manager2')?.status.addr).toBe('192.168.99.200');
-    // It does not announce the address again.
-    const told = record(swarm, ({ body }) => (body.kind === 'call' ? body.call.method : undefined));
-    crash(swarm, 'manager2');
-    restart(swarm, 'manager2');
-    swarm.advance(5 * second);
-    expect(told.map(({ kept }) => kept)).not.toContain('raft.join');
-  });
-
-  it('R-R121: of the only manager with another address goes to itself', () => {
+  it('R-R242: is not sent by a manager that restarts with another address', () => {
     const swarm = assembledSwarm(1, 0);
     crash(swarm, 'manager1');
     swarm.setAddress('manager1', '192.168.99.200');
     restart(swarm, 'manager1');
     swarm.advance(5 * second);
     expect([...new Client(swarm, 'manager1').nodes().managers.values()]).toMatchObject([
-      { addr: '192.168.99.200:2377' },
+      { addr: '192.168.99.100:2377' },
     ]);
+    expect(nodeOf(swarm, 'manager1')?.status.addr).toBe('192.168.99.200');
   });
 
   it('R-R121: with an invalid address is rejected', () => {
@@ -225,7 +205,11 @@ describe('a manager that was removed', () => {
     swarm.advance(4 * second);
     setRole(swarm, 'manager1', 'manager3', 'worker');
     until(swarm, 'it is out', () => members(swarm, 'manager1').length === 2, 10 * second);
+    // Its agent's first session would reach another manager, and bring the new role sooner (R-R241).
+    swarm.fault({ kind: 'partition', groups: [['manager3'], ['manager1', 'manager2']] });
     restart(swarm, 'manager3');
+    swarm.advance(6 * second);
+    swarm.fault({ kind: 'heal' });
     expect(swarm.managerOf('manager3')).toBeDefined();
     const told = record(swarm, ({ to, body }) => (to === 'manager3' ? body.kind : undefined));
     until(swarm, 'it stops', () => swarm.managerOf('manager3') === undefined, 30 * second);

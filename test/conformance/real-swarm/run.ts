@@ -1,4 +1,4 @@
-// The `real-swarm` suite: runs bash scripts in the simulator, and compares their output with what the same
+// The suites `real-swarm` and `returns`: they run bash scripts in the simulator, and compare their output with what the same
 // scripts printed on real Docker Engines. See README.md.
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -15,15 +15,19 @@ import {
   normalize,
   type Tolerance,
 } from './compare.ts';
+import { compareDistributions } from './distribution.ts';
+import { KNOWN_DIFFERENCES } from './known-differences.ts';
 import { applyChange, VERSION_CHANGES } from './version-changes.ts';
 
 /** A recording is one outcome of several, so a script agrees if it does with one of these seeds. */
 const SEEDS = ['1', '2', '3'];
+/** The seeds whose outputs make up a distribution. */
+const MANY_SEEDS = Array.from({ length: 20 }, (_, i) => String(i + 1));
 
 export interface Script {
   readonly name: string;
   readonly path: string;
-  readonly tolerance: Tolerance;
+  readonly tolerance: Tolerance | 'distribution';
 }
 
 const HERE = dirname(fileURLToPath(import.meta.url));
@@ -34,10 +38,12 @@ const SCRIPTS: readonly Script[] = [
   ...scriptsIn(join(HERE, 'mesh'), lossPattern),
   ...scriptsIn(join(HERE, 'races'), countRange),
 ];
+const RETURNS = scriptsIn(join(HERE, 'returns'), 'distribution');
 
 export const scriptNames = SCRIPTS.map(({ name }) => name);
+export const returnNames = RETURNS.map(({ name }) => name);
 
-export function scriptsIn(folder: string, tolerance: Tolerance): Script[] {
+export function scriptsIn(folder: string, tolerance: Script['tolerance']): Script[] {
   return readdirSync(folder)
     .filter((file) => file.endsWith('.sh') && file !== 'lib.sh')
     .sort()
@@ -45,7 +51,7 @@ export function scriptsIn(folder: string, tolerance: Tolerance): Script[] {
 }
 
 export function runRealSwarm(print: (line: string) => void, names: readonly string[]): Promise<boolean> {
-  const selected = SCRIPTS.filter(({ name }) => names.includes(name));
+  const selected = [...SCRIPTS, ...RETURNS].filter(({ name }) => names.includes(name));
   return compareScripts(print, selected);
 }
 
@@ -56,7 +62,7 @@ export async function compareScripts(
 ): Promise<boolean> {
   let [failed, operations, differing] = [0, 0, 0];
   for (const script of scripts) {
-    const comparison = await compareScript(script).catch(toFailure);
+    const comparison = await compareScript(print, script).catch(toFailure);
     operations += comparison.operations;
     differing += comparison.differingOperations;
     if (comparison.lines.length === 0) continue;
@@ -76,21 +82,38 @@ function toFailure(error: unknown): Comparison {
   };
 }
 
-/** The comparison of the closest seed. */
-async function compareScript(script: Script): Promise<Comparison> {
+/** The comparison of the closest seed, or of all seeds together. */
+async function compareScript(print: (line: string) => void, script: Script): Promise<Comparison> {
   const recordings = recordingsOf(script);
+  if (script.tolerance === 'distribution') {
+    const outputs: string[] = [];
+    for (const seed of MANY_SEEDS) outputs.push(...(await outputOf(script, seed)));
+    const lines = compareDistributions(recordings.flat(), outputs).filter((line) => {
+      const known = KNOWN_DIFFERENCES.find(
+        (each) =>
+          each.script === script.name && each.observations.some((what) => line.startsWith(`${what}: `)),
+      );
+      if (known !== undefined) print(`known in ${script.name} (${known.cause}): ${line}`);
+      return known === undefined;
+    });
+    return { lines, operations: 0, differingOperations: 0 };
+  }
   const comparisons: Comparison[] = [];
   for (const seed of SEEDS) {
-    let output = '';
-    const append = (text: string): void => {
-      output += text;
-    };
-    await runScript(script.path, { seed, out: append, err: append });
-    const comparison = compareOutput(recordings, normalize(output), script.tolerance);
+    const comparison = compareOutput(recordings, await outputOf(script, seed), script.tolerance);
     if (comparison.lines.length === 0) return comparison;
     comparisons.push(comparison);
   }
   return closest(comparisons);
+}
+
+async function outputOf({ path }: Script, seed: string): Promise<string[]> {
+  let output = '';
+  const append = (text: string): void => {
+    output += text;
+  };
+  await runScript(path, { seed, out: append, err: append });
+  return normalize(output);
 }
 
 /** NAME.1.txt, NAME.2.txt and so on, brought up to the version that the simulator follows. */

@@ -80,7 +80,7 @@ export const raft = {
   notReconnected: (host: string, peer: string) =>
     `There is no leader yet: ${host} has not reconnected to ${peer}.`,
   ruleReconnect: () =>
-    'A connection to a silent manager recovers at the next TCP retransmission. These come up to 26 s apart.',
+    'A connection to a silent manager recovers at the next TCP retransmission. These come up to 53 s apart.',
   electionAfterReconnect: () =>
     'An election follows once the managers have reconnected. Containers keep running.',
   electionFollows: () => 'The manager that times out first requests votes. Containers keep running.',

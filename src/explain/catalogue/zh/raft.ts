@@ -64,7 +64,7 @@ export const raft: typeof english = {
   votesWithoutQuorum: (hosts, _candidates, repeats, term) =>
     zh`${hosts} 请求投票 ${repeats}都没有成功，任期升到 ${term}。`,
   notReconnected: (host, peer) => zh`还没有领导者：${host} 尚未重新连上 ${peer}。`,
-  ruleReconnect: () => '与失联管理节点的连接要等到下一次 TCP 重传才会恢复；重传间隔最长 26 秒。',
+  ruleReconnect: () => '与失联管理节点的连接要等到下一次 TCP 重传才会恢复；重传间隔最长 53 秒。',
   electionAfterReconnect: () => '管理节点重新连上之后就会选举。容器继续运行。',
   electionFollows: () => '最先超时的管理节点会请求投票。容器继续运行。',
   ruleQuorum: () => '所有更改和查询都要经过领导者，而领导者需要管理节点达到法定人数。',

@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# The only manager is lost, and its backup is restored on a machine with another address. Commands work there, but
+# Raft keeps the old address: the workers do not return, and a second manager costs the quorum. The way out is to
+# restore the backup on a machine that has the old address.
+set -euo pipefail
+
+lab cluster --managers 1 --workers 2
+lab node add --role none spare
+lab node add --role none second
+docker service create -q --name web --replicas 2 --constraint node.role==worker nginx >/dev/null
+address() { docker node inspect self --format '{{.ManagerStatus.Addr}}'; }
+ready_workers() { docker node ls --filter role=worker --format '{{.Status}}' | grep -c Ready || true; }
+old=$(address)
+
+ssh manager1 'systemctl stop docker; tar cf - -C /var/lib/docker swarm' >backup.tar
+lab crash manager1
+
+restore() {
+  ssh "$1" 'systemctl stop docker; rm -rf /var/lib/docker/swarm; tar xf - -C /var/lib/docker; systemctl start docker' <backup.tar
+  export DOCKER_CONTEXT=$1
+  docker swarm init --force-new-cluster --advertise-addr eth0 >/dev/null
+  sleep 40
+  echo "restored on $1 at $(docker info --format '{{.Swarm.NodeAddr}}'): Raft address $(address), $(ready_workers) ready workers"
+}
+
+echo '== The trap'
+restore spare
+[ "$(address)" = "$old" ]
+[ "$(ready_workers)" = 0 ]
+# The new manager counts for the quorum at once, but sends its responses to the old address.
+docker --context second swarm join --token "$(docker swarm join-token -q manager)" spare:2377 || true
+sleep 30
+if docker node ls; then exit 1; fi
+
+echo '== The way out'
+lab crash spare second
+# A new machine takes the address of the lost one.
+lab wipe manager1
+lab restart manager1
+restore manager1
+[ "$(ready_workers)" = 2 ]
+lab expect tasks web 2 --message 'the workers have found their manager again'

@@ -1,0 +1,65 @@
+// The observations of `returns/` in which the simulator is known to differ. docs/fidelity.md counts them.
+
+export interface KnownDifference {
+  readonly script: string;
+  readonly cause: string;
+  /** As the script prints them, without their values. */
+  readonly observations: readonly string[];
+}
+
+const STALE_VXLAN = 'the overlay was unusable after an engine restart';
+const LATE_OVERLAY = ['orderly-reboot', 'power-cut'].flatMap((fault) =>
+  [5, 30, 120].map((seconds) => `${fault} ${seconds} | overlay task runs after`),
+);
+const FAILING_TASKS = ['engine-restart | overlay task runs after', 'engine-restart | rejected overlay tasks'];
+/** What the script prints for a round that began without a task on the overlay. */
+const NO_OLD_TASK = 'invalid task name or ID';
+
+export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
+  {
+    script: 'worker-returns',
+    cause: 'the first task on an overlay can start 30 s late',
+    observations: LATE_OVERLAY,
+  },
+  {
+    script: 'worker-returns',
+    cause: 'real workers needed up to 4 s more',
+    observations: ['ready', 'plain task runs', 'overlay task runs'].map(
+      (what) => `isolation 30 | ${what} after`,
+    ),
+  },
+  {
+    script: 'follower-returns',
+    cause: STALE_VXLAN,
+    observations: [
+      ...FAILING_TASKS,
+      NO_OLD_TASK,
+      'orderly-reboot 5 |',
+      'orderly-reboot 5 | rejected overlay tasks',
+    ],
+  },
+  {
+    script: 'leader-returns',
+    cause: STALE_VXLAN,
+    observations: [
+      ...FAILING_TASKS,
+      NO_OLD_TASK,
+      ...[5, 30].flatMap((seconds) => [
+        `isolation ${seconds} |`,
+        `isolation ${seconds} | overlay task runs after`,
+      ]),
+    ],
+  },
+  {
+    script: 'leader-returns',
+    cause: 'a real leader that returned at once was shown as ready sooner',
+    observations: ['engine-restart', 'orderly-reboot 5', 'power-cut 5'].map(
+      (round) => `${round} | ready after`,
+    ),
+  },
+  {
+    script: 'leader-returns',
+    cause: 'the time in which tasks are rejected varies more on real engines',
+    observations: ['orderly-reboot 120', 'power-cut 5'].map((round) => `${round} | rejected overlay tasks`),
+  },
+];

@@ -1,0 +1,3 @@
+# The leader of three managers goes away and returns, in each way in turn.
+. /lab/lib.sh
+manager_rounds Leader

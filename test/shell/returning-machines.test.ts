@@ -1,0 +1,84 @@
+// Machines that go away and return. The expected values are those of test/conformance/real-swarm/returns, whose
+// suite compares whole distributions but is too slow to run with every change.
+
+import { expect, test } from 'vitest';
+import { runWith } from './run.ts';
+
+/** The output of a script with each of the first seeds. */
+async function outputs(seeds: number, script: string) {
+  const all: string[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    all.push((await runWith(script, {}, { invariants: true, seed: String(seed) })).all.trim());
+  }
+  return all;
+}
+
+const count = (all: string[], output: string) => all.filter((each) => each === output).length;
+
+test('R-R238: a follower that is rebooted in good order leaves the leader in office', async () => {
+  const all = await outputs(
+    5,
+    `lab cluster --managers 3 --workers 0
+    ssh manager3 systemctl stop docker; lab crash manager3; sleep 30; lab restart manager3
+    for i in $(seq 25); do timeout 3 docker node ls >/dev/null || echo failed; sleep 2; done`,
+  );
+  expect(all).toEqual(['', '', '', '', '']);
+});
+
+test('R-R239: a write waits for the next leader when the daemon of the leader has stopped', async () => {
+  const all = await outputs(
+    3,
+    `lab cluster --managers 3 --workers 0
+    ssh manager1 systemctl stop docker; sleep 5
+    docker -c manager2 node update --label-add a=b manager2`,
+  );
+  expect(all).toEqual(['manager2', 'manager2', 'manager2']);
+});
+
+test('R-R235: a call that is forwarded on a stalled connection arrives when that recovers', async () => {
+  const all = await outputs(
+    1,
+    `lab cluster --managers 3 --workers 0
+    lab isolate manager3; timeout 1 docker -c manager3 node ls; sleep 4; lab heal
+    timeout 4 docker -c manager3 node ls -q | wc -l`,
+  );
+  expect(all).toEqual(['3']);
+});
+
+test('R-R241: a manager rejects two tasks on an overlay as it starts, unless its agent picks its own manager', async () => {
+  const all = await outputs(
+    9,
+    `lab cluster --managers 3 --workers 0
+    docker network create -d overlay edge >/dev/null
+    for net in edge host; do docker service create -q --name $net --network $net --constraint node.hostname==manager3 nginx >/dev/null; done
+    ssh manager3 systemctl stop docker; sleep 30; ssh manager3 systemctl start docker; sleep 30
+    for name in edge host; do docker service ps --no-trunc $name | grep -c 'swarm is not active'; done | xargs`,
+  );
+  expect(new Set(all)).toEqual(new Set(['2 0', '0 0']));
+});
+
+test('R-R240: a cut of 10 s marks about a quarter of the workers as down', async () => {
+  const all = await outputs(
+    4,
+    `lab cluster --managers 1 --workers 20; sleep 400; from=$(date +%s)
+    lab isolate worker{1..20}; sleep 10; lab heal; sleep 20
+    docker events --since $from --until $(date +%s) --format '{{index .Actor.Attributes "state.new"}}' | grep -c down`,
+  );
+  const down = all.reduce((sum, each) => sum + Number(each), 0);
+  expect(down).toBeGreaterThan(8);
+  expect(down).toBeLessThan(32);
+});
+
+test('R-S47: a restart of the manager seldom places an outdated pending task', async () => {
+  const all = await outputs(
+    20,
+    `lab cluster --managers 1 --workers 1
+    docker node update --availability pause worker1 >/dev/null
+    docker service create -d --name db --constraint node.hostname==worker1 nginx >/dev/null; sleep 2
+    docker service scale -d db=2 >/dev/null; sleep 2
+    docker node update --availability active worker1 >/dev/null; sleep 5
+    systemctl restart docker; sleep 20; docker service ls --format '{{.Replicas}}'`,
+  );
+  expect(count(all, '1/2')).toBeGreaterThan(10);
+  expect(count(all, '2/2')).toBeGreaterThan(0);
+});
