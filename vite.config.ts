@@ -26,7 +26,7 @@ export default defineConfig({
         testing: 'src/testing.ts',
         server: 'src/server.ts',
         'raft/index': 'src/raft/index.ts',
-        'cli/seed-program': 'src/cli/seed-program.ts',
+        'cli/job-program': 'src/cli/job-program.ts',
         'io/just-bash-program': 'src/io/just-bash-program.ts',
         'serve/lab-client': 'src/serve/lab-client.ts',
       },

@@ -8,26 +8,28 @@ import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Option } from 'commander';
 import { exitCodes } from './base/exit-codes.ts';
 import { release } from './base/release.ts';
-import type { WorkerFlags } from './campaign/queue/worker.ts';
+import type { CampaignFlags } from './cli/campaign.ts';
 import type { CheckFlags } from './cli/check.ts';
-import {
-  collect,
-  maxSeeds,
-  seedList,
-  seedText,
-  serverSpeed,
-  shard,
-  speed,
-  wallTime,
-  wholeNumber,
-  wordList,
-} from './cli/flag-values.ts';
+import { collect, maxSeeds, seedList, seedText, serverSpeed, speed, wholeNumber } from './cli/flag-values.ts';
 import type { LearnFlags } from './cli/learn.ts';
+import {
+  addFaultOptions,
+  addMerge,
+  addReportOptions,
+  addSeedOptions,
+  addStackOptions,
+  addSweepOptions,
+  FlagAlias,
+  isOneOf,
+  propertyOption,
+  spareOption,
+  warnAboutIgnored,
+} from './cli/options.ts';
 import type { PlayFlags } from './cli/play.ts';
-import type { RunFlags } from './cli/run-common.ts';
+import type { RunFlags } from './cli/run-flags.ts';
 import type { ServeFlags } from './cli/serve.ts';
 import type { ToleranceFlags } from './cli/tolerance.ts';
-import { fileKindOf } from './io/file-kind.ts';
+import type { WorkerFlags } from './jobs/queue/worker.ts';
 import type { Speed } from './serve/pacer.ts';
 
 interface ShellFlags {
@@ -43,50 +45,8 @@ interface ShellFlags {
   readonly plan?: string;
 }
 
-/** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */
-class FlagAlias extends Option {
-  readonly #attribute: string;
-
-  constructor(flags: string, attribute: string) {
-    super(flags);
-    this.#attribute = attribute;
-    this.hideHelp();
-  }
-
-  override attributeName(): string {
-    return this.#attribute;
-  }
-}
-
 /** The help sections of `swarmlab check`. */
 const checkSections = { stack: 'Stack file options:', campaign: 'Campaign options:' } as const;
-
-/** Warns about each given flag that belongs to the other kind of check. */
-function warnAboutIgnoredFlags(command: Command, kind: keyof typeof checkSections): void {
-  const [section, subject] =
-    kind === 'stack' ? [checkSections.campaign, 'campaigns'] : [checkSections.stack, 'stack files'];
-  for (const option of command.options) {
-    if (option.helpGroupHeading !== section || option.hidden) continue;
-    if (command.getOptionValueSource(option.attributeName()) === 'cli')
-      process.stderr.write(`warning: ${option.long} applies only to ${subject} and is ignored\n`);
-  }
-}
-
-/** The flags with which `run` and `tolerance` read a stack file or a real swarm. */
-function addStackOptions(command: Command): void {
-  command
-    .option(
-      '--swarm <file>',
-      'use a real swarm, described by saved docker output; without a stack file, its own services',
-    )
-    .option('--name <stack>', 'the name of the stack of a stack file')
-    .option(
-      '--env-file <file>',
-      'read the variables of a stack file from a .env file; repeatable. Also --dotenv',
-      collect,
-    )
-    .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect));
-}
 
 const program = new Command('swarmlab')
   .description('A deterministic Docker Swarm simulator in one process. Without a command, it runs the tour.')
@@ -96,12 +56,33 @@ const program = new Command('swarmlab')
 
 let exitCode: number = exitCodes.passed;
 
+/** Runs a command that has a verdict. One whose output is cut off, as by `| head`, has not passed. */
+async function judged(command: () => Promise<number>): Promise<void> {
+  exitCode = exitCodes.failed;
+  exitCode = await command();
+}
+
+function addCampaignMerge(parent: Command): void {
+  addMerge(parent, ['--json', '--junit', '--html'], async (paths, merge) => {
+    const { mergeCommand } = await import('./cli/campaign-merge.ts');
+    await judged(() => mergeCommand(paths, merge.optsWithGlobals<CampaignFlags>()));
+  });
+}
+
+/** A saved session has its own machines and seed, and a real swarm its own machines. */
+function warnAboutReplacedSetup(command: Command, { load, from }: Pick<ShellFlags, 'load' | 'from'>): void {
+  const size = ['--managers', '--workers'];
+  if (load !== undefined)
+    warnAboutIgnored(command, isOneOf(...size, '--from', '--fresh', '--seed'), 'does not apply with --load');
+  else if (from !== undefined) warnAboutIgnored(command, isOneOf(...size), 'does not apply with --from');
+}
+
 const run = program
   .command('run')
   .description('run a scenario, a script or a plan')
   .argument(
     '[file]',
-    'a .ts or .js module that exports one or more scenarios, a .sh script, or a .json plan; with --faults, also a stack file',
+    'a .ts or .js module that exports one or more scenarios, a .sh script, a .json plan, or a stack file',
   )
   .option('--seed <seed>', 'seed for all random choices', seedText, '1')
   .addOption(
@@ -115,7 +96,7 @@ const run = program
     '--faults <schedule>',
     'inject faults as a campaign does, such as "crash worker1 at 10s for 2m; pause leader for 30s", or none',
   )
-  .option('--property <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', collect)
+  .addOption(propertyOption())
   .option(
     '--cluster <json>',
     'the swarm of a script without `lab cluster`, such as {"managers":5,"workers":2}',
@@ -124,49 +105,57 @@ const run = program
   .option('--no-repair', 'leave the faults in force for the `eventually` properties')
   .option('--invariants', "check the simulator's invariants after every event")
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
-  .option('--json', 'print the event log and the outcome as lines of JSON')
+  .option('--json', 'print the outcome as a line of JSON, after those of the story of a scenario')
   .option('--quiet', 'print only the outcome')
   .action(async (file: string | undefined, flags: RunFlags, command: Command) => {
-    const { faults, property, cluster, keepGoing, repair, swarm, name, envFile } = flags;
-    if ((file ?? swarm) === undefined) command.error("error: missing required argument 'file'");
-    const kind = file && fileKindOf(file);
+    if ((file ?? flags.swarm) === undefined) command.error("error: missing required argument 'file'");
     const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
-    if (
-      file === undefined ||
-      !repair ||
-      (faults ?? property ?? cluster ?? keepGoing ?? swarm ?? name ?? envFile) !== undefined
-    ) {
-      const { testCommand } = await import('./cli/run-test.ts');
-      exitCode = await testCommand(file, { ...flags, seed });
-    } else if (kind === 'script') {
-      const { scriptCommand } = await import('./cli/run-script.ts');
-      exitCode = await scriptCommand(file, flags);
-    } else if (kind === 'plan') {
-      const { planCommand } = await import('./cli/run-plan.ts');
-      exitCode = await planCommand(file, { ...flags, seed });
-    } else {
-      const { runCommand } = await import('./cli/run-scenario.ts');
-      exitCode = await runCommand(file, flags);
-    }
+    const { runCommand } = await import('./cli/run.ts');
+    exitCode = await runCommand(file, { ...flags, seed });
   });
 addStackOptions(run);
 
+const campaignJson = 'print one line of JSON per seed and a summary, without shrinking';
+
+const campaign = program
+  .command('campaign')
+  .description('run a script or scenario under random faults, and shrink those that break it')
+  .argument('<file>', 'the script, scenario, plan or saved session that each run executes')
+  .addOption(propertyOption())
+  .action(async (file: string, flags: CampaignFlags) => {
+    const { campaignCommand } = await import('./cli/campaign.ts');
+    await judged(() => campaignCommand(file, flags));
+  });
+addSweepOptions(addReportOptions(addFaultOptions(addSeedOptions(campaign)), campaignJson));
+addCampaignMerge(campaign);
+
+const selfTest = program
+  .command('self-test')
+  .description('test swarmlab itself, on generated swarms with their own commands and faults')
+  .addOption(propertyOption())
+  .action(async (flags: CampaignFlags) => {
+    const { campaignCommand } = await import('./cli/campaign.ts');
+    await judged(() => campaignCommand(undefined, flags));
+  });
+addSweepOptions(addReportOptions(addSeedOptions(selfTest), campaignJson));
+addCampaignMerge(selfTest);
+
 const check = program
   .command('check')
-  .description('test a stack file against common failures, or run a scenario under random faults')
+  .description(
+    'test a stack file against common failures; with another file as `campaign`, and with none as `self-test`',
+  )
   .argument(
     '[files...]',
     'stack files, merged in order, or - for standard input; or, for a campaign, the script, scenario, plan or saved session that each run executes (default: a campaign on generated swarms)',
   )
   .optionsGroup('Options:')
-  .option('--property <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', collect)
-  .addOption(new FlagAlias('--promise <line>', 'property').argParser(collect))
-  .option(
-    '--json',
-    'print JSON: the report of a stack file, or one line per seed and a summary, without shrinking',
-  )
-  .option('--junit <file>', 'write a JUnit XML report')
-  .option('--html <file>', 'write a self-contained HTML report')
+  .addOption(propertyOption())
+  .addOption(new FlagAlias('--promise <line>', 'property').argParser(collect));
+addReportOptions(
+  check,
+  'print JSON: the report of a stack file, or one line per seed and a summary, without shrinking',
+)
   .helpOption('-h, --help', 'display help for command')
   .optionsGroup(checkSections.stack)
   .option('-c, --compose-file <file>', 'a stack file, as for docker stack deploy; repeatable', collect)
@@ -197,56 +186,9 @@ const check = program
   .option('--sarif <file>', 'write a SARIF report, for code scanning')
   .option('--annotations', 'also print the findings as annotations for GitHub Actions')
   .option('--write-baseline', 'add the current findings to accept: in swarmlab.yml')
-  .optionsGroup(checkSections.campaign)
-  .addOption(
-    new Option('--seeds <range>', 'the seeds to run, such as 1..1000 or 3,7,11')
-      .argParser(seedList)
-      .default(seedList('1..100'), '1..100'),
-  )
-  .addOption(
-    new Option('--for <time>', 'run seeds for this wall-clock time instead, such as 10m')
-      .argParser(wallTime)
-      .conflicts('seeds'),
-  )
-  .option(
-    '--fault-kinds <list>',
-    'the kinds of fault, such as crash,partition (default: crash, restart, cut, pause, clock, drain, partition and one-way)',
-    wordList,
-  )
-  .option(
-    '--fault-duration <range>',
-    'how long a fault lasts, such as 1s..20s or 5m (default: from a blip to longer than the limits of the properties)',
-  )
-  .option(
-    '--concurrent <number>',
-    'maximum number of machines with a fault at once (default: a minority, which keeps the quorum)',
-    wholeNumber(1, 10_000),
-  )
-  .option(
-    '--rounds <number>',
-    'maximum number of rounds of faults in a run (default: 3)',
-    wholeNumber(1, 10_000),
-  )
-  .option(
-    '--targets <list>',
-    'the machines to hit: names, managers, workers, leader, or labels such as zone=a',
-    wordList,
-  )
-  .option('--by <label>', 'hit all machines with one value of a label together, such as zone')
-  .option('--invariants', "also check the simulator's own invariants")
-  .option(
-    '--workers <number>',
-    'number of processes that run seeds (default: one per core in a long run)',
-    wholeNumber(1, 256),
-  )
-  .option('--shard <n/total>', 'run one shard of the seeds, such as 3/16', shard)
-  .addOption(
-    new Option(
-      '--queue <address>',
-      'distribute the seeds to `swarmlab worker` processes through Redis, such as redis://localhost:6379',
-    ).conflicts('workers'),
-  )
-  .action(async (files: readonly string[], given: CheckFlags, command: Command) => {
+  .optionsGroup(checkSections.campaign);
+addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
+  async (files: readonly string[], given: CheckFlags, command: Command) => {
     const { checkCommand, isStackCheck } = await import('./cli/check.ts');
     if (files.length > 0 && given.composeFile !== undefined)
       command.error(
@@ -256,21 +198,18 @@ const check = program
     const isStack = isStackCheck(file, given);
     if (!isStack && files.length > 1) command.error('error: too many arguments: a campaign takes one file');
     const flags = files.length > 1 ? { ...given, composeFile: files } : given;
-    warnAboutIgnoredFlags(command, isStack ? 'stack' : 'campaign');
-    // A check whose output is cut off, as by `| head`, has not passed.
-    exitCode = exitCodes.failed;
-    exitCode = await checkCommand(file, flags);
-  });
-
-check
-  .command('merge')
-  .description('combine the --json output of shards; fail if a shard is missing or unfinished')
-  .argument('<paths...>', 'result files, or folders that contain them')
-  .action(async (paths: readonly string[], _: object, merge: Command) => {
-    const { mergeCommand } = await import('./cli/merge.ts');
-    exitCode = exitCodes.failed;
-    exitCode = await mergeCommand(paths, merge.optsWithGlobals<CheckFlags>());
-  });
+    const [section, subject] = isStack
+      ? [checkSections.campaign, 'campaigns']
+      : [checkSections.stack, 'stack files'];
+    warnAboutIgnored(
+      command,
+      ({ helpGroupHeading }) => helpGroupHeading === section,
+      `applies only to ${subject}`,
+    );
+    await judged(() => checkCommand(file, flags));
+  },
+);
+addCampaignMerge(check);
 
 const tolerance = program
   .command('tolerance')
@@ -283,13 +222,8 @@ const tolerance = program
   )
   .option('--up-to <number>', 'the size of the largest sets (default: 3)', wholeNumber(1, 100))
   .option('--by <label>', 'fail all machines with one value of a label together, such as zone')
-  .addOption(
-    new Option('--fault <kind>', 'the fault, which is never repaired (default: crash)').choices([
-      'crash',
-      'isolate',
-      'drain',
-    ]),
-  )
+  .addOption(spareOption())
+  .option('--fault <kind>', 'the fault, which is never repaired: crash, isolate or drain (default: crash)')
   .option('--seeds <range>', 'the seeds with which each set is tried (default: 1..5)', seedList)
   .option(
     '--moment-seeds <number>',
@@ -304,44 +238,24 @@ const tolerance = program
     'refuse a search that may need more runs (default: 10000)',
     wholeNumber(1, maxSeeds),
   )
-  .option(
-    '--workers <number>',
-    'number of processes (default: one per core in a long run)',
-    wholeNumber(1, 256),
-  )
-  .option('--shard <n/total>', 'do one shard of the runs, such as 3/16', shard)
-  .addOption(
-    new Option(
-      '--queue <address>',
-      'distribute the runs to `swarmlab worker` processes through Redis',
-    ).conflicts('workers'),
-  )
   .action(async (files: readonly string[], flags: ToleranceFlags, command: Command) => {
     if (files.length === 0 && flags.swarm === undefined) command.error('error: give a file, or --swarm');
     const { toleranceCommand } = await import('./cli/tolerance.ts');
-    // A search whose output is cut off, as by `| head`, has not passed.
-    exitCode = exitCodes.failed;
-    exitCode = await toleranceCommand(files, flags);
+    await judged(() => toleranceCommand(files, flags));
   });
-addStackOptions(tolerance);
-
-tolerance
-  .command('merge')
-  .description('combine the --json output of shards; fail if a shard is missing or unfinished')
-  .argument('<paths...>', 'result files, or folders that contain them')
-  .action(async (paths: readonly string[], _: object, merge: Command) => {
-    const { toleranceMergeCommand } = await import('./cli/tolerance.ts');
-    exitCode = exitCodes.failed;
-    exitCode = await toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>());
-  });
+addSweepOptions(addStackOptions(tolerance));
+addMerge(tolerance, ['--require', '--json', '--html'], async (paths, merge) => {
+  const { toleranceMergeCommand } = await import('./cli/tolerance.ts');
+  await judged(() => toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>()));
+});
 
 program
   .command('worker')
-  .description('run seeds for any `swarmlab check --queue` that uses the same Redis')
+  .description('make the runs of any campaign or tolerance search whose --queue is the same Redis')
   .requiredOption('--queue <address>', 'the Redis address, such as redis://localhost:6379')
   .option('--workers <number>', 'number of processes that run seeds', wholeNumber(1, 256), 1)
   .action(async (flags: WorkerFlags) => {
-    const { workerCommand } = await import('./campaign/queue/worker.ts');
+    const { workerCommand } = await import('./jobs/queue/worker.ts');
     exitCode = await workerCommand(flags);
   });
 
@@ -358,14 +272,20 @@ program
   .option('--load <file>', 'resume a saved session')
   .option('--save <file>', 'save the session on exit')
   .option('--plan <file>', 'on exit, write the commands as a plan, or as a script if the name ends in .sh')
-  .action(async ({ managers, workers, seed, fresh = false, speed: rate, ...files }: ShellFlags) => {
-    const { runShell } = await import('./cli/shell.ts');
-    const beginning = { seed, cluster: { managers, workers }, fresh };
-    exitCode = await runShell(beginning, {
-      ...files,
-      rate: rate === 'max' ? Number.POSITIVE_INFINITY : rate,
-    });
-  });
+  .action(
+    async (
+      { managers, workers, seed, fresh = false, speed: rate, ...files }: ShellFlags,
+      command: Command,
+    ) => {
+      warnAboutReplacedSetup(command, files);
+      const { runShell } = await import('./cli/shell.ts');
+      const beginning = { seed, cluster: { managers, workers }, fresh };
+      exitCode = await runShell(beginning, {
+        ...files,
+        rate: rate === 'max' ? Number.POSITIVE_INFINITY : rate,
+      });
+    },
+  );
 
 program
   .command('learn')
@@ -393,7 +313,10 @@ program
       .default(seedList('1..20'), '1..20')
       .implies({ check: true }),
   )
-  .action(async (lessons: readonly string[], flags: LearnFlags) => {
+  .action(async (lessons: readonly string[], flags: LearnFlags, command: Command) => {
+    if (flags.check === true) warnAboutIgnored(command, isOneOf('--lang'), 'does not apply with --check');
+    else if (lessons.length === 0)
+      warnAboutIgnored(command, isOneOf('--step', '--seed'), 'applies only to a lesson');
     const { learnCommand } = await import('./cli/learn.ts');
     // A check whose output is cut off, as by `| head`, has not passed.
     if (flags.check === true) exitCode = exitCodes.failed;
@@ -416,7 +339,7 @@ program
     serverSpeed,
     1,
   )
-  .option('--property <line>', 'a property that must hold, such as "web.running >= 2"; repeatable', collect)
+  .addOption(propertyOption())
   .option('--machine-ports', 'also give each machine a free port of its own')
   .option(
     '--json',
@@ -424,7 +347,8 @@ program
   )
   .option('--load <file>', 'resume a saved session')
   .option('--save <file>', 'save the session when Ctrl-C stops the server')
-  .action(async (flags: ServeFlags) => {
+  .action(async (flags: ServeFlags, command: Command) => {
+    warnAboutReplacedSetup(command, flags);
     const { serveCommand } = await import('./cli/serve.ts');
     exitCode = await serveCommand(flags);
   });

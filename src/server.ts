@@ -4,7 +4,15 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
 import { ScenarioFailure } from './base/failure.ts';
-import { boolean, list, options, rejectMisspelt, text } from './base/validate.ts';
+import {
+  boolean,
+  seed as checkSeed,
+  list,
+  options,
+  rejectMisspelt,
+  type Seed,
+  text,
+} from './base/validate.ts';
 import type { ClusterRequest } from './lab/cluster.ts';
 import { parseProperty } from './properties/conditions/parse.ts';
 import { propertyFailureText } from './properties/failure.ts';
@@ -20,7 +28,7 @@ export type { Verdict } from './serve/verdicts.ts';
 
 interface Settings {
   /** Default: `1`. */
-  readonly seed?: string;
+  readonly seed?: Seed;
   /** The machines have not joined a swarm. Default: false. */
   readonly fresh?: boolean;
   /** Virtual seconds per real second, or `max`. Default: 0, which holds time. */
@@ -49,7 +57,7 @@ export interface Swarm extends ServedSwarm, AsyncDisposable {
 }
 
 const checkSettings = options<Settings>({
-  seed: text,
+  seed: checkSeed,
   fresh: boolean,
   speed: (what, value) => {
     if (value === 'max' || (typeof value === 'number' && value >= 0 && value <= maxSpeed)) return;
@@ -67,7 +75,7 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
   checkSettings('startSwarm', settings);
   const parsed = properties.map((line) => parseProperty(line));
   const { managers = 3, workers = 3 } = machines;
-  const setup = { seed, cluster: { ...machines, managers, workers }, fresh };
+  const setup = { seed: String(seed), cluster: { ...machines, managers, workers }, fresh };
   const session = new Session({ ...setup, fresh: fresh || first !== undefined });
   if (first !== undefined) session.load(first);
   const stateProperties = (): void => {

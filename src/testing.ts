@@ -3,22 +3,24 @@
 
 import fc from 'fast-check';
 import { boolean, isRecord, options } from './base/validate.ts';
-import { evidenceOf, evidenceText, type ObservedRun, observationsOf } from './campaign/evidence.ts';
-import { addFaultCounts, type FaultCounts, faultCountsText, noFaults } from './campaign/fault-counts.ts';
 import type { FaultOptions } from './campaign/fault-options.ts';
 import type { FaultKind } from './faults/kinds.ts';
 import { parseProperty } from './properties/conditions/parse.ts';
 import type { Client } from './run/client.ts';
+import { type FaultCounts, faultCountsText, noFaults } from './run/fault-counts.ts';
+import { evidenceText } from './sweep/evidence-text.ts';
+import { type Judgement, judge, type Verdict } from './sweep/judge.ts';
+import { type Outcome, outcomeOf } from './sweep/outcome.ts';
 import { customProperty, type LabProperty } from './testing/custom-property.ts';
-import type { TestPlan } from './testing/generators.ts';
+import { hasGeneratedFaults, type TestPlan } from './testing/generators.ts';
 import { testPlan, type WithClient } from './testing/plan-test.ts';
 
-export type { FaultCounts } from './campaign/fault-counts.ts';
 export type { FaultOptions } from './campaign/fault-options.ts';
-export type { FaultKind } from './faults/kinds.ts';
+export type { FaultKind, FaultName } from './faults/kinds.ts';
 export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
 export type { Client, ClientRequest, ServedSwarm } from './run/client.ts';
+export type { FaultCounts } from './run/fault-counts.ts';
 export type { Plan, PlanLine } from './session/plan/plan.ts';
 export type { LabProperty } from './testing/custom-property.ts';
 export type { ClusterOptions, PlanOptions, Replay, TestPlan } from './testing/generators.ts';
@@ -50,11 +52,13 @@ export interface PlanPredicate {
   readonly faults: FaultCounts;
   /** How many plans have run. */
   readonly runs: number;
-  /** For people: the faults of those runs, and each property's outages. */
+  /** The verdict of those runs together: `not tested` while no fault has exposed a property. */
+  readonly verdict: Verdict;
+  /** For people: the faults of those runs, and each property's exposure and outages. */
   readonly summary: string;
   /**
-   * Runs `fc.assert` with this predicate as one campaign, in which a `sometimes` property needs only one plan
-   * that satisfies it. Called directly, the predicate requires it of every plan.
+   * Runs `fc.assert` with this predicate as one campaign. It also rejects if no fault has exposed a property, and a
+   * `sometimes` property needs only one plan that satisfies it. Called directly, the predicate sees one plan at a time.
    */
   assert(plans: fc.Arbitrary<TestPlan>, parameters?: fc.Parameters<[TestPlan]>): Promise<void>;
 }
@@ -81,47 +85,52 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   for (const each of settings) checkOptions('holds', each);
   const custom = objects.flatMap((each) => (isOptions(each) ? [] : customProperty(each)));
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
-  const runs: ObservedRun[] = [];
-  const run = async (plan: TestPlan): Promise<ObservedRun> => {
+  const outcomes: Outcome[] = [];
+  let isUnderFaults = false;
+  const run = async (plan: TestPlan): Promise<Outcome> => {
     const withClient = plan.client && (await serving(plan.client));
     const { checked, report, cause } = await testPlan(plan, expectations, withClient);
-    const observed = {
-      seed: plan.seed,
-      failed: checked.broken?.promise,
-      observations: observationsOf(checked.run.session),
-    };
-    runs.push(observed);
-    predicate.runs += 1;
-    predicate.faults = addFaultCounts(predicate.faults, checked.faults);
+    const outcome = outcomeOf(String(outcomes.length + 1), checked);
+    outcomes.push(outcome);
+    isUnderFaults ||= hasGeneratedFaults(plan);
     if (report !== undefined) throw new Error(report, cause === undefined ? {} : { cause });
-    return observed;
+    return outcome;
   };
-  const predicate = Object.assign(
-    async (plan: TestPlan) =>
-      requireEvidence(
-        [await run(plan)],
-        'this plan; to require it of any one plan, use holds(...).assert(plans)',
-      ),
-    {
-      faults: noFaults,
-      runs: 0,
-      summary: '',
-      assert: async (plans: fc.Arbitrary<TestPlan>, parameters?: fc.Parameters<[TestPlan]>) => {
-        const own: ObservedRun[] = [];
-        await fc.assert(
-          fc.asyncProperty(plans, async (plan) => void own.push(await run(plan))),
-          parameters,
-        );
-        requireEvidence(own, 'any plan: run more plans, or other faults');
-      },
-    },
-  );
-  return Object.defineProperty(predicate, 'summary', {
-    get: () =>
-      [`Faults injected: ${faultCountsText(predicate.faults)}`, ...evidenceOf(runs).map(evidenceText)].join(
-        '\n',
-      ),
+  const judgeAll = () => judgeRuns(outcomes, isUnderFaults);
+  const predicate = async (plan: TestPlan): Promise<void> =>
+    requireEvidence(
+      judgeRuns([await run(plan)], false),
+      '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).',
+    );
+  const assert: PlanPredicate['assert'] = async (plans, parameters) => {
+    const own: Outcome[] = [];
+    let hasFaults = false;
+    const property = fc.asyncProperty(plans, async (plan) => {
+      hasFaults ||= hasGeneratedFaults(plan);
+      own.push(await run(plan));
+    });
+    await fc.assert(property, parameters);
+    requireEvidence(judgeRuns(own, hasFaults));
+  };
+  const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '' } as const;
+  return Object.defineProperties(Object.assign(predicate, figures, { assert }), {
+    runs: { get: () => outcomes.length },
+    faults: { get: () => judgeAll().faults },
+    verdict: { get: () => judgeAll().verdict },
+    summary: { get: () => summaryText(judgeAll()) },
   });
+}
+
+function judgeRuns(outcomes: readonly Outcome[], isUnderFaults: boolean): Judgement {
+  return judge({ runs: outcomes.map(({ run }) => run), isUnderFaults }, outcomes);
+}
+
+function summaryText({ faults, properties, problems, notes }: Judgement): string {
+  return [
+    `Faults injected: ${faultCountsText(faults)}`,
+    ...properties.map((each) => evidenceText(each, 'run')),
+    ...[...problems, ...notes].map(({ message }) => message),
+  ].join('\n');
 }
 
 /** Only a test with a client loads the HTTP server. */
@@ -134,11 +143,9 @@ function isOptions(given: LabProperty | HoldsOptions): given is HoldsOptions {
   return isRecord(given) && 'invariants' in given;
 }
 
-/** @throws Error if a `sometimes` property was true in none of these runs */
-function requireEvidence(runs: readonly ObservedRun[], where: string): void {
-  const unreached = evidenceOf(runs).find(({ operator, wasTrue }) => operator === 'sometimes' && !wasTrue);
-  if (unreached !== undefined)
-    throw new Error(`${unreached.property}: not tested: it was never true in ${where}.`);
+/** @throws Error if runs that have passed lack the evidence for a property */
+function requireEvidence({ problems }: Judgement, remedy = ''): void {
+  if (problems.length > 0) throw new Error(problems.map(({ message }) => `${message}.`).join('\n') + remedy);
 }
 
 /** @deprecated Use {@link holds}. */

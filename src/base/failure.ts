@@ -29,3 +29,21 @@ export class WaitFailure extends ScenarioFailure {
     super(`at ${time}: ${outcome} waiting for ${what}${reason === undefined ? '' : `: ${reason}`}`);
   }
 }
+
+/** A flag or an option has a bad value. The command exits with 2. */
+export class UsageError extends ScenarioFailure {}
+
+/** Calls a function that checks the value of a flag, and makes its ScenarioFailure a UsageError. */
+export function asUsageError<R>(check: () => R): R {
+  try {
+    return check();
+  } catch (error) {
+    throw error instanceof ScenarioFailure ? new UsageError(error.message) : error;
+  }
+}
+
+/** Starts the message of a ScenarioFailure with the name of a file, unless it does already or is about a flag. */
+export function inFile(file: string, error: unknown): unknown {
+  if (!(error instanceof ScenarioFailure) || error instanceof UsageError) return error;
+  return error.message.startsWith(`${file}:`) ? error : new ScenarioFailure(`${file}: ${error.message}`);
+}

@@ -68,6 +68,14 @@ function kind(type: 'string' | 'number' | 'boolean' | 'function', words: string)
   };
 }
 
+/** A seed of the API: a string, or a number that stands for its digits. */
+export type Seed = string | number;
+
+export const seed: Check = (what, value) => {
+  if (typeof value !== 'string' && !Number.isFinite(value))
+    throw invalid(what, 'a string or a number', value);
+};
+
 export const time: Check = (what, value) => void duration(what, value);
 
 /** Accepts a string that `parse` accepts, and reports the parser's message otherwise. */
@@ -81,8 +89,12 @@ export function parsable(parse: (text: string) => unknown): Check {
 /** Accepts one of the given strings. */
 export function oneOf<T extends string>(...words: readonly T[]): Check {
   return (what, value) => {
-    if (!words.some((word) => word === value)) throw invalid(what, listOf(words, 'or'), value, words);
+    if (!words.some((word) => word === value)) throw invalidChoice(what, words, value);
   };
+}
+
+export function invalidChoice(what: string, words: readonly string[], value: unknown): ScenarioFailure {
+  return invalid(what, listOf(words, 'or'), value, words);
 }
 
 /** Parses a duration such as `10s` into microseconds. */

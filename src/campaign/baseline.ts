@@ -1,17 +1,20 @@
 // The baseline run of a campaign: its workload with seed 1 and without faults. A workload that fails there would
 // test nothing.
 
-import { ScenarioFailure } from '../base/failure.ts';
+import { asUsageError, ScenarioFailure } from '../base/failure.ts';
 import { verdictText } from '../properties/failure.ts';
+import { checkTest } from '../run/check-test.ts';
+import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
 import type { Workload } from '../run/workload.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
 import { groupsBy, type Layout, layoutOf } from '../session/faults/layout.ts';
 import { emptySchedule } from '../session/faults/schedule.ts';
-import { checkTest } from './check-test.ts';
-import type { Inventory } from './evidence.ts';
-import { failedCommandText, firstUnexplained } from './failed-commands.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { checkTargets } from './fault-targets.ts';
+import type { Inventory } from './gaps.ts';
+
+/** The property of a test that has no other. */
+export const defaultProperty = 'all converged';
 
 export interface Baseline {
   /** The given properties, or the default one if neither they nor the workload have any. */
@@ -37,10 +40,10 @@ export async function runBaseline(
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
   const layout = layoutOf(session.swarm);
   // A run that a violation has stopped may not have added all machines and labels.
-  if (broken === undefined) checkTargets(layout, faults);
+  if (broken === undefined) asUsageError(() => checkTargets(layout, faults));
   const hasProperty = properties.length > 0 || session.properties.results.length > 0;
   return {
-    properties: hasProperty ? properties : ['all converged'],
+    properties: hasProperty ? properties : [defaultProperty],
     inventory: inventoryOf(layout, faults.by),
   };
 }

@@ -3,11 +3,12 @@
 
 import type { SwarmWorld } from '../cluster/types.ts';
 import { isSameFailure, type PropertyFailure } from '../properties/failure.ts';
+import type { CheckedRun } from '../run/check-test.ts';
+import { checkSubject, type Subject } from '../run/check-test.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
-import type { FaultSchedule } from '../session/faults/schedule.ts';
+import { type FaultSchedule, parseSchedule } from '../session/faults/schedule.ts';
 import type { Session } from '../session/session.ts';
-import type { CheckedRun } from './check-test.ts';
-import { checkSubject, type Subject } from './random-run.ts';
+import type { SeedOutcome } from './outcome.ts';
 import { shrinkSchedule } from './shrink-schedule.ts';
 
 export interface Counterexample {
@@ -26,6 +27,12 @@ export interface FailedRun {
   readonly seed: string;
   readonly schedule: FaultSchedule;
   readonly failure: PropertyFailure;
+}
+
+/** Undefined if the seed has passed, or its swarm was generated. */
+export function failedRunOf({ seed, schedule, broken: failure }: SeedOutcome): FailedRun | undefined {
+  if (failure === undefined || schedule === undefined) return undefined;
+  return { seed, schedule: parseSchedule('schedule', schedule), failure };
 }
 
 /**

@@ -1,17 +1,17 @@
-// The options of random faults, the same for `swarmlab check` and `swarmlab/testing`.
+// The options of random faults, the same for `swarmlab campaign` and `swarmlab/testing`.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { type Check, list, oneOf, options, text } from '../base/validate.ts';
-import { type FaultKind, faultKinds } from '../faults/kinds.ts';
-import { parseTime } from '../session/faults/schedule.ts';
-import { optionOrAlias } from './option-alias.ts';
+import { optionOrAlias } from '../base/option-alias.ts';
+import { type Check, list, options, text } from '../base/validate.ts';
+import type { FaultName } from '../faults/kinds.ts';
+import { parseFaultKind, parseTime } from '../session/faults/schedule.ts';
 
 export interface FaultOptions {
   /**
-   * Fault kinds to inject. Default: `crash`, `restart`, `cut`, `pause`, `clock`, `drain`, `partition` and
+   * Fault kinds to inject. Default: `crash`, `restart`, `isolate`, `pause`, `clock`, `drain`, `partition` and
    * `one-way`.
    */
-  readonly kinds?: readonly FaultKind[];
+  readonly kinds?: readonly FaultName[];
   /**
    * How long each fault lasts, such as `1s..20s` or `5m`. Default: from a blip to longer than the largest limit
    * among the properties.
@@ -32,6 +32,8 @@ export interface FaultOptions {
    * Default: all.
    */
   readonly targets?: readonly string[];
+  /** The machines that no fault may hit, named as in `targets`. A script's commands run on the first manager. */
+  readonly spare?: readonly string[];
   /**
    * A label such as `zone`. Each fault hits all machines that have one of its values, and `concurrent` counts
    * values instead of machines (default: 1).
@@ -90,7 +92,7 @@ const machineCount: Check = (what, value) => {
 };
 
 export const checkFaultOptions: Check = options<FaultOptions>({
-  kinds: choices(oneOf(...faultKinds)),
+  kinds: choices(parseFaultKind),
   duration: (what, value) => {
     text(what, value);
     parseDurationRange(what, String(value));
@@ -99,5 +101,6 @@ export const checkFaultOptions: Check = options<FaultOptions>({
   atOnce: machineCount,
   rounds: faultCount,
   targets: choices(text),
+  spare: choices(text),
   by: text,
 });

@@ -2,7 +2,7 @@
 // is generated as numbers that fit any swarm, in which 0 is the mildest choice, and gets its machines only when
 // it runs (fault-targets.ts).
 
-import { defaultFaultKinds, type FaultKind } from '../faults/kinds.ts';
+import { defaultFaultKinds, type FaultKind, kindOf } from '../faults/kinds.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { Streams } from '../sim/random.ts';
 import { defaultRounds, type FaultOptions, parseDurationRange } from './fault-options.ts';
@@ -39,7 +39,7 @@ export const maxMoment = 99_999;
 
 /** A crash is the most common failure, so it is three times as likely as another default kind. */
 export function kindsOf({ kinds }: FaultOptions): readonly FaultKind[] {
-  return kinds ?? ['crash', 'crash', ...defaultFaultKinds];
+  return kinds?.map(kindOf) ?? ['crash', 'crash', ...defaultFaultKinds];
 }
 
 /** The rounds of one seed. A change to the order or range of the draws changes the run of every seed. */

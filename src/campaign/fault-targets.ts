@@ -1,6 +1,7 @@
 // Gives the faults of one round their machines, within the limits of the options.
 
 import { faultKindRecords } from '../faults/kinds.ts';
+import { lookupLabel } from '../model/labels.ts';
 import {
   groupsBy,
   type Layout,
@@ -25,9 +26,22 @@ export function maxPicksOf(machines: number, options: FaultOptions): number {
 }
 
 /** @throws ScenarioFailure if the options name a machine or label that the swarm does not have */
-export function checkTargets(layout: Layout, { targets = [], by }: FaultOptions): void {
-  for (const selector of targets) selectMachines(layout, selector);
+export function checkTargets(layout: Layout, { targets = [], spare = [], by }: FaultOptions): void {
+  for (const selector of [...targets, ...spare]) selectMachines(layout, selector);
   if (by !== undefined) requireLabel(layout, by);
+}
+
+/** The machines that the options let faults hit. */
+export function allowedMachines(
+  layout: Layout,
+  { targets, spare = [], by }: FaultOptions,
+): readonly Machine[] {
+  const select = (selectors: readonly string[]) => selectors.flatMap((each) => selectMachines(layout, each));
+  const spared = select(spare);
+  const chosen = [...new Set(targets === undefined ? layout.machines : select(targets))];
+  const labelled =
+    by === undefined ? chosen : chosen.filter(({ labels }) => lookupLabel(labels, by) !== undefined);
+  return labelled.filter((machine) => !spared.includes(machine));
 }
 
 /** A round hits a machine at most once. */
@@ -45,12 +59,11 @@ export class RoundTargets {
    * @throws ScenarioFailure as `checkTargets`
    */
   pick(pick: FaultPick, layout: Layout, serviceHosts: ReadonlySet<string>): readonly string[] {
-    const { targets, by } = this.#options;
+    const { by } = this.#options;
     checkTargets(layout, this.#options);
-    const allowed = new Set(
-      targets?.flatMap((selector) => selectMachines(layout, selector)) ?? layout.machines,
+    const free = allowedMachines(layout, this.#options).filter(
+      ({ name, isAlive }) => isAlive && !this.#hit.has(name),
     );
-    const free = [...allowed].filter(({ name, isAlive }) => isAlive && !this.#hit.has(name));
     const chosen =
       by === undefined
         ? (this.#domain(pick, layout, free) ?? this.#machines(pick, layout, free, serviceHosts))

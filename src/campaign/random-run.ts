@@ -1,29 +1,12 @@
 // One run of a workload under random faults.
 
-import type { Test, TestRun } from '../run/test.ts';
+import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
+import type { TestRun } from '../run/test.ts';
 import type { FaultSource } from '../session/faults/injector.ts';
 import { isMutation } from '../session/plan/changes.ts';
-import { type CheckedRun, type CheckOptions, checkTest } from './check-test.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { type FaultWindow, type Round, randomRounds } from './fault-rounds.ts';
 import { afterWorkload, fromRounds, type Rounds } from './fault-source.ts';
-
-/** A test without its seed and its faults: what the runs of a campaign have in common. */
-export interface Subject
-  extends Pick<Test, 'workload' | 'properties'>,
-    Pick<CheckOptions, 'keepsGoing' | 'skipsRepair' | 'isOverdue'> {
-  /** Checks the simulator's invariants too. Default: false. */
-  readonly invariants?: boolean;
-}
-
-/** Another run may satisfy a `sometimes` property. */
-export function checkSubject(
-  { workload, properties, ...settings }: Subject,
-  run: Pick<Test, 'seed' | 'faults'>,
-  options: CheckOptions = {},
-): Promise<CheckedRun> {
-  return checkTest({ workload, properties, ...run }, { ...options, ...settings, sharesSometimes: true });
-}
 
 /**
  * A workload that calls `lab faults begin` first runs without faults. That shows how long it takes and when its

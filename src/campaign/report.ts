@@ -9,11 +9,11 @@ import process from 'node:process';
 import { quoted } from '../base/shell-words.ts';
 import { messageOf } from '../io/session-file.ts';
 import { isSameFailure, type PropertyFailure } from '../properties/failure.ts';
+import { checkTest } from '../run/check-test.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import type { Test } from '../run/test.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import type { Plan } from '../session/plan/plan.ts';
-import { checkTest } from './check-test.ts';
 import { planReport } from './report-text.ts';
 
 /**

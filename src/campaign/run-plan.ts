@@ -1,12 +1,12 @@
 // Runs a generated plan with all invariants, and records the coverage points that it reaches.
 
 import { ScenarioFailure } from '../base/failure.ts';
+import { type CheckOptions, checkTest, failureOfError } from '../run/check-test.ts';
+import { noFaults } from '../run/fault-counts.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import { CoverageTracker } from '../self-test/coverage.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import type { Session } from '../session/session.ts';
-import { type CheckOptions, checkTest, failureOfError } from './check-test.ts';
-import { noFaults } from './fault-counts.ts';
 import type { Result } from './result.ts';
 
 /** Runs a plan until it ends or a violation stops it. Errors during the run are reported in the result. */
@@ -21,11 +21,15 @@ export async function runAndCheck(
   };
   try {
     const test = { workload: planWorkload(plan), seed: plan.seed };
-    const { run, failed: _, ...result } = await checkTest(test, { invariants: true, ...options, onSession });
+    const { run, broken, time, events, digest, faults } = await checkTest(test, {
+      invariants: true,
+      ...options,
+      onSession,
+    });
     const { exemptions } = run.session;
     return {
       plan,
-      ...result,
+      ...{ broken, time, events, digest, faults },
       marks: [...(coverage?.reached ?? [])],
       ...(exemptions && { exemptions: [...exemptions] }),
       ...(coverage?.rarest !== undefined && { rarest: coverage.rarest }),

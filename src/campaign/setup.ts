@@ -1,14 +1,14 @@
 // Prepares a campaign: reads the user's file, and checks that it passes without faults.
 
 import { createHash } from 'node:crypto';
-import { ScenarioFailure } from '../base/failure.ts';
+import { inFile } from '../base/failure.ts';
 import { release } from '../base/release.ts';
-import { checkProperty } from '../properties/conditions/parse.ts';
+
 import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { runBaseline } from './baseline.ts';
-import type { Inventory } from './evidence.ts';
-import type { CampaignSpec } from './job.ts';
+import type { Inventory } from './gaps.ts';
+import type { CampaignSpec } from './spec.ts';
 
 export interface PreparedCampaign {
   readonly spec: CampaignSpec;
@@ -27,7 +27,6 @@ export async function prepareCampaign(
   file: string | undefined,
   given: Omit<CampaignSpec, 'workload'>,
 ): Promise<PreparedCampaign> {
-  for (const line of given.properties) checkProperty('--property', line);
   if (file === undefined)
     return {
       spec: given,
@@ -37,8 +36,7 @@ export async function prepareCampaign(
   const workload = readWorkload(file);
   const files = filesBeside(file);
   const baseline = await runBaseline(workloadOf(workload, files, true), given).catch((error: unknown) => {
-    if (!(error instanceof ScenarioFailure) || error.message.startsWith(file)) throw error;
-    throw new ScenarioFailure(`${file}: ${error.message}`);
+    throw inFile(file, error);
   });
   const options = { ...given, properties: baseline.properties };
   const id = hashOf([release, options, sourceOf(workload), files.data.texts]);

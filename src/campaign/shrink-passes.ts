@@ -33,9 +33,13 @@ export const passes: readonly Pass[] = [
  */
 export function setupLength({ lines, until }: Plan): number | undefined {
   let length = lines.length;
-  while (until === undefined && /^lab repair;.* lab wait converged$/.test(lines[length - 1]?.type ?? ''))
-    length -= 2;
+  while (until === undefined && isRepairLine(lines[length - 1]?.type ?? '')) length -= 2;
   return length < lines.length ? length : undefined;
+}
+
+/** Whether a line ends a round of generated faults. */
+export function isRepairLine(line: string): boolean {
+  return /^lab repair;.* lab wait converged$/.test(line);
 }
 
 /** The passes that leave the machines and the first `kept` lines as they are. */

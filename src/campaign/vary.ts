@@ -2,11 +2,11 @@
 // commands. The variations depend only on the first run, so every process gets the same result.
 
 import { propertyLine, statesProperty } from '../properties/lines.ts';
+import { addFaultCounts } from '../run/fault-counts.ts';
 import { generateVariation } from '../self-test/generate.ts';
 import { selfTestName, selfTestProperty } from '../self-test/self-test.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { withProperties } from '../session/plan/with-properties.ts';
-import { addFaultCounts } from './fault-counts.ts';
 import type { Result } from './result.ts';
 import { runAndCheck } from './run-plan.ts';
 

@@ -3,7 +3,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { asUsageError, ScenarioFailure, UsageError } from '../base/failure.ts';
 import { encodeLike, fileText } from '../base/file-text.ts';
 import { quoted } from '../base/shell-words.ts';
 import { count } from '../base/wording.ts';
@@ -201,7 +201,7 @@ async function runCheck(
     if (json === true && hasReport) print(errorJson(message, isPlaced ? error.place : {}));
     ci?.writeError(message, error);
     await html?.writeError(message);
-    return exitCodes.failed;
+    return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
   }
 }
 
@@ -287,7 +287,7 @@ const progressInterval = 3_000;
 
 /** Progress on stderr: a bar on a terminal, and otherwise a line every few seconds. */
 class TrialProgress {
-  readonly #bar = new Progress(1);
+  readonly #bar = new Progress();
   readonly #began = performance.now();
   #printedAt = this.#began;
 
@@ -324,7 +324,7 @@ function settingsFor(
   file: string,
   { property = [], survive = [], swarm, failOn = 'warning' }: StackFlags,
 ): Settings & CheckSettings {
-  for (const line of property) checkProperty('--property', line);
+  for (const line of property) asUsageError(() => checkProperty('--property', line));
   const [read, ignored] = existingSettings(file);
   if (ignored !== undefined)
     printError(`warning: ${printable(ignored)} is ignored, because ${printable(read ?? '')} exists`);

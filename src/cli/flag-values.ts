@@ -1,8 +1,8 @@
 // Parsers of the values of the `swarmlab` command's flags.
 
 import { InvalidArgumentError } from 'commander';
-import type { Shard } from '../campaign/shard.ts';
 import type { Speed } from '../serve/pacer.ts';
+import type { Shard } from '../sweep/shard.ts';
 
 /** The maximum number of seeds in one command. */
 export const maxSeeds = 1_000_000;

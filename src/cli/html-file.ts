@@ -2,14 +2,35 @@
 
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { ScenarioFailure } from '../base/failure.ts';
-import type { CampaignSummary } from '../campaign/summary.ts';
 import { checkWritable } from '../io/session-file.ts';
+import type { CampaignReport } from '../report/campaign.ts';
 import type { ToleranceContext } from '../report/tolerance.ts';
 import type { ToleranceReport } from '../tolerance/result.ts';
+import { reportingFailure } from './report-failure.ts';
 
 export interface HtmlFlags {
   /** Where to write the HTML report. */
   readonly html?: string;
+}
+
+/**
+ * Runs a command that may write an HTML report. An error in what the user gave replaces the report.
+ * @param words as for `HtmlFile.open`
+ * @returns the exit code
+ */
+export function withHtmlFile(
+  flags: HtmlFlags,
+  words: readonly string[],
+  command: (html: HtmlFile | undefined) => Promise<number>,
+): Promise<number> {
+  let html: HtmlFile | undefined;
+  return reportingFailure(
+    async () => {
+      html = await HtmlFile.open(flags, words);
+      return await command(html);
+    },
+    (message) => html?.writeError(message),
+  );
 }
 
 export class HtmlFile {
@@ -46,7 +67,7 @@ export class HtmlFile {
     writeFileSync(this.#path, text);
   }
 
-  readonly writeCampaign = async (summary: CampaignSummary): Promise<void> => {
+  readonly writeCampaign = async (summary: CampaignReport): Promise<void> => {
     this.write(await (await import('../report/campaign.ts')).campaignHtml(summary));
   };
 

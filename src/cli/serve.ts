@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { exitCodes } from '../base/exit-codes.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { asUsageError, ScenarioFailure, UsageError } from '../base/failure.ts';
 import { print, printError } from '../io/output.ts';
 import { checkWritable, loadSession, messageOf, saveSession } from '../io/session-file.ts';
 import { clusterFromFile } from '../io/swarm-file.ts';
@@ -50,7 +50,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
-    return 1;
+    return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
   }
   const { speed, host, json = false } = flags;
   const server = new SwarmServer(session, {
@@ -110,7 +110,7 @@ function openSession({
   load,
   property = [],
 }: ServeFlags): Session {
-  const properties = property.map((line) => parseProperty(line));
+  const properties = property.map((line) => asUsageError(() => parseProperty(line)));
   const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
   const session = new Session({ seed, cluster, fresh });
   if (load !== undefined) loadSession(session, load);

@@ -5,7 +5,7 @@ import process from 'node:process';
 /** The longest timeout that Node.js accepts, milliseconds: 24 days. */
 const maxTimeout = 2 ** 31 - 1;
 
-interface StopControl {
+export interface StopControl {
   readonly signal: AbortSignal;
   /** The process signal that interrupted the work, if any. */
   readonly received: () => NodeJS.Signals | undefined;
@@ -24,7 +24,8 @@ export function createStopControl(time?: number): StopControl {
     received = signal;
     stop.abort();
   };
-  process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
+  // A second Ctrl-C ends the process at once. `timeout` sends SIGTERM twice: to the process, and to its group.
+  process.once('SIGINT', interrupt).on('SIGTERM', interrupt);
   const timer = time === undefined ? undefined : setTimeout(() => stop.abort(), Math.min(time, maxTimeout));
   return {
     signal: stop.signal,

@@ -239,7 +239,26 @@ export type FaultKind = keyof typeof records;
 
 export const faultKindRecords: Readonly<Record<FaultKind, FaultKindRecord>> = records;
 
-export function isFaultKind(word: string): word is FaultKind {
+/** Other names of kinds: those of their `lab` commands. */
+const aliases = { isolate: 'cut', 'tear-write': 'torn-write', 'close-port': 'closed-port' } as const;
+
+/** A kind of fault under any of its names. `isolate` is the usual name of `cut`. */
+export type FaultName = FaultKind | keyof typeof aliases;
+
+export function kindOf(name: FaultName): FaultKind {
+  return isFaultKind(name) ? name : aliases[name];
+}
+
+export function isFaultName(word: string): word is FaultName {
+  return isFaultKind(word) || Object.hasOwn(aliases, word);
+}
+
+/** The name that people read. Data keeps `cut`, which is also a `lab` command that does something else. */
+export function usualName(kind: FaultKind): FaultName {
+  return kind === 'cut' ? 'isolate' : kind;
+}
+
+function isFaultKind(word: string): word is FaultKind {
   return Object.hasOwn(records, word);
 }
 

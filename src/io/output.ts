@@ -59,15 +59,6 @@ export class StreamWriter {
 /** A progress bar on stderr. It is drawn only on a terminal. */
 export class Progress {
   readonly #stream = process.stderr;
-  readonly #total: number;
-
-  constructor(total: number) {
-    this.#total = total;
-  }
-
-  show(done: number, failed: number): void {
-    this.draw(done / this.#total, `${done}/${this.#total}${failed > 0 ? `, ${failed} failed` : ''}`);
-  }
 
   /**
    * @param share the completed fraction, from 0 to 1

@@ -1,23 +1,28 @@
-// `swarmlab check` in the shell of a lesson or of the playground: a campaign on a script in the simulated file
+// `swarmlab campaign` and `swarmlab check` in the shell of a lesson or of the playground: a campaign on a script in the simulated file
 // system, or the check of a stack file.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { noColour } from '../base/screen.ts';
 import { quoted } from '../base/shell-words.ts';
 import { stackName } from '../base/stack-name.ts';
+import { count } from '../base/wording.ts';
 import { FileSystemError, type Folder } from '../bash/files.ts';
 import { runBaseline } from '../campaign/baseline.ts';
-import { counterexampleOf, type FailedRun } from '../campaign/counterexample.ts';
+import { counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
+import { firstFailures, seedOutcome } from '../campaign/outcome.ts';
 import { runUnderFaults } from '../campaign/random-run.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
+import { summaryOf } from '../campaign/summary.ts';
 import { checkProperty } from '../properties/conditions/parse.ts';
 import { propertyLine } from '../properties/lines.ts';
 import { scriptWorkload } from '../run/script-workload.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import type { AsyncProgram } from '../shell/async-programs.ts';
+import { hasFailed } from '../sweep/outcome.ts';
+import { Sweep } from '../sweep/sweep.ts';
 
 const usage = `usage in this shell:
-  swarmlab check SCRIPT [--property 'PROPERTY']... [--seeds FIRST..LAST]
+  swarmlab campaign SCRIPT [--property 'PROPERTY']... [--seeds FIRST..LAST]
   swarmlab check STACK.yml [--show NUMBER]`;
 const stackFile = /\.ya?ml$/i;
 /** A longer campaign reports its progress after this many seeds. */
@@ -98,7 +103,13 @@ function parseArguments([command, ...args]: readonly string[]): Omit<Request, 's
   const [file] = files;
   const [, first, last] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(range) ?? [];
   const length = Number(last) - Number(first) + 1;
-  if (command !== 'check' || file === undefined || file.startsWith('-') || files.length > 1 || !(length >= 1))
+  if (
+    (command !== 'campaign' && command !== 'check') ||
+    file === undefined ||
+    file.startsWith('-') ||
+    files.length > 1 ||
+    !(length >= 1)
+  )
     throw new ScenarioFailure(usage);
   if (length > maxSeeds) throw new ScenarioFailure(`a campaign in this shell has at most ${maxSeeds} seeds`);
   for (const property of properties) checkProperty('--property', property);
@@ -116,19 +127,26 @@ async function* runCampaign(
   const workload = scriptWorkload({ file, text: script }, files.fill);
   const { properties } = await runBaseline(workload, { properties: request.properties, faults: {} });
   const subject = { workload, properties };
-  const failures: FailedRun[] = [];
-  for (const [i, seed] of seeds.entries()) {
-    if (i > 0 && i % progressInterval === 0)
-      onProgress(`${i} of ${seeds.length} seeds, ${failures.length} failed`);
-    const { broken, run } = await runUnderFaults(subject, seed, {});
-    if (broken !== undefined) failures.push({ seed, schedule: run.session.faults.schedule, failure: broken });
+  const sweep = new Sweep({
+    runs: () => seeds,
+    run: async (seed) => seedOutcome(seed, await runUnderFaults(subject, seed, {})),
+  });
+  const { outcomes } = sweep;
+  for await (const _ of sweep.steps()) {
+    if (outcomes.length % progressInterval === 0 && outcomes.length < seeds.length)
+      onProgress(`${outcomes.length} of ${seeds.length} seeds, ${outcomes.filter(hasFailed).length} failed`);
     yield;
   }
-  const summary = `${seeds.length} ${seeds.length === 1 ? 'seed' : 'seeds'}: ${seeds.length - failures.length} passed, ${failures.length} failed\n`;
-  const [first] = failures;
+  const { verdict, counts, problems } = summaryOf({ outcomes, problems: [], run: { file } });
+  const summary = [
+    `${count(seeds.length, 'seed')}: ${counts}`,
+    ...problems.map(({ message }) => message),
+    '',
+  ].join('\n');
+  const [first] = firstFailures(outcomes).flatMap((outcome) => failedRunOf(outcome) ?? []);
   let runs = 0;
   const found = first && (await counterexampleOf(subject, first, () => runs++ < maxShrinkRuns));
-  const report = { text: summary, isPassed: first === undefined, hasReadFiles: files.data.texts.length > 0 };
+  const report = { text: summary, isPassed: verdict === 'held', hasReadFiles: files.data.texts.length > 0 };
   if (first === undefined || found === undefined) return report;
   const faults = faultLinesOf(found);
   const lines = [

@@ -19,6 +19,8 @@ export interface PropertyFailure {
   readonly found: string;
   /** The line of the user's file that failed, for an assertion or the workload itself. */
   readonly location?: string;
+  /** The script's own machine, if the workload failed while a fault made it unreachable. */
+  readonly ownMachine?: string;
   /** Set if the condition of an `always` property was never true. */
   readonly never?: true;
   /** The subject to pass to `lab explain`. */
@@ -39,6 +41,7 @@ export function isSameFailure(one: PropertyFailure | undefined, other: PropertyF
     one?.promise === other.promise &&
     one.never === other.never &&
     one.location === other.location &&
+    one.ownMachine === other.ownMachine &&
     (one.verdict ?? 'violated') === (other.verdict ?? 'violated')
   );
 }

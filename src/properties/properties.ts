@@ -59,6 +59,8 @@ export class Properties {
   #end: RunPosition | undefined;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
+  /** Called at the moment of each failure. */
+  onFailure: (failure: PropertyFailure) => void = () => {};
 
   constructor(host: PropertyHost) {
     this.#host = host;
@@ -174,6 +176,7 @@ export class Properties {
     const { operator, text, wasTrue } = monitor.result;
     const unknown = unknownSubject();
     monitor.stop();
+    monitor.result.isJudged = true;
     if (unknown !== undefined) monitor.fail('not tested', unknown);
     else if (operator === 'sometimes' && !wasTrue) this.#unmet.push(monitor.prepareNoEvidence());
     else if (operator !== 'sometimes' && !monitor.hasEvidence) monitor.prepareNoEvidence()();
@@ -187,7 +190,7 @@ export class Properties {
 
   /** Notes that a fault has hit the swarm while the current properties apply. */
   noteFault(): void {
-    for (const { monitor } of this.inForce) monitor.result.sawFault = true;
+    for (const { monitor } of this.inForce) monitor.result.exposure = 'exposed';
   }
 
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
@@ -249,6 +252,7 @@ export class Properties {
   #fail(failure: PropertyFailure): void {
     this.#failures.push(failure);
     this.#failures.sort((a, b) => a.at - b.at || (a.promise < b.promise ? -1 : 1));
+    this.onFailure(failure);
     this.#host.addStoryLine('trouble', '', verdictText(failure));
   }
 
@@ -277,7 +281,8 @@ export class Properties {
   }
 
   /** Stating the property again withdraws this failure. */
-  #abandon({ property, monitor: { now: at } }: StatedProperty, found: string | undefined): void {
+  #abandon({ property, monitor: { now: at, result } }: StatedProperty, found: string | undefined): void {
+    result.isJudged = true;
     if (found === undefined) return;
     const subject = subjectOf(conditionOf(property));
     this.#abandoned.set(property.text, { promise: property.text, verdict: 'not tested', at, found, subject });

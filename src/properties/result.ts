@@ -9,6 +9,12 @@ export interface Outage {
   to?: number;
 }
 
+/**
+ * `exposed`: a fault hit a machine that the property depends on. `missed`: faults hit only other machines.
+ * `out of reach`: it depends on none of the machines that faults may hit.
+ */
+export type Exposure = 'exposed' | 'missed' | 'out of reach';
+
 export interface PropertyResult {
   /** As the user wrote it. */
   readonly text: string;
@@ -18,8 +24,12 @@ export interface PropertyResult {
   readonly service?: string;
   /** Whether the condition was ever true. */
   wasTrue: boolean;
-  /** Set once a fault of the schedule has hit the swarm while the property applied. */
-  sawFault?: true;
+  /** Set once it has been followed to its end. A run that stops at another property leaves it without a verdict. */
+  isJudged?: true;
+  /** Absent if no fault has come while the property applied. */
+  exposure?: Exposure;
+  /** What its verdict takes for granted. */
+  assumes?: string;
   /**
    * Oldest first. `always`: when the condition was false after it had been true. `never`: when it was true.
    * `eventually`: from the final repair until it was true for good. `sometimes`: none.

@@ -1,14 +1,16 @@
 // The HTML report of a campaign.
 
 import { count } from '../base/wording.ts';
-import { checkTest } from '../campaign/check-test.ts';
-import { evidenceText, hitTogether, type PropertyEvidence, rounded } from '../campaign/evidence.ts';
-import type { Finding } from '../campaign/findings.ts';
+import { hitTogether } from '../campaign/gaps.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
-import type { CampaignSummary } from '../campaign/summary.ts';
-import { isSameFailure } from '../properties/failure.ts';
+import type { CampaignSummary, TitledList } from '../campaign/summary.ts';
+import { isSameFailure, type PropertyFailure } from '../properties/failure.ts';
+import { checkTest, type Subject } from '../run/check-test.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
+import type { Plan } from '../session/plan/plan.ts';
+import { observedText, rounded } from '../sweep/evidence-text.ts';
+import type { PropertyEvidence } from '../sweep/judge.ts';
 import { histogram } from './histogram.ts';
 import { type Content, type Html, html } from './html.ts';
 import {
@@ -29,15 +31,39 @@ import {
 import { type PairCell, pairGrid, pairKey } from './pair-grid.ts';
 import { type Run, rerun, underSchedule } from './rerun.ts';
 
+/** The first seed that failed in one way. */
+export interface Finding {
+  readonly seed: string;
+  readonly failure: PropertyFailure;
+  /** The faults that hit a user's workload, as `swarmlab run --faults` takes them. */
+  readonly schedule: string | undefined;
+  /** The record of the run; for a generated swarm, its shrunk plan. */
+  readonly plan: Plan | undefined;
+  readonly isShrunk: boolean;
+  readonly replay: string;
+  /** Its report, if that has been printed. */
+  readonly text: string | undefined;
+}
+
+export interface CampaignReport extends CampaignSummary {
+  /** The user's workload, if it is at hand. */
+  readonly subject: Subject | undefined;
+  readonly lists: readonly TitledList[];
+  readonly findings: readonly Finding[];
+}
+
 const maxCounterexamples = 20;
 
-export async function campaignHtml(summary: CampaignSummary): Promise<string> {
+export async function campaignHtml(summary: CampaignReport): Promise<string> {
   const { run, verdict, counts, facts, outcomes, problems, properties, findings } = summary;
   const counterexamples: Html[] = [];
   for (const finding of findings.slice(0, maxCounterexamples))
     counterexamples.push(await counterexample(finding, summary));
   const shard = run !== undefined && 'shard' in run && run.shard.of > 1 ? run.shard : undefined;
-  const title = ['swarmlab check', run?.file, shard && `--shard ${shard.number}/${shard.of}`];
+  const title = [
+    run?.file === undefined ? 'swarmlab self-test' : `swarmlab campaign ${run.file}`,
+    shard && `--shard ${shard.number}/${shard.of}`,
+  ];
   return page(
     {
       title: title.filter((word) => word !== undefined).join(' '),
@@ -67,37 +93,21 @@ export async function campaignHtml(summary: CampaignSummary): Promise<string> {
   );
 }
 
-function notTested({ notTested: gaps }: CampaignSummary): readonly string[] {
+function notTested({ notTested: gaps }: CampaignReport): readonly string[] {
   return [
     ...(gaps ?? ['which machines and limits the faults have left out is not recorded for this campaign']),
     'other faults, times and placements than those of these seeds: a campaign is a sample',
   ];
 }
 
-/** A run stops at its first failure, so only a campaign that passed shows a property to hold in every seed. */
-function propertyTable({ properties, outcomes, verdict }: CampaignSummary): Html {
-  const verdictOf = (evidence: PropertyEvidence): Content => {
-    const { property, operator, wasTrue, sawFault } = evidence;
-    const failures = outcomes.flatMap(({ broken }) => (broken?.promise === property ? broken : []));
-    if (failures.some((failure) => failure.verdict !== 'not tested')) return badge('violated');
-    const passed = outcomes.filter(
-      (outcome) => outcome.passed && outcome.properties?.some((each) => each.property === property),
-    );
-    if (operator === 'sometimes') return badge(wasTrue ? 'held' : 'not tested');
-    if (failures.length > 0 || !sawFault || passed.length === 0) return badge('not tested');
-    return [badge('held'), verdict !== 'held' && ` in ${count(passed.length, 'seed')}`];
-  };
+function propertyTable({ properties }: CampaignReport): Html {
   return table(
     ['Property', 'Verdict', 'Observed'],
-    properties.map((each) => [
-      html`<code>${each.property}</code>`,
-      verdictOf(each),
-      evidenceText(each).slice(`${each.property}: `.length),
-    ]),
+    properties.map((each) => [html`<code>${each.property}</code>`, badge(each.verdict), observedText(each)]),
   );
 }
 
-async function counterexample(finding: Finding, summary: CampaignSummary): Promise<Html> {
+async function counterexample(finding: Finding, summary: CampaignReport): Promise<Html> {
   const { seed, schedule, isShrunk, replay, text } = finding;
   const { chart, failure } = await rerun(runOf(finding, summary), (each) =>
     isSameFailure(each, finding.failure),
@@ -115,7 +125,7 @@ async function counterexample(finding: Finding, summary: CampaignSummary): Promi
   );
 }
 
-function runOf({ seed, schedule, plan, failure }: Finding, { subject }: CampaignSummary): Run | undefined {
+function runOf({ seed, schedule, plan, failure }: Finding, { subject }: CampaignReport): Run | undefined {
   if (schedule !== undefined) return subject && underSchedule(subject, seed, schedule);
   if (plan === undefined) return undefined;
   const invariants = failure.invariant !== undefined;
@@ -158,7 +168,7 @@ export function countPairs(
   );
 }
 
-function pairSection({ run, outcomes }: CampaignSummary): Html {
+function pairSection({ run, outcomes }: CampaignReport): Html {
   const heading = 'Machines that had faults together';
   const names = run?.test?.inventory?.machines;
   if (names === undefined)
@@ -197,7 +207,7 @@ function pairSection({ run, outcomes }: CampaignSummary): Html {
   );
 }
 
-function recoverySection({ properties, outcomes }: CampaignSummary): Html {
+function recoverySection({ properties, outcomes }: CampaignReport): Html {
   const limited = properties.filter(({ operator }) => operator !== 'sometimes');
   if (limited.length === 0)
     return section('Recovery times', plate(notMeasured('no property with a time limit was recorded')));
@@ -214,7 +224,7 @@ function recoveries(
   { property, operator, within, sawFault }: PropertyEvidence,
   outcomes: readonly SeedOutcome[],
 ): Content {
-  const own = ({ properties = [] }: SeedOutcome) => properties.filter((each) => each.property === property);
+  const own = ({ properties }: SeedOutcome) => properties.filter((each) => each.property === property);
   const times = outcomes.flatMap(own).flatMap(({ outages }) => outages);
   const passed = outcomes.filter((outcome) => outcome.passed && own(outcome).length > 0).length;
   const violated = outcomes.filter(

@@ -1,8 +1,8 @@
 // Runs a counterexample once more, to record its timeline.
 
-import type { CheckedRun, CheckOptions } from '../campaign/check-test.ts';
-import { checkSubject, type Subject } from '../campaign/random-run.ts';
 import type { PropertyFailure } from '../properties/failure.ts';
+import type { CheckedRun, CheckOptions } from '../run/check-test.ts';
+import { checkSubject, type Subject } from '../run/check-test.ts';
 import { fromSchedule } from '../session/faults/injector.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import type { Html } from './html.ts';

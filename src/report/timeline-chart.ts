@@ -4,13 +4,13 @@
 import { formatTime } from '../base/time.ts';
 import { tickStep } from '../base/time-axis.ts';
 import { count, listOf } from '../base/wording.ts';
-import { rounded } from '../campaign/evidence.ts';
 import { lasts } from '../faults/inject.ts';
 import { faultKindRecords } from '../faults/kinds.ts';
 import { second } from '../model/duration.ts';
 import type { FailedVerdict } from '../properties/failure.ts';
 import type { PropertyResult } from '../properties/result.ts';
 import { endOf, type ScheduledFault } from '../session/faults/schedule.ts';
+import { rounded } from '../sweep/evidence-text.ts';
 import { type Content, type Html, html, percent } from './html.ts';
 import { folded, legend, note, notMeasured, preformatted, swatch } from './page.ts';
 import {

@@ -1,11 +1,11 @@
 // The HTML report of a tolerance search.
 
+import { isProperSubset } from '../base/subsets.ts';
 import { count } from '../base/wording.ts';
-import { isProperSubset } from '../campaign/failure-sets.ts';
-import type { Subject } from '../campaign/random-run.ts';
 import { second } from '../model/duration.ts';
+import type { Subject } from '../run/check-test.ts';
 import { timeText } from '../session/faults/schedule.ts';
-import type { Verdict } from '../stack-check/result.ts';
+import { verdictOf } from '../tolerance/answer.ts';
 import type {
   Counterexample,
   FailureSet,
@@ -18,6 +18,7 @@ import {
   certaintyText,
   comparisonRows,
   conditionText,
+  evidenceText,
   type FailureGroup,
   failureGroups,
   scopeText,
@@ -73,10 +74,12 @@ export async function toleranceHtml(
       ? `${files.length} files compared`
       : `${only.file}: ${toleratesText(only, only.search)}`;
   const verdict = verdictOf(report, required);
+  // Without `--require`, a complete search has an answer, and neither passes nor fails.
+  const hasVerdict = required !== undefined || verdict !== 'held';
   return page(
     {
       title: ['swarmlab tolerance', ...files.map(({ file }) => file)].join(' '),
-      ...(verdict && { verdict }),
+      ...(hasVerdict && { verdict }),
       headline: `${answer}${report.complete ? '' : '; the search is incomplete'}`,
       facts: [
         ...(required === undefined ? [] : [`Required: a tolerance of ${required}.`]),
@@ -85,18 +88,6 @@ export async function toleranceHtml(
     },
     body,
   );
-}
-
-/** Without `--require`, a complete search has an answer, and neither passes nor fails. */
-function verdictOf(
-  { tolerates, complete, properties }: ToleranceReport,
-  required: number | undefined,
-): Verdict | undefined {
-  const examples = properties.flatMap(({ counterexamples }) => counterexamples);
-  if (examples.some(({ set, verdict }) => verdict === 'violated' && set.length <= (required ?? 0)))
-    return 'violated';
-  if (!complete || tolerates < (required ?? 0)) return 'not tested';
-  return required === undefined ? undefined : 'held';
 }
 
 function scopeLines({ search }: FileTolerance): readonly string[] {
@@ -145,7 +136,7 @@ async function fileSections(
       search.hasDefaultProperties && note('No property was given, so these are the default ones.'),
       plate(
         table(
-          ['Property', 'Answer', 'Breaks with', 'Slowest recovery'],
+          ['Property', 'Answer', 'Breaks with', 'Slowest recovery', 'Evidence'],
           properties.map((each) => propertyRow(each, search)),
         ),
       ),
@@ -159,7 +150,7 @@ function limitsOf(search: SearchScope): readonly string[] {
   const { upTo, candidates, fault, seeds, moments } = search;
   return [
     ...(upTo < candidates.length ? [`more than ${count(upTo, unitOf(search))} at once (--up-to)`] : []),
-    `other faults than "${fault}" (--fault), and faults that are repaired (swarmlab check)`,
+    `other faults than "${fault}" (--fault), and faults that are repaired (swarmlab campaign)`,
     `other placements and message timings than those of ${count(seeds.length, 'seed')} (--seeds)`,
     moments === undefined
       ? 'failures at other moments, such as during an update (`lab faults begin`)'
@@ -185,6 +176,7 @@ function propertyRow(property: PropertyTolerance, search: SearchScope): readonly
     [toleratesText(property, search), !complete && ' (incomplete)'],
     groups.length > 1 ? list(groups, maxTimelines) : (groups[0] ?? 'no set that was tried'),
     slowest === undefined ? noRecovery : `${secondsText(slowest.time)} (${slowest.set.join(', ')})`,
+    evidenceText(property),
   ];
 }
 

@@ -1,6 +1,8 @@
 // The `swarmlab run` command line that repeats a run.
 
 import { quoted } from '../base/shell-words.ts';
+import { usualName } from '../faults/kinds.ts';
+import { parseSchedule, scheduleText } from '../session/faults/schedule.ts';
 
 /** The values of the flags, as they are typed. */
 export interface ReplayFlags {
@@ -28,7 +30,7 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
     ...envFile.flatMap((path) => ['--dotenv', path]),
     ...(cluster === undefined ? [] : ['--cluster', cluster]),
     ...property.flatMap((text) => ['--property', text]),
-    ...(faults === undefined ? [] : ['--faults', faults]),
+    ...(faults === undefined ? [] : ['--faults', scheduleText(parseSchedule('--faults', faults), usualName)]),
     ...(invariants === true ? ['--invariants'] : []),
     ...(flags.keepGoing === true ? ['--keep-going'] : []),
     ...(flags.repair === false ? ['--no-repair'] : []),

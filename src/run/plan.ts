@@ -30,7 +30,7 @@ export async function play(plan: Plan, session: Session, terminals: Terminals): 
 }
 
 /** Gives a recorded plan the end of its source. A recording also has the rest of the last command's microsecond. */
-function withEndOf(source: Plan, recorded: Plan): Plan {
+export function withEndOf(source: Plan, recorded: Plan): Plan {
   if (source.until !== undefined) return { ...recorded, until: source.until };
   const { until = '0s', ...open } = recorded;
   const hasLineAtEnd = ({ lines }: Plan): boolean =>

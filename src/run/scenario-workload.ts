@@ -1,7 +1,7 @@
 // A scenario as a workload: its calls let time pass beside the properties and faults of a session.
 
 import type { Scenario } from '../lab/scenario.ts';
-import { storyText } from '../observe/story-text.ts';
+
 import { ScenarioRecorder } from '../session/plan/scenario-recorder.ts';
 import { isSimulatorError } from '../session/simulator-error.ts';
 import { failureText, limitsOf, playScenario } from './scenario.ts';
@@ -25,8 +25,6 @@ export function scenarioWorkload(
       location: () => locate(undefined),
       run: () => {
         const { swarm, history, faults } = session;
-        const { out } = io;
-        if (out !== undefined) session.listen((line) => out(`${storyText(line, (_, text) => text)}\n`));
         let isRunning = true;
         const recorder = new ScenarioRecorder(swarm.world, history, () => !isRunning || faults.isActing);
         swarm.watch({

@@ -6,11 +6,12 @@ import { formatTime } from '../base/time.ts';
 import {
   boolean,
   callback,
+  seed as checkSeed,
   duration,
   number,
   options,
   rejectMisspelt,
-  text,
+  type Seed,
   time,
 } from '../base/validate.ts';
 import { Swarm } from '../cluster/swarm.ts';
@@ -30,7 +31,7 @@ import { createTrace } from '../sim/trace.ts';
 import { WorldError } from '../sim/world.ts';
 
 export interface RunOptions {
-  readonly seed: string;
+  readonly seed: Seed;
   /** Checks all invariants after every event. Default: false. */
   readonly invariants?: boolean;
   /** Called with each line of the story as it happens. */
@@ -56,8 +57,7 @@ export interface RunOptions {
 }
 
 const checkRun = options<RunOptions>({
-  // JavaScript callers may pass a number.
-  seed: (what, value) => (typeof value === 'number' ? undefined : text(what, value)),
+  seed: checkSeed,
   invariants: boolean,
   onLine: callback,
   trace: callback,
@@ -78,6 +78,7 @@ const defaultEventLimit = 20_000_000;
 /** Runs a scenario to its end. Failures are returned in the outcome, not thrown. */
 export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
   const { onLine = given.tell, onStart = given.started, onPlan = given.taken, onEnd = given.over } = given;
+  const seed = String(given.seed);
   let swarm: Swarm | undefined;
   let emitPlan = (): void => {};
   let promises = 0;
@@ -87,7 +88,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     passed: failure === undefined,
     failure: failure === undefined ? undefined : failureText(failure, swarm),
     stack: failure instanceof Error && !isSimulatorBug(failure) ? failure.stack : undefined,
-    seed: given.seed,
+    seed,
     time: swarm?.world.now ?? 0,
     events: swarm?.world.handled ?? 0,
     digest: swarm?.world.digest ?? '',
@@ -101,7 +102,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
       ...(story ? [story] : []),
       ...(given.trace ? [createTrace<SwarmTypes>(given.trace)] : []),
     ];
-    swarm = Swarm.create(given.seed, clusterShape(scenario.cluster), watchers);
+    swarm = Swarm.create(seed, clusterShape(scenario.cluster), watchers);
     const { world } = swarm;
     story?.follow(world);
     onStart?.(world);
@@ -114,7 +115,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     const recorder = onPlan && new ScenarioRecorder(world);
     emitPlan = () => {
       const { cluster } = scenario;
-      if (recorder) onPlan?.(recorder.history.plan({ seed: given.seed, cluster, fresh: false }, world.now));
+      if (recorder) onPlan?.(recorder.history.plan({ seed, cluster, fresh: false }, world.now));
     };
     const addLine: ScenarioContext['addLine'] = (kind, who, text) => {
       if (kind === 'kept') promises += 1;

@@ -1,25 +1,19 @@
-// Runs a test for `swarmlab run`: passes its output on, prints why it failed, and gives its exit code.
+// The end of a run as `swarmlab run` reports it: why it failed, and its exit code.
 
-import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
-import { explain } from '../explain/explain.ts';
-import { explanationText } from '../explain/text.ts';
-import { typedCommands } from '../explain/typed-commands.ts';
 import type { Outcome } from '../lab/scenario.ts';
 import { propertyFailureText } from '../properties/failure.ts';
 import { checkText } from '../session/checks.ts';
-import type { Session } from '../session/session.ts';
+import type { Plan } from '../session/plan/plan.ts';
 import { simulatorErrorText } from '../session/simulator-error.ts';
-import type { RunOptions } from './scenario.ts';
-import { runTest, type Test, type TestOptions } from './test.ts';
+import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
 
-export interface ScriptOptions
-  extends Pick<RunOptions, 'seed' | 'invariants' | 'trace' | 'onStart' | 'onPlan'>,
-    Pick<TestOptions, 'onSession' | 'sharesSometimes' | 'keepsGoing' | 'skipsRepair'> {
+export interface ScriptOptions extends TestOptions {
+  readonly seed: string;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** The subject to explain once the run has ended. */
-  readonly explain?: string;
+  /** Called after the run with a plan that replays it. */
+  readonly onPlan?: (plan: Plan) => void;
   /** Ends the process if a single command computes without end. Default: false. */
   readonly watchdog?: boolean;
 }
@@ -30,39 +24,41 @@ export interface ScriptOutcome extends Outcome {
   readonly exitCode: number;
 }
 
+/** Runs a test, and prints why it failed after the workload's own output. */
 export async function runAndPrint(test: Test, options: ScriptOptions): Promise<ScriptOutcome> {
-  let isAtLineStart = true;
-  const tracked = (print: (text: string) => void) => (text: string) => {
-    if (text !== '') isAtLineStart = text.endsWith('\n');
-    print(text);
-  };
-  const [out, err] = [tracked(options.out), tracked(options.err)];
-  const { session, failure, error, location, plan } = await runTest(test, { ...options, out, err });
-  const stop =
-    error === undefined ? failure?.wasStopped && failure.message : simulatorErrorText(error, session);
-  if (error !== undefined && stop === undefined) throw error;
-  const problems = [
-    ...(stop === undefined ? [] : [`${location ?? `at ${formatTime(session.swarm.world.now)}`}: ${stop}`]),
-    ...session.properties.failures.map(propertyFailureText),
-    ...session.failedAssertions.map((check) =>
-      check.place === undefined ? check.message : checkText(check),
-    ),
-    ...(session.faults.problem === undefined
-      ? []
-      : [`the faults were not tested: ${session.faults.problem}`]),
-  ];
-  if (stop !== undefined && !isAtLineStart) err('\n');
-  for (const problem of problems) err(`${problem}\n`);
-  const status = failure?.exitCode ?? Number(problems.length > 0);
-  const explained = stop === undefined ? printExplanation(session, options) : 0;
-  options.onPlan?.(plan() ?? session.plan);
-  return outcomeOf(session, status || explained);
+  const run = await runTest(test, options);
+  for (const line of problemLines(run)) options.err(`${line}\n`);
+  options.onPlan?.(run.plan() ?? run.session.plan);
+  return scriptOutcome(run);
 }
 
-function outcomeOf(
-  { beginning, properties, heldCount, timedOutWaits, unchecked }: Session,
-  exitCode: number,
-): ScriptOutcome {
+/**
+ * Why the run was stopped, if the workload has not said so itself.
+ * @throws an error that is neither the workload's nor the simulator's
+ */
+export function stopText({ session, failure, error }: TestRun): string | undefined {
+  if (error === undefined) return failure?.wasStopped && failure.message;
+  const text = simulatorErrorText(error, session);
+  if (text === undefined) throw error;
+  return text;
+}
+
+/** The reasons for a failure that the workload has not printed itself. */
+export function problemLines(run: TestRun): readonly string[] {
+  const { session, location = `at ${formatTime(session.swarm.world.now)}` } = run;
+  const { properties, failedAssertions, faults } = session;
+  const stop = stopText(run);
+  return [
+    ...(stop === undefined ? [] : [`${location}: ${stop}`]),
+    ...properties.failures.map(propertyFailureText),
+    ...failedAssertions.map((check) => (check.place === undefined ? check.message : checkText(check))),
+    ...(faults.problem === undefined ? [] : [`the faults were not tested: ${faults.problem}`]),
+  ];
+}
+
+export function scriptOutcome(run: TestRun): ScriptOutcome {
+  const { beginning, properties, heldCount, timedOutWaits, unchecked } = run.session;
+  const exitCode = run.failure?.exitCode ?? Number(problemLines(run).length > 0);
   return {
     exitCode,
     seed: beginning.seed,
@@ -74,21 +70,4 @@ function outcomeOf(
     failure: exitCode === 0 ? undefined : `exit code ${exitCode}`,
     stack: undefined,
   };
-}
-
-/**
- * Prints the explanation that the options ask for, if any.
- *
- * @returns the exit code: 1 if the subject does not exist
- */
-function printExplanation(session: Session, { explain: subject, out, err }: ScriptOptions): number {
-  if (subject === undefined) return 0;
-  try {
-    out(`\n${explanationText(explain(session.swarm.world, subject, typedCommands(session.story)))}\n`);
-    return 0;
-  } catch (error) {
-    if (!(error instanceof ScenarioFailure)) throw error;
-    err(`--explain ${subject}: ${error.message}\n`);
-    return 1;
-  }
 }

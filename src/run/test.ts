@@ -8,7 +8,7 @@ import type { CustomProperty, FinishOptions } from '../properties/properties.ts'
 import type { FaultSource } from '../session/faults/injector.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { Session, type SessionOptions } from '../session/session.ts';
-import type { Workload, WorkloadFailure, WorkloadIo } from './workload.ts';
+import { mustStop, type Workload, type WorkloadFailure, type WorkloadIo } from './workload.ts';
 
 export interface Test {
   readonly workload: Workload;
@@ -22,7 +22,7 @@ export interface Test {
 export interface TestOptions
   extends WorkloadIo,
     FinishOptions,
-    Pick<SessionOptions, 'invariants' | 'trace' | 'onStart'> {
+    Pick<SessionOptions, 'invariants' | 'trace' | 'onStart' | 'onLine' | 'hasStory'> {
   /** Every property gets its verdict, also after another is violated or the workload has failed. Default: false. */
   readonly keepsGoing?: boolean;
   /** Called before the workload starts. */
@@ -41,6 +41,8 @@ export interface TestRun {
   readonly requests: readonly string[] | undefined;
   /** When the workload ended, in microseconds. */
   readonly workloadEnd: number;
+  /** Whether a violation has ended the run before the workload's last line. */
+  readonly wasCutShort: boolean;
   /** The record of the run; undefined if its world was saved without commands. */
   plan(): Plan | undefined;
 }
@@ -68,9 +70,13 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
   let error: unknown;
   let workloadEnd: number | undefined;
   let planEnd: number | undefined;
+  let wasCutShort = false;
   try {
     failure = await execution.run();
     workloadEnd = now();
+    if (options.isOverdue?.(session) === true)
+      failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };
+    wasCutShort = mustStop(session, options);
     if (failure === undefined || keepsGoing) session.faults.finish();
     // A replay evaluates the properties again.
     planEnd = now();
@@ -85,6 +91,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     location: failure?.location ?? execution.location(),
     requests: execution.requests?.(),
     workloadEnd: workloadEnd ?? now(),
+    wasCutShort,
     plan: () => session.history?.plan(session.beginning, planEnd ?? now()),
   };
 }

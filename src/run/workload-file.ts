@@ -7,20 +7,18 @@ import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import { fileKindOf } from '../io/file-kind.ts';
 import { readFolder } from '../io/folder.ts';
-import { loadScenarios } from '../io/load-scenario.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
-import { withLocation } from '../io/source-location.ts';
-import { stopWatching, watchScenarioFile, watchScript } from '../io/watchdog.ts';
+import { watchScript } from '../io/watchdog.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { embeddedPlan } from '../session/export/embedded.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { isPlan, readPlan } from '../session/plan/read.ts';
 import { openSession } from '../session/saved-session.ts';
-import type { Session } from '../session/session.ts';
 import { planWorkload, sessionWorkload } from './plan-workload.ts';
-import { scenarioWorkload } from './scenario-workload.ts';
+import { scenariosIn } from './scenario-file.ts';
 import { scriptWorkload } from './script-workload.ts';
-import type { Workload, WorkloadFailure } from './workload.ts';
+import { watched } from './watched.ts';
+import type { Workload } from './workload.ts';
 import { WorkloadFiles } from './workload-files.ts';
 
 /** `file` is the path as the user gave it. A scenario is named by its hash: its code is never copied. */
@@ -79,28 +77,11 @@ export function workloadOf(spec: WorkloadSpec, { fill }: WorkloadFiles, watchdog
 }
 
 function loadScenario(file: string, watchdog: boolean): Workload {
-  if (watchdog) watchScenarioFile(file);
-  const [scenario, ...others] = loadScenarios(file);
-  stopWatching();
-  if (scenario === undefined || others.length > 0)
-    throw new ScenarioFailure(
-      `${file}: it has ${others.length + 1} scenarios: use a file that exports only one`,
-    );
-  const workload = scenarioWorkload(scenario, (stack) => withLocation(file, stack));
-  return watchdog ? watched(workload, ({ swarm }) => watchScenarioFile(file)(swarm.world)) : workload;
-}
-
-/** The watchdog is on only while the workload runs, and not between the runs of a campaign. */
-function watched(workload: Workload, watch?: (session: Session) => void): Workload {
-  return {
-    ...workload,
-    start: (session, io) => {
-      watch?.(session);
-      const execution = workload.start(session, io);
-      const run = async (): Promise<WorkloadFailure | undefined> => await execution.run();
-      return { location: () => execution.location(), run: () => run().finally(stopWatching) };
-    },
-  };
+  const [scenario, ...others] = scenariosIn(file, watchdog);
+  if (scenario !== undefined && others.length === 0) return scenario.workload();
+  throw new ScenarioFailure(
+    `${file}: it has ${others.length + 1} scenarios: use a file that exports only one`,
+  );
 }
 
 const relativeImport = /\b(?:from|import|require)\s*\(?\s*['"](\.\.?\/[^'"]+)['"]/g;

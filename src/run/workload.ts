@@ -30,7 +30,9 @@ export interface WorkloadIo {
 
 /** Whether a workload has to end before its last line. */
 export function mustStop(session: Session, { isOverdue }: WorkloadIo): boolean {
-  return session.properties.endsRun || isOverdue?.(session) === true;
+  // In a run that keeps going, the workload gets its verdict too.
+  const { endsRun, keepsGoing } = session.properties;
+  return (endsRun && !keepsGoing) || isOverdue?.(session) === true;
 }
 
 export interface CommandError {

@@ -40,6 +40,10 @@ export interface SessionOptions {
   readonly trace?: (line: string) => void;
   /** Called with each new or loaded world, before it runs. */
   readonly onStart?: (world: SwarmWorld) => void;
+  /** Called with each line of the story, from the forming of the first swarm on. */
+  readonly onLine?: (line: StoryLine) => void;
+  /** False leaves the events of the world out of the story, which is faster. Default: true. */
+  readonly hasStory?: boolean;
   /** The faults that `faults` injects once they begin. Default: none. */
   readonly faults?: FaultSource | undefined;
   /** Every new world gets the first seed, whatever `lab cluster` and `lab seed` say. Default: false. */
@@ -53,6 +57,7 @@ export class Session implements PropertyHost {
   readonly #trace: ((line: string) => void) | undefined;
   readonly #onStart: SessionOptions['onStart'];
   readonly #keepsSeed: boolean;
+  readonly #hasStory: boolean;
   readonly faults: FaultInjector;
   readonly #listeners = new Set<(line: StoryLine) => void>();
   readonly #worldListeners: (() => void)[] = [];
@@ -75,9 +80,19 @@ export class Session implements PropertyHost {
 
   constructor(
     beginning: WorldSetup,
-    { invariants = false, trace, onStart, faults, keepsSeed = false }: SessionOptions = {},
+    {
+      invariants = false,
+      trace,
+      onStart,
+      onLine,
+      hasStory = true,
+      faults,
+      keepsSeed = false,
+    }: SessionOptions = {},
   ) {
     this.#keepsSeed = keepsSeed;
+    this.#hasStory = hasStory;
+    if (onLine !== undefined) this.listen(onLine);
     this.faults = new FaultInjector(this, faults);
     this.#invariants = invariants;
     this.#trace = trace;
@@ -351,7 +366,10 @@ export class Session implements PropertyHost {
   #watchers(storyLines: readonly StoryLine[] = []): readonly Watcher<SwarmTypes>[] {
     this.#storyLines = [...storyLines];
     this.#story = new Story((line) => this.#onStoryLine(line));
-    return this.#trace === undefined ? [this.#story] : [this.#story, createTrace<SwarmTypes>(this.#trace)];
+    return [
+      ...(this.#hasStory ? [this.#story] : []),
+      ...(this.#trace ? [createTrace<SwarmTypes>(this.#trace)] : []),
+    ];
   }
 
   #enter(swarm: Swarm): void {

@@ -2,6 +2,7 @@
 
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../base/failure.ts';
+import { optionOrAlias } from '../base/option-alias.ts';
 import {
   boolean,
   type Check,
@@ -14,7 +15,6 @@ import {
   text,
   time,
 } from '../base/validate.ts';
-import { optionOrAlias } from '../campaign/option-alias.ts';
 import { checkProperty } from '../properties/conditions/parse.ts';
 import { type FindingName, findingNames, type Severity } from './finding.ts';
 import type { ImageSettings } from './images.ts';

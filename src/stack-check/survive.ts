@@ -1,9 +1,9 @@
-// Parses `--survive` into additional trials: `any 2 workers`, `any 1 zone`, `rack a`, `worker1 and worker2`, `cut worker1`,
+// Parses `--survive` into additional trials: `any 2 workers`, `any 1 zone`, `rack a`, `worker1 and worker2`, `isolate worker1`,
 // `registry down`.
 
 import { ScenarioFailure } from '../base/failure.ts';
+import { countSets, setsOf } from '../base/subsets.ts';
 import { compareStrings, listOf } from '../base/wording.ts';
-import { countSets, setsOf } from '../campaign/failure-sets.ts';
 import { groupsBy, type Machine } from '../session/faults/layout.ts';
 import type { Trial } from './trials.ts';
 
@@ -16,7 +16,8 @@ export function survivalTrials(line: string, all: readonly Machine[]): readonly 
   const words = line.trim().split(/\s+/);
   const [first = '', second = '', third = ''] = words;
   if (first === 'any') return anyOf(Number(second), third, line, all);
-  if (first === 'cut') return words.slice(1).map((name) => cut(checkMachine(name, line, machines), machines));
+  if (first === 'isolate' || first === 'cut')
+    return words.slice(1).map((name) => cut(checkMachine(name, line, machines), machines));
   if (first === 'registry' && second === 'down')
     return machines.map((machine) =>
       lost([machine], `${machine} is lost while the registry is down`, machines, ['lab registry down']),
@@ -29,7 +30,7 @@ export function survivalTrials(line: string, all: readonly Machine[]): readonly 
   if (labelled.length > 0 && labelled.length < machines.length)
     return [lost(labelled, `all machines with ${label}=${value} are lost`, machines)];
   throw new ScenarioFailure(
-    `--survive ${JSON.stringify(line)}: no machine or label has this name; try 'any 2 workers', 'cut ${machines.at(-1)}', 'registry down', a machine, or a label that some machines have, as in 'rack a'`,
+    `--survive ${JSON.stringify(line)}: no machine or label has this name; try 'any 2 workers', 'isolate ${machines.at(-1)}', 'registry down', a machine, or a label that some machines have, as in 'rack a'`,
   );
 }
 

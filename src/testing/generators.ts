@@ -2,8 +2,9 @@
 
 import fc from 'fast-check';
 import { ScenarioFailure } from '../base/failure.ts';
+import { optionOrAlias } from '../base/option-alias.ts';
 import { quoted } from '../base/shell-words.ts';
-import { callback, isRecord, list, options, text } from '../base/validate.ts';
+import { callback, seed as checkSeed, isRecord, list, options, type Seed, text } from '../base/validate.ts';
 import {
   checkFaultOptions,
   choices,
@@ -22,7 +23,7 @@ import {
   type Round,
 } from '../campaign/fault-rounds.ts';
 import { checkTargets, maxPicksOf } from '../campaign/fault-targets.ts';
-import { optionOrAlias } from '../campaign/option-alias.ts';
+import { isRepairLine } from '../campaign/shrink-passes.ts';
 import { type ClusterRequest, clusterShape } from '../lab/cluster.ts';
 import { sizeLimits } from '../model/limits.ts';
 import type { Client } from '../run/client.ts';
@@ -62,7 +63,7 @@ export interface PlanOptions extends ClusterOptions {
 }
 
 export interface Replay {
-  readonly seed: string;
+  readonly seed: Seed;
   /** With `workers`, the size of the swarm, unless `cluster` gives it. */
   readonly managers?: number;
   readonly workers?: number;
@@ -79,6 +80,11 @@ export interface TestPlan extends Plan {
   readonly faults?: { readonly options: FaultOptions; readonly rounds: readonly Round[] };
   /** A fault schedule, in place of `faults`. */
   readonly schedule?: string;
+}
+
+/** Whether a plan is a test under faults. One whose lines a user has written is not. */
+export function hasGeneratedFaults(plan: TestPlan): boolean {
+  return (plan.faults ?? plan.schedule) !== undefined || plan.lines.some(({ type }) => isRepairLine(type));
 }
 
 /** Swarms of several sizes. */
@@ -169,9 +175,9 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
     ),
   });
   // Faults are lines of the plan, unless they depend on what happens in the run.
-  const { targets, by } = faultOptions;
+  const { targets, spare, by } = faultOptions;
   if (
-    (file ?? client ?? targets ?? by) === undefined &&
+    (file ?? client ?? targets ?? spare ?? by) === undefined &&
     !setup.some((line) => /\blab\s+faults\s+begin\b/.test(line))
   )
     return parts.map(({ cluster, seed, rounds }) =>
@@ -193,7 +199,7 @@ function replayOf(replay: Replay, given: PlanOptions, setup: readonly string[]):
     throw new ScenarioFailure(
       'plans.replay needs `client`: replay other plans with the command in their report',
     );
-  text('plans.replay.seed', seed);
+  checkSeed('plans.replay.seed', seed);
   text('plans.replay.faults', schedule);
   parseSchedule('plans.replay.faults', schedule);
   if (given.cluster === undefined && (managers === undefined || workers === undefined))
@@ -218,8 +224,14 @@ function deployLines(file: string): readonly string[] {
 }
 
 /** A plan whose lines run on the first manager, one after the other. */
-export function planOf(cluster: ClusterRequest, seed: string, lines: readonly string[]): Plan {
-  return { swarmlab: 'plan', version: 1, seed, cluster, lines: lines.map((type) => ({ at: '0s', type })) };
+export function planOf(cluster: ClusterRequest, seed: Seed, lines: readonly string[]): Plan {
+  return {
+    swarmlab: 'plan',
+    version: 1,
+    seed: String(seed),
+    cluster,
+    lines: lines.map((type) => ({ at: '0s', type })),
+  };
 }
 
 /** Rounds for any swarm of up to this many machines, so that the swarm and its faults shrink independently. */
@@ -267,7 +279,12 @@ const checkPlanOptions = options<PlanOptions>({
   cluster: anObject,
   file: text,
   client: callback,
-  replay: options<Replay>({ seed: text, managers: wholeNumber(1), workers: wholeNumber(0), faults: text }),
+  replay: options<Replay>({
+    seed: checkSeed,
+    managers: wholeNumber(1),
+    workers: wholeNumber(0),
+    faults: text,
+  }),
   setup: list(text),
   begin: list(text),
   faults: checkFaultOptions,

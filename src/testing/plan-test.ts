@@ -1,15 +1,17 @@
 // Runs one plan of `swarmlab/testing`, and words its failure.
 
-import { type CheckedRun, checkTest } from '../campaign/check-test.ts';
+import { defaultProperty } from '../campaign/baseline.ts';
 import { type Counterexample, counterexampleOf } from '../campaign/counterexample.ts';
-import { failedCommandText, firstUnexplained } from '../campaign/failed-commands.ts';
-import { checkSubject, runUnderFaults } from '../campaign/random-run.ts';
+import { runUnderFaults } from '../campaign/random-run.ts';
 import { customNote, reportOf, saveReplay } from '../campaign/report.ts';
 import { scheduleReport } from '../campaign/report-text.ts';
 import { readFolder } from '../io/folder.ts';
 import { type PropertyFailure, verdictText } from '../properties/failure.ts';
+import { statesProperty } from '../properties/lines.ts';
 import type { CustomProperty } from '../properties/properties.ts';
+import { type CheckedRun, checkSubject, checkTest } from '../run/check-test.ts';
 import { runCommandLine } from '../run/command-line.ts';
+import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import type { Test } from '../run/test.ts';
 import type { Workload } from '../run/workload.ts';
@@ -44,10 +46,11 @@ type Description = Omit<PlanVerdict, 'checked'>;
 
 export async function testPlan(
   plan: TestPlan,
-  expectations: Expectations,
+  given: Expectations,
   withClient?: WithClient,
 ): Promise<PlanVerdict> {
   const files = plan.file === undefined ? new WorkloadFiles(readFolder('.')) : filesBeside(plan.file);
+  const expectations = hasProperty(plan, given) ? given : { ...given, lines: [defaultProperty] };
   const { test, checked, describe } = await ((plan.faults ?? withClient) === undefined
     ? runLines(plan, files, expectations)
     : runBeside(plan, files, expectations, withClient));
@@ -58,6 +61,13 @@ export async function testPlan(
   if (broken === undefined) return { checked, report: undefined };
   const { report = verdictText(broken), cause } = await describe(broken);
   return { checked, report, cause };
+}
+
+function hasProperty({ file, lines }: TestPlan, given: Expectations): boolean {
+  if (given.lines.length + given.custom.length > 0) return true;
+  const spec = file === undefined ? undefined : readWorkload(file);
+  if (spec?.kind === 'script' || spec?.kind === 'session') return statesProperty(spec.text);
+  return (spec?.kind === 'plan' ? spec.plan.lines : lines).some(({ type }) => statesProperty(type));
 }
 
 interface PlanRun {

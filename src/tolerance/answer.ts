@@ -1,19 +1,25 @@
-// Derives the answer of a search from its plan and the outcomes of its runs, whatever their order, and however
-// many are missing.
+// The answer of a search. The judge gives the verdict of each set, and the evidence of all sets together. This
+// finds the minimal sets among those verdicts.
 
+import { isProperSubset } from '../base/subsets.ts';
 import { count } from '../base/wording.ts';
-import { isProperSubset } from '../campaign/failure-sets.ts';
 import { runCommandLine } from '../run/command-line.ts';
+import { type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
+import { type Failure, isFailure, type Outcome } from '../sweep/outcome.ts';
 import {
   compareSets,
   countAllSets,
   countMoments,
+  failureIn,
   type PlannedRun,
   type PropertyPlan,
   type RunIdentity,
+  readRunName,
   runsOf,
   type SearchPlan,
   setsIn,
+  verdictFor,
+  workloadProperty,
 } from './plan.ts';
 import type {
   Answer,
@@ -25,8 +31,14 @@ import type {
   SetResult,
   ToleranceReport,
 } from './result.ts';
-import type { RunOutcome } from './runs.ts';
-import type { Failure, Verdict } from './verdicts.ts';
+
+/** Whether a report shows that so many failures are tolerated. */
+export function verdictOf({ tolerates, complete, properties }: ToleranceReport, required = 0): Verdict {
+  const examples = properties.flatMap(({ counterexamples }) => counterexamples);
+  if (examples.some(({ set, verdict }) => verdict === 'violated' && set.length <= required))
+    return 'violated';
+  return complete && tolerates >= required ? 'held' : 'not tested';
+}
 
 export function reportOf(files: readonly FileTolerance[]): ToleranceReport {
   return { ...worstOf(files), properties: files.flatMap(({ properties }) => properties), files };
@@ -34,24 +46,27 @@ export function reportOf(files: readonly FileTolerance[]): ToleranceReport {
 
 interface SetRuns {
   readonly set: FailureSet;
-  readonly runs: readonly (PlannedRun & { readonly outcome: RunOutcome | undefined })[];
+  readonly runs: readonly (PlannedRun & { readonly outcome: Outcome | undefined })[];
+  readonly judgement: Judgement;
 }
 
-/** @param problems why runs are missing, as sentences */
+/** @param problems why runs are missing */
 export function answerOf(
   plan: SearchPlan,
-  outcomes: readonly RunOutcome[],
+  outcomes: readonly Outcome[],
   problems: readonly string[] = [],
 ): FileTolerance {
   const { name, fault, by, candidates, upTo, seeds, hasDefaultProperties } = plan;
   const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
-  const all = Array.from(setsIn(plan), (set) => ({
-    set,
-    runs: runsOf(plan, set).map((run) => ({ ...run, outcome: byName.get(run.name) })),
-  }));
-  const properties = plan.properties.map((property, i) => propertyAnswer(plan, property, i, all));
+  const texts = plan.properties.map(({ text }) => text);
+  const all = Array.from(setsIn(plan), (set) => {
+    const runs = runsOf(plan, set).map((run) => ({ ...run, outcome: byName.get(run.name) }));
+    return { set, runs, judgement: judgeRuns(runs, texts, true) };
+  });
+  const answers = propertiesOf(plan, outcomes).map((property) => propertyAnswer(plan, property, all));
+  const properties = answers.map(({ answer }) => answer);
   const needed = all.filter(({ set }) => properties.some((each) => !isSkipped(set, each.minimalFailures)));
-  const runs = needed.flatMap((each) => each.runs).filter(({ outcome }) => outcome !== undefined);
+  const made = needed.flatMap(({ judgement }) => judgement.outcomes);
   const momentSeeds = seeds.flatMap(({ seed, moments }) => (moments === undefined ? [] : seed));
   return {
     file: name,
@@ -68,12 +83,38 @@ export function answerOf(
         skipped: all.length - needed.length,
       },
       ...(momentSeeds.length > 0 && { moments: { count: countMoments(plan), seeds: momentSeeds } }),
-      runs: runs.length,
+      runs: made.length,
       hasDefaultProperties,
     },
     properties,
-    notes: [...plan.notes, ...workloadNotes(runs), ...untestedNotes(plan, properties, needed), ...problems],
+    notes: [
+      ...plan.notes,
+      ...[...answers.flatMap(({ notes }) => notes), ...problems].map(sentence),
+      ...failedCommandNotes(plan, made),
+    ],
   };
+}
+
+/** Release 0.4.0 did not plan to judge a workload without assertions, but recorded its failures. */
+function propertiesOf({ properties }: SearchPlan, outcomes: readonly Outcome[]): readonly PropertyPlan[] {
+  const [first] = properties;
+  const isPlanned = properties.some(({ text }) => text === workloadProperty);
+  if (first === undefined || isPlanned || !outcomes.some(({ workload }) => isFailure(workload)))
+    return properties;
+  return [...properties, { text: workloadProperty, within: 0, flags: first.flags }];
+}
+
+/** @param isPart the runs are those of one set, which need not expose a property */
+function judgeRuns(runs: SetRuns['runs'], texts: readonly string[], isPart: boolean): Judgement {
+  const properties = texts.filter((text) => text !== workloadProperty);
+  return judge(
+    { runs: runs.map(({ name }) => name), properties, isUnderFaults: true, isPart },
+    runs.flatMap(({ outcome }) => outcome ?? []),
+  );
+}
+
+function tallyFor({ properties, workload }: Judgement, text: string): Tally {
+  return properties.find(({ property }) => property === text) ?? workload;
 }
 
 function isSkipped(set: FailureSet, failing: readonly FailureSet[]): boolean {
@@ -90,19 +131,26 @@ function worstOf(answers: readonly Answer[]): Answer {
   };
 }
 
-/** @param index the place of the property among the verdicts of an outcome */
 function propertyAnswer(
   plan: SearchPlan,
   property: PropertyPlan,
-  index: number,
   all: readonly SetRuns[],
-): PropertyTolerance {
+): { readonly answer: PropertyTolerance; readonly notes: readonly string[] } {
   const { text, within, baseline, flags } = property;
   const replayOf = ({ seed, faults }: RunIdentity): string =>
     runCommandLine(plan.file, { ...flags, seed, faults });
   const exampleOf = (set: FailureSet, run: Failure & RunIdentity) => {
-    const { verdict, cause, seed, faults, at } = run;
-    return { set, verdict, cause, seed, faults, at, replay: replayOf(run) };
+    const { verdict, cause, seed, faults, at, ownMachine } = run;
+    return {
+      set,
+      verdict,
+      cause,
+      seed,
+      faults,
+      at,
+      replay: replayOf(run),
+      ...(ownMachine && { ownMachine }),
+    };
   };
   const counterexamples: Counterexample[] = [];
   if (baseline !== undefined)
@@ -112,17 +160,19 @@ function propertyAnswer(
   const moments: FailingMoment[] = [];
   let tolerates = baseline === undefined ? plan.upTo : -1;
   let complete = baseline?.verdict !== 'not tested';
-  for (const { set, runs } of all) {
+  const counted: SetRuns['runs'][number][] = [];
+  for (const { set, runs, judgement } of all) {
     if (isSkipped(set, minimalFailures)) continue;
-    const judged = runs.flatMap(({ outcome, ...run }) => {
-      const verdict: Verdict | undefined = outcome?.verdicts[index];
-      return verdict === undefined ? [] : { ...run, ...verdict };
-    });
+    counted.push(...runs);
+    const judged = runs.flatMap(({ outcome, ...run }) =>
+      outcome ? { ...run, ...verdictFor(outcome, text) } : [],
+    );
     const held = judged.flatMap((run) => (run.verdict === 'held' ? run : []));
     const violated = judged.flatMap((run) => (run.verdict === 'violated' ? run : []));
-    const [first] = violated;
+    // A failure that the script's own machine explains must not hide another.
+    const first = violated.find(({ ownMachine }) => ownMachine === undefined) ?? violated[0];
     const failingSeeds = [...new Set(violated.map(({ seed }) => seed))];
-    const verdict = first?.verdict ?? (held.length === runs.length ? 'held' : 'not tested');
+    const { verdict } = tallyFor(judgement, text);
     if (verdict !== 'held') tolerates = Math.min(tolerates, set.length - 1);
     if (judged.length < runs.length || verdict === 'not tested') complete = false;
     if (judged.length > 0)
@@ -137,8 +187,12 @@ function propertyAnswer(
       if (run.moment !== undefined)
         moments.push({ set, seed: run.seed, ...run.moment, cause: run.cause, replay: replayOf(run) });
   }
+  const whole = judgeRuns(counted, [text], false);
+  const { exposed, assumes } = whole.properties[0] ?? {};
+  const lacks = whole.problems.filter(({ subject }) => subject === text);
+  if (lacks.length > 0) [tolerates, complete] = [Math.min(tolerates, 0), false];
   const slowestRecovery = slowestOf(sets);
-  return {
+  const answer = {
     file: plan.name,
     property: text,
     within,
@@ -147,11 +201,20 @@ function propertyAnswer(
     complete,
     counterexamples,
     ...(slowestRecovery && { slowestRecovery }),
+    runs: whole.outcomes.length,
+    ...(exposed !== undefined && { exposed }),
+    ...(assumes !== undefined && { assumes }),
     sets,
     ...(plan.seeds.some((seed) => seed.moments) && {
       moments: moments.sort((one, other) => one.start - other.start),
     }),
   };
+  const open = new Set(sets.filter(({ verdict }) => verdict === 'not tested').map(({ set }) => set));
+  const untested = untestedNotes(
+    text,
+    all.flatMap(({ set, runs }) => (open.has(set) ? runs : [])),
+  );
+  return { answer, notes: [...[...lacks, ...whole.notes].map(({ message }) => message), ...untested] };
 }
 
 function slowestOf(sets: readonly SetResult[]): PropertyTolerance['slowestRecovery'] {
@@ -161,35 +224,27 @@ function slowestOf(sets: readonly SetResult[]): PropertyTolerance['slowestRecove
   return slowest;
 }
 
-function workloadNotes(runs: SetRuns['runs']): readonly string[] {
-  const failed = runs.filter(({ outcome }) => outcome?.workloadFailure !== undefined);
-  const [first] = failed;
-  if (first === undefined) return [];
-  return [
-    `The workload itself failed in ${count(failed.length, 'run')}, so its later lines were not tested there. With "${first.faults}" and seed ${first.seed}: ${sentence(first.outcome?.workloadFailure ?? '')}`,
-  ];
+function failedCommandNotes(plan: SearchPlan, outcomes: readonly Outcome[]): readonly string[] {
+  const commands = new Set(outcomes.flatMap(({ failedCommands = [] }) => failedCommands));
+  return Array.from(commands, (command) => {
+    const runs = outcomes.filter(({ failedCommands }) => failedCommands?.includes(command));
+    const replay = runCommandLine(plan.file, {
+      ...plan.properties.at(-1)?.flags,
+      ...readRunName(runs[0]?.run ?? ''),
+    });
+    return `${command} failed without stopping the workload in ${count(runs.length, 'run')}, such as: ${replay}`;
+  });
 }
 
-function untestedNotes(
-  plan: SearchPlan,
-  properties: readonly PropertyTolerance[],
-  needed: readonly SetRuns[],
-): readonly string[] {
-  return plan.properties.flatMap(({ text }, i) => {
-    const open = new Set(
-      properties[i]?.sets.filter(({ verdict }) => verdict === 'not tested').map(({ set }) => set),
-    );
-    const notes = needed
-      .flatMap(({ set, runs }) => (open.has(set) ? runs : []))
-      .flatMap(({ outcome, faults, seed }) => {
-        const verdict = outcome?.verdicts[i];
-        if (verdict?.verdict !== 'not tested') return [];
-        return `${JSON.stringify(text)} was not tested with "${faults}" and seed ${seed}: ${sentence(verdict.cause)}`;
-      });
-    return notes
-      .slice(0, 1)
-      .map((note) => (notes.length === 1 ? note : `${note} Nor in ${count(notes.length - 1, 'other run')}.`));
+function untestedNotes(text: string, runs: SetRuns['runs']): readonly string[] {
+  const notes = runs.flatMap(({ outcome, faults, seed }) => {
+    const failure = outcome && failureIn(outcome, text);
+    if (failure === undefined) return [];
+    return `${JSON.stringify(text)} was not tested with "${faults}" and seed ${seed}: ${sentence(failure.cause)}`;
   });
+  return notes
+    .slice(0, 1)
+    .map((note) => (notes.length === 1 ? note : `${note} Nor in ${count(notes.length - 1, 'other run')}.`));
 }
 
 function sentence(text: string): string {

@@ -1,21 +1,22 @@
 // The run of a seed without faults. It shows when faults can begin, what can fail, and which properties apply.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { failedCommandText, firstUnexplained } from '../campaign/failed-commands.ts';
-import type { Subject } from '../campaign/random-run.ts';
 import { minute, second } from '../model/duration.ts';
 import { Quiescence } from '../observe/quiescence.ts';
 import type { PropertyResult } from '../properties/result.ts';
+import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
+import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
 import type { Workload } from '../run/workload.ts';
 import type { FaultSource } from '../session/faults/injector.ts';
 import { type Layout, layoutOf } from '../session/faults/layout.ts';
 import type { Session } from '../session/session.ts';
+import { type Outcome, outcomeOf } from '../sweep/outcome.ts';
 import { forkOf } from './fork.ts';
 import { type Moment, watchMoments } from './moments.ts';
-import { type JudgedRun, judgeRun } from './verdicts.ts';
 
 export interface Baseline {
-  readonly judged: JudgedRun;
+  readonly checked: CheckedRun;
+  readonly outcome: Outcome;
   /** When a set fails, in microseconds since faults began. */
   readonly start: number;
   /** The swarm at that time. */
@@ -26,8 +27,6 @@ export interface Baseline {
   readonly fork?: Workload | undefined;
   /** Only with `lab faults begin`: the moments after that line. */
   readonly moments?: readonly Moment[];
-  /** Whether the workload makes assertions after faults have begun. */
-  readonly hasAssertions: boolean;
 }
 
 /** In a swarm that keeps changing, faults begin after it has made no progress for this long. */
@@ -35,12 +34,10 @@ const settlingLimit = 5 * minute;
 
 /** @throws ScenarioFailure if the workload itself fails */
 export async function runBaseline(subject: Subject, seed: string): Promise<Baseline> {
-  let seen: Omit<Baseline, 'judged' | 'hasAssertions'> | undefined;
-  let storyLength = Number.POSITIVE_INFINITY;
+  let seen: Omit<Baseline, 'checked' | 'outcome'> | undefined;
   const faults: FaultSource = function* (injector, session) {
     if (injector.isDuringWorkload) {
       seen = { ...observe(session), moments: watchMoments(session.swarm) };
-      storyLength = session.story.length;
       return;
     }
     const quiescence = new Quiescence(session.swarm, session.swarm.world.now);
@@ -50,19 +47,16 @@ export async function runBaseline(subject: Subject, seed: string): Promise<Basel
     session.swarm.advance(0);
     seen = { ...observe(session), fork: forkOf(session) };
   };
-  const judged = await judgeRun(subject, { seed, faults });
-  const { session, error } = judged.checked.run;
+  const checked = await checkSubject(subject, { seed, faults });
+  const { session, error } = checked.run;
   if (error instanceof ScenarioFailure) throw error;
-  const problem = judged.failedAssertion?.cause ?? judged.workloadFailure;
-  if (problem !== undefined)
-    throw new ScenarioFailure(`it fails even without faults, so fix that first: ${problem}`);
-  const command = await firstUnexplained({ ...subject, seed, faults }, judged.checked.failed);
+  if (checked.workloadFailure !== undefined)
+    throw new ScenarioFailure(
+      `it fails even without faults, so fix that first: ${checked.workloadFailure.found}`,
+    );
+  const command = await firstUnexplained({ ...subject, seed, faults }, checked.failed);
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
-  const isProperty = (text: string): boolean => session.properties.results.some((each) => each.text === text);
-  const hasAssertions = session.story
-    .slice(storyLength)
-    .some(({ kind, text }) => kind === 'kept' && !isProperty(text));
-  return { ...(seen ?? observe(session)), judged, hasAssertions };
+  return { ...(seen ?? observe(session)), checked, outcome: outcomeOf(seed, checked) };
 }
 
 function observe({ swarm, faults, properties }: Session): Pick<Baseline, 'start' | 'layout' | 'ended'> {

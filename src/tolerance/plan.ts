@@ -1,13 +1,14 @@
 // What a search is to try, as plain data, and the runs that follow from it.
 
+import { countSets, setsOf } from '../base/subsets.ts';
 import { compareStrings } from '../base/wording.ts';
-import { countSets, setsOf } from '../campaign/failure-sets.ts';
-import type { FaultKind } from '../faults/kinds.ts';
+import { kindOf } from '../faults/kinds.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
 import { scheduleText } from '../session/faults/schedule.ts';
+import { verdictIn } from '../sweep/judge.ts';
+import { type Failure, isFailure, type Outcome, type RunVerdict } from '../sweep/outcome.ts';
 import type { Moment } from './moments.ts';
-import type { FailureSet, SearchScope, ToleranceFault } from './result.ts';
-import type { Failure } from './verdicts.ts';
+import type { FailureSet, SearchScope } from './result.ts';
 
 export interface SearchPlan
   extends Pick<SearchScope, 'fault' | 'by' | 'candidates' | 'upTo' | 'hasDefaultProperties'> {
@@ -39,6 +40,21 @@ export interface PropertyPlan {
   readonly baseline?: Failure & RunIdentity;
 }
 
+/** The property of a workload that goes on after faults have begun. */
+export const workloadProperty = 'the workload and its assertions succeed';
+
+/** @param text a property of the plan */
+export function verdictFor(outcome: Outcome, text: string): RunVerdict {
+  return text === workloadProperty ? outcome.workload : verdictIn(outcome, text);
+}
+
+/** Why a run is not in favour of a property; undefined if it is. */
+export function failureIn(outcome: Outcome, text: string): Failure | undefined {
+  const verdict = verdictFor(outcome, text);
+  if (verdict.verdict === 'not judged') return { verdict: 'not tested', at: 0, cause: verdict.cause };
+  return isFailure(verdict) ? { verdict: verdict.verdict, at: verdict.at, cause: verdict.cause } : undefined;
+}
+
 export interface RunIdentity {
   readonly seed: string;
   /** A fault schedule. */
@@ -60,8 +76,6 @@ export function readRunName(name: string): RunIdentity {
   const at = name.lastIndexOf(' @ ');
   return { seed: name.slice(0, at), faults: name.slice(at + ' @ '.length) };
 }
-
-const faultKindOf: Record<ToleranceFault, FaultKind> = { crash: 'crash', isolate: 'cut', drain: 'drain' };
 
 /** Puts `worker2` before `worker10`. */
 export function compareNames(one: string, other: string): number {
@@ -87,7 +101,7 @@ export function runsOf({ seeds, candidates, fault }: SearchPlan, set: FailureSet
     const faults = scheduleText(
       targets.length === 0
         ? { faults: [], until: start }
-        : { faults: [{ kind: faultKindOf[fault], targets, start }] },
+        : { faults: [{ kind: kindOf(fault), targets, start }] },
     );
     return { seed, faults, name: runName({ seed, faults }) };
   };

@@ -1,19 +1,29 @@
 // Prepares a search: reads the user's file, runs it without faults, and plans what to try.
 
-import { ScenarioFailure } from '../base/failure.ts';
+import { asUsageError, inFile, ScenarioFailure, UsageError } from '../base/failure.ts';
+import { invalidChoice, type Seed } from '../base/validate.ts';
 import { listOf } from '../base/wording.ts';
+import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
+import { type FaultName, isFaultName, kindOf } from '../faults/kinds.ts';
 import { checkProperty, parseProperty } from '../properties/conditions/parse.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
-import { groupsBy, type Layout, requireLabel } from '../session/faults/layout.ts';
+import { groupsBy, type Layout } from '../session/faults/layout.ts';
 import { scheduleText } from '../session/faults/schedule.ts';
 import type { StackOptions } from '../stack-check/files.ts';
 import type { Baseline } from './baseline.ts';
 import { isStateless } from './fork.ts';
-import { compareNames, countAllSets, countRuns, type PropertyPlan, type SearchPlan } from './plan.ts';
-import type { ToleranceFault } from './result.ts';
+import {
+  compareNames,
+  countAllSets,
+  countRuns,
+  failureIn,
+  type PropertyPlan,
+  type SearchPlan,
+  workloadProperty,
+} from './plan.ts';
+import { type ToleranceFault, toleranceFaults } from './result.ts';
 import { Runner, type SearchSpec } from './runs.ts';
 import { openSource, readSource, type Source, type SourceSpec } from './source.ts';
-import { assertions } from './verdicts.ts';
 
 export interface ToleranceOptions extends StackOptions {
   /** Default: the file's own; without those, the quorum and one running task of each service. */
@@ -22,10 +32,12 @@ export interface ToleranceOptions extends StackOptions {
   readonly upTo?: number | undefined;
   /** A label, such as `zone`: all machines with one of its values fail together. */
   readonly by?: string | undefined;
+  /** The machines that never fail: names, `managers`, `workers`, or labels as `KEY=VALUE`. */
+  readonly spare?: readonly string[] | undefined;
   /** Default: `crash`. */
-  readonly fault?: ToleranceFault | undefined;
+  readonly fault?: FaultName | undefined;
   /** Each set is tried with each of them. Default: 1 to 5. */
-  readonly seeds?: readonly string[] | undefined;
+  readonly seeds?: readonly Seed[] | undefined;
   /** With how many of the seeds the moments after `lab faults begin` are tried. Default: 1. */
   readonly momentSeeds?: number | undefined;
   /** A search that may need more runs is refused. Default: 10,000. */
@@ -41,6 +53,8 @@ export interface PreparedSearch {
   readonly spec: SearchSpec;
   readonly files: WorkloadFiles;
   readonly runner: Runner;
+  /** Whether the workload goes on after faults have begun. */
+  readonly hasMoments: boolean;
 }
 
 /**
@@ -54,27 +68,25 @@ export async function prepareSearch(
   watchdog = false,
 ): Promise<PreparedSearch> {
   for (const text of options.properties ?? []) {
-    checkProperty('--property', text);
+    asUsageError(() => checkProperty('--property', text));
     if (parseProperty(text).operator === 'sometimes')
-      throw new ScenarioFailure(
-        `no failure can break ${JSON.stringify(text)}: remove "sometimes", or use swarmlab check`,
+      throw new UsageError(
+        `no failure can break ${JSON.stringify(text)}: remove "sometimes", or use swarmlab campaign`,
       );
   }
   const name = file ?? options.swarm ?? '';
   try {
     const { spec, files } = readSource(file, options);
     const source = openSource(spec, files, watchdog);
-    const { plan, added, runner } = await planSearch(source, spec, options);
-    const judged = plan.properties.map(({ text }) => text);
+    const { plan, added, ...search } = await planSearch(source, spec, options);
     return {
       plan: { ...plan, name, ...(file !== undefined && { file }) },
-      spec: { ...spec, added, judged },
+      spec: { ...spec, added },
       files,
-      runner,
+      ...search,
     };
   } catch (error) {
-    if (!(error instanceof ScenarioFailure) || error.message.startsWith(`${name}:`)) throw error;
-    throw new ScenarioFailure(`${name}: ${error.message}`);
+    throw inFile(name, error);
   }
 }
 
@@ -82,11 +94,12 @@ async function planSearch(
   source: Source,
   spec: SourceSpec,
   options: ToleranceOptions,
-): Promise<{ readonly plan: SearchPlan; readonly added: readonly string[]; readonly runner: Runner }> {
-  const { by, fault = 'crash', momentSeeds = 1 } = options;
+): Promise<Omit<PreparedSearch, 'spec' | 'files'> & { readonly added: readonly string[] }> {
+  const { by, momentSeeds = 1 } = options;
+  const fault = asUsageError(() => toleranceFaultOf(options.fault ?? 'crash'));
   const given = [...new Set(options.properties)];
   let runner = new Runner(source.subject(given));
-  const wanted = [...new Set(options.seeds ?? defaultSeeds)];
+  const wanted = [...new Set(options.seeds?.map(String) ?? defaultSeeds)];
   const isRecording = runner.subject.workload.seed !== undefined || spec.workload?.kind === 'session';
   const seeds = isRecording ? [runner.subject.workload.seed ?? '1'] : wanted;
   const first = await runner.baseline(seeds[0] ?? '1');
@@ -94,7 +107,7 @@ async function planSearch(
   const added = hasDefaultProperties ? await defaultProperties(source, first) : given;
   if (hasDefaultProperties) runner = new Runner(source.subject(added));
   const scopeOf = (layouts: readonly Layout[]): Pick<SearchPlan, 'candidates' | 'upTo'> => {
-    const candidates = [...new Set(layouts.flatMap((layout) => [...candidatesIn(layout, by).keys()]))];
+    const candidates = [...new Set(layouts.flatMap((layout) => [...candidatesIn(layout, options).keys()]))];
     if (candidates.length === 0)
       throw new ScenarioFailure('no machine that could fail is running at its end');
     return {
@@ -107,8 +120,8 @@ async function planSearch(
   for (const seed of seeds) baselines.push({ ...(await runner.baseline(seed)), seed });
   const scope = scopeOf(baselines.map(({ layout }) => layout));
   const own = given.length > 0 ? [] : baselines.flatMap(ownProperties);
-  const hasAssertions = given.length === 0 && baselines.some((each) => each.hasAssertions);
-  const judged = [...new Set([...added, ...own, ...(hasAssertions ? [assertions] : [])])];
+  const hasMoments = baselines.some(({ moments }) => moments !== undefined);
+  const judged = [...new Set([...added, ...own, ...(hasMoments ? [workloadProperty] : [])])];
   const plan: SearchPlan = {
     name: '',
     fault,
@@ -118,29 +131,36 @@ async function planSearch(
     seeds: baselines.map(({ seed, start, layout, moments }, i) => ({
       seed,
       start,
-      machines: scope.candidates.map((name) => candidatesIn(layout, by).get(name) ?? []),
+      machines: scope.candidates.map((name) => candidatesIn(layout, options).get(name) ?? []),
       ...(moments !== undefined && i < momentSeeds && { moments }),
     })),
     properties: judged.map((text) => propertyPlan(text, baselines, added, spec)),
     notes: [
       ...(isRecording ? ['The file is a recording, so it has one placement and one seed.'] : []),
-      ...notesOn(first, judged, by),
+      ...notesOn(first, judged, options),
     ],
   };
-  requireFewRuns(countRuns(plan), options, first.moments !== undefined);
-  return { plan, added, runner };
+  requireFewRuns(countRuns(plan), options, hasMoments);
+  return { plan, added, runner, hasMoments };
+}
+
+/** @throws ScenarioFailure for a kind of fault that a search cannot try */
+function toleranceFaultOf(name: string): ToleranceFault {
+  const fault = toleranceFaults.find((each) => isFaultName(name) && kindOf(each) === kindOf(name));
+  if (fault === undefined) throw invalidChoice('the fault of a search', toleranceFaults, name);
+  return fault;
 }
 
 /** Those that a failure can break. One that is violated in the setup has ended too, but must be reported. */
-function ownProperties({ judged, ended }: Baseline): readonly string[] {
-  return judged.checked.run.session.properties.results
+function ownProperties({ checked, outcome, ended }: Baseline): readonly string[] {
+  return checked.run.session.properties.results
     .filter((each) => each.operator !== 'sometimes')
-    .filter((each) => !ended.includes(each) || judged.verdictOf(each.text).verdict !== 'held')
+    .filter((each) => !ended.includes(each) || failureIn(outcome, each.text) !== undefined)
     .map(({ text }) => text);
 }
 
-async function defaultProperties(source: Source, { judged }: Baseline): Promise<readonly string[]> {
-  const services = await source.longRunning(judged.checked.run.session);
+async function defaultProperties(source: Source, { checked }: Baseline): Promise<readonly string[]> {
+  const services = await source.longRunning(checked.run.session);
   return [
     'has quorum within 1m',
     ...[...services].sort(compareNames).map((name) => `${name}.running >= 1 within 2m`),
@@ -148,10 +168,13 @@ async function defaultProperties(source: Source, { judged }: Baseline): Promise<
 }
 
 /** The running machines of each candidate. */
-function candidatesIn(layout: Layout, by: string | undefined): ReadonlyMap<string, readonly string[]> {
-  const machines = layout.machines.filter(({ isAlive }) => isAlive);
+function candidatesIn(
+  layout: Layout,
+  { by, spare = [] }: ToleranceOptions,
+): ReadonlyMap<string, readonly string[]> {
+  asUsageError(() => checkTargets(layout, { spare, ...(by !== undefined && { by }) }));
+  const machines = allowedMachines(layout, { spare }).filter(({ isAlive }) => isAlive);
   if (by === undefined) return new Map(machines.map(({ name }) => [name, [name]]));
-  requireLabel(layout, by);
   return new Map(
     Array.from(groupsBy(machines, by), ([value, members]) => [value, members.map(({ name }) => name)]),
   );
@@ -163,7 +186,7 @@ function propertyPlan(
   added: readonly string[],
   { stack }: SourceSpec,
 ): PropertyPlan {
-  const results = baselines.flatMap(({ judged }) => judged.checked.run.session.properties.results);
+  const results = baselines.flatMap(({ checked }) => checked.run.session.properties.results);
   const isEventual = results.some(({ operator }) => operator === 'eventually');
   // The others are left out of a replay unless they change the run: by their requests, or by making it longer.
   const isAlone =
@@ -174,13 +197,13 @@ function propertyPlan(
   const hasOthers =
     property.length > 1 || results.some((each) => each.text !== text && !added.includes(each.text));
   const keepGoing = hasOthers || baselines.some(({ moments }) => moments !== undefined);
-  const [baseline] = baselines.flatMap(({ seed, start, judged, ended }) => {
-    const { session } = judged.checked.run;
+  const [baseline] = baselines.flatMap(({ seed, start, checked, outcome, ended }) => {
+    const { session } = checked.run;
     const run = { seed, faults: scheduleText({ faults: [], ...(start > 0 && { until: start }) }) };
-    const verdict = judged.verdictOf(text);
-    if (verdict.verdict !== 'held') return [{ ...verdict, ...run }];
+    const failure = failureIn(outcome, text);
+    if (failure !== undefined) return [{ ...failure, ...run }];
     const applies =
-      text === assertions ||
+      text === workloadProperty ||
       session.properties.results.some((each) => each.text === text && !ended.includes(each));
     const at = session.swarm.world.now;
     return applies
@@ -196,16 +219,17 @@ function propertyPlan(
 }
 
 function notesOn(
-  { judged, layout }: Baseline,
+  { checked, layout }: Baseline,
   texts: readonly string[],
-  by: string | undefined,
+  options: ToleranceOptions,
 ): readonly string[] {
-  const stated = judged.checked.run.session.properties.results.map(({ text }) => text);
+  const stated = checked.run.session.properties.results.map(({ text }) => text);
   const leftOut = [...new Set(stated)]
     .filter((text) => !texts.includes(text))
     .map((text) => JSON.stringify(text));
-  const hit = [...candidatesIn(layout, by).values()].flat();
+  const hit = [...candidatesIn(layout, options).values()].flat();
   const spared = layout.machines.filter(({ name }) => !hit.includes(name));
+  const allowed = allowedMachines(layout, { spare: options.spare ?? [] }).map(({ name }) => name);
   const names = (isAlive: boolean) =>
     spared.filter((each) => each.isAlive === isAlive).map(({ name }) => name);
   const note = (start: string, items: readonly string[]) =>
@@ -213,7 +237,14 @@ function notesOn(
   return [
     ...note('Properties of the file that are not part of this answer', leftOut),
     ...note('Off or frozen before any fault', names(false)),
-    ...note(`Never failed, for lack of the label ${by}`, names(true)),
+    ...note(
+      'Never failed, because they are spared',
+      names(true).filter((name) => !allowed.includes(name)),
+    ),
+    ...note(
+      `Never failed, for lack of the label ${options.by}`,
+      names(true).filter((name) => allowed.includes(name)),
+    ),
   ];
 }
 

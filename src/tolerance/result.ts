@@ -66,6 +66,12 @@ export interface PropertyTolerance extends Answer {
   readonly counterexamples: readonly Counterexample[];
   /** Among the sets that are survived. Absent if none of them causes an outage. */
   readonly slowestRecovery?: { readonly set: FailureSet; readonly time: number };
+  /** The runs of the sets that count for it. */
+  readonly runs: number;
+  /** In how many of them a fault hit a machine that it depends on. Absent if that was not recorded. */
+  readonly exposed?: number;
+  /** What its answer takes for granted, such as an ideal load balancer. */
+  readonly assumes?: string;
   /** Every set that was tried for this property, smallest first. Supersets of failing sets are absent. */
   readonly sets: readonly SetResult[];
   /** The moments at which a single failure breaks it, earliest first. Absent without `lab faults begin`. */
@@ -92,6 +98,8 @@ export interface Counterexample {
   readonly dependsOnPlacement: boolean;
   /** The set is survived when faults begin, and breaks the property only at some later moments. */
   readonly dependsOnMoment: boolean;
+  /** The script's own machine, if the workload failed only while that was unreachable. */
+  readonly ownMachine?: string;
   readonly seed: string;
   /** The fault schedule, as `swarmlab run --faults` takes it. */
   readonly faults: string;

@@ -1,8 +1,9 @@
 // What a search tests: a workload, a stack file or a real swarm.
 
-import type { Subject } from '../campaign/random-run.ts';
+import { asUsageError } from '../base/failure.ts';
 import { TaskState } from '../model/state.ts';
 import { ContainerTracker } from '../observe/running.ts';
+import type { Subject } from '../run/check-test.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import type { Session } from '../session/session.ts';
@@ -30,7 +31,7 @@ export function readSource(
   options: StackOptions,
 ): { readonly spec: SourceSpec; readonly files: WorkloadFiles } {
   if (file !== undefined && !isStackFile(file)) {
-    rejectStackOptions(options);
+    asUsageError(() => rejectStackOptions(options));
     return { spec: { workload: readWorkload(file) }, files: filesBeside(file) };
   }
   return {

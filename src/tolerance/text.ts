@@ -1,7 +1,7 @@
 // The report of a tolerance search, for people.
 
+import { countSets } from '../base/subsets.ts';
 import { count, listOf } from '../base/wording.ts';
-import { countSets } from '../campaign/failure-sets.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { timeText } from '../session/faults/schedule.ts';
 import { printable } from '../stack-check/report/format.ts';
@@ -47,6 +47,7 @@ function fileLines({ search, properties, notes }: FileTolerance): readonly strin
       heads[i] ?? '',
       ...failureLines(each, search),
       ...momentLines(each, search),
+      ...[evidenceText(each)].filter((text) => text !== '').map((text) => `  ${text}`),
     ]),
     '',
     certaintyText(search),
@@ -101,6 +102,14 @@ function recoveryText({ slowestRecovery: slowest }: PropertyTolerance): string {
   return slowest === undefined
     ? ''
     : `slowest recovery ${secondsText(slowest.time)} (${slowest.set.join(', ')})`;
+}
+
+/** Such as `exposed in 12 of 82 runs`. Empty if there is nothing to say. */
+export function evidenceText({ runs, exposed, assumes }: PropertyTolerance): string {
+  return [
+    ...(exposed === undefined || runs === 0 ? [] : [`exposed in ${exposed} of ${count(runs, 'run')}`]),
+    ...(assumes === undefined ? [] : [`assumes ${assumes}`]),
+  ].join('; ');
 }
 
 /** Minimal sets that read as one. */
@@ -207,7 +216,8 @@ function withoutNames(cause: string, candidates: readonly string[]): string {
     .join(' ');
 }
 
-export function conditionText({ dependsOnPlacement, dependsOnMoment }: Counterexample): string {
+export function conditionText({ dependsOnPlacement, dependsOnMoment, ownMachine }: Counterexample): string {
+  if (ownMachine !== undefined) return ` (the script's own machine; --spare ${ownMachine} leaves it out)`;
   const conditions = [
     ...(dependsOnPlacement ? ['placement'] : []),
     ...(dependsOnMoment ? ['the moment'] : []),

@@ -1,11 +1,13 @@
 // `tolerance` of `swarmlab/testing`: the search of `swarmlab tolerance`, as a function.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { type Check, list, oneOf, options, text } from '../base/validate.ts';
+import { type Check, list, options, seed, text } from '../base/validate.ts';
+import { parseFaultKind } from '../session/faults/schedule.ts';
+import { Sweep } from '../sweep/sweep.ts';
 import { answerOf, reportOf } from './answer.ts';
 import { prepareSearch, type ToleranceOptions } from './prepare.ts';
-import { type FileTolerance, type ToleranceReport, toleranceFaults } from './result.ts';
-import { Search } from './search.ts';
+import type { FileTolerance, ToleranceReport } from './result.ts';
+import { EverySet } from './search.ts';
 
 function wholeNumber(least: number): Check {
   return (what, value) => {
@@ -18,8 +20,9 @@ const checkOptions = options<ToleranceOptions>({
   properties: list(text),
   upTo: wholeNumber(1),
   by: text,
-  fault: oneOf(...toleranceFaults),
-  seeds: list(text),
+  fault: parseFaultKind,
+  spare: list(text),
+  seeds: list(seed),
   momentSeeds: wholeNumber(0),
   maxRuns: wholeNumber(1),
   swarm: text,
@@ -43,10 +46,8 @@ export async function tolerance(
     throw new ScenarioFailure('tolerance.seeds is empty: give at least one seed');
   const answers: FileTolerance[] = [];
   for (const file of paths.length === 0 ? [undefined] : paths) {
-    const search = new Search(await prepareSearch(file, given));
-    const { runs, onOutcome } = search.work(new AbortController().signal);
-    for (const name of runs) onOutcome(await search.run(name));
-    answers.push(answerOf(search.plan, search.outcomes));
+    const prepared = await prepareSearch(file, given);
+    answers.push(answerOf(prepared.plan, await new Sweep(new EverySet(prepared)).runAll()));
   }
   return reportOf(answers);
 }

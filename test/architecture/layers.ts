@@ -29,6 +29,8 @@ export const layers: readonly string[] = [
   'shell',
   'io',
   'run',
+  'sweep',
+  'jobs',
   'self-test',
   'campaign',
   'stack-check',

@@ -25,7 +25,7 @@ test('the command line is read without the lab', () => {
     'src/base/release.ts',
     'src/cli.ts',
     'src/cli/flag-values.ts',
-    'src/io/file-kind.ts',
+    'src/cli/options.ts',
   ]);
 });
 
@@ -35,7 +35,7 @@ test('property tests load no server until they have a client', () => {
 });
 
 test('a scenario runs without bash, the server and the loader of TypeScript', () => {
-  const loaded = [...loadedBy('src/cli/run-scenario.ts')];
+  const loaded = [...loadedBy('src/cli/run.ts')];
   expect(loaded).toContain('src/sim/world.ts');
   expect(loaded.filter((name) => /^(?:just-bash|tsx|src\/(?:serve|shell|bash)\/)/.test(name))).toEqual([]);
 });

@@ -2,10 +2,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { runBaseline } from '../../src/campaign/baseline.ts';
-import { evidenceOf, evidenceText, gapLines, gapsOf, observationsOf } from '../../src/campaign/evidence.ts';
 import type { FaultOptions } from '../../src/campaign/fault-options.ts';
+import { gapLines, gapsOf } from '../../src/campaign/gaps.ts';
 import { runUnderFaults } from '../../src/campaign/random-run.ts';
 import { second } from '../../src/model/duration.ts';
+import { evidenceText } from '../../src/sweep/evidence-text.ts';
+import { judge } from '../../src/sweep/judge.ts';
+import { outcomeOf } from '../../src/sweep/outcome.ts';
 import { script } from './harness.ts';
 
 async function campaign(text: string, count: number, faults: FaultOptions, ...given: string[]) {
@@ -15,13 +18,8 @@ async function campaign(text: string, count: number, faults: FaultOptions, ...gi
   for (let seed = 1; seed <= count; seed++)
     runs.push(await runUnderFaults({ workload, properties }, String(seed), faults));
   const schedules = runs.map(({ run }) => run.session.faults.schedule);
-  const evidence = evidenceOf(
-    runs.map(({ run, broken }, i) => ({
-      seed: String(i + 1),
-      failed: broken?.promise,
-      observations: observationsOf(run.session),
-    })),
-  );
+  const outcomes = runs.map((run, i) => outcomeOf(String(i + 1), run));
+  const evidence = judge({ runs: outcomes.map(({ run }) => run), isUnderFaults: true }, outcomes).properties;
   const gaps = gapsOf(inventory, schedules, evidence);
   const all = schedules.flatMap((schedule) => schedule.faults);
   return {
@@ -61,8 +59,8 @@ describe('by default', () => {
       notOutlasted: [],
     });
     expect([failed, runs.some(({ faults }) => faults.leader > 0)]).toEqual([0, true]);
-    expect(evidence.map(evidenceText).join()).toMatch(
-      /^has quorum: \d+ outages ended \(median [\d.]+m?s, 90% within [\d.]+s, longest [\d.]+s in seed \d+\)$/,
+    expect(evidence.map((each) => evidenceText(each)).join()).toMatch(
+      /^has quorum: held in 25 seeds; exposed in \d+; \d+ outages ended \(median [\d.]+m?s, 90% within [\d.]+s, longest [\d.]+s in seed \d+\)$/,
     );
   });
 });
@@ -73,7 +71,7 @@ test('short faults pass, and the summary says why', async () => {
   expect(failed).toBe(0);
   expect(lines).toEqual([
     expect.stringMatching(/^no fault hit manager1\b/),
-    expect.stringMatching(/^more than \d machines at once, and the loss of the quorum/),
+    expect.stringMatching(/^more than \d machines at once, and the loss of a majority of the managers/),
     expect.stringMatching(
       /^no fault outlasted the limit of "db.running >= 1 within 10m": the longest took [\d.]+s/,
     ),

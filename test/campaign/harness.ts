@@ -1,7 +1,7 @@
 // Campaigns and plans for the tests, without the command line.
 
-import { checkTest } from '../../src/campaign/check-test.ts';
-import type { CampaignSpec } from '../../src/campaign/job.ts';
+import type { CampaignSpec } from '../../src/campaign/spec.ts';
+import { checkTest } from '../../src/run/check-test.ts';
 import { planWorkload } from '../../src/run/plan-workload.ts';
 import { scriptWorkload } from '../../src/run/script-workload.ts';
 import type { Plan } from '../../src/session/plan/plan.ts';

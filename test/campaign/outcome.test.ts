@@ -1,13 +1,30 @@
 // Writing and reading the output of shards.
 
 import { expect, test } from 'vitest';
-import { findings, junitText, readOutcomes, type SeedOutcome } from '../../src/campaign/outcome.ts';
+import { readOutcomes } from '../../src/campaign/json-lines.ts';
+import { junitText } from '../../src/campaign/junit.ts';
+import type { SeedOutcome } from '../../src/campaign/outcome.ts';
+import { firstFailures } from '../../src/campaign/outcome.ts';
+import { summaryOf } from '../../src/campaign/summary.ts';
+import { held } from '../../src/sweep/outcome.ts';
 
-const good: SeedOutcome = { seed: '1', passed: true, time: 5, events: 7, digest: 'a', marks: [] };
+const good: SeedOutcome = {
+  seed: '1',
+  passed: true,
+  time: 5,
+  events: 7,
+  digest: 'a',
+  marks: [],
+  run: '1',
+  properties: [],
+  workload: held,
+};
 const bad: SeedOutcome = {
   ...good,
   seed: '2',
+  run: '2',
   passed: false,
+  workload: { verdict: 'violated', at: 5, cause: 'two' },
   broken: { promise: 'web.running < 3 & "more"', at: 5, found: 'two\nof <web>', subject: 'web' },
   plan: { swarmlab: 'plan', version: 1, seed: '2', cluster: { managers: 1 }, lines: [] },
 };
@@ -16,12 +33,12 @@ const text = `${[good, bad, { ...bad, seed: '3' }].map((each) => JSON.stringify(
 test('a shard is read as it was written, and each property is reported once', () => {
   const read = readOutcomes(text, 'shard.json');
   expect(read).toEqual([good, bad, { ...bad, seed: '3' }]);
-  expect(findings(read)).toEqual([bad]);
+  expect(firstFailures(read)).toEqual([bad]);
 });
 
 test('a line that is cut off is named', () => {
   expect(() => readOutcomes(text.slice(0, 150), 'shard.json')).toThrow(
-    'shard.json: line 2 is not a complete result of `swarmlab check --json`: run its shard again',
+    'shard.json: line 2 is not a complete result of `swarmlab campaign --json`: run its shard again',
   );
 });
 
@@ -36,11 +53,14 @@ test.each([
 });
 
 const junit = (outcomes: readonly SeedOutcome[]) =>
-  junitText(outcomes, [], ({ seed }) => `swarmlab run --seed ${seed}`);
+  junitText(
+    summaryOf({ outcomes, problems: [], run: undefined }),
+    ({ seed }) => `swarmlab run --seed ${seed}`,
+  );
 
 test('the report does not depend on which seed came back first', () => {
-  const outcomes = [{ ...bad, seed: '10' }, bad, good];
-  expect(findings(outcomes)).toEqual([bad]);
+  const outcomes = [{ ...bad, seed: '10', run: '10' }, bad, good];
+  expect(firstFailures(summaryOf({ outcomes, problems: [], run: undefined }).outcomes)).toEqual([bad]);
   expect(junit(outcomes)).toBe(junit([...outcomes].reverse()));
 });
 
@@ -59,5 +79,7 @@ test('JUnit XML escapes special characters', () => {
 
 test('JUnit XML has only characters that XML allows', () => {
   const message = 'a\0b\x1bc\rd\udc80e\uffff\t网😀';
-  expect(junitText([], [{ subject: 's', message }], () => undefined)).toContain('message="a b c d e \t网😀"');
+  expect(junitText({ outcomes: [], problems: [{ subject: 's', message }] }, () => undefined)).toContain(
+    'message="a b c d e \t网😀"',
+  );
 });

@@ -8,6 +8,9 @@ test('a line has the seeds, what failed, the speed, the virtual time and the cov
   const tally = new Tally();
   const outcome: SeedOutcome = {
     seed: '1',
+    run: '1',
+    properties: [],
+    workload: { verdict: 'held', recovery: 0 },
     passed: true,
     time: 90_000_000,
     events: 7,

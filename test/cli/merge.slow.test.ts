@@ -7,9 +7,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { seedsText } from '../../src/campaign/shard.ts';
+import { mergeCommand } from '../../src/cli/campaign-merge.ts';
 import { type CheckFlags, checkCommand } from '../../src/cli/check.ts';
-import { mergeCommand } from '../../src/cli/merge.ts';
+import { seedsText } from '../../src/sweep/shard.ts';
 import { cli } from '../built.ts';
 import { captured } from './captured.ts';
 

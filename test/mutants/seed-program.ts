@@ -1,11 +1,11 @@
 // The process that runs seeds for `checked.ts`, with the same functions as `swarmlab check`.
 
 import process from 'node:process';
-import { generatedPlan } from '../../src/campaign/job.ts';
 import { reportOf } from '../../src/campaign/report.ts';
 import type { Result } from '../../src/campaign/result.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { shrink } from '../../src/campaign/shrink.ts';
+import { generatedPlan } from '../../src/campaign/spec.ts';
 import { runWithVariations } from '../../src/campaign/vary.ts';
 import type { PropertyFailure } from '../../src/properties/failure.ts';
 import { embeddedPlan } from '../../src/session/export/embedded.ts';

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { evidenceOf } from '../../src/campaign/evidence.ts';
-import { subjectOf } from '../../src/campaign/job.ts';
+import { subjectOf } from '../../src/campaign/spec.ts';
+import { summaryOf } from '../../src/campaign/summary.ts';
 import { campaignHtml, countPairs } from '../../src/report/campaign.ts';
 import { binsOf } from '../../src/report/histogram.ts';
 import { html } from '../../src/report/html.ts';
@@ -13,6 +13,7 @@ import { colours } from '../../src/report/style.ts';
 import { recordTimeline, type Timeline } from '../../src/report/timeline.ts';
 import { timelineChart } from '../../src/report/timeline-chart.ts';
 import { filesBeside, readWorkload } from '../../src/run/workload-file.ts';
+import { held } from '../../src/sweep/outcome.ts';
 import { gridsOf, pinned, reportWriter, textOf } from './reports.ts';
 
 const second = 1_000_000;
@@ -166,21 +167,15 @@ test('10,000 seeds on 100 machines give a small file, whose grid has the machine
         marks: [],
       },
       schedule: `crash ${targets.join()} at 0s for 1s`,
-      properties: [{ ...observation, outages: [i * 1_000] }],
+      run: String(i),
+      workload: held,
+      properties: [{ ...observation, ...held, outages: [i * 1_000] }],
     };
   });
-  const markup = await campaignHtml({
-    ...{ verdict: 'violated', counts: '', facts: [], lists: [], notTested: [], problems: [], findings: [] },
-    outcomes,
-    subject: undefined,
-    properties: evidenceOf(
-      outcomes.map(({ seed, properties }) => ({ seed, failed: undefined, observations: properties })),
-    ),
-    run: {
-      file: 'large.sh',
-      test: { properties: [], invariants: false, inventory: { machines, managers: [], domains: [] } },
-    },
-  });
+  const inventory = { machines, managers: [], domains: [] };
+  const run = { file: 'large.sh', test: { properties: [], invariants: false, inventory } };
+  const summary = summaryOf({ outcomes, problems: [], run });
+  const markup = await campaignHtml({ ...summary, subject: undefined, lists: [], findings: [] });
   expect(markup.length).toBeLessThan(50_000);
   expect(gridsOf(markup)[0]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);
   expect(textOf(markup)).toMatch(

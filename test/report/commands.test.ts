@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { mergeCommand } from '../../src/cli/campaign-merge.ts';
 import { checkCommand } from '../../src/cli/check.ts';
 import { HtmlFile } from '../../src/cli/html-file.ts';
-import { mergeCommand } from '../../src/cli/merge.ts';
 import { toleranceCommand, toleranceMergeCommand } from '../../src/cli/tolerance.ts';
 import { captured } from '../cli/captured.ts';
 import { gridsOf, pinned, reportWriter } from './reports.ts';

@@ -1,8 +1,8 @@
 // Generated plans are deterministic, use every template, and settle.
 
 import { expect, test } from 'vitest';
-import { firstUnexplained } from '../../src/campaign/failed-commands.ts';
 import { runAndCheck } from '../../src/campaign/run-plan.ts';
+import { firstUnexplained } from '../../src/run/failed-commands.ts';
 import { generatePlan, generateWorkloadPlan, workloads } from '../../src/self-test/generate.ts';
 import {
   generateSelfTest,

@@ -5,9 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { afterAll, expect, test, vi } from 'vitest';
-import type { RunFlags } from '../../src/cli/run-common.ts';
-import { planCommand } from '../../src/cli/run-plan.ts';
-import { scriptCommand } from '../../src/cli/run-script.ts';
+import { runCommand } from '../../src/cli/run.ts';
+import type { RunFlags } from '../../src/cli/run-flags.ts';
 import { scriptWorkload } from '../../src/run/script-workload.ts';
 import { runTest } from '../../src/run/test.ts';
 import { startsWithCluster } from '../../src/shell/setup-guard.ts';
@@ -28,7 +27,7 @@ async function printed(name: string, text: string, flags: Partial<RunFlags> = {}
     }),
   );
   try {
-    await (name.endsWith('.sh') ? scriptCommand : planCommand)(file, { seed: '1', ...flags });
+    await runCommand(file, flags);
   } finally {
     for (const spy of spies) spy.mockRestore();
   }

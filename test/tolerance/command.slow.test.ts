@@ -8,7 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { formatTime } from '../../src/base/time.ts';
 import type { ToleranceReport } from '../../src/testing.ts';
 import { cli } from '../built.ts';
-import { hasRedis, killAll, startWorker, TestRedis } from '../campaign/queue/programs.ts';
+import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
 
 const { folder, write } = temporaryFolder();

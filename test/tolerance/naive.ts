@@ -1,6 +1,6 @@
 // The reference for a tolerance search: a loop that starts every set from scratch, and skips none.
 
-import { setsOf } from '../../src/campaign/failure-sets.ts';
+import { setsOf } from '../../src/base/subsets.ts';
 import { runTest } from '../../src/run/test.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../src/run/workload-file.ts';
 import { fromSchedule } from '../../src/session/faults/injector.ts';

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isProperSubset, setsOf } from '../../src/campaign/failure-sets.ts';
-import { checkSubject } from '../../src/campaign/random-run.ts';
+import { isProperSubset, setsOf } from '../../src/base/subsets.ts';
+import { checkSubject } from '../../src/run/check-test.ts';
 import { fromSchedule } from '../../src/session/faults/injector.ts';
 import { tolerance } from '../../src/testing.ts';
 import { prepareSearch } from '../../src/tolerance/prepare.ts';

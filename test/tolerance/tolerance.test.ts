@@ -1,11 +1,12 @@
 // What a search says, for swarms whose answers follow from reasoning.
 
 import { describe, expect, test } from 'vitest';
-import { setsOf } from '../../src/campaign/failure-sets.ts';
+import { setsOf } from '../../src/base/subsets.ts';
+import { Sweep } from '../../src/sweep/sweep.ts';
 import { tolerance, toleranceText } from '../../src/testing.ts';
 import { answerOf } from '../../src/tolerance/answer.ts';
 import { prepareSearch } from '../../src/tolerance/prepare.ts';
-import { Search } from '../../src/tolerance/search.ts';
+import { EverySet } from '../../src/tolerance/search.ts';
 import { groupSets } from '../../src/tolerance/text.ts';
 import { temporaryFolder } from './files.ts';
 
@@ -158,17 +159,19 @@ describe('after `lab faults begin`', () => {
       { property: 'has quorum', tolerates: 0, complete: false },
       { property: 'the workload and its assertions succeed', minimalFailures: [['manager1'], ['worker2']] },
     ]);
-    expect(report.properties[1]?.counterexamples[1]?.cause).toContain('line 3: it still waits');
+    expect(report.properties[1]?.counterexamples[1]?.cause).toContain(
+      'line 3 fails because of a fault: it still waits',
+    );
   });
 });
 
 test('the answer claims nothing for runs that are missing, and ignores supersets that were run', async () => {
   const file = write('a.sh', 'lab cluster --managers 3 --workers 1');
-  const search = new Search(await prepareSearch(file, { seeds: ['1', '2'] }));
-  const { runs, onOutcome } = search.work(new AbortController().signal);
+  const prepared = await prepareSearch(file, { seeds: [1, 2] });
+  const sweep = new Sweep(new EverySet(prepared));
   // All are handed out before the first outcome, as on a queue.
-  for (const name of [...runs]) onOutcome(await search.run(name));
-  const { plan, outcomes } = search;
+  for (const name of [...sweep.handOut()]) sweep.add(await sweep.strategy.run(name));
+  const [{ plan }, { outcomes }] = [prepared, sweep];
   expect(outcomes).toHaveLength(28);
   expect([answerOf(plan, outcomes.toReversed())]).toEqual(
     (await tolerance(file, { seeds: ['1', '2'] })).files,

@@ -26,8 +26,11 @@ export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
   readonly targets: () => readonly string[];
 }
 
-/** The source of a given schedule. Its targets may be selectors (`selectMachines`), and each must hit a machine. */
-export function fromSchedule({ faults, until = 0 }: FaultSchedule): FaultSource {
+/**
+ * The source of a given schedule. Its targets may be selectors (`selectMachines`).
+ * @param mayMiss a fault that changes nothing is no problem
+ */
+export function fromSchedule({ faults, until = 0 }: FaultSchedule, { mayMiss = false } = {}): FaultSource {
   return function* (injector, { swarm, properties }) {
     const select = (selector: string) => selectMachines(layoutOf(swarm), selector).map(({ name }) => name);
     const hits = yield* injector.play(
@@ -35,7 +38,7 @@ export function fromSchedule({ faults, until = 0 }: FaultSchedule): FaultSource 
     );
     yield* injector.waitUntil(until);
     const missed = faults.filter((_, i) => hits[i] === undefined);
-    if (missed.length > 0 && !properties.endsRun)
+    if (missed.length > 0 && !mayMiss && !properties.endsRun)
       throw new ScenarioFailure(`"${scheduleText({ faults: missed })}" changed nothing at that moment`);
   };
 }

@@ -2,9 +2,9 @@
 // forms: that of `swarmlab run --faults`, and `lab` lines for people to read.
 
 import { ScenarioFailure } from '../../base/failure.ts';
-import { duration, oneOf } from '../../base/validate.ts';
+import { duration, invalidChoice } from '../../base/validate.ts';
 import { injectionLine, lasts, repairLine, type TargetedFault } from '../../faults/inject.ts';
-import { faultKinds, isFaultKind } from '../../faults/kinds.ts';
+import { type FaultKind, faultKinds, isFaultName, kindOf, usualName } from '../../faults/kinds.ts';
 import { formatDuration, hour, second } from '../../model/duration.ts';
 
 /** Times are in microseconds, counted from the moment at which faults begin. */
@@ -28,10 +28,13 @@ export function endOf({ start, duration = 0 }: ScheduledFault): number {
 }
 
 /** Such as `crash worker1,worker2 at 12s for 1m30s; wait until 3m`, or `none`. */
-export function scheduleText({ faults, until }: FaultSchedule): string {
+export function scheduleText(
+  { faults, until }: FaultSchedule,
+  nameOf: (kind: FaultKind) => string = String,
+): string {
   const parts = faults.map(({ kind, targets, start, duration }) =>
     [
-      kind,
+      nameOf(kind),
       targets.join(),
       'at',
       timeText(start),
@@ -75,14 +78,14 @@ export function parseSchedule(what: string, text: string): FaultSchedule {
 }
 
 function parseFault(what: string, text: string): ScheduledFault {
-  const [, kind, targets, start = '0s', length] =
+  const [, name, targets, start = '0s', length] =
     /^(\S+) (\S+)(?: at (\S+))?(?: for (\S+))?$/.exec(text) ?? [];
-  if (kind !== undefined) oneOf(...faultKinds)(`${what}: the kind of a fault`, kind);
-  if (kind === undefined || !isFaultKind(kind) || targets === undefined) {
+  if (name === undefined || targets === undefined) {
     throw new ScenarioFailure(
       `${what}: ${JSON.stringify(text)} is not a fault: write it like "crash worker1,worker2 at 10s for 2m"`,
     );
   }
+  const kind = parseFaultKind(`${what}: the kind of a fault`, name);
   if (length !== undefined && !lasts(kind))
     throw new ScenarioFailure(`${what}: a ${kind} is over at once: remove "for ${length}"`);
   return {
@@ -91,6 +94,12 @@ function parseFault(what: string, text: string): ScheduledFault {
     start: parseTime(what, start),
     ...(length !== undefined && { duration: parseTime(what, length) }),
   };
+}
+
+/** @throws ScenarioFailure unless the value is a name of a kind of fault */
+export function parseFaultKind(what: string, name: unknown): FaultKind {
+  if (typeof name === 'string' && isFaultName(name)) return kindOf(name);
+  throw invalidChoice(what, faultKinds.map(usualName), name);
 }
 
 /** A day of faults would reach the time limit of a script. */

@@ -5,10 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
+import { mirrorFolder } from '../../../src/io/folder.ts';
 import { writePlan } from '../../../src/io/write-plan.ts';
 import type { ClusterRequest } from '../../../src/lab/cluster.ts';
 import { bytesOfText } from '../../../src/model/bytes.ts';
-import { replayPlan } from '../../../src/run/plan-file.ts';
+import { runPlan } from '../../../src/run/plan.ts';
 import { runScript } from '../../../src/run/script.ts';
 import type { ScriptOptions, ScriptOutcome } from '../../../src/run/session-run.ts';
 import { embeddedPlan } from '../../../src/session/export/embedded.ts';
@@ -31,7 +32,8 @@ async function capture(run: (options: ScriptOptions) => Promise<ScriptOutcome>, 
   return { ...outcome, plan, out };
 }
 
-const play = (plan: Plan) => capture((options) => replayPlan(plan, folder, options), plan.seed);
+const play = (plan: Plan) =>
+  capture((options) => runPlan(plan, { ...options, fill: mirrorFolder(folder) }), plan.seed);
 
 function playScript(text: string) {
   const file = join(folder, 'script.sh');

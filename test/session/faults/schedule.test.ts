@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { checkTest } from '../../../src/campaign/check-test.ts';
 import { lasts } from '../../../src/faults/inject.ts';
 import { faultKinds } from '../../../src/faults/kinds.ts';
 import type { Scenario } from '../../../src/lab/scenario.ts';
 import { hour, second } from '../../../src/model/duration.ts';
+import { checkTest } from '../../../src/run/check-test.ts';
 import { runScenario } from '../../../src/run/scenario.ts';
 import { scenarioWorkload } from '../../../src/run/scenario-workload.ts';
 import type { Workload } from '../../../src/run/workload.ts';

@@ -1,0 +1,140 @@
+// Prints a shrunk counterexample for each property that a campaign has found violated.
+
+import process from 'node:process';
+import { quoted } from '../base/shell-words.ts';
+import { counterexampleOf } from '../campaign/counterexample.ts';
+import { firstFailures, type SeedOutcome } from '../campaign/outcome.ts';
+import type { RunRecord } from '../campaign/record.ts';
+import { reportOf } from '../campaign/report.ts';
+import { briefReport, scheduleReport } from '../campaign/report-text.ts';
+import { runAndCheck } from '../campaign/run-plan.ts';
+import { shrink } from '../campaign/shrink.ts';
+import { Progress, print } from '../io/output.ts';
+import type { PropertyFailure } from '../properties/failure.ts';
+import type { Finding } from '../report/campaign.ts';
+import type { Subject } from '../run/check-test.ts';
+import { runCommandLine } from '../run/command-line.ts';
+import { noFaults } from '../run/fault-counts.ts';
+import { selfTestName } from '../self-test/self-test.ts';
+import { parseSchedule, scheduleLines, scheduleText } from '../session/faults/schedule.ts';
+import type { Plan } from '../session/plan/plan.ts';
+
+/** How long one counterexample is shrunk, milliseconds. */
+const shrinkTime = 60_000;
+
+export class Findings {
+  readonly #run: Pick<RunRecord, 'file' | 'test'> | undefined;
+  readonly #subject: Subject | undefined;
+  /** The schedules that have been shrunk, by seed. */
+  readonly #shrunk = new Map<string, string>();
+  /** The same for the plans of generated swarms. */
+  readonly #shrunkPlans = new Map<string, Plan>();
+  readonly #texts = new Map<string, string | undefined>();
+
+  /** @param subject the user's workload; undefined for generated swarms, or if its file is not at hand */
+  constructor(run: Pick<RunRecord, 'file' | 'test'> | undefined, subject: Subject | undefined) {
+    this.#run = run;
+    this.#subject = subject;
+  }
+
+  /** The command that repeats a seed; undefined for a result of an earlier release. */
+  readonly replayOf = ({ seed, schedule = 'none' }: SeedOutcome): string | undefined => {
+    const { file, test } = this.#run ?? {};
+    if (test === undefined) return undefined;
+    if (file === undefined)
+      return [
+        'swarmlab',
+        'self-test',
+        '--seeds',
+        seed,
+        ...test.properties.flatMap((text) => ['--property', text]),
+      ]
+        .map(quoted)
+        .join(' ');
+    const { properties: property, invariants } = test;
+    return runCommandLine(file, { seed, property, faults: this.#shrunk.get(seed) ?? schedule, invariants });
+  };
+
+  /** The counterexamples as data. They are shrunk only if they have been printed. */
+  list(outcomes: readonly SeedOutcome[]): readonly Finding[] {
+    return firstFailures(outcomes).flatMap((outcome) => {
+      const { seed, broken: failure } = outcome;
+      if (failure === undefined) return [];
+      return {
+        seed,
+        failure,
+        schedule: this.#shrunk.get(seed) ?? outcome.schedule,
+        plan: this.#shrunkPlans.get(seed) ?? outcome.plan,
+        isShrunk: this.#shrunk.has(seed) || this.#shrunkPlans.has(seed),
+        replay: this.#replayOrHint(outcome),
+        text: this.#texts.get(seed),
+      };
+    });
+  }
+
+  #replayOrHint(outcome: SeedOutcome): string {
+    return this.replayOf(outcome) ?? `swarmlab campaign FILE --seeds ${quoted(outcome.seed)}`;
+  }
+
+  /** @param skipsShrinking reports counterexamples as they were found. So does Ctrl-C. */
+  async print(outcomes: readonly SeedOutcome[], skipsShrinking: boolean): Promise<void> {
+    let isInterrupted = skipsShrinking;
+    const interrupt = (): void => {
+      isInterrupted = true;
+    };
+    process.once('SIGINT', interrupt);
+    for (const outcome of firstFailures(outcomes)) {
+      const { seed, broken } = outcome;
+      if (broken === undefined) continue;
+      const start = performance.now();
+      const progress = new Progress();
+      const mayContinue = async (): Promise<boolean> => {
+        // Lets the event loop deliver Ctrl-C.
+        await new Promise(setImmediate);
+        const share = (performance.now() - start) / shrinkTime;
+        progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
+        return share < 1 && !isInterrupted;
+      };
+      const text =
+        outcome.schedule === undefined
+          ? outcome.plan && (await this.#planText({ ...outcome, plan: outcome.plan, broken }, mayContinue))
+          : await this.#scheduleText(outcome, broken, mayContinue);
+      progress.end();
+      this.#texts.set(seed, text);
+      print(`seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n`);
+    }
+    process.off('SIGINT', interrupt);
+  }
+
+  async #scheduleText(
+    outcome: SeedOutcome,
+    failure: PropertyFailure,
+    mayContinue: () => Promise<boolean>,
+  ): Promise<string> {
+    const { seed } = outcome;
+    const schedule = parseSchedule('schedule', outcome.schedule ?? 'none');
+    const found =
+      this.#subject && (await counterexampleOf(this.#subject, { seed, schedule, failure }, mayContinue));
+    if (found !== undefined) this.#shrunk.set(seed, scheduleText(found.schedule));
+    const replay = this.#replayOrHint(outcome);
+    if (found !== undefined) return scheduleReport(found, replay);
+    return briefReport(failure, scheduleLines(schedule, this.#run?.test?.inventory?.machines ?? []), replay);
+  }
+
+  async #planText(
+    outcome: SeedOutcome & { readonly plan: Plan; readonly broken: PropertyFailure },
+    mayContinue: () => Promise<boolean>,
+  ): Promise<string | undefined> {
+    const { plan, broken } = outcome;
+    // Shrinking would remove the setup, in which a reader looks for the misspelled name. A step of a round
+    // trip also fails without the steps before it, but then shows no bug.
+    const keepsPlan =
+      broken.verdict === 'not tested' ||
+      (broken.promise === 'lab expect' && selfTestName(plan) !== undefined);
+    const smallest = keepsPlan
+      ? outcome
+      : await shrink({ faults: noFaults, ...outcome }, runAndCheck, mayContinue);
+    if (!keepsPlan) this.#shrunkPlans.set(outcome.seed, smallest.plan);
+    return await reportOf(smallest.plan, broken, 'swarmlab run');
+  }
+}

@@ -1,0 +1,102 @@
+// Prints the report at the end of a campaign, and writes its JUnit and HTML files.
+
+import { writeFileSync } from 'node:fs';
+import process from 'node:process';
+import { exitCodes } from '../base/exit-codes.ts';
+import { formatTime } from '../base/time.ts';
+import { count } from '../base/wording.ts';
+import { junitText } from '../campaign/junit.ts';
+import { type CampaignSummary, failureLists, type TitledList } from '../campaign/summary.ts';
+import { painter, print, printError } from '../io/output.ts';
+import type { Subject } from '../run/check-test.ts';
+import { evidenceText } from '../sweep/evidence-text.ts';
+import { Findings } from './campaign-findings.ts';
+import type { HtmlFile } from './html-file.ts';
+
+export interface ReportFlags {
+  readonly json?: boolean;
+  readonly junit?: string;
+}
+
+export interface ReportOptions extends ReportFlags {
+  readonly html: HtmlFile | undefined;
+  /** The user's workload, with which counterexamples are shrunk. */
+  readonly subject: Subject | undefined;
+  /** Wall-clock time, milliseconds. Absent for a merge. */
+  readonly wall?: number;
+  /** Reports counterexamples as they were found, because the process is to end at once. */
+  readonly skipsShrinking?: boolean;
+}
+
+/** @returns the exit code */
+export async function printReport(summary: CampaignSummary, options: ReportOptions): Promise<number> {
+  const { verdict, outcomes, problems, notes, run } = summary;
+  const { json, junit, html, subject, wall, skipsShrinking = false } = options;
+  const findings = new Findings(run, subject);
+  const writeJunit = (): void => {
+    if (junit !== undefined) writeFileSync(junit, junitText(summary, findings.replayOf));
+  };
+  // Shrinking takes a while, and the process may be killed meanwhile.
+  writeJunit();
+  const lists = failureLists(summary, findings.replayOf);
+  if (json === true) {
+    print(summaryJson(summary, wall));
+    for (const { message } of notes) printError(`note: ${message}`);
+  } else if (outcomes.length > 0) {
+    await findings.print(outcomes, skipsShrinking);
+    writeJunit();
+    printSummary(summary, lists, wall);
+  }
+  for (const { message } of problems) printError(message);
+  await html?.writeCampaign({ ...summary, subject, lists, findings: findings.list(outcomes) });
+  return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
+}
+
+function summaryJson(summary: CampaignSummary, wall: number | undefined): string {
+  const { outcomes, passed, failed, verdict, faults, run, properties, gaps } = summary;
+  return JSON.stringify({
+    seeds: outcomes.length,
+    passed,
+    failed: failed.map(({ seed }) => seed),
+    ...totalsOf(summary),
+    wallMilliseconds: wall === undefined ? undefined : Math.round(wall),
+    verdict,
+    faults,
+    ...run,
+    ...(gaps && { properties, notTested: gaps }),
+  });
+}
+
+function totalsOf({ outcomes }: CampaignSummary): { readonly events: number; readonly time: number } {
+  return {
+    events: outcomes.reduce((sum, { events }) => sum + events, 0),
+    time: outcomes.reduce((sum, { time }) => sum + time, 0),
+  };
+}
+
+function printSummary(
+  summary: CampaignSummary,
+  lists: readonly TitledList[],
+  wall: number | undefined,
+): void {
+  const { verdict, counts, outcomes, facts, properties, notTested = [] } = summary;
+  const { events, time } = totalsOf(summary);
+  const painted = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts);
+  const speed =
+    wall === undefined
+      ? []
+      : [`${(wall / 1000).toFixed(1)} s`, `${((outcomes.length * 1000) / wall).toFixed(1)} seeds a second`];
+  const figures = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
+  print(`${count(outcomes.length, 'seed')}: ${painted} (${figures})`);
+  for (const line of facts) print(line);
+  printList(['Properties', properties.map((each) => evidenceText(each))]);
+  for (const list of lists) printList(list);
+  printList(['Not tested', notTested]);
+}
+
+const maxListed = 20;
+
+function printList([heading, lines]: TitledList): void {
+  const more = lines.length > maxListed ? [`and ${lines.length - maxListed} more`] : [];
+  if (lines.length > 0) print([`${heading}:`, ...lines.slice(0, maxListed), ...more].join('\n  '));
+}

@@ -1,0 +1,134 @@
+// `swarmlab campaign` and `swarmlab self-test`: run one seed after another, and report each violated property
+// with a shrunk counterexample.
+
+import { asUsageError, UsageError } from '../base/failure.ts';
+import { type FaultOptions, parseDurationRange } from '../campaign/fault-options.ts';
+import { Tally } from '../campaign/progress.ts';
+import type { RunRecord } from '../campaign/record.ts';
+import { type PreparedCampaign, prepareCampaign, sourceOf } from '../campaign/setup.ts';
+import { seedResults, seedRunner, subjectOf } from '../campaign/spec.ts';
+import { summaryOf } from '../campaign/summary.ts';
+import { print, printError } from '../io/output.ts';
+import { checkWritable } from '../io/session-file.ts';
+import { checkProperty } from '../properties/conditions/parse.ts';
+import { parseFaultKind } from '../session/faults/schedule.ts';
+import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../sweep/shard.ts';
+import { Sweep } from '../sweep/sweep.ts';
+import { printReport, type ReportFlags } from './campaign-report.ts';
+import { type HtmlFile, type HtmlFlags, withHtmlFile } from './html-file.ts';
+import { runSweep, type SweepFlags } from './run-sweep.ts';
+import { createStopControl } from './stop.ts';
+
+interface FaultFlags extends Pick<FaultOptions, 'concurrent' | 'rounds' | 'targets' | 'spare' | 'by'> {
+  readonly faultKinds?: readonly string[];
+  readonly faultDuration?: string;
+}
+
+export interface CampaignFlags extends ReportFlags, HtmlFlags, SweepFlags, FaultFlags {
+  readonly property?: readonly string[];
+  readonly seeds: readonly string[];
+  /** Runs the seeds 1, 2, 3 and so on for this wall-clock time, in milliseconds, instead of `seeds`. */
+  readonly for?: number;
+  readonly invariants?: boolean;
+}
+
+/**
+ * @param file the workload; without one, swarms are generated
+ * @returns the exit code
+ */
+export function campaignCommand(file: string | undefined, flags: CampaignFlags): Promise<number> {
+  return withHtmlFile(flags, file === undefined ? ['self-test'] : ['campaign', file], async (html) => {
+    const { property: properties = [], invariants = false, junit } = flags;
+    if (junit !== undefined) checkWritable(junit, '--junit');
+    const faults = asUsageError(() => faultOptionsOf(flags));
+    for (const line of properties) asUsageError(() => checkProperty('--property', line));
+    if (file === undefined && Object.keys(faults).length > 0)
+      throw new UsageError(
+        'generated swarms bring their own faults: give a file, or remove the fault options',
+      );
+    const campaign = await prepareCampaign(file, { properties, faults, invariants });
+    const { workload } = campaign.spec;
+    if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
+      printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
+    return await runCampaign(campaign, flags, html);
+  });
+}
+
+/** @throws ScenarioFailure for an unknown kind or a malformed duration */
+function faultOptionsOf(flags: FaultFlags): FaultOptions {
+  const { faultKinds: kinds, faultDuration: duration, concurrent, rounds, targets, spare, by } = flags;
+  if (duration !== undefined) parseDurationRange('--fault-duration', duration);
+  return {
+    ...(kinds && { kinds: kinds.map((kind) => parseFaultKind('each of --fault-kinds', kind)) }),
+    ...(duration !== undefined && { duration }),
+    ...(concurrent !== undefined && { concurrent }),
+    ...(rounds !== undefined && { rounds }),
+    ...(targets && { targets }),
+    ...(spare && { spare }),
+    ...(by !== undefined && { by }),
+  };
+}
+
+async function runCampaign(
+  { spec, files, id: campaign, inventory }: PreparedCampaign,
+  flags: CampaignFlags,
+  html: HtmlFile | undefined,
+): Promise<number> {
+  const { shard = wholeSweep, for: time, json } = flags;
+  const { workload, properties, invariants } = spec;
+  const requested = [...new Set(flags.seeds)];
+  const seeds = seedsOfShard(requested, shard);
+  const sweep = new Sweep({
+    runs: () => (time === undefined ? seeds : endlessSeeds(shard)),
+    run: seedRunner(spec, files),
+  });
+  const { outcomes } = sweep;
+  const tally = new Tally();
+  const start = performance.now();
+  const stop = createStopControl(time);
+  const lost = await runSweep(sweep, {
+    ...flags,
+    ...seedResults,
+    jobOf: (runs) => ({ spec, files: files.data, runs }),
+    stop: stop.signal,
+    onOutcome: (outcome, wall) => {
+      const share = time === undefined ? outcomes.length / seeds.length : wall / time;
+      if (json === true) print(JSON.stringify({ ...outcome, campaign }));
+      tally.add(outcome);
+      return { share, ...(json !== true && { text: tally.text(wall) }) };
+    },
+  }).finally(stop.end);
+  const problems = lost === undefined ? [] : [lost];
+  const signal = stop.received();
+  if (signal !== undefined && (time !== undefined || outcomes.length < seeds.length)) {
+    const total = time === undefined ? ` of ${seeds.length}` : '';
+    problems.push(`interrupted by ${signal} after ${outcomes.length}${total} seeds: the rest is not tested`);
+  }
+  const name = shardName(shard);
+  if (time === undefined && seeds.length === 0)
+    problems.push(`${name} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
+  const run: RunRecord = {
+    campaign,
+    ...(workload && { file: workload.file }),
+    test: { properties, invariants, ...(workload && inventory && { source: sourceOf(workload), inventory }) },
+    ...(time === undefined && { requested: seedSetOf(requested) }),
+    shard,
+    finished: problems.length === 0 && outcomes.length > 0,
+  };
+  const summary = summaryOf({
+    outcomes,
+    run,
+    problems: problems.map((message) => ({ subject: name, message })),
+  });
+  return await printReport(summary, {
+    ...flags,
+    html,
+    subject: workload && subjectOf({ ...spec, workload }, files),
+    wall: performance.now() - start,
+    skipsShrinking: signal === 'SIGTERM',
+  });
+}
+
+function* endlessSeeds({ number, of }: Shard): Generator<string> {
+  for (let seed = number; ; seed += of) yield String(seed);
+}

@@ -1,0 +1,159 @@
+// The flags that several commands of `swarmlab` share, and the warning about flags that a command does not use.
+
+import process from 'node:process';
+import { type Command, Option } from 'commander';
+import { collect, seedList, shard, wallTime, wholeNumber, wordList } from './flag-values.ts';
+
+/** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */
+export class FlagAlias extends Option {
+  readonly #attribute: string;
+
+  constructor(flags: string, attribute: string) {
+    super(flags);
+    this.#attribute = attribute;
+    this.hideHelp();
+  }
+
+  override attributeName(): string {
+    return this.#attribute;
+  }
+}
+
+/** @param reason such as `applies only to campaigns` */
+export function warnAboutIgnored(
+  command: Command,
+  isIgnored: (option: Option) => boolean,
+  reason: string,
+): void {
+  for (const option of command.options) {
+    if (option.hidden || !isIgnored(option) || command.getOptionValueSource(option.attributeName()) !== 'cli')
+      continue;
+    process.stderr.write(`warning: ${option.long} ${reason} and is ignored\n`);
+  }
+}
+
+export function isOneOf(...flags: readonly string[]): (option: Option) => boolean {
+  return ({ long = '' }) => flags.includes(long);
+}
+
+export function propertyOption(): Option {
+  return new Option(
+    '--property <line>',
+    'a property that must hold, such as "web.running >= 2"; repeatable',
+  ).argParser(collect);
+}
+
+/** The flags with which a command reads a stack file or a real swarm as its workload. */
+export function addStackOptions(command: Command): Command {
+  return command
+    .option(
+      '--swarm <file>',
+      'use a real swarm, described by saved docker output; without a stack file, its own services',
+    )
+    .option('--name <stack>', 'the name of the stack of a stack file')
+    .option(
+      '--env-file <file>',
+      'read the variables of a stack file from a .env file; repeatable. Also --dotenv',
+      collect,
+    )
+    .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect));
+}
+
+/** @param json what `--json` prints */
+export function addReportOptions(command: Command, json: string): Command {
+  return command
+    .option('--json', json)
+    .option('--junit <file>', 'write a JUnit XML report')
+    .option('--html <file>', 'write a self-contained HTML report');
+}
+
+export function addSeedOptions(command: Command): Command {
+  return command
+    .addOption(
+      new Option('--seeds <range>', 'the seeds to run, such as 1..1000 or 3,7,11')
+        .argParser(seedList)
+        .default(seedList('1..100'), '1..100'),
+    )
+    .addOption(
+      new Option('--for <time>', 'run seeds for this wall-clock time instead, such as 10m')
+        .argParser(wallTime)
+        .conflicts('seeds'),
+    );
+}
+
+export function spareOption(): Option {
+  return new Option(
+    '--spare <list>',
+    "the machines that no fault may hit, such as manager1, on which a script's commands run",
+  ).argParser(wordList);
+}
+
+export function addFaultOptions(command: Command): Command {
+  return command
+    .option(
+      '--fault-kinds <list>',
+      'the kinds of fault, such as crash,partition (default: crash, restart, isolate, pause, clock, drain, partition and one-way)',
+      wordList,
+    )
+    .option(
+      '--fault-duration <range>',
+      'how long a fault lasts, such as 1s..20s or 5m (default: from a blip to longer than the limits of the properties)',
+    )
+    .option(
+      '--concurrent <number>',
+      'maximum number of machines with a fault at once (default: a minority, which keeps the quorum)',
+      wholeNumber(1, 10_000),
+    )
+    .option(
+      '--rounds <number>',
+      'maximum number of rounds of faults in a run (default: 3)',
+      wholeNumber(1, 10_000),
+    )
+    .option(
+      '--targets <list>',
+      'the machines to hit: names, managers, workers, leader, or labels such as zone=a',
+      wordList,
+    )
+    .addOption(spareOption())
+    .option('--by <label>', 'hit all machines with one value of a label together, such as zone')
+    .option('--invariants', "also check the simulator's own invariants");
+}
+
+/** Where the runs of a sweep are made. */
+export function addSweepOptions(command: Command): Command {
+  return command
+    .option(
+      '--workers <number>',
+      'number of processes (default: one per core in a long run)',
+      wholeNumber(1, 256),
+    )
+    .option('--shard <n/total>', 'make one shard of the runs, such as 3/16', shard)
+    .addOption(
+      new Option(
+        '--queue <address>',
+        'distribute the runs to `swarmlab worker` processes through Redis, such as redis://localhost:6379',
+      ).conflicts('workers'),
+    );
+}
+
+/**
+ * Adds the subcommand `merge`.
+ * @param used the flags of its parent that it takes
+ * @param merge gets the paths and the subcommand
+ */
+export function addMerge(
+  parent: Command,
+  used: readonly string[],
+  merge: (paths: readonly string[], command: Command) => Promise<void>,
+): void {
+  parent
+    .command('merge')
+    .description(
+      `combine the --json output of shards; fail if a shard is missing or unfinished. Takes ${used.join(', ')}`,
+    )
+    .argument('<paths...>', 'result files, or folders that contain them')
+    .action(async (paths: readonly string[], _: object, command: Command) => {
+      warnAboutIgnored(parent, (option) => !isOneOf(...used)(option), 'does not apply to merge');
+      await merge(paths, command);
+    });
+}

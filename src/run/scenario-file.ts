@@ -1,0 +1,31 @@
+// The scenarios of a file, as workloads.
+
+import { loadScenarios } from '../io/load-scenario.ts';
+import { withLocation } from '../io/source-location.ts';
+import { stopWatching, watchScenarioFile } from '../io/watchdog.ts';
+import { scenarioWorkload } from './scenario-workload.ts';
+import { watched } from './watched.ts';
+import type { Workload } from './workload.ts';
+
+export interface LoadedScenario {
+  readonly title: string;
+  /** @throws ScenarioFailure if the scenario is malformed */
+  workload(): Workload;
+}
+
+/**
+ * @param watchdog ends the process if the file computes without end
+ * @throws ScenarioFailure if the file cannot be loaded
+ */
+export function scenariosIn(file: string, watchdog: boolean): readonly LoadedScenario[] {
+  if (watchdog) watchScenarioFile(file);
+  const scenarios = loadScenarios(file);
+  stopWatching();
+  return scenarios.map((scenario) => ({
+    title: scenario.title,
+    workload: () => {
+      const workload = scenarioWorkload(scenario, (stack) => withLocation(file, stack));
+      return watchdog ? watched(workload, ({ swarm }) => watchScenarioFile(file)(swarm.world)) : workload;
+    },
+  }));
+}

@@ -1,0 +1,84 @@
+// A sweep in progress: hands out the runs of a strategy, and collects their outcomes from wherever they are made.
+
+import type { Outcome } from './outcome.ts';
+
+/** Says which runs to make, and makes one. It decides no verdict. */
+export interface Strategy<O extends Outcome> {
+  /**
+   * The names of the runs, which are asked for one by one.
+   * @param outcomes those so far, in a list that grows. They may make later runs unnecessary
+   */
+  runs(outcomes: readonly O[]): Iterable<string>;
+  run(name: string): Promise<O>;
+}
+
+export class Sweep<O extends Outcome> {
+  /** In the order in which the runs were handed out, however many processes make them. */
+  readonly outcomes: O[] = [];
+  /** Called with each outcome, in that order. */
+  onOutcome: (outcome: O) => void = () => {};
+  readonly strategy: Strategy<O>;
+  /** The runs that have been handed out and not passed on, each with its outcome once that is known. */
+  readonly #open = new Map<string, O | undefined>();
+  readonly #reruns: Promise<void>[] = [];
+  #isHandedOut = false;
+  #hasLostRuns = false;
+
+  constructor(strategy: Strategy<O>) {
+    this.strategy = strategy;
+  }
+
+  /** Whether every run of the strategy has an outcome. */
+  get isFinished(): boolean {
+    return this.#isHandedOut && this.#open.size === 0 && !this.#hasLostRuns;
+  }
+
+  *handOut(): Generator<string> {
+    for (const name of this.strategy.runs(this.outcomes)) {
+      this.#open.set(name, undefined);
+      yield name;
+    }
+    this.#isHandedOut = true;
+  }
+
+  /** Takes the outcome of a run that was handed out. A run that lacked a file is made again in this process. */
+  readonly add = (outcome: O): void => {
+    if (!this.#open.has(outcome.run)) return;
+    if (outcome.lackedFiles) this.#reruns.push(this.strategy.run(outcome.run).then(this.add));
+    else this.#open.set(outcome.run, outcome);
+    for (const [name, next] of this.#open) {
+      if (next === undefined) return;
+      this.#open.delete(name);
+      this.#pass(next);
+    }
+  };
+
+  /** Call it when no more outcomes will come. It passes on those that wait for a run which has none. */
+  async end(): Promise<void> {
+    await Promise.all(this.#reruns);
+    for (const outcome of this.#open.values()) {
+      if (outcome === undefined) this.#hasLostRuns = true;
+      else this.#pass(outcome);
+    }
+    this.#open.clear();
+  }
+
+  /** Makes the runs in this process, and yields after each. */
+  async *steps(): AsyncGenerator<undefined, void, void> {
+    for (const name of this.handOut()) {
+      this.add(await this.strategy.run(name));
+      yield;
+    }
+  }
+
+  /** Makes all runs in this process. */
+  async runAll(): Promise<readonly O[]> {
+    for await (const _ of this.steps());
+    return this.outcomes;
+  }
+
+  #pass(outcome: O): void {
+    this.outcomes.push(outcome);
+    this.onOutcome(outcome);
+  }
+}
