@@ -43,6 +43,8 @@ export interface System {
   readonly rejectWrite?: (reason: string) => void;
   /** Receives each failure that the script does not handle with `||`, `!`, `if`, `while` or `until`. */
   readonly onFailure?: ((failure: CommandFailure) => void) | undefined;
+  /** Receives the error message of a program that has failed, also if the script handles or hides it. */
+  readonly onError?: ((failure: CommandFailure) => void) | undefined;
 }
 
 export interface CommandFailure {
@@ -51,6 +53,8 @@ export interface CommandFailure {
   readonly words?: readonly string[];
   /** What the command wrote to standard error. */
   readonly message?: string;
+  /** Absent for a line that was typed. */
+  readonly place?: Place | undefined;
 }
 
 /** The invocation of a program. */
@@ -249,7 +253,14 @@ export class Shell {
 
   /** Reports a failure to the system, unless the script handles it. */
   reportFailure(failure: CommandFailure): void {
-    if (this.handledDepth === 0 && this.system.rejectWrite === undefined) this.system.onFailure?.(failure);
+    if (failure.words !== undefined) this.reportError(failure);
+    if (this.handledDepth === 0 && this.system.rejectWrite === undefined)
+      this.system.onFailure?.({ ...failure, place: this.place });
+  }
+
+  /** Reports the error message of a program. A trap runs because of another failure, so its own do not count. */
+  reportError(failure: CommandFailure): void {
+    if (!this.isInTrap) this.system.onError?.({ ...failure, place: this.place });
   }
 
   get isInFunction(): boolean {

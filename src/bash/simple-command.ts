@@ -113,11 +113,12 @@ function* callFunction(
   { name, body, redirections, sourceFile = shell.name }: Command<'FunctionDef'>,
   args: readonly string[],
 ): Fiber<number> {
-  const { positional, frames, loops } = shell;
+  const { positional, frames, loops, lineOffset } = shell;
   shell.variables.pushScope();
   shell.positional = args;
   shell.frames = [{ name, source: sourceFile, line: shell.line }, ...frames];
   shell.loops = 0;
+  shell.lineOffset = 0;
   // A function does not inherit the RETURN trap, but one that it sets stays.
   const outerTrap = shell.traps.get('RETURN');
   shell.traps.delete('RETURN');
@@ -131,5 +132,6 @@ function* callFunction(
     shell.positional = positional;
     shell.frames = frames;
     shell.loops = loops;
+    shell.lineOffset = lineOffset;
   }
 }

@@ -16,6 +16,8 @@ export function* substituteCommand(shell: Shell, body: ScriptNode): Fiber<string
   const capture = new Capture();
   const inner = shell.copy(shell.proc);
   inner.descriptors.set(1, capture);
+  // The parser counts the lines of the body from 1.
+  inner.lineOffset = shell.line - 1;
   if (!shell.options.has('inherit_errexit')) inner.options.delete('errexit');
   shell.substitutionStatus = yield* runShellToExit(inner, () => inner.system.evaluate(inner, withCat(body)));
   // A background job may still write to it.

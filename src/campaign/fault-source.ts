@@ -10,7 +10,7 @@ import { layoutOf } from '../session/faults/layout.ts';
 import type { Session } from '../session/session.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { type FaultWindow, type Round, startOf, timingOf } from './fault-rounds.ts';
-import { maxPicksOf, RoundTargets } from './fault-targets.ts';
+import { maxPicksOf, RoundTargets, reachOf } from './fault-targets.ts';
 
 /** Gives the rounds for a swarm in which one round may have this many faults. */
 export type Rounds = (maxPicks: number) => readonly Round[];
@@ -38,6 +38,7 @@ export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultW
           start: begin + (starts[j] ?? 0),
           duration: length - (starts[j] ?? 0),
           targets: () => targets.pick(pick, layoutOf(swarm), serviceHostsOf(session)),
+          reach: () => reachOf(layoutOf(swarm), options),
         })),
       );
       if (i < inOrder.length - 1)

@@ -44,6 +44,14 @@ export function allowedMachines(
   return labelled.filter((machine) => !spared.includes(machine));
 }
 
+/** The names of those machines; undefined unless the user has chosen them. */
+export function reachOf(layout: Layout, options: FaultOptions): readonly string[] | undefined {
+  const { targets, spare, by } = options;
+  return (targets ?? spare ?? by) === undefined
+    ? undefined
+    : allowedMachines(layout, options).map(({ name }) => name);
+}
+
 /** A round hits a machine at most once. */
 export class RoundTargets {
   readonly #options: FaultOptions;

@@ -26,7 +26,7 @@ export interface Gaps {
   readonly longestFault: number;
   /** The most machines that had a fault at the same time. */
   readonly mostAtOnce: number;
-  /** Whether faults ever hit so many managers that the others were no majority. */
+  /** Whether faults ever hit so many managers that the others were no majority, or cost the quorum in another way. */
   readonly hitQuorum: boolean;
 }
 
@@ -54,9 +54,11 @@ export function gapsOf(
     ),
     longestFault,
     mostAtOnce: together.reduce((most, { size }) => Math.max(most, size), 0),
-    hitQuorum: together.some(
-      (down) => 2 * managers.filter((name) => down.has(name)).length >= managers.length,
-    ),
+    hitQuorum:
+      properties.some(
+        ({ property, verdict }) =>
+          verdict === 'violated' && /\bhas quorum\b|\bcommands are taken\b/.test(property),
+      ) || together.some((down) => 2 * managers.filter((name) => down.has(name)).length >= managers.length),
   };
 }
 

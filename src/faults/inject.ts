@@ -4,7 +4,9 @@
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Availability } from '../model/state.ts';
 import { lastIndex } from '../raft/index.ts';
+import type { Fault } from '../sim/fault.ts';
 import { type FaultKind, type FaultStep, faultKindRecords, type Scope } from './kinds.ts';
+import { recordOf } from './records.ts';
 
 export interface TargetedFault {
   readonly kind: FaultKind;
@@ -30,15 +32,22 @@ export function injectionLine({ kind, targets }: TargetedFault, machines: readon
 /**
  * The command line that repairs only this fault; undefined if it does not last.
  * @param active the other faults that are in effect
+ * @param kept changes to links that the repair must not undo
  */
 export function repairLine(
   fault: TargetedFault,
   machines: readonly string[],
   active: readonly TargetedFault[] = [],
+  kept: readonly Fault[] = [],
 ): string | undefined {
   const line = faultKindRecords[fault.kind].repair?.line(scopeOf(fault.targets, machines));
   return (
-    line && [line, ...overlapping(fault, active).map((other) => injectionLine(other, machines))].join('; ')
+    line &&
+    [
+      line,
+      ...kept.flatMap((each) => recordOf(each).line?.(each, String) ?? []),
+      ...overlapping(fault, active).map((other) => injectionLine(other, machines)),
+    ].join('; ')
   );
 }
 
@@ -55,6 +64,7 @@ export function injectFault(swarm: Swarm, { kind, targets }: TargetedFault): Tar
 /**
  * Repairs a fault that `injectFault` has returned.
  * @param active the other faults that are in effect, and stay so
+ * @param kept changes to links that the repair must not undo
  * @returns whether the repair is complete. That of a drain is a call to the leader, which may be lost: repeat
  * it, about once a second, until this is true.
  */
@@ -62,10 +72,12 @@ export function repairFault(
   swarm: Swarm,
   fault: TargetedFault,
   active: readonly TargetedFault[] = [],
+  kept: readonly Fault[] = [],
 ): boolean {
   const { repair } = faultKindRecords[fault.kind];
   if (repair === undefined) return true;
   const changed = perform(swarm, repair, fault.targets);
+  for (const each of kept) swarm.fault(each);
   for (const other of overlapping(fault, active)) injectFault(swarm, other);
   return fault.kind !== 'drain' || (changed.length === 0 && hasIdleLeader(swarm));
 }

@@ -35,6 +35,8 @@ export interface FaultKindRecord {
   readonly targets: 'machine' | 'group';
   /** Whether campaigns inject it unless the user chooses the kinds. */
   readonly isDefault: boolean;
+  /** Set if commands on its targets cannot reach the swarm meanwhile. */
+  readonly disconnects?: true;
   readonly injection: FaultStep;
   /** Absent if the fault is over at once. */
   readonly repair?: FaultStep;
@@ -66,6 +68,9 @@ function power(kind: 'crash' | 'restart' | 'pause' | 'resume', appliesTo: StateT
 }
 
 const isUp: StateTest = ({ world }, machine) => world.isUp(machine);
+/** The end of a crash would start a machine that the workload is shutting down. */
+const staysUp: StateTest = (swarm, machine) =>
+  isUp(swarm, machine) && swarm.memoryOf(machine)?.shutdown?.restart !== false;
 const powerOn = power('restart', (swarm, machine) => !isUp(swarm, machine));
 
 /** The steps of a fault that changes one setting of a machine, and skips those on which it is changed already. */
@@ -117,24 +122,27 @@ const records = {
     text: (targets) => `crash of ${targets}`,
     targets: 'machine',
     isDefault: true,
-    injection: power('crash', isUp),
+    disconnects: true,
+    injection: power('crash', staysUp),
     repair: powerOn,
   },
   restart: {
     text: (targets) => `crash and immediate restart of ${targets}`,
     targets: 'machine',
     isDefault: true,
+    disconnects: true,
     injection: {
       ...step(({ targets }) =>
         (['crash', 'restart'] as const).flatMap((kind) => targets.map((host) => ({ kind, host }))),
       ),
-      appliesTo: isUp,
+      appliesTo: staysUp,
     },
   },
   cut: {
     text: (targets) => `isolation of ${targets}`,
     targets: 'machine',
     isDefault: true,
+    disconnects: true,
     links: 'cuts',
     injection: {
       line: ({ targets }) => `lab isolate ${targets.join(' ')}`,
@@ -150,6 +158,7 @@ const records = {
     text: (targets) => `freeze of ${targets}`,
     targets: 'machine',
     isDefault: true,
+    disconnects: true,
     injection: power('pause', ({ world }, host) => world.isUp(host) && !world.isPaused(host)),
     repair: power('resume', ({ world }, host) => world.isPaused(host)),
   },
@@ -173,6 +182,7 @@ const records = {
     text: (targets) => `partition of ${targets} from the other machines`,
     targets: 'group',
     isDefault: true,
+    disconnects: true,
     links: 'cuts',
     injection: step(({ targets, others }) => [{ kind: 'partition', groups: [targets, others] }]),
     repair: heal,
@@ -181,6 +191,7 @@ const records = {
     text: (targets) => `loss of all traffic from ${targets} to the other machines`,
     targets: 'machine',
     isDefault: true,
+    disconnects: true,
     links: 'cuts',
     injection: step(({ targets, others }) => [{ kind: 'cut', from: targets, to: others }]),
     repair: heal,
@@ -223,9 +234,10 @@ const records = {
     text: (targets) => `crash of ${targets} in the middle of a write`,
     targets: 'machine',
     isDefault: false,
+    disconnects: true,
     injection: onEach(
       (host) => ({ kind: 'crash', host, torn: true }),
-      ({ world }, host) => world.isWriting(host),
+      (swarm, host) => swarm.world.isWriting(host) && staysUp(swarm, host),
     ),
     repair: powerOn,
   },

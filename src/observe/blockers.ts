@@ -41,9 +41,20 @@ export function countReachedMembers(swarm: Swarm, host: string): number {
   ).length;
 }
 
+/**
+ * A scheduled fault or restart may lift any blocker. Looking for one reads every machine, and waits ask after every
+ * event, so it comes last.
+ */
+function unlessScheduled(swarm: Swarm, blocker: string | undefined): string | undefined {
+  return blocker === undefined || swarm.hasScheduledInputs ? undefined : blocker;
+}
+
 /** Why no leader can be elected: too few managers are running. */
 export function leaderBlocker(swarm: Swarm): string | undefined {
-  if (swarm.hasScheduledInputs) return undefined;
+  return unlessScheduled(swarm, managerShortage(swarm));
+}
+
+function managerShortage(swarm: Swarm): string | undefined {
   const managers = swarm.managers();
   if (managers.length === 0) return 'no manager runs';
   const shortages = managers.map(([, { members }]) => {
@@ -76,9 +87,8 @@ export function areRolesChanging(swarm: Swarm): boolean {
 /** Why a node cannot reach a state. */
 export function nodeBlocker(swarm: Swarm, name: string, wanted: NodeState): string | undefined {
   const { world } = swarm;
-  if (swarm.hasScheduledInputs) return undefined;
-  if (wanted === 'ready' && !world.isUp(name)) return `${name} is off`;
-  if (wanted === 'ready' && world.isPaused(name)) return `${name} is frozen`;
+  if (wanted === 'ready' && !world.isUp(name)) return unlessScheduled(swarm, `${name} is off`);
+  if (wanted === 'ready' && world.isPaused(name)) return unlessScheduled(swarm, `${name} is frozen`);
   return leaderBlocker(swarm);
 }
 
@@ -99,14 +109,14 @@ export function finishedUpdateBlocker(now: UpdateState | undefined, wanted: stri
 
 /** Why a service, or any service if no name is given, cannot converge. */
 export function convergenceBlocker(swarm: Swarm, name?: string): string | undefined {
-  if (swarm.hasScheduledInputs) return undefined;
   const state = swarm.state();
   const services = (state?.list('service') ?? []).filter(
     ({ spec }) => name === undefined || spec.name === name,
   );
-  return (
-    leaderBlocker(swarm) ??
-    (state && services.map((each) => abandonedSlot(swarm, state, each)).find((why) => why !== undefined))
+  return unlessScheduled(
+    swarm,
+    managerShortage(swarm) ??
+      (state && services.map((each) => abandonedSlot(swarm, state, each)).find((why) => why !== undefined)),
   );
 }
 

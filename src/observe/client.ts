@@ -96,7 +96,9 @@ export class Client {
    * timer of a stream that is stopped after its first request: a journal has no other way to set one.
    */
   poll(interval: number, nextRoutes: () => readonly Route[]): void {
-    const [first, ...more] = nextRoutes();
+    const routes = nextRoutes();
+    const first = routes[0]?.from === clientName ? routes[0] : undefined;
+    const more = routes.slice(first === undefined ? 0 : 1);
     const nowhere: Route = {
       from: clientName,
       target: { kind: 'port', host: clientName, port: 0, protocol: 'tcp' },
@@ -105,7 +107,7 @@ export class Client {
     this.#inject(clientName, { kind: 'requests.stop', stream });
     this.#timer = { stream, onTime: () => this.poll(interval, nextRoutes) };
     const others = more.map((route) => [this.#start(route, 1, interval), route] as const);
-    this.#addBatch(first === undefined ? [] : [[stream, first], ...others]);
+    this.#addBatch(first === undefined ? others : [[stream, first], ...others]);
   }
 
   /** @returns the ID of the stream. It is negative, because `Swarm` assigns the positive ones. */

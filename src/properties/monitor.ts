@@ -4,7 +4,7 @@ import { formatTime } from '../base/time.ts';
 import type { SwarmWorld } from '../cluster/types.ts';
 import { type Probe, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
-import { beginOutage, type Outage, type PropertyResult } from './result.ts';
+import { beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
 
 /** Thrown by a probe whose condition is unusable, such as a function that returns a Promise. */
 export class InvalidCondition extends Error {}
@@ -22,6 +22,7 @@ export class Monitor {
   /** The current or latest outage. */
   #outage: Outage | undefined;
   #wasMet = false;
+  #isStartupOver = false;
   #wasEvaluated = false;
   #hasFailed = false;
 
@@ -62,7 +63,7 @@ export class Monitor {
 
   /** The last virtual time at which the property may still be unmet; Infinity while no limit applies. */
   get deadline(): number {
-    // A service has to start before it can stay up, so `always` has no outage before it is first met.
+    // A service has to start before it can stay up, so `always` has no outage before it is first met or a fault comes.
     if (!this.isActive || this.#metSince !== undefined || this.#outage === undefined)
       return Number.POSITIVE_INFINITY;
     return this.#outage.from + this.result.within;
@@ -71,6 +72,19 @@ export class Monitor {
   /** Whether the property has never been met although `within` has passed since the start. */
   get isOverdue(): boolean {
     return !this.#wasMet && this.#world.now >= (this.#startedAt ?? 0) + this.result.within;
+  }
+
+  /** Whether its service may still be starting, during which no limit counts. */
+  get isStarting(): boolean {
+    return this.isActive && !this.#isStartupOver && (this.result.operator === 'never' || !this.#wasMet);
+  }
+
+  /** A fault has come, so the limit counts from now on, also for a service that has not started yet. */
+  endStartup(): void {
+    if (!this.isStarting || !limitsOutages(this.result)) return;
+    this.#isStartupOver = true;
+    this.probe.endStartup?.();
+    if (!this.#wasMet) this.#outage = beginOutage(this.result, this.#world.now);
   }
 
   start(): void {
@@ -83,7 +97,11 @@ export class Monitor {
 
   stop(): void {
     this.#startedAt = undefined;
-    this.probe.measurement?.stop();
+    const { measurement, assumes } = this.probe;
+    measurement?.stop();
+    if (measurement?.disruptions !== undefined) this.result.disruptions = measurement.disruptions;
+    const assumption = assumes?.();
+    if (assumption !== undefined) this.result.assumes = assumption;
   }
 
   /** Evaluates the condition. Call it after every event, and as soon as the deadline has passed. */
@@ -129,7 +147,13 @@ export class Monitor {
   }
 
   #violate(at: number): void {
-    this.fail(this.#wasEvaluated ? 'violated' : 'not tested', this.#found(), { at });
+    const verdict = this.#wasEvaluated ? 'violated' : 'not tested';
+    if (this.#wasMet || this.result.operator !== 'always') this.fail(verdict, this.#found(), { at });
+    else
+      this.fail(verdict, `it was never true: ${this.#found()}; its limit counts from the first fault`, {
+        at,
+        never: true,
+      });
   }
 
   /** Returns a function that fails the property for lack of evidence, with the reason of this moment. */

@@ -4,10 +4,18 @@ import { ScenarioFailure } from '../base/failure.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { minute, second } from '../model/duration.ts';
 import { equalData } from '../model/equal.ts';
-import { type Condition, nodeOf, type Operator, type Property, serviceOf } from './conditions/condition.ts';
+import {
+  type Condition,
+  conditionOf,
+  nodeOf,
+  type Operator,
+  type Property,
+  serviceOf,
+} from './conditions/condition.ts';
 import type { Probe } from './conditions/probe.ts';
 import { createProbe } from './conditions/probes.ts';
 import { EndOfRun, endIfTornDown, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
+import { Exposures } from './exposure.ts';
 import { type PropertyFailure, verdictText } from './failure.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
@@ -57,6 +65,7 @@ export class Properties {
   readonly #abandoned = new Map<string, PropertyFailure>();
   readonly #failures: PropertyFailure[] = [];
   #end: RunPosition | undefined;
+  readonly exposures: Exposures;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /** Called at the moment of each failure. */
@@ -64,6 +73,7 @@ export class Properties {
 
   constructor(host: PropertyHost) {
     this.#host = host;
+    this.exposures = new Exposures(host);
     host.onWorldReplaced(() => this.#enterWorld());
   }
 
@@ -137,6 +147,7 @@ export class Properties {
     this.#isWatching = true;
     // A watcher, because a command such as `lab crash` changes the world without resuming any fiber.
     swarm.watch({ handled: () => this.#sample() });
+    this.exposures.watch();
     host.fibers.start(this.#timer());
   }
 
@@ -188,11 +199,6 @@ export class Properties {
     for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#host);
   }
 
-  /** Notes that a fault has hit the swarm while the current properties apply. */
-  noteFault(): void {
-    for (const { monitor } of this.inForce) monitor.result.exposure = 'exposed';
-  }
-
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
   reject(text: string, reason: string): void {
     const at = this.#host.swarm.world.now;
@@ -207,7 +213,15 @@ export class Properties {
     for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
     const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#host).run(skipsRepair);
     if (this.endsRun) return;
-    for (const each of this.#stated) this.#close(each);
+    for (const each of this.#stated) {
+      const { probe, hasEvidence } = each.monitor;
+      const doubt =
+        hasEvidence && each.property.operator !== 'never' && each.property.operator !== 'sometimes'
+          ? probe.unconfirmed?.()
+          : undefined;
+      if (doubt !== undefined) each.monitor.fail('violated', doubt);
+      this.#close(each);
+    }
     if (!sharesSometimes) for (const fail of this.#unmet) fail();
     if (this.hasFailed) return;
     this.#end = end;
@@ -246,6 +260,7 @@ export class Properties {
       tick = world.now - (world.now % second) + second;
       yield wait;
       this.#sample();
+      if (world.now >= tick) this.exposures.recheck();
     }
   }
 
@@ -287,10 +302,6 @@ export class Properties {
     const subject = subjectOf(conditionOf(property));
     this.#abandoned.set(property.text, { promise: property.text, verdict: 'not tested', at, found, subject });
   }
-}
-
-function conditionOf(property: Property | CustomProperty): Condition | undefined {
-  return 'condition' in property ? property.condition : undefined;
 }
 
 function defaultWithinOf(operator: Operator, condition: Condition | undefined): number {

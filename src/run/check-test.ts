@@ -7,7 +7,7 @@ import type { PropertyFailure } from '../properties/failure.ts';
 import type { Check } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import { causeOf } from './cause.ts';
-import { FaultCounter, type FaultCounts, noFaults } from './fault-counts.ts';
+import { FaultCounter, type FaultCounts } from './fault-counts.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
 import type { CommandError } from './workload.ts';
 
@@ -62,19 +62,18 @@ export async function checkTest(
 ): Promise<CheckedRun> {
   const failed: FailedCommand[] = [];
   const causes = new Map<PropertyFailure, string>();
-  let counter: FaultCounter | undefined;
-  const faults = (): FaultCounts => counter?.counts ?? noFaults;
+  const counter = new FaultCounter();
   const run = await runTest(test, {
     ...options,
     onSession: (session) => {
-      counter = new FaultCounter(session.swarm);
-      session.onWorldReplaced(() => counter?.enter(session.swarm));
+      counter.watch(session.swarm);
+      session.onWorldReplaced(() => counter.watch(session.swarm));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);
       // The swarm goes on changing after a violation, so the cause is read at once.
       session.properties.onFailure = (failure) => causes.set(failure, causeOf(failure, session));
       options.onSession?.(session);
     },
-    onFailure: (failure) => failed.push({ ...failure, faults: faults() }),
+    onFailure: (failure) => failed.push({ ...failure, faults: counter.counts }),
   });
   const { failures, results, endOfRun } = run.session.properties;
   const own = workloadFailureOf(run);
@@ -85,7 +84,7 @@ export async function checkTest(
     // A property that is malformed has no monitor.
     workloadFailure: own ?? failures.find(({ promise }) => !results.some(({ text }) => text === promise)),
     ...endOfRun,
-    faults: faults(),
+    faults: counter.counts,
     causeOf: (failure) => causes.get(failure) ?? failure.found,
   };
 }
@@ -119,6 +118,8 @@ function workloadFailureOf({
   }
   if (location === undefined)
     return { promise: 'every line can be typed', ...violated, found: failure.message };
+  const ownMachine = session.swarm.machines[0]?.name ?? '';
+  const isOwn = session.faults.madeUnreachable(ownMachine, failure.at ?? workloadEnd);
   const cause =
     session.faults.schedule.faults.length > 0 ? 'because of a fault' : 'without an injected fault';
   return {
@@ -126,6 +127,7 @@ function workloadFailureOf({
     ...violated,
     found: `${location} fails ${cause}: ${failure.message}`,
     location,
+    ...(isOwn && { ownMachine }),
   };
 }
 

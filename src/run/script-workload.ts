@@ -8,6 +8,7 @@ import { runShellToExit } from '../bash/lifecycle.ts';
 import type { Process } from '../bash/processes.ts';
 import { createShell } from '../bash/programs.ts';
 import type { CommandFailure, Shell } from '../bash/shell.ts';
+import type { Place } from '../bash/status-causes.ts';
 import { Printer, TextInput } from '../bash/streams.ts';
 import { Tools } from '../bash/tools/tools.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
@@ -82,6 +83,8 @@ class ScriptExecution implements Execution {
   readonly #tools = new Tools();
   /** The latest failure that the script has not handled. With `set -e`, it is the one that ends the script. */
   #lastFailure: WorkloadFailure | undefined;
+  /** The latest error of a program since the first injected fault, handled or not. */
+  #lastErrorUnderFaults: Required<Pick<WorkloadFailure, 'location' | 'message' | 'at'>> | undefined;
   /** The latest line of standard error, and how many commands had run by then. */
   #lastError = { text: '', commands: 0 };
 
@@ -101,15 +104,15 @@ class ScriptExecution implements Execution {
       interrupt: new Interrupt(),
       recorder,
       onFailure,
+      onError: (failure) => this.#onError(failure),
       skipsLab,
       withRealFiles: withNoticeOfWrites,
     });
   }
 
   /** The file and line of the last command that ran, which may be in a script that this one calls. */
-  location(): string {
+  location(place = this.system.at?.place): string {
     const { file } = this.#script;
-    const place = this.system.at?.place;
     return place === undefined
       ? file
       : `${place.file === nameOf(file) ? file : place.file}: line ${place.line}`;
@@ -148,17 +151,39 @@ class ScriptExecution implements Execution {
     if (exitCode === 0) return undefined;
     const last = this.#lastFailure;
     const failure = last?.exitCode === exitCode ? last : { exitCode, message: this.#messageOf(exitCode) };
-    return { ...failure, ...(isLineByLine(text) && { isComplete: true }) };
+    return { ...this.#withCause(failure), ...(isLineByLine(text) && { isComplete: true }) };
   }
 
-  #onFailure({ status, words, message }: CommandFailure): void {
-    const location = this.location();
+  /** Names the program whose error has led to a failure, which the script may have hidden, or answered with `exit`. */
+  #withCause(failure: WorkloadFailure): WorkloadFailure {
+    const cause = this.#lastErrorUnderFaults;
+    if (cause === undefined) return failure;
+    const { location, message, at } = cause;
+    const isDirect =
+      failure.location === undefined ? at === this.#session.swarm.world.now : failure.location === location;
+    if (isDirect) return { ...failure, location, message, at };
+    return {
+      ...failure,
+      message: `${failure.message}; the last error before was in ${location}: ${message}`,
+      at,
+    };
+  }
+
+  #onError({ status, words = [], message = '', place }: CommandFailure): void {
+    const { faults, swarm } = this.#session;
+    if (faults.schedule.faults.length === 0 || (status >= firstSignalStatus && message === '')) return;
+    const text = `${words.map(quoted).join(' ')}: ${errorLine(message) || `exit status ${status}`}`;
+    this.#lastErrorUnderFaults = { location: this.location(place), message: text, at: swarm.world.now };
+  }
+
+  #onFailure({ status, words, message, place }: CommandFailure): void {
+    const location = this.location(place);
     // The shell reports the status of a failed docker command again, for its statement.
     if (message === undefined && this.#lastFailure?.location === location) return;
     const failure = {
       exitCode: status,
       location,
-      message: errorLine(message ?? '') || this.#messageOf(status),
+      message: errorLine(message ?? '') || this.#messageOf(status, place),
     };
     this.#lastFailure = failure;
     if (words === undefined || message === undefined || status >= firstSignalStatus) return;
@@ -166,9 +191,14 @@ class ScriptExecution implements Execution {
   }
 
   /** The error message of the command that has just ended, or of the one before it, as in `echo why >&2; exit 1`. */
-  #messageOf(status: number): string {
+  #messageOf(status: number, place?: Place): string {
     const { text, commands } = this.#lastError;
-    return (this.system.commands - commands <= 1 && errorLine(text)) || `exit status ${status}`;
+    const { file, text: script } = this.#script;
+    const source = place?.file === nameOf(file) ? script.split('\n')[place.line - 1]?.trim() : undefined;
+    return (
+      (this.system.commands - commands <= 1 && errorLine(text)) ||
+      `${source ? `${source}: ` : ''}exit status ${status}`
+    );
   }
 }
 

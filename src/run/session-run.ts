@@ -26,8 +26,14 @@ export interface ScriptOutcome extends Outcome {
 
 /** Runs a test, and prints why it failed after the workload's own output. */
 export async function runAndPrint(test: Test, options: ScriptOptions): Promise<ScriptOutcome> {
-  const run = await runTest(test, options);
-  for (const line of problemLines(run)) options.err(`${line}\n`);
+  let isAtLineStart = true;
+  const tracked = (print: (text: string) => void) => (text: string) => {
+    if (text !== '') isAtLineStart = text.endsWith('\n');
+    print(text);
+  };
+  const [out, err] = [tracked(options.out), tracked(options.err)];
+  const run = await runTest(test, { ...options, out, err });
+  for (const line of problemLines(run)) err(`${isAtLineStart ? '' : '\n'}${line}\n`);
   options.onPlan?.(run.plan() ?? run.session.plan);
   return scriptOutcome(run);
 }
@@ -47,7 +53,8 @@ export function stopText({ session, failure, error }: TestRun): string | undefin
 export function problemLines(run: TestRun): readonly string[] {
   const { session, location = `at ${formatTime(session.swarm.world.now)}` } = run;
   const { properties, failedAssertions, faults } = session;
-  const stop = stopText(run);
+  // A script may hide the error that a fault has caused.
+  const stop = stopText(run) ?? (faults.schedule.faults.length > 0 ? run.failure?.message : undefined);
   return [
     ...(stop === undefined ? [] : [`${location}: ${stop}`]),
     ...properties.failures.map(propertyFailureText),

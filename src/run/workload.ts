@@ -62,6 +62,8 @@ export interface WorkloadFailure {
   readonly message: string;
   /** Default: that of the execution. */
   readonly location?: string;
+  /** When the command failed that ended the workload, in microseconds. Default: at its end. */
+  readonly at?: number;
   /** A limit or an error has ended the workload, which has not printed the message itself. */
   readonly wasStopped?: true;
   /** The workload has run to its last line, so its properties still get their verdicts. */

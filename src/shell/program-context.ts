@@ -41,6 +41,7 @@ export interface ProgramContext {
   /** Other terminals may run commands at the same time. */
   readonly isShared?: true;
   readonly onFailure?: System['onFailure'];
+  readonly onError?: System['onError'];
   /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
   readonly skipsLab?: ((args: readonly string[]) => boolean) | undefined;
   /** Additional programs, by name. */

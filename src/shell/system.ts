@@ -55,6 +55,7 @@ export class LabSystem implements System {
   readonly evaluate = evaluate;
   readonly whyNotInstalled = whyNotInstalled;
   readonly onFailure: System['onFailure'];
+  readonly onError: System['onError'];
   readonly #interrupt: Interrupt;
   readonly #history: () => readonly string[];
   readonly #programs: ReadonlyMap<string, Program>;
@@ -68,6 +69,7 @@ export class LabSystem implements System {
     this.#history = history;
     this.session = session;
     this.onFailure = surroundings.onFailure;
+    this.onError = surroundings.onError;
     this.processes = sibling?.processes ?? new Processes();
     this.#interrupt = interrupt;
     this.#recorder = surroundings.recorder;

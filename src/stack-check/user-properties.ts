@@ -41,14 +41,18 @@ export function unmetProperties(
 
 function withFullName(property: Property, services: readonly StackService[]): Property {
   const { condition, text } = property;
+  const fullNameOf = (service: string): string => {
+    const match =
+      services.find(({ name }) => name === service) ?? services.find(({ fullName }) => fullName === service);
+    if (match !== undefined) return match.fullName;
+    const names = services.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1));
+    const suggestion = nearestWord(service, names);
+    throw new ScenarioFailure(
+      `the property "${text}" is about ${service}, and the services that run are: ${names.join(', ') || 'none'}${suggestion === undefined ? '' : `; did you mean ${suggestion}?`}`,
+    );
+  };
   const service = serviceOf(condition);
   if (service === undefined || !('service' in condition)) return property;
-  const match =
-    services.find(({ name }) => name === service) ?? services.find(({ fullName }) => fullName === service);
-  if (match !== undefined) return { ...property, condition: { ...condition, service: match.fullName } };
-  const names = services.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1));
-  const suggestion = nearestWord(service, names);
-  throw new ScenarioFailure(
-    `the property "${text}" is about ${service}, and the services that run are: ${names.join(', ') || 'none'}${suggestion === undefined ? '' : `; did you mean ${suggestion}?`}`,
-  );
+  const from = 'from' in condition && condition.from !== undefined && { from: fullNameOf(condition.from) };
+  return { ...property, condition: { ...condition, service: fullNameOf(service), ...from } };
 }

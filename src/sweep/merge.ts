@@ -58,6 +58,7 @@ export function problemsOf(files: readonly ShardFile[], command: string): readon
   /** The seeds that have a result, and whose run got as far as its summary line. */
   const confirmed = new Set([
     ...files.flatMap(confirmedWithoutRecord),
+    ...files.flatMap(confirmedInOneLine),
     ...shards.flatMap(({ seeds, hasSummary }) =>
       hasSummary ? seeds.filter((seed) => present.has(seed)) : [],
     ),
@@ -130,6 +131,12 @@ function confirmedWithoutRecord({ outcomes, summaries }: ShardFile): readonly st
   const seeds = outcomes.filter(hasNoCampaign).map(({ run }) => run);
   const counted = summaries.reduce((sum, line) => sum + (line.run === undefined ? line.seeds : 0), 0);
   return counted >= new Set(seeds).size && counted <= seeds.length ? seeds : [];
+}
+
+/** Runs that are not named by seeds stand in the summary line of their shard. */
+function confirmedInOneLine({ outcomes, summaries }: ShardFile): readonly string[] {
+  const isOneLine = summaries.some(({ run }) => run?.requested !== undefined && seedsIn(run.requested).length === 0);
+  return isOneLine ? outcomes.map(({ run }) => run) : [];
 }
 
 export function hasNoCampaign({ campaign }: ShardOutcome): boolean {

@@ -3,7 +3,7 @@
 import { isRecord } from '../base/validate.ts';
 import type { Operator } from '../properties/conditions/condition.ts';
 import type { FailedVerdict } from '../properties/failure.ts';
-import type { Exposure, PropertyResult } from '../properties/result.ts';
+import type { Exposure, Outage, PropertyResult } from '../properties/result.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';
 
@@ -120,8 +120,24 @@ function propertyVerdict(text: string, results: readonly PropertyResult[], check
 /** The lengths of the outages that ended after a time. */
 function outagesAfter(time: number, results: readonly PropertyResult[]): readonly number[] {
   return results
-    .flatMap(({ outages }) => outages)
+    .flatMap(({ outages, disruptions = [] }) =>
+      joined(
+        [...outages, ...disruptions],
+        outages.find(({ to }) => to === undefined),
+      ),
+    )
     .flatMap(({ from, to = from }) => (to > from && to > time ? to - from : []));
+}
+
+/** Joins the outages that overlap. @param open one that has not ended, and so neither has any that overlaps it */
+function joined(outages: readonly Outage[], open: Outage | undefined): readonly Outage[] {
+  const all: Outage[] = [];
+  for (const { from, to = from } of outages.toSorted((one, other) => one.from - other.from)) {
+    const last = all.at(-1);
+    if (last?.to !== undefined && from < last.to) last.to = Math.max(last.to, to);
+    else all.push({ from, to });
+  }
+  return all.filter(({ from, to = from }) => open === undefined || to < open.from);
 }
 
 /** Checks the outcome that another process has sent. */

@@ -104,7 +104,7 @@ async function planSearch(
   const seeds = isRecording ? [runner.subject.workload.seed ?? '1'] : wanted;
   const first = await runner.baseline(seeds[0] ?? '1');
   const hasDefaultProperties = given.length === 0 && ownProperties(first).length === 0;
-  const added = hasDefaultProperties ? await defaultProperties(source, first) : given;
+  const added = hasDefaultProperties ? await defaultProperties(source, first, fault) : given;
   if (hasDefaultProperties) runner = new Runner(source.subject(added));
   const scopeOf = (layouts: readonly Layout[]): Pick<SearchPlan, 'candidates' | 'upTo'> => {
     const candidates = [...new Set(layouts.flatMap((layout) => [...candidatesIn(layout, options).keys()]))];
@@ -137,6 +137,9 @@ async function planSearch(
     properties: judged.map((text) => propertyPlan(text, baselines, added, spec)),
     notes: [
       ...(isRecording ? ['The file is a recording, so it has one placement and one seed.'] : []),
+      ...(hasDefaultProperties && fault === 'isolate'
+        ? ['Containers keep running on an isolated machine. For a service without a published port, ask whether it `responds from` another.']
+        : []),
       ...notesOn(first, judged, options),
     ],
   };
@@ -159,11 +162,18 @@ function ownProperties({ checked, outcome, ended }: Baseline): readonly string[]
     .map(({ text }) => text);
 }
 
-async function defaultProperties(source: Source, { checked }: Baseline): Promise<readonly string[]> {
-  const services = await source.longRunning(checked.run.session);
+async function defaultProperties(source: Source, { checked }: Baseline, fault: ToleranceFault): Promise<readonly string[]> {
+  const { session } = checked.run;
+  const services = [...(await source.longRunning(session))].sort(compareNames);
+  const published = (session.swarm.state()?.list('service') ?? []).flatMap(({ spec, endpoint }) =>
+    endpoint?.ports.some(({ protocol }) => protocol === 'tcp') ? spec.name : [],
+  );
+  const isPublished = (name: string): boolean => published.some((full) => source.isNamed(full, name));
   return [
     'has quorum within 1m',
-    ...[...services].sort(compareNames).map((name) => `${name}.running >= 1 within 2m`),
+    ...services.map((name) => `${name}.running >= 1 within 2m`),
+    // Containers keep running on an isolated machine.
+    ...(fault === 'isolate' ? services.filter(isPublished).map((name) => `${name} responds within 2m`) : []),
   ];
 }
 

@@ -20,6 +20,8 @@ export interface Source {
   subject(properties: readonly string[]): Subject;
   /** The names of the services that are meant to keep running, given a run without faults. */
   longRunning(session: Session): Promise<readonly string[]>;
+  /** Whether a service of the swarm is the one that properties call by this name. */
+  isNamed(service: string, name: string): boolean;
 }
 
 /**
@@ -53,12 +55,14 @@ export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boo
     return {
       subject: (properties) => ({ ...settings, workload: deployments.workload(properties) }),
       longRunning: ({ beginning }) => deployments.longRunning(beginning.seed),
+      isNamed: (service, name) => service === name || service.endsWith(`_${name}`),
     };
   }
   const workload = workloadOf(spec.workload, files, watchdog);
   return {
     subject: (properties) => ({ ...settings, workload, properties }),
     longRunning: async (session) => longRunningIn(session),
+    isNamed: (service, name) => service === name,
   };
 }
 

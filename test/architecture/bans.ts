@@ -67,12 +67,12 @@ export const mayAwait: readonly string[] = [
 
 /** The I/O boundary, which is exempt from all rules. docs/dev/determinism.md says what each entry does. */
 export const mayDoIo: readonly string[] = [
-  'src/jobs/',
   'src/campaign/report.ts',
   'src/campaign/setup.ts',
   'src/cli.ts',
   'src/cli/',
   'src/io/',
+  'src/jobs/',
   'src/run/record-file.ts',
   'src/run/workload-file.ts',
   'src/serve/client-workload.ts',

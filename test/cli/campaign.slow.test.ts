@@ -123,7 +123,7 @@ test('`sometimes` needs one seed, and a property needs a fault', () => {
   });
   expect(reach('--fault-duration', '1s')).toMatchObject({
     code: 1,
-    err: expect.stringContaining('no seed reached this state'),
+    err: expect.stringContaining('no run reached this state'),
   });
   const late = file(
     'late.sh',
@@ -131,7 +131,7 @@ test('`sometimes` needs one seed, and a property needs a fault', () => {
   );
   expect(swarmlab('check', late, '--seeds', '1..2')).toMatchObject({
     code: 1,
-    err: expect.stringContaining('no fault came while a property applied'),
+    err: expect.stringContaining('no fault came while it applied'),
   });
 });
 
@@ -155,5 +155,5 @@ test.each([
   [['run', pinned, '--cluster', 'big'], /--cluster must be JSON/],
 ])('%j is rejected in one line', (args, message) => {
   const { code, out, err } = swarmlab(...args);
-  expect([code, out, err.trim().split('\n')]).toEqual([1, '', [expect.stringMatching(message)]]);
+  expect([code, out, err.trim().split('\n')]).toEqual([2, '', [expect.stringMatching(message)]]);
 });

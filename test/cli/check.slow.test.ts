@@ -53,7 +53,7 @@ describe('bad input gets a one-line error', () => {
     [[shop, '--shard', '3/2'], /Give a shard such as 3\/16\./],
     [['--for', 'soon'], /Give a time such as 30s, 10m or 2h\./],
     [['sim-scenarios/quorum-loss.ts'], /it has 4 scenarios: use a file that exports only one\n$/],
-    [['merge', shop], /there is no result of `swarmlab check --json`/],
+    [['merge', shop], /there is no result of `swarmlab campaign --json`/],
   ] as const)('%j', (args, message) => {
     const { code, err, out } = check(...args);
     expect([code, out]).toEqual([expect.any(Number), '']);
@@ -72,7 +72,7 @@ test('the help has a section for each kind of check, and hides the old flag name
   expect(sections).toEqual([
     'Options: --property --json --junit --html --help',
     'Stack file options: --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --verbose --fail-on --sarif --annotations --write-baseline',
-    'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --by --invariants --workers --shard --queue',
+    'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --spare --by --invariants --workers --shard --queue',
   ]);
 });
 

@@ -92,7 +92,8 @@ export async function record(
     ...setup,
     onSession: ({ swarm }) => {
       // Only the source of the requests is shared. Their outcomes come from the world.
-      if (sendsRequests) listenToRequests(swarm, 'web', { interval: second, width: 1 }, () => {});
+      if (sendsRequests)
+        listenToRequests(swarm, { service: 'web' }, { interval: second, width: 1 }, () => {});
       states.push(snapshot(swarm, replies, homes));
       swarm.watch({
         note: (_host, note) => {

@@ -54,7 +54,7 @@ describe('a campaign', () => {
 
   test('on generated swarms draws the plan that failed, and no grid', async () => {
     const { text } = await check(undefined, { seeds: ['1'], property: ['never has quorum'], json: true });
-    expect(text).toMatch(/violated at .* leader .*Run it again swarmlab check --seeds 1/);
+    expect(text).toMatch(/violated at .* leader .*Run it again swarmlab self-test --seeds 1/);
     expect(text).toContain('Not measured: the seeds share no swarm');
   });
 });

@@ -28,7 +28,7 @@ test('three managers do not keep the quorum when two are lost, unless the faults
   const short = holds('has quorum within 3m');
   await short.assert(swarms({ duration: '0s..20s' }), { numRuns: 5 });
   expect(short.summary).toMatch(
-    /^Faults injected: \d+ \(\d+ crash\).*\nhas quorum within 3m: \d+ outages? ended/,
+    /^Faults injected: \d+ \(\d+ crash\).*\nhas quorum within 3m: held in 5 runs; exposed in \d; \d+ outages? ended/,
   );
 });
 
@@ -79,7 +79,7 @@ test('`lab faults begin` in the setup gets faults for the lines after it', async
   const swarms = plans({ managers: [1], workers: [2], setup, faults: { kinds: ['pause'] } });
   const report = await messageOf(holds().assert(swarms, few));
   const [, saved = ''] =
-    /npx swarmlab run (\S+\.json) --seed \d+ --faults 'pause worker\d at /.exec(report) ?? [];
+    /npx swarmlab run (\S+\.json) --seed \d+ --property 'all converged' --faults 'pause worker\d at /.exec(report) ?? [];
   expect(JSON.parse(readFileSync(saved, 'utf8')).lines).toHaveLength(setup.length);
 });
 
@@ -88,10 +88,10 @@ test('`sometimes` needs one plan of a campaign, and otherwise every plan', async
   const [reaches, misses] = [plan('lab crash worker1; sleep 30'), plan('true')];
   const down = holds('sometimes node worker1 down');
   await down(reaches);
-  expect(await messageOf(down(misses))).toContain('never true in this plan');
+  expect(await messageOf(down(misses))).toContain('Each plan must satisfy it');
   await down.assert(fc.constant(misses), { numRuns: 2, examples: [[reaches]] });
   expect(await messageOf(down.assert(fc.constant(misses), { numRuns: 2 }))).toContain(
-    'never true in any plan',
+    'no run reached this state',
   );
 });
 

@@ -1,5 +1,6 @@
 // `swarmlab tolerance` as a process: its replay commands, exit codes, processes, shards and queue.
 
+import { workloadProperty } from '../../src/tolerance/plan.ts';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -49,12 +50,12 @@ write(
 
 test.each([
   "db.sh --property 'db responds' --property 'eventually db.running = 1 within 1m' --property 'has quorum'",
-  "during.sh --property 'db.running >= 1 within 1m' --moment-seeds 0",
+  "during.sh --property 'db.running >= 1 within 1m' --moment-seeds 0 --spare manager1",
   "shop.yml --dotenv shop.env --name x --property 'db.running >= 1 within 1m'",
   'db.ts',
 ])('each replay command of %s shows its violation', (line) => {
   const { properties } = reportOf(`${line} --up-to 1 --seeds 2`);
-  for (const { property, counterexamples } of properties) {
+  for (const { property, counterexamples } of properties.filter((each) => each.property !== workloadProperty)) {
     expect(counterexamples).toHaveLength(1);
     for (const { replay, at } of counterexamples) {
       const { status, stderr } = shell(replay);
@@ -106,7 +107,7 @@ test('processes and shards give the answer of one process, and a missing shard f
   const partial = shell('swarmlab tolerance merge shards');
   expect([partial.status, partial.stdout]).toEqual([
     1,
-    expect.stringContaining('Shards that are missing, of 2: 2.'),
+    expect.stringContaining('shard 2/2 is missing'),
   ]);
   expect(shard(2)).toBe(0);
   expect(reportOf('merge shards')).toEqual(whole);

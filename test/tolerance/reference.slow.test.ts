@@ -69,8 +69,10 @@ test.each([
           sets.filter(({ verdict }) => verdict === 'held').map(({ set, recoveries }) => [set, recoveries]),
         ).toEqual(
           held.map(({ set, results }) => {
-            const outages = results.find(({ text }) => text === property)?.outages ?? [];
-            return [set, [Math.max(0, ...outages.map(({ from, to = from }) => to - from))]];
+            const { outages = [], disruptions = [] } = results.find(({ text }) => text === property) ?? {};
+            const longest = Math.max(0, ...[...outages, ...disruptions].map(({ from, to = from }) => to - from));
+            // An outage may outlast the disruption that it overlaps by one request.
+            return [set, [disruptions.length > 0 ? expect.toSatisfy((time) => time >= longest && time < longest + 2.1e6) : longest]];
           }),
         );
         for (const { verdict } of sets) verdicts.add(verdict);

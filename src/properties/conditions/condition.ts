@@ -6,6 +6,17 @@ import type { Comparison } from './comparison.ts';
 /** 100%, in the millionths in which a share of requests is given. */
 export const allRequests = 1_000_000;
 
+/** How requests reach a service. */
+export interface RequestPath {
+  readonly service: string;
+  /** Default: its first published TCP port; from a service, the target of that port, or else 80. */
+  readonly port?: number;
+  /** A load balancer. Default: those that stand in front of the port, or else an ideal one. */
+  readonly via?: string;
+  /** The service whose containers send the requests. Default: a client outside the swarm. */
+  readonly from?: string;
+}
+
 /** A statement about a swarm that is true or false at each moment. */
 export type Condition =
   // What really happens on the machines.
@@ -15,16 +26,15 @@ export type Condition =
       readonly comparison: Comparison;
       readonly count: number;
     }
-  | { readonly kind: 'responds'; readonly service: string }
-  | {
+  | ({ readonly kind: 'responds' } & RequestPath)
+  | ({
       readonly kind: 'success';
-      readonly service: string;
       readonly comparison: Comparison;
       /** Millionths. */
       readonly share: number;
       /** Microseconds. */
       readonly window: number;
-    }
+    } & RequestPath)
   | { readonly kind: 'keeps its data'; readonly service: string }
   | { readonly kind: 'has quorum' }
   | { readonly kind: 'converged'; readonly service?: string }
@@ -52,6 +62,13 @@ export interface Property {
   readonly condition: Condition;
   /** Microseconds; undefined selects the default of the condition and operator. */
   readonly within: number | undefined;
+}
+
+/** Undefined for a property whose condition is a function. */
+export function conditionOf(
+  property: Omit<Property, 'condition'> & { readonly condition?: Condition },
+): Condition | undefined {
+  return property.condition;
 }
 
 export function serviceOf(condition: Condition): string | undefined {

@@ -4,7 +4,8 @@ import type { Swarm } from '../../cluster/swarm.ts';
 import { volumeEntries } from '../../cluster/volume-files.ts';
 import { sideVolumes } from '../../model/known-images.ts';
 import type { Task } from '../../model/objects.ts';
-import type { Mount } from '../../model/spec.ts';
+import type { Mount, ServiceMode } from '../../model/spec.ts';
+import { TaskState } from '../../model/state.ts';
 import { taskName } from '../../model/task-name.ts';
 import { backingOf, type VolumeBacking } from '../../model/volume-options.ts';
 import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
@@ -17,11 +18,15 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
   const tracker = ContainerTracker.of(swarm);
   /** When each marker was written. */
   const markers = new Map<string, number>();
+  /** The container that last had each marker. */
+  const readers = new Map<string, RunningContainer>();
+  let mode: ServiceMode | undefined;
   let checked: readonly RunningContainer[] = [];
   let loss: string | undefined;
   const check = (running: RunningContainer, { source, target }: Mount): void => {
     const { task, machine } = running;
     const key = `promised/${taskName(task, machine)}:${target}`;
+    readers.set(key, running);
     if (volumeEntries(world, machine, source)?.has(key) === true) markers.set(key, 0);
     else if (!markers.has(key)) {
       const body = { kind: 'node.write', volume: source, key, value: 'kept' } as const;
@@ -32,6 +37,7 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
   const holds = (): boolean => {
     if (tracker.list(service) !== checked) {
       checked = tracker.list(service);
+      mode = swarm.state()?.findByName('service', service)?.spec.mode ?? mode;
       loss = undefined;
       for (const running of checked) for (const mount of localVolumes(running)) check(running, mount);
     }
@@ -45,7 +51,30 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
       holds() || loss ? undefined : `no container of ${service} with a local volume has run`,
     holds,
     found: () => loss ?? `${service} has its data`,
+    unconfirmed: () => {
+      const state = swarm.state();
+      const current = state === undefined ? mode : state.findByName('service', service)?.spec.mode;
+      const running = tracker.list(service);
+      const lost = [...readers.values()].find(
+        (each) => !running.includes(each) && isMissed(each, current, running.length, swarm),
+      );
+      if (lost === undefined) return undefined;
+      return `${taskName(lost.task, lost.machine)} does not run again, so the data that it had on ${lost.machine} cannot be read`;
+    },
   };
+}
+
+/** Whether a container that has ended leaves data behind that its service still needs. One that has done its work does not. */
+function isMissed(
+  { task, machine }: RunningContainer,
+  mode: ServiceMode | undefined,
+  running: number,
+  swarm: Swarm,
+): boolean {
+  const isLost = !swarm.world.isUp(machine) || swarm.world.isPaused(machine);
+  if (!isLost && swarm.state()?.get('task', task.id)?.status.state === TaskState.Complete) return false;
+  if (mode?.kind === 'replicated') return running < mode.replicas;
+  return mode?.kind === 'global' && (isLost || running === 0);
 }
 
 /**

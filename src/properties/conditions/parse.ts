@@ -14,6 +14,8 @@ export const conditionHelp = `Conditions:
   SERVICE.success >= P% over DURATION
                            that share of the client's requests succeeded
   SERVICE.success = 100%   no request is lost
+  ... via BALANCER         the same three through a \`lab balancer\`
+  ... from SERVICE         or from that service's containers; SERVICE:PORT names a port
   SERVICE keeps its data   each task finds what its predecessor wrote
   has quorum               a leader reaches a majority of the managers
   converged [SERVICE]      all tasks run and no update is in progress
@@ -203,7 +205,30 @@ function splitProperty(text: string): PropertyParts {
   return { operator: operators.get(word.toLowerCase()), rest, within };
 }
 
+/** A condition about requests may end with their route, and may name a port after its service. */
 function parseWords(words: readonly string[]): Condition {
+  const [, service, port, rest = '', route] =
+    /^([\w.-]+)(?::(\d+))?((?: responds| answers|\.success\b).*?)((?: (?:via|from) \S+)*)$/.exec(
+      words.join(' '),
+    ) ?? [];
+  if (service === undefined || (port === undefined && route === '')) return parsePlain(words);
+  const condition = parsePlain(`${service}${rest}`.split(' '));
+  const [, word, name = '', ...more] = route?.split(' ') ?? [];
+  if (more.length > 0)
+    throw new ScenarioFailure(`${JSON.stringify(words.join(' '))}: give one route, with "via" or "from"`);
+  if (port !== undefined && (Number(port) < 1 || Number(port) > maxPort))
+    throw new ScenarioFailure(`${JSON.stringify(words.join(' '))}: a port is from 1 to ${maxPort}`);
+  return {
+    ...condition,
+    ...(port !== undefined && { port: Number(port) }),
+    ...(word === 'via' && { via: name }),
+    ...(word === 'from' && { from: name }),
+  };
+}
+
+const maxPort = 65_535;
+
+function parsePlain(words: readonly string[]): Condition {
   const text = words.join(' ');
   const [first = '', ...args] = words;
   const predicate = args.join(' ');

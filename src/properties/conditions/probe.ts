@@ -1,5 +1,6 @@
 // A probe evaluates a condition against the world of a session.
 
+import type { Outage } from '../result.ts';
 import type { Operator } from './condition.ts';
 
 /** What a probe is for: a property, which watches the whole run, or `lab wait` and `lab expect`. */
@@ -20,6 +21,12 @@ export interface Probe {
   readonly stuck?: () => string | undefined;
   /** What keeps it false, if that says more than `found`. */
   readonly blocker?: () => string | undefined;
+  /** Why it has not held although it is true, if the run ends now. */
+  readonly unconfirmed?: () => string | undefined;
+  /** What its value has taken for granted so far. */
+  readonly assumes?: () => string | undefined;
+  /** Stops making allowance for a service that has yet to start. */
+  readonly endStartup?: () => void;
   /** For a condition that is measured by sending requests. The probe sends them from its creation on. */
   readonly measurement?: Measurement;
 }
@@ -29,6 +36,8 @@ export interface Measurement {
   readonly incomplete: () => string | undefined;
   /** Whether the value shows the effect of the last fault, and no recent failure puts it in doubt. */
   readonly isCurrent: () => boolean;
+  /** When some requests failed, also while the condition was true. The list grows. */
+  readonly disruptions?: readonly Outage[];
   readonly stop: () => void;
 }
 

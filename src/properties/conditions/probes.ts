@@ -23,7 +23,7 @@ export function createProbe(condition: Condition, host: PropertyHost, use: Probe
     case 'running':
       return afterStartup(runningProbe(condition, swarm, use), condition.service, host, use);
     case 'responds':
-      return respondsProbe(condition.service, swarm, use);
+      return respondsProbe(condition, swarm, use);
     case 'success':
       return successProbe(condition, swarm, use);
     case 'keeps its data':

@@ -1,6 +1,8 @@
 // Probes of what the managers have recorded in their store. That can lag behind what really runs.
 
 import type { Swarm } from '../../cluster/swarm.ts';
+import { tryParseImage } from '../../model/image.ts';
+import { imageName } from '../../model/image-behaviour.ts';
 import {
   cachedUntilChange,
   finishedUpdateBlocker,
@@ -64,9 +66,10 @@ export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: 
 }
 
 export function imageProbe({ service, image }: ConditionOf<'image'>, { lab, swarm }: PropertyHost): Probe {
+  const isWanted = (other: string): boolean => isImage(other, image);
   const images = cachedUntilChange(swarm, () => [...new Set(lab.running(service).map((task) => task.image))]);
   return serviceProbe(service, swarm, {
-    holds: () => images().join() === image,
+    holds: () => images().length > 0 && images().every(isWanted),
     found: () => (images().length === 0 ? 'no task runs' : `the tasks run ${images().join(' and ')}`),
     stuck: () => {
       const { spec, updateStatus } = lab.inspect(service);
@@ -75,13 +78,22 @@ export function imageProbe({ service, image }: ConditionOf<'image'>, { lab, swar
         .tasks(service)
         .filter((task) => task.desired === 'ready' || task.desired === 'running');
       // The tasks that an update created before it paused still start.
-      if (desired.length > 0 && desired.every((task) => task.image === image)) return undefined;
+      if (desired.length > 0 && desired.every((task) => isWanted(task.image))) return undefined;
       const isInProgress = update === 'updating' || update === 'rollback_started';
       const specified = spec.task.container.image;
-      if (specified !== image && !isInProgress) return `its spec has the image ${specified}`;
+      if (!isWanted(specified) && !isInProgress) return `its spec has the image ${specified}`;
       return update === 'paused' || update === 'rollback_paused' ? `its update is ${update}` : undefined;
     },
   });
+}
+
+/** `nginx` is `docker.io/library/nginx:latest`, with any digest. */
+function isImage(actual: string, wanted: string): boolean {
+  const [one, other] = [tryParseImage(actual), tryParseImage(wanted)];
+  if (one === undefined || other === undefined) return actual === wanted;
+  return (
+    imageName(actual) === imageName(wanted) && (other.digest ?? one.digest) === (one.digest ?? other.digest)
+  );
 }
 
 /** Guards a probe that reads the record of a service: it needs a manager and the service, and is stuck without a leader. */

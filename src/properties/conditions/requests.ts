@@ -1,4 +1,4 @@
-// The probes of `SERVICE responds` and `SERVICE.success`, which judge the requests of a client outside the swarm.
+// The probes of `SERVICE responds` and `SERVICE.success`, which judge the requests of a client.
 
 import { clientName } from '../../cluster/shape.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
@@ -7,11 +7,12 @@ import { formatDuration, millisecond, second } from '../../model/duration.ts';
 import type { Batch, RequestFailure } from '../../observe/client.ts';
 import { quietPeriod } from '../../observe/quiescence.ts';
 import { isCertain, isPossible } from './comparison.ts';
-import { allRequests, type ConditionOf } from './condition.ts';
+import { allRequests, type ConditionOf, type RequestPath } from './condition.ts';
+import { Disruptions } from './disruptions.ts';
 import { FailureSeries } from './failure-series.ts';
 import type { Probe, ProbeUse } from './probe.ts';
 import { hasRun } from './running.ts';
-import { listenToRequests } from './service-client.ts';
+import { listenToRequests, type Spread } from './service-client.ts';
 
 /** A command has not watched the run, so it tries up to this many machines at once. */
 const commandWidth = 20;
@@ -19,18 +20,26 @@ const commandWidth = 20;
 /** The time in which gossip tells every machine of a new container. */
 const gossipTime = second;
 
-export function respondsProbe(service: string, swarm: Swarm, use: ProbeUse): Probe {
+const idealBalancer =
+  'an ideal load balancer, which leaves out a lost machine at once (`lab balancer` adds a real one)';
+
+export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse): Probe {
+  const { service } = path;
   const series = new FailureSeries();
   let last: Batch | undefined;
-  let lastFailure: RequestFailure | undefined;
+  let error = '';
+  let wasIdeal = false;
   /** How many more requests it takes until every machine has had one since the last fault. */
   let untried = 0;
+  const disruptions = use === 'always' ? new Disruptions(swarm, path) : undefined;
   const pace = { interval: second, width: use === 'command' ? commandWidth : 1 };
-  const stop = listenToRequests(swarm, service, pace, (batch, spread) => {
+  const stop = listenToRequests(swarm, path, pace, (batch, spread) => {
     untried = (batch.struck === last?.struck ? untried : spread.machines) - 1;
     last = batch;
-    lastFailure = batch.failure ?? lastFailure;
+    if (batch.failure !== undefined) error = failureText(batch.failure, spread);
+    wasIdeal ||= spread.isIdeal === true;
     series.add(batch, spread);
+    disruptions?.add(batch);
   });
   const holds = () => last?.failure === undefined && (use === 'never' || !series.isPersistent);
   const incomplete = () => (last === undefined ? 'no request has ended yet' : undefined);
@@ -40,16 +49,23 @@ export function respondsProbe(service: string, swarm: Swarm, use: ProbeUse): Pro
   return {
     unavailable: () =>
       whyClientIsSilent(swarm) ?? (wasUp && swarm.world.struck !== struck ? undefined : incomplete()),
-    holds,
+    holds: () => {
+      disruptions?.update();
+      return holds();
+    },
+    assumes: () => (wasIdeal ? idealBalancer : undefined),
     found: () => {
       if (holds()) return `${service} responds`;
-      const error = failureText(service, lastFailure);
       return series.isPersistent ? `${series.summary}: ${error}` : error;
     },
     measurement: {
       incomplete: () => (whyClientIsSilent(swarm) === undefined ? incomplete() : undefined),
       isCurrent: () => last?.struck === swarm.world.struck && untried <= 0 && !(holds() && series.isOpen),
-      stop,
+      ...(disruptions && { disruptions: disruptions.list }),
+      stop: () => {
+        stop();
+        disruptions?.stop();
+      },
     },
   };
 }
@@ -68,10 +84,13 @@ export function successProbe(condition: ConditionOf<'success'>, swarm: Swarm, us
   const failed: number[] = [];
   let last: Batch | undefined;
   let lastFailed: Batch | undefined;
-  const stop = listenToRequests(swarm, service, { interval, width: 1 }, (batch) => {
+  let error = 'none has ended yet';
+  let wasIdeal = false;
+  const stop = listenToRequests(swarm, condition, { interval, width: 1 }, (batch, spread) => {
     last = batch;
+    wasIdeal ||= spread.isIdeal === true;
     if (batch.failure === undefined) countsFrom ??= batch.sentAt + gossipTime;
-    else lastFailed = batch;
+    else [lastFailed, error] = [batch, failureText(batch.failure, spread)];
     if (countsFrom === undefined || batch.sentAt < countsFrom) return;
     count += 1;
     if (batch.failure !== undefined) failed.push(count);
@@ -79,18 +98,21 @@ export function successProbe(condition: ConditionOf<'success'>, swarm: Swarm, us
   });
   // Until the first window is full, `always` holds if the rest of it may still make the condition true.
   const compare = use === 'always' ? isPossible : isCertain;
-  const error = () => failureText(service, lastFailed?.failure);
   return {
     unavailable: () =>
       whyClientIsSilent(swarm) ??
-      (countsFrom === undefined ? `no request has succeeded: ${error()}` : undefined),
+      (countsFrom === undefined ? `no request has succeeded: ${error}` : undefined),
     holds: () => {
       const [least, most] = [Math.min(count, size) - failed.length, size - failed.length];
       return compare(comparison, least * allRequests, most * allRequests, share * size);
     },
+    assumes: () => (wasIdeal ? idealBalancer : undefined),
+    endStartup: () => {
+      countsFrom ??= swarm.world.now;
+    },
     found: () => {
       if (failed.length > 0)
-        return `${failed.length} of the last ${Math.min(count, size)} requests failed: ${error()}`;
+        return `${failed.length} of the last ${Math.min(count, size)} requests failed: ${error}`;
       return count < size ? `${count} of the ${size} requests of the window have ended` : 'no request failed';
     },
     measurement: {
@@ -112,8 +134,8 @@ function whyClientIsSilent({ world }: Swarm): string | undefined {
   return world.isUp(clientName) && !world.isPaused(clientName) ? undefined : 'the client is off or frozen';
 }
 
-function failureText(service: string, failure: RequestFailure | undefined): string {
-  if (failure?.target?.kind !== 'port') return `${service} publishes no TCP port`;
-  const { target, ending, time } = failure;
-  return errorText(ending, `${target.host}:${target.port}`, Math.floor(time / millisecond));
+function failureText({ target, ending, time }: RequestFailure, { problem }: Spread): string {
+  if (target === undefined) return problem ?? 'there was nowhere to send a request';
+  const host = target.kind === 'port' ? target.host : target.to;
+  return errorText(ending, `${host}:${target.port}`, Math.floor(time / millisecond));
 }

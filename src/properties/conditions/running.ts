@@ -53,6 +53,9 @@ export function afterStartup(
   let hasStarted = hasRun(swarm, service);
   return {
     ...probe,
+    endStartup: () => {
+      hasStarted ||= use === 'never';
+    },
     unavailable: () => {
       const reason = probe.unavailable?.();
       if (reason !== undefined) return reason;

@@ -1,16 +1,14 @@
-// The client of the conditions `responds` and `success`: it sends requests to a service through each machine in turn.
+// The client of the conditions `responds` and `success`: it sends requests to a service on each of its routes in turn.
 
-import { clientName } from '../../cluster/shape.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { PortConfig } from '../../model/spec.ts';
-import { cachedUntilChange } from '../../observe/blockers.ts';
-import { type Batch, Client, publishedRoute, type Route } from '../../observe/client.ts';
+import { type Batch, Client, type Route } from '../../observe/client.ts';
 import { ContainerTracker } from '../../observe/running.ts';
+import type { RequestPath } from './condition.ts';
+import { type Routes, routesOf } from './request-routes.ts';
 
 /** How a batch was spread over the swarm. */
-export interface Spread {
-  /** The number of machines that take requests. */
-  readonly machines: number;
+export interface Spread extends Omit<Routes, 'routes'> {
   readonly containers: number;
 }
 
@@ -23,17 +21,25 @@ export interface Pace {
   readonly width: number;
 }
 
+/** 2^32 divided by the golden ratio. Its multiples have no period. */
+const goldenRatio = 0x9e3779b9;
+
 const shared = new WeakMap<Swarm, Map<string, ServiceClient>>();
 
 /**
- * Sends requests to the first published TCP port of a service. Listeners with the same pace share the requests:
- * two clients in step could each be given the same container every time.
+ * Listeners with the same path and pace share the requests: two clients in step could each be given the same
+ * container every time.
  * @returns a function that unsubscribes
  */
-export function listenToRequests(swarm: Swarm, service: string, pace: Pace, listener: Listener): () => void {
+export function listenToRequests(
+  swarm: Swarm,
+  path: RequestPath,
+  pace: Pace,
+  listener: Listener,
+): () => void {
   const clients = shared.get(swarm) ?? new Map<string, ServiceClient>();
-  const key = `${service} ${pace.interval} ${pace.width}`;
-  const client = clients.get(key) ?? new ServiceClient(swarm, service, pace);
+  const key = [path.service, path.port, path.via, path.from, pace.interval, pace.width].join(' ');
+  const client = clients.get(key) ?? new ServiceClient(swarm, path, pace);
   shared.set(swarm, clients.set(key, client));
   client.listeners.add(listener);
   return () => {
@@ -46,21 +52,20 @@ export function listenToRequests(swarm: Swarm, service: string, pace: Pace, list
 class ServiceClient {
   readonly listeners = new Set<Listener>();
   readonly #swarm: Swarm;
-  readonly #service: string;
+  readonly #path: RequestPath;
   readonly #client: Client;
-  readonly #usableMachines: () => readonly string[];
-  /** The last ports and down nodes that the managers knew. A service responds without managers. */
+  /** Sends the requests that only move a round robin on. */
+  readonly #shifter: Client;
+  /** The last ports that the managers knew. A service responds without managers. */
   #ports: readonly PortConfig[] | undefined;
-  #downNodes = new Set<string>();
+  #routes: (Routes & { readonly version: string }) | undefined;
   #spread: Spread = { machines: 0, containers: 0 };
   #turn = 0;
 
-  constructor(swarm: Swarm, service: string, { interval, width }: Pace) {
+  constructor(swarm: Swarm, path: RequestPath, { interval, width }: Pace) {
     this.#swarm = swarm;
-    this.#service = service;
-    this.#usableMachines = cachedUntilChange(swarm, () =>
-      swarm.machines.map(({ name }) => name).filter((name) => this.#isUsable(name)),
-    );
+    this.#path = path;
+    this.#shifter = new Client(swarm, () => {});
     this.#client = new Client(swarm, (batch) => {
       for (const listener of this.listeners) listener(batch, this.#spread);
     });
@@ -69,37 +74,32 @@ class ServiceClient {
 
   close(): void {
     this.#client.close();
+    this.#shifter.close();
   }
 
-  /** An ingress port is open on every machine, a host-mode port only where a container runs. */
   #nextRoutes(width: number): readonly Route[] {
-    const swarm = this.#swarm;
-    const containers = ContainerTracker.of(swarm).list(this.#service);
-    const state = swarm.state();
-    if (state !== undefined) this.#ports = state.findByName('service', this.#service)?.endpoint?.ports ?? [];
-    const ports = this.#ports ?? containers[0]?.task.endpoint?.ports ?? [];
-    const port = ports.find(({ protocol, publishedPort }) => protocol === 'tcp' && publishedPort > 0);
-    if (port === undefined) return [];
-    const usable = this.#usableMachines().filter(
-      (name) => port.publishMode !== 'host' || containers.some(({ machine }) => machine === name),
-    );
-    this.#spread = { machines: usable.length, containers: containers.length };
-    const hosts = usable.length > 0 ? usable : swarm.machines.map(({ name }) => name);
-    return Array.from({ length: Math.min(width, hosts.length) }, () =>
-      publishedRoute(hosts[this.#turn++ % hosts.length] ?? '', port),
-    );
+    const { routes, version: _, ...spread } = this.#currentRoutes();
+    this.#spread = {
+      ...spread,
+      containers: ContainerTracker.of(this.#swarm).list(this.#path.service).length,
+    };
+    // A load balancer takes its backends in turn. Beside another client with the same pace, this one would always
+    // get the same backend, so it skips one at irregular intervals.
+    if (routes.length > 0 && !spread.isIdeal && Math.imul(this.#turn + 1, goldenRatio) >>> 30 === 0)
+      this.#shifter.send(routes);
+    const length = routes.length === 0 ? 0 : Math.min(width, Math.max(routes.length, spread.machines));
+    return Array.from({ length }).flatMap(() => routes[this.#turn++ % routes.length] ?? []);
   }
 
-  /** Leaves out the machines that the swarm has lost, as a load balancer in front of it would. */
-  #isUsable(name: string): boolean {
-    const { world } = this.#swarm;
-    const nodeId = this.#swarm.memoryOf(name)?.identity?.nodeId;
-    if (nodeId === undefined || world.isPaused(name)) return false;
-    const state = this.#swarm.state();
-    if (state !== undefined) {
-      if ((state.get('node', nodeId)?.status.state ?? 'down') === 'down') this.#downNodes.add(nodeId);
-      else this.#downNodes.delete(nodeId);
-    }
-    return !this.#downNodes.has(nodeId) && !world.isCut(clientName, name) && !world.isCut(name, clientName);
+  #currentRoutes(): Routes & { readonly version: string } {
+    const [swarm, { service }] = [this.#swarm, this.#path];
+    const tracker = ContainerTracker.of(swarm);
+    const version = `${swarm.changes} ${tracker.version}`;
+    if (this.#routes?.version === version) return this.#routes;
+    const state = swarm.state();
+    if (state !== undefined) this.#ports = state.findByName('service', service)?.endpoint?.ports ?? [];
+    const ports = this.#ports ?? tracker.list(service)[0]?.task.endpoint?.ports ?? [];
+    this.#routes = { ...routesOf(this.#path, ports, swarm), version };
+    return this.#routes;
   }
 }

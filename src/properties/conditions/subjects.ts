@@ -41,15 +41,24 @@ export class Subjects implements Watcher<SwarmTypes> {
     const service = serviceOf(condition);
     // A world that was loaded while its managers were off reveals its services later.
     for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.#services.add(spec.name);
-    if (service !== undefined && !this.#services.has(service))
-      return unknownText('service', service, [...this.#services]);
+    const names = [service, 'from' in condition ? condition.from : undefined];
+    const unknown = names.find((name) => name !== undefined && !this.#services.has(name));
+    if (unknown !== undefined) return unknownText('service', unknown, [...this.#services]);
+    const { world } = this.#swarm;
+    const balancers = world.hostNames().filter((name) => world.configOf(name).role === 'load-balancer');
+    if ('via' in condition && condition.via !== undefined && !balancers.includes(condition.via))
+      return unknownText('load balancer', condition.via, balancers);
     const node = nodeOf(condition);
     const machines = this.#swarm.machines.map(({ name }) => name);
     return node === undefined || machines.includes(node) ? undefined : unknownText('machine', node, machines);
   }
 }
 
-function unknownText(kind: 'service' | 'machine', name: string, known: readonly string[]): string {
+function unknownText(
+  kind: 'service' | 'machine' | 'load balancer',
+  name: string,
+  known: readonly string[],
+): string {
   // The services of a stack are named STACK_SERVICE.
   const meant = known.find((each) => each.endsWith(`_${name}`)) ?? nearestWord(name, known);
   if (meant !== undefined) return `there is no ${kind} ${name}; did you mean ${meant}?`;

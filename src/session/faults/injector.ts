@@ -11,11 +11,13 @@ import {
   repairLine,
   type TargetedFault,
 } from '../../faults/inject.ts';
+import { faultKindRecords } from '../../faults/kinds.ts';
 import { minute, second } from '../../model/duration.ts';
 import { limitsOutages } from '../../properties/result.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Session } from '../session.ts';
 import { layoutOf, selectMachines } from './layout.ts';
+import { OwnChanges } from './own-changes.ts';
 import { endOf, type FaultSchedule, type ScheduledFault, type Step, scheduleText } from './schedule.ts';
 
 /** Decides the faults of a run. It starts when faults begin, and hands them to `injector.play`. */
@@ -24,6 +26,8 @@ export type FaultSource = (injector: FaultInjector, session: Session) => Fiber<v
 /** A fault whose machines are chosen when it starts. */
 export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
   readonly targets: () => readonly string[];
+  /** The machines to which the user has limited the faults. Default: all. */
+  readonly reach?: (targets: readonly string[]) => readonly string[] | undefined;
 }
 
 /**
@@ -34,7 +38,11 @@ export function fromSchedule({ faults, until = 0 }: FaultSchedule, { mayMiss = f
   return function* (injector, { swarm, properties }) {
     const select = (selector: string) => selectMachines(layoutOf(swarm), selector).map(({ name }) => name);
     const hits = yield* injector.play(
-      faults.map((fault) => ({ ...fault, targets: () => [...new Set(fault.targets.flatMap(select))] })),
+      faults.map((fault) => ({
+        ...fault,
+        targets: () => [...new Set(fault.targets.flatMap(select))],
+        reach: (targets) => targets,
+      })),
     );
     yield* injector.waitUntil(until);
     const missed = faults.filter((_, i) => hits[i] === undefined);
@@ -53,6 +61,7 @@ const repairTimeout = 5 * minute;
 export class FaultInjector {
   readonly #session: Session;
   readonly #source: FaultSource | undefined;
+  readonly #ownChanges: OwnChanges;
   /** The source and each fault. They share one fiber of the session, so their order among its others is fixed. */
   #fibers: Fibers | undefined;
   #injected: ScheduledFault[] = [];
@@ -76,6 +85,7 @@ export class FaultInjector {
   constructor(session: Session, source: FaultSource | undefined) {
     this.#session = session;
     this.#source = source;
+    this.#ownChanges = new OwnChanges(session);
     // Faults begin again in the new world.
     session.onWorldReplaced(() => {
       [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
@@ -86,6 +96,26 @@ export class FaultInjector {
   /** The faults that have been injected, each with the machines that it hit and its planned duration. */
   get schedule(): FaultSchedule {
     return { faults: this.#injected, ...(this.#until !== undefined && { until: this.#until }) };
+  }
+
+  /** Whether the run is a test under faults. */
+  get hasSource(): boolean {
+    return this.#source !== undefined;
+  }
+
+  /** Whether an injected fault had a machine off or cut off at a virtual time, or until just before. */
+  madeUnreachable(machine: string, at: number): boolean {
+    const time = at - (this.beganAt ?? at);
+    return this.#injected.some((fault) => {
+      const isOver =
+        (fault.duration !== undefined || !lasts(fault.kind)) && endOf(fault) + reactionTime < time;
+      return (
+        faultKindRecords[fault.kind].disconnects &&
+        fault.targets.includes(machine) &&
+        fault.start <= time &&
+        !isOver
+      );
+    });
   }
 
   /** Whether a fault or a repair is still to come. */
@@ -157,7 +187,7 @@ export class FaultInjector {
     yield* sleepUntil((this.beganAt ?? 0) + time);
   }
 
-  *#play({ kind, targets, start, duration }: PlannedFault): Fiber<ScheduledFault | undefined> {
+  *#play({ kind, targets, reach, start, duration }: PlannedFault): Fiber<ScheduledFault | undefined> {
     const { swarm, properties } = this.#session;
     yield* this.#sleepUntil(start);
     swarm.advance(0);
@@ -169,35 +199,45 @@ export class FaultInjector {
       yield* sleepUntil(swarm.world.now + 1);
     }
     if (properties.endsRun) return undefined;
+    const position = swarm.world.journal.length;
+    const expose = properties.exposures.beforeFault();
+    const chosen = reach?.(wanted.targets);
     const hit = this.#act(() => injectFault(swarm, wanted));
     if (hit === undefined) return undefined;
     const fault = { ...hit, start: this.elapsed, ...(duration !== undefined && lasts(kind) && { duration }) };
     this.#injected.push(fault);
-    properties.noteFault();
+    expose({ hosts: hit.targets, reach: chosen, lasts: () => this.#active.includes(fault) });
     this.#record(fault, injectionLine(fault, this.#machines), false);
     if (!lasts(kind)) return fault;
     this.#active = [...this.#active, fault];
     if (duration === undefined) return fault;
     yield* this.#sleepUntil(fault.start + duration);
-    if (!properties.endsRun) yield* this.#repair(fault);
+    if (!properties.endsRun) yield* this.#repair(fault, position);
     return fault;
   }
 
-  *#repair(fault: ScheduledFault): Fiber<void> {
+  /** @param position the length of the journal before the fault */
+  *#repair(fault: ScheduledFault, position: number): Fiber<void> {
     const { swarm } = this.#session;
     this.#active = this.#active.filter(
       (other) => other.duration === undefined || endOf(other) > this.elapsed,
     );
     const deadline = swarm.world.now + repairTimeout;
-    this.#record(fault, repairLine(fault, this.#machines, this.#active), true);
-    while (!this.#act(() => repairFault(swarm, fault, this.#active)) && swarm.world.now < deadline)
+    const left = (): TargetedFault => ({
+      kind: fault.kind,
+      targets: this.#ownChanges.unclaimed(fault, position),
+    });
+    if (left().targets.length === 0) return;
+    const links = this.#ownChanges.linkChanges(fault);
+    this.#record(fault, repairLine(left(), this.#machines, this.#active, links), true);
+    while (!this.#act(() => repairFault(swarm, left(), this.#active, links)) && swarm.world.now < deadline)
       yield* sleepUntil(swarm.world.now + second);
   }
 
   #act<R>(action: () => R): R {
     this.isActing = true;
     try {
-      return action();
+      return this.#ownChanges.inject(action);
     } finally {
       this.isActing = false;
     }

@@ -68,6 +68,7 @@ function reporting(
   name: string,
   surroundings: ProgramContext,
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
+  report: 'reportFailure' | 'reportError' = 'reportFailure',
 ): Program {
   if (surroundings.onFailure === undefined) return terminalProgram(surroundings, command);
   return function* (call) {
@@ -79,13 +80,18 @@ function reporting(
       };
       return command(args, { ...terminal, err });
     })(call);
-    if (status !== 0) call.shell.reportFailure({ status, words: [name, ...call.args], message });
+    if (status !== 0) call.shell[report]({ status, words: [name, ...call.args], message });
     return status;
   };
 }
 
 export function curlProgram(surroundings: ProgramContext): Program {
-  return terminalProgram(surroundings, (args, terminal) => curl(args, surroundings.session, terminal));
+  return reporting(
+    'curl',
+    surroundings,
+    (args, terminal) => curl(args, surroundings.session, terminal),
+    'reportError',
+  );
 }
 
 /** `wget -qO- URL...`: 4 for an error of the network, else 8 for one of the server. */

@@ -54,11 +54,13 @@ export function remotePrograms({ session, typing }: ProgramContext): readonly (r
     const [target = '', ...more] = before.rest;
     const after = parseShortOptions(more, optionsWithValue, switches);
     const words = after.rest;
-    const reached = reach(target, shell.host);
-    if ('problem' in reached) {
-      errors.print(`${reached.problem}\n`);
+    const disconnect = (message: string): number => {
+      errors.print(`${message}\n`);
+      shell.reportError({ status: noConnection, words: ['ssh', ...args], message });
       return noConnection;
-    }
+    };
+    const reached = reach(target, shell.host);
+    if ('problem' in reached) return disconnect(reached.problem);
     const { host } = reached;
     const isSilent = before.letters.has('n') || after.letters.has('n');
     if (words.length === 0 && typing !== undefined && input.isTerminal) return yield* logIn(host, env, shell);
@@ -77,8 +79,7 @@ export function remotePrograms({ session, typing }: ProgramContext): readonly (r
     try {
       yield until(() => child.status !== undefined || !isOn(host));
       if (child.status !== undefined && isOn(host)) return child.status;
-      errors.print(`Connection to ${target.replace(/^.*@/, '')} closed by remote host.\n`);
-      return noConnection;
+      return disconnect(`Connection to ${target.replace(/^.*@/, '')} closed by remote host.`);
     } finally {
       shell.proc.adoptStatus(child);
       child.kill('KILL');

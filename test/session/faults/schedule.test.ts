@@ -99,7 +99,7 @@ describe('a script', () => {
       promise: 'the workload succeeds',
       location: 'test.sh: line 6',
       found: expect.stringMatching(
-        /^test.sh: line 6 fails because of a fault: Cannot connect to the Docker daemon/,
+        /^test.sh: line 6 fails because of a fault: docker node ls: Cannot connect to the Docker daemon/,
       ),
     });
   });

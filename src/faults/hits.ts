@@ -1,0 +1,68 @@
+// Notices the faults that reach a world, whoever causes them. A fault that changes nothing, such as the crash of a
+// machine that is off, is no hit, and neither is a repair.
+
+import { registryHost } from '../cluster/shape.ts';
+import type { Swarm } from '../cluster/swarm.ts';
+import type { SwarmTypes } from '../cluster/types.ts';
+import type { Intervention } from '../sim/event.ts';
+import type { Fault } from '../sim/fault.ts';
+import { countKeys, isFault, isReverse, recordOf } from './records.ts';
+
+/** Those of the world's own faults, and of the faults that enter it as commands or configuration. */
+export const hitKinds = [...countKeys, 'drain', 'container', 'registry'] as const;
+
+/**
+ * `crash` includes the generators' `restart`, which is a crash that is repaired at once. `link` is a slow or
+ * lossy link, `port` a closed port, `disk` a slow or wiped disk, `container` a container that is killed,
+ * stopped or hung, and `registry` an outage of the registry.
+ */
+export type HitKind = (typeof hitKinds)[number];
+
+export interface Hit {
+  readonly kind: HitKind;
+  readonly hosts: readonly string[];
+  /** Only for a container: its task, if it has one. */
+  readonly taskId?: string;
+}
+
+/** @param onHit called while an event is handled, before the fault takes effect */
+export function watchHits(swarm: Swarm, onHit: (hit: Hit) => void): void {
+  let last: Fault | undefined;
+  const inspect = (fault: Intervention<SwarmTypes>): void => {
+    const previous = last;
+    last = undefined;
+    if (fault.kind === 'configure' && fault.config.role === 'registry') {
+      if (fault.config.state.down && !swarm.isRegistryDown)
+        onHit({ kind: 'registry', hosts: [registryHost] });
+    }
+    if (!isFault(fault) || isReverse(fault, previous)) return;
+    const { count } = recordOf(fault);
+    const hosts = count?.hits(fault, swarm.world);
+    if (count === undefined || hosts === undefined) return;
+    last = fault;
+    onHit({ kind: count.as, hosts });
+  };
+  swarm.watch({
+    event: (event) => {
+      if (event.kind === 'fault') inspect(event.body);
+      if (event.kind !== 'command') return;
+      const { body, to } = event;
+      if (
+        body.kind === 'node.kill' ||
+        body.kind === 'node.signal' ||
+        body.kind === 'node.stop' ||
+        body.kind === 'node.hang'
+      )
+        onHit({ kind: 'container', hosts: [to], taskId: body.taskId });
+    },
+    note: (_host, note) => {
+      if (note.kind !== 'store.changed') return;
+      for (const event of note.events) {
+        if (event.kind !== 'node' || event.action !== 'update') continue;
+        const { before, after } = event;
+        if (after.spec.availability === 'drain' && before.spec.availability !== 'drain')
+          onHit({ kind: 'drain', hosts: [after.description?.hostname ?? ''] });
+      }
+    },
+  });
+}
