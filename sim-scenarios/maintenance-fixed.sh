@@ -2,7 +2,7 @@
 # The corrected version of maintenance.sh: each step is repeated until it has succeeded, so the script outlasts an
 # election or a machine that is away.
 #
-#   swarmlab check sim-scenarios/maintenance-fixed.sh
+#   swarmlab campaign sim-scenarios/maintenance-fixed.sh
 
 lab cluster --managers 3 --workers 3
 lab property 'eventually web.running = 3'

@@ -2,7 +2,7 @@
 # Restarts the engine of one worker after another. The script works, and so it does under faults that come afterwards.
 # But it does not check its commands: if the leader fails in the middle, a worker stays drained and nobody notices.
 #
-#   swarmlab check sim-scenarios/maintenance.sh
+#   swarmlab campaign sim-scenarios/maintenance.sh
 #
 # maintenance-fixed.sh is the corrected version.
 

@@ -12,7 +12,7 @@ export const faultSchedule: LabCommand = {
       name: 'begin',
       usage: '',
       short: 'Start the fault schedule while the script continues',
-      long: `Without this command, the faults of \`swarmlab check\` and \`swarmlab run --faults\` begin when the script ends.
+      long: `Without this command, the faults of \`swarmlab campaign\` and \`swarmlab run --faults\` begin when the script ends.
 In a run without a fault schedule, it does nothing.`,
       arity: noArguments,
       run: ({ session }) => session.faults.begin(),

@@ -1,5 +1,5 @@
-// `swarmlab campaign` and `swarmlab check` in the shell of a lesson or of the playground: a campaign on a script in the simulated file
-// system, or the check of a stack file.
+// `swarmlab campaign` and `swarmlab check` in the shell of a lesson or of the playground: a campaign on a script in the
+// simulated file system, or the check of a stack file.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { noColour } from '../base/screen.ts';

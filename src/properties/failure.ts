@@ -5,7 +5,7 @@ import { formatTime } from '../base/time.ts';
 /** The third verdict, "held", is the only one that passes. */
 export type FailedVerdict = 'violated' | 'not tested';
 
-/** Part of the JSON of `swarmlab check`, so the keys are fixed. */
+/** Part of the JSON of `swarmlab campaign`, so the keys are fixed. */
 export interface PropertyFailure {
   /** The property as the user wrote it, or the name of an invariant. */
   readonly promise: string;

@@ -1,6 +1,5 @@
-// Generates the plans with which `swarmlab check` tests swarmlab itself, when it is given no file and no
-// property. Most are those of `generate.ts`. The others use more features, interrupt work in progress, or run
-// round trips.
+// Generates the plans with which `swarmlab self-test` tests swarmlab itself, when it is given no property. Most are
+// those of `generate.ts`. The others use more features, interrupt work in progress, or run round trips.
 
 import type { Plan } from '../session/plan/plan.ts';
 import { Streams } from '../sim/random.ts';

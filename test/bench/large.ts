@@ -55,6 +55,7 @@ export const growthSuites = (
   [
     ['nodes', '200 to 2000 workers', { workers: 2_000 }],
     ['tasks', '2100 to 21000 tasks', { tasks: 21_000 }],
+    ['both', '200 workers and 2100 tasks to 2000 and 21000', { workers: 2_000, tasks: 21_000 }],
     ['services', '7 to 70 services', { services: 70 }],
     ['time', 'a wait of 90 s to 900 s', { wait: '900s' }],
   ] as const

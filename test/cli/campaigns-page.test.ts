@@ -54,7 +54,7 @@ done
     });
   const expected = Array.from(
     { length: 16 },
-    (_, i) => `--no swarmlab check shop.sh --seeds 1..4000 --shard ${i + 1}/16 --json\n`,
+    (_, i) => `--no swarmlab campaign shop.sh --seeds 1..4000 --shard ${i + 1}/16 --json\n`,
   );
   expect(shards.sort()).toEqual(expected.sort());
 });

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { second } from '../../src/model/duration.ts';
 import type { Condition, Operator } from '../../src/properties/conditions/condition.ts';
 import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
 import { type Line, runLines } from './run.ts';
@@ -152,6 +153,17 @@ test.each(Object.entries(conditions))(
           const [failure] = (await runLines([['0s', `lab property '${text}'`], ...lines], setup)).properties
             .failures;
           if (kind === 'responds' && countRelapses(timeline) > 4 && failure !== undefined) continue;
+          // The evaluator excuses every start-up. A fault ends that, which test/sweep/evidence.slow.test.ts covers.
+          const started =
+            operator === 'never'
+              ? withoutStartup(all, timeline).findIndex((value) => value !== undefined)
+              : all.indexOf(true);
+          const firstFault =
+            lines.find(([, line]) => /\blab (?!image)|reboot|systemctl|docker kill/.test(line))?.[0] ?? '';
+          const isEarly =
+            Number.parseInt(firstFault, 10) * second <=
+            (timeline.states[started]?.at ?? Number.POSITIVE_INFINITY);
+          if (/^(?:always|never)$/.test(operator) && isEarly && failure !== undefined) continue;
           const hasTime =
             failure?.verdict === 'violated' && /^(?:always|never)$/.test(operator) && !failure.never;
           const verdict = failure === undefined ? 'held' : hasTime ? `violated at ${failure.at}` : 'failed';

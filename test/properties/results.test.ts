@@ -35,6 +35,8 @@ describe('results', () => {
       within: 60 * second,
       service: 'web',
       wasTrue: true,
+      isJudged: true,
+      exposure: 'exposed',
       outages,
     });
     expect(never).toMatchObject({ wasTrue: true, outages });

@@ -123,7 +123,7 @@ test.each([
   ['a tolerance search', () => tolerance([script], { require: 3 })],
 ])('%s that cannot run replaces the earlier report with its error', async (_, run) => {
   const { code, err, text } = await run();
-  expect(code).toBe(1);
+  expect(code).toBe(err.startsWith('--up-to') ? 2 : 1);
   expect(text).toContain(`not tested There is no result Why ${err.trim().split('\n')[0]}`);
 });
 

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { holds, plans } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 
@@ -9,6 +8,6 @@ test('web survives faults on a minority of the machines', async () => {
     setup: ['docker service create --name web --replicas 3 nginx'],
   });
   const properties = holds('web.running >= 1 within 2m', 'eventually web.running = 3');
-  await fc.assert(fc.asyncProperty(swarms, properties));
+  await properties.assert(swarms);
   expect(properties.faults.leader).toBeGreaterThan(0);
 }, 300_000);

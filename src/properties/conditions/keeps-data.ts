@@ -3,6 +3,7 @@
 import type { Swarm } from '../../cluster/swarm.ts';
 import { volumeEntries } from '../../cluster/volume-files.ts';
 import { sideVolumes } from '../../model/known-images.ts';
+import { millisecond } from '../../model/duration.ts';
 import type { Task } from '../../model/objects.ts';
 import type { Mount, ServiceMode } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
@@ -12,6 +13,9 @@ import { ContainerTracker, type RunningContainer } from '../../observe/running.t
 import type { Probe } from './probe.ts';
 import { serviceProbe } from './recorded.ts';
 
+/** Longer than a healthy disk takes to sync. */
+const syncTime = 100 * millisecond;
+
 /** For a property: the first container of each slot writes a marker to its volumes, and every later one must find it. */
 export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
   const { world } = swarm;
@@ -20,12 +24,16 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
   const markers = new Map<string, number>();
   /** The container that last had each marker. */
   const readers = new Map<string, RunningContainer>();
+  /** The markers whose container ended before they could reach the disk. */
+  const unsynced = new Set<string>();
   let mode: ServiceMode | undefined;
   let checked: readonly RunningContainer[] = [];
   let loss: string | undefined;
   const check = (running: RunningContainer, { source, target }: Mount): void => {
     const { task, machine } = running;
     const key = `promised/${taskName(task, machine)}:${target}`;
+    // A crash in the moment of the write has lost the marker, and no data of the service.
+    if (unsynced.delete(key) && readers.get(key)?.machine === machine) markers.delete(key);
     readers.set(key, running);
     if (volumeEntries(world, machine, source)?.has(key) === true) markers.set(key, 0);
     else if (!markers.has(key)) {
@@ -39,6 +47,10 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
       checked = tracker.list(service);
       mode = swarm.state()?.findByName('service', service)?.spec.mode ?? mode;
       loss = undefined;
+      for (const [key, reader] of readers) {
+        const writtenAt = markers.get(key) ?? 0;
+        if (writtenAt > 0 && world.now - writtenAt < syncTime && !checked.includes(reader)) unsynced.add(key);
+      }
       for (const running of checked) for (const mount of localVolumes(running)) check(running, mount);
     }
     return markers.size > 0 && loss === undefined;
