@@ -20,7 +20,7 @@ export function cliPage(): string {
 function sections(words: readonly string[]): string[] {
   const help = execFileSync(process.execPath, [cli, ...words, '--help'], { encoding: 'utf8' });
   const [, listed = ''] = help.split('\nCommands:\n');
-  const commands = [...listed.matchAll(/^ {2}(?!help )([a-z]+)/gm)].map(([, name = '']) => name);
+  const commands = [...listed.matchAll(/^ {2}(?!help )([a-z-]+)/gm)].map(([, name = '']) => name);
   return [
     `## ${['swarmlab', ...words].join(' ')}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\`\n`,
     ...commands.flatMap((name) => sections([...words, name])),
