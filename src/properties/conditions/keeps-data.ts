@@ -2,8 +2,8 @@
 
 import type { Swarm } from '../../cluster/swarm.ts';
 import { volumeEntries } from '../../cluster/volume-files.ts';
-import { sideVolumes } from '../../model/known-images.ts';
 import { millisecond } from '../../model/duration.ts';
+import { sideVolumes } from '../../model/known-images.ts';
 import type { Task } from '../../model/objects.ts';
 import type { Mount, ServiceMode } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
