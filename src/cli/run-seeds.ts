@@ -23,10 +23,14 @@ import type { Program } from './run-programs.ts';
 /** How many failures are printed in full. The rest are listed by seed. */
 const maxDetailedFailures = 20;
 
+/** How much of the end of a script's stdout a failure shows, in lines and in characters. */
+const outputLines = 3;
+const maxOutput = 1_000;
+
 interface SeedsOutcome extends ProgramOutcome {
   readonly request: RunRequest;
-  /** What a script that failed has written to stderr. */
-  readonly stderr: string;
+  /** What a script that failed has written: the end of stdout, then stderr. */
+  readonly output: string;
 }
 
 /** @returns the exit code */
@@ -101,9 +105,14 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
   const err = (text: string): void => {
     stderr += text;
   };
+  let stdout = '';
+  const out = (text: string): void => {
+    stdout = (stdout + text).slice(-maxOutput);
+  };
   const hasStory = request.program.title === undefined;
-  const { outcome } = await runProgram(request, flags, { sharesSometimes: true, hasStory, err });
-  return { ...outcome, request, stderr: hasFailed(outcome) ? stderr : '' };
+  const { outcome } = await runProgram(request, flags, { sharesSometimes: true, hasStory, out, err });
+  const output = [...stdout.trimEnd().split('\n').slice(-outputLines), stderr].join('\n').trim();
+  return { ...outcome, request, output: hasFailed(outcome) ? output : '' };
 }
 
 /** The first run of each program with each seed that was really used. */
@@ -117,9 +126,9 @@ function distinctRuns(outcomes: readonly SeedsOutcome[]): readonly SeedsOutcome[
 }
 
 function printFailures(failed: readonly SeedsOutcome[], flags: RunFlags): void {
-  for (const { request, result, stderr, problems } of failed.slice(0, maxDetailedFailures)) {
+  for (const { request, result, output, problems } of failed.slice(0, maxDetailedFailures)) {
     const { file, program, seed } = request;
-    const lines = [...(program.title === undefined ? [result.failure, stderr.trimEnd()] : []), ...problems];
+    const lines = [...(program.title === undefined ? [result.failure, output] : []), ...problems];
     printError(`${program.name}, seed ${result.seed}: ${lines.filter((line) => line !== '').join('\n')}`);
     printError(`  replay: ${runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed })}`);
   }
