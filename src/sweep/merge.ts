@@ -135,7 +135,9 @@ function confirmedWithoutRecord({ outcomes, summaries }: ShardFile): readonly st
 
 /** Runs that are not named by seeds stand in the summary line of their shard. */
 function confirmedInOneLine({ outcomes, summaries }: ShardFile): readonly string[] {
-  const isOneLine = summaries.some(({ run }) => run?.requested !== undefined && seedsIn(run.requested).length === 0);
+  const isOneLine = summaries.some(
+    ({ run }) => run?.requested !== undefined && seedsIn(run.requested).length === 0,
+  );
   return isOneLine ? outcomes.map(({ run }) => run) : [];
 }
 

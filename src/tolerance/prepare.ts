@@ -138,7 +138,9 @@ async function planSearch(
     notes: [
       ...(isRecording ? ['The file is a recording, so it has one placement and one seed.'] : []),
       ...(hasDefaultProperties && fault === 'isolate'
-        ? ['Containers keep running on an isolated machine. For a service without a published port, ask whether it `responds from` another.']
+        ? [
+            'Containers keep running on an isolated machine. For a service without a published port, ask whether it `responds from` another.',
+          ]
         : []),
       ...notesOn(first, judged, options),
     ],
@@ -162,7 +164,11 @@ function ownProperties({ checked, outcome, ended }: Baseline): readonly string[]
     .map(({ text }) => text);
 }
 
-async function defaultProperties(source: Source, { checked }: Baseline, fault: ToleranceFault): Promise<readonly string[]> {
+async function defaultProperties(
+  source: Source,
+  { checked }: Baseline,
+  fault: ToleranceFault,
+): Promise<readonly string[]> {
   const { session } = checked.run;
   const services = [...(await source.longRunning(session))].sort(compareNames);
   const published = (session.swarm.state()?.list('service') ?? []).flatMap(({ spec, endpoint }) =>

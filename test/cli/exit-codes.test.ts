@@ -8,7 +8,12 @@ import { cli } from '../built.ts';
 test.each([
   ['exit 3\n', [], 3, /^$/],
   ['false\n', [], 1, /^$/],
-  ['', ['--load', 'nosuch.json'], 1, /^warning: --managers does not apply with --load.*\n--load nosuch\.json: ENOENT: no such file or directory/s],
+  [
+    '',
+    ['--load', 'nosuch.json'],
+    1,
+    /^warning: --managers does not apply with --load.*\n--load nosuch\.json: ENOENT: no such file or directory/s,
+  ],
   [
     '',
     ['--save', 'nosuch/left.json'],

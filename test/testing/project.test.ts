@@ -79,7 +79,9 @@ test('`lab faults begin` in the setup gets faults for the lines after it', async
   const swarms = plans({ managers: [1], workers: [2], setup, faults: { kinds: ['pause'] } });
   const report = await messageOf(holds().assert(swarms, few));
   const [, saved = ''] =
-    /npx swarmlab run (\S+\.json) --seed \d+ --property 'all converged' --faults 'pause worker\d at /.exec(report) ?? [];
+    /npx swarmlab run (\S+\.json) --seed \d+ --property 'all converged' --faults 'pause worker\d at /.exec(
+      report,
+    ) ?? [];
   expect(JSON.parse(readFileSync(saved, 'utf8')).lines).toHaveLength(setup.length);
 });
 

@@ -1,6 +1,5 @@
 // `swarmlab tolerance` as a process: its replay commands, exit codes, processes, shards and queue.
 
-import { workloadProperty } from '../../src/tolerance/plan.ts';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -8,6 +7,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { formatTime } from '../../src/base/time.ts';
 import type { ToleranceReport } from '../../src/testing.ts';
+import { workloadProperty } from '../../src/tolerance/plan.ts';
 import { cli } from '../built.ts';
 import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
@@ -55,7 +55,9 @@ test.each([
   'db.ts',
 ])('each replay command of %s shows its violation', (line) => {
   const { properties } = reportOf(`${line} --up-to 1 --seeds 2`);
-  for (const { property, counterexamples } of properties.filter((each) => each.property !== workloadProperty)) {
+  for (const { property, counterexamples } of properties.filter(
+    (each) => each.property !== workloadProperty,
+  )) {
     expect(counterexamples).toHaveLength(1);
     for (const { replay, at } of counterexamples) {
       const { status, stderr } = shell(replay);
@@ -105,10 +107,7 @@ test('processes and shards give the answer of one process, and a missing shard f
     shell(`swarmlab tolerance ${search} --shard ${n}/2 --json > shards/${n}.json`).status;
   expect(shard(1)).toBe(0);
   const partial = shell('swarmlab tolerance merge shards');
-  expect([partial.status, partial.stdout]).toEqual([
-    1,
-    expect.stringContaining('shard 2/2 is missing'),
-  ]);
+  expect([partial.status, partial.stdout]).toEqual([1, expect.stringContaining('shard 2/2 is missing')]);
   expect(shard(2)).toBe(0);
   expect(reportOf('merge shards')).toEqual(whole);
   write('edited.json', readFileSync(join(folder, 'shards/2.json'), 'utf8').replaceAll('violated', 'held'));

@@ -70,9 +70,19 @@ test.each([
         ).toEqual(
           held.map(({ set, results }) => {
             const { outages = [], disruptions = [] } = results.find(({ text }) => text === property) ?? {};
-            const longest = Math.max(0, ...[...outages, ...disruptions].map(({ from, to = from }) => to - from));
+            const longest = Math.max(
+              0,
+              ...[...outages, ...disruptions].map(({ from, to = from }) => to - from),
+            );
             // An outage may outlast the disruption that it overlaps by one request.
-            return [set, [disruptions.length > 0 ? expect.toSatisfy((time) => time >= longest && time < longest + 2.1e6) : longest]];
+            return [
+              set,
+              [
+                disruptions.length > 0
+                  ? expect.toSatisfy((time) => time >= longest && time < longest + 2.1e6)
+                  : longest,
+              ],
+            ];
           }),
         );
         for (const { verdict } of sets) verdicts.add(verdict);
