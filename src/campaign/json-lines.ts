@@ -12,6 +12,7 @@ import { isRunRecord, type RunRecord } from './record.ts';
 
 export const campaignFormat: ShardFormat<SeedOutcome, RunRecord> = {
   command: 'swarmlab campaign --json',
+  sweeps: 'campaigns',
   read: readOutput,
 };
 

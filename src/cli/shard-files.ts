@@ -46,7 +46,7 @@ export function readShards<O extends ShardOutcome, R extends ShardRecord>(
   return {
     outcomes: files.flatMap(({ outcomes }) => outcomes),
     records: files.flatMap(({ summaries }) => summaries.flatMap(({ run }) => run ?? [])),
-    problems: [...unreadable, ...problemsOf(files, format.command)],
+    problems: [...unreadable, ...problemsOf(files, format)],
   };
 }
 

@@ -32,6 +32,8 @@ export interface ShardFile<O = ShardOutcome, R = ShardRecord> extends Output<O, 
 export interface ShardFormat<O = ShardOutcome, R = ShardRecord> {
   /** The command, for messages. */
   readonly command: string;
+  /** What its sweeps are called, such as `campaigns`. */
+  readonly sweeps: string;
   /** Whether a folder of shards may hold other JSON files. Default: each is taken for a shard. */
   readonly ignoresOtherJson?: true;
   /** Other text, such as warnings in the same log, is skipped. */
@@ -50,7 +52,7 @@ export function damagedText(file: string, line: number, command: string): string
  * What is missing from these files, or does not belong to them. A shard that was cut off and then run again
  * is not missing.
  */
-export function problemsOf(files: readonly ShardFile[], command: string): readonly Gap[] {
+export function problemsOf(files: readonly ShardFile[], { command, sweeps }: ShardFormat): readonly Gap[] {
   const present = new Set(files.flatMap(({ outcomes }) => outcomes.map(({ run }) => run)));
   const shards = groupBySplit(files.flatMap(({ summaries }) => summaries)).flatMap((summaries) =>
     shardsOf(summaries, present),
@@ -68,7 +70,7 @@ export function problemsOf(files: readonly ShardFile[], command: string): readon
   );
   const explained = new Set([...confirmed, ...incomplete.flatMap(({ seeds }) => seeds)]);
   return [
-    ...mixedCampaigns(files),
+    ...mixedSweeps(files, sweeps),
     ...incomplete.map((shard) => shardProblem(shard, present)),
     ...files.flatMap((file) => fileProblems(file, confirmed, explained, command)),
   ];
@@ -185,7 +187,7 @@ function fileProblems(
   );
 }
 
-function mixedCampaigns(files: readonly ShardFile[]): readonly Gap[] {
+function mixedSweeps(files: readonly ShardFile[], sweeps: string): readonly Gap[] {
   const filesByCampaign = new Map<string, Set<string>>();
   for (const { name, outcomes, summaries } of files) {
     for (const { campaign } of [...outcomes, ...summaries.flatMap(({ run }) => run ?? [])]) {
@@ -195,6 +197,6 @@ function mixedCampaigns(files: readonly ShardFile[]): readonly Gap[] {
   }
   if (filesByCampaign.size <= 1) return [];
   const places = Array.from(filesByCampaign, ([id, names]) => `${id} in ${[...names].join(', ')}`);
-  const message = `the results are from different sweeps (${places.join('; ')}): run all shards with the same files, options and version of swarmlab`;
+  const message = `the results are from different ${sweeps} (${places.join('; ')}): run all shards with the same files, options and version of swarmlab`;
   return [{ subject: 'the shards', message }];
 }

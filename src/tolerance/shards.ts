@@ -68,6 +68,7 @@ export interface SearchRecord extends ShardRecord {
 
 export const searchFormat: ShardFormat<SearchOutcome, SearchRecord> = {
   command: 'swarmlab tolerance --shard N/TOTAL --json',
+  sweeps: 'searches',
   ignoresOtherJson: true,
   read: (text) => {
     const results = text

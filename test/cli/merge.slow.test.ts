@@ -93,7 +93,7 @@ describe('merge', () => {
   test('fails for shards of different campaigns', async () => {
     const otherProperty = await merge(one, await shard(2, { property: ['in the end web.running = 1'] }));
     expect(otherProperty.code).toBe(1);
-    expect(otherProperty.err).toMatch(/different sweeps \(\w+ in 1\.json; \w+ in 2\.json\)/);
+    expect(otherProperty.err).toMatch(/different campaigns \(\w+ in 1\.json; \w+ in 2\.json\)/);
     const otherSeeds = await merge(one, await shard(2, { seeds: ['1', '2'] }));
     expect([otherSeeds.code, otherSeeds.err]).toEqual([1, `${cut}\n`]);
   });

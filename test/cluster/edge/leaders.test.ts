@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../src/cluster/swarm.ts';
+import { maxReconnectDelay } from '../../../src/manager/connection.ts';
 import { networkSpec } from '../../../src/model/defaults.ts';
 import { second } from '../../../src/model/duration.ts';
 import { lastIndex } from '../../../src/raft/index.ts';
@@ -85,7 +86,7 @@ describe('a leader that is cut off', () => {
     expect(taken).toBeLessThanOrEqual(20 * second);
     awaitLeader(swarm);
     swarm.fault({ kind: 'heal' });
-    swarm.advance(10 * second);
+    swarm.advance(maxReconnectDelay + 10 * second);
     expect(isWritten(swarm, 'lost')).toBe(false);
     expect(lastIndex(managerAt(swarm, 'manager1').raft.log)).toBe(
       lastIndex(managerAt(swarm, 'manager2').raft.log),

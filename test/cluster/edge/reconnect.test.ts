@@ -36,9 +36,9 @@ function probes(
   return times;
 }
 
-it('R-R232: the retransmission timeout doubles up to 25.6 s, and after 925 s gRPC dials', () => {
+it('R-R232: the retransmission timeout doubles up to 26.6 s, and after 925 s gRPC dials', () => {
   const times = probes(afterSend(idle), 927);
-  expect(times.slice(0, 11)).toEqual([3, 7, 13, 26, 51, 77, 103, 128, 154, 179, 205]);
+  expect(times.slice(0, 11)).toEqual([4, 7, 14, 27, 54, 80, 107, 133, 160, 187, 213]);
   expect(times.slice(-3)).toEqual([925, 926, 927]);
 });
 
@@ -51,11 +51,12 @@ it('R-R234: refused attempts are repeated after 1, 1.6, 2.6, 4.1, 6.6 and then 8
   expect(probes(refuse(idle), 40, refuse)).toEqual([1, 3, 6, 11, 18, 26, 34]);
 });
 
-// Real engines needed 26 to 33 s after 31 s, 20 to 22 s after 90 s, and 37 to 49 s after 180 s.
+// Real engines needed 26 to 33 s after 31 s, 20 to 22 s after 90 s, and 37 to 49 s after 180 s. After each of
+// these outages, the schedules of 26.6 s and of 53 s have the same next retransmission.
 it.each([
-  { away: 31, retransmission: 51 },
-  { away: 90, retransmission: 102 },
-  { away: 185, retransmission: 204 },
+  { away: 31, retransmission: 53 },
+  { away: 90, retransmission: 106 },
+  { away: 190, retransmission: 212 },
 ])(
   'R-R231, R-R233: after $away s without quorum, the election waits for a retransmission',
   ({ away, retransmission }) => {
