@@ -194,7 +194,7 @@ async function runCheck(
   } catch (thrown) {
     progress.end();
     if (!(thrown instanceof ScenarioFailure)) throw thrown;
-    const error = thrown instanceof UnfitSetting ? placedInSettings(thrown, path) : thrown;
+    const error = thrown instanceof UnfitSetting ? attributed(thrown, path, flags) : thrown;
     const isPlaced = error instanceof StackRejection;
     const message = isPlaced || files.length === 0 ? error.message : `${path}: ${error.message}`;
     printError(message.split('\n').map(printable).join('\n'));
@@ -214,8 +214,10 @@ function warnAboutUnusedFlags(flags: StackFlags): void {
   else if (json === true) warnIgnored('with --json', { '--markdown': markdown, '--diff': diff });
 }
 
-/** Unchanged if the setting came from a flag. */
-function placedInSettings(error: UnfitSetting, file: string): ScenarioFailure {
+/** A usage error if the setting came from a flag, and otherwise an error with its place in `swarmlab.yml`. */
+function attributed(error: UnfitSetting, file: string, flags: StackFlags): ScenarioFailure {
+  const { property = [], survive = [] } = flags;
+  if ([...property, ...survive].includes(error.line)) return new UsageError(error.message);
   const [text, path] = settingsBeside(file);
   const locate = locator([{ text, path }]);
   const found = ['properties', 'promises', 'survive']

@@ -62,6 +62,16 @@ describe('bad input gets a one-line error', () => {
   });
 });
 
+test('a failure to survive that does not exist is a usage error in a flag, and a mistake in swarmlab.yml', () => {
+  const cwd = mkdtempSync(join(folder, 'survive-'));
+  const stack = join(cwd, 'stack.yml');
+  writeFileSync(stack, 'services:\n  web:\n    image: nginx\n');
+  const err = expect.stringContaining('no machine or label has this name');
+  expect(check(stack, '--survive', 'rack z')).toEqual({ code: 2, out: '', err });
+  writeFileSync(join(cwd, 'swarmlab.yml'), 'survive:\n  - rack z\n');
+  expect(check(stack)).toEqual({ code: 1, out: '', err });
+});
+
 test('the help has a section for each kind of check, and hides the old flag names', () => {
   const sections = check('--help')
     .out.split('\n\n')
