@@ -67,7 +67,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     const page = await open('/#lesson=e2&seed=1', laptop);
     await page.getByRole('heading', { name: 'Scale the service' }).waitFor();
     await page.getByRole('tab', { name: 'manager2', exact: true }).click();
-    await page.locator('.screen').getByText('manager2:~$').waitFor();
+    await page.locator('.xterm-rows').getByText('manager2:~$').waitFor();
     expect(await page.locator('.hands .dead').count()).toBe(0);
     expect(await page.locator('.hands').textContent()).not.toMatch(/stopped|systemctl/);
   });
