@@ -33,6 +33,8 @@ interface Settings {
   readonly fresh?: boolean;
   /** Virtual seconds per real second, or `max`. Default: 0, which holds time. */
   readonly speed?: number | 'max';
+  /** In held time, a request does not wait for the leader's follow-up writes, so conflicts are common. Default: false. */
+  readonly backToBack?: boolean;
   /** Properties such as `web.running >= 2 within 30s`. They apply from the start, and again after each reset. */
   readonly properties?: readonly string[];
   /** What `save` has returned, or the text of a saved session. It takes the place of the machines and the seed. */
@@ -63,14 +65,15 @@ const checkSettings = options<Settings>({
     if (value === 'max' || (typeof value === 'number' && value >= 0 && value <= maxSpeed)) return;
     throw new ScenarioFailure(`${what} must be a number from 0 to ${maxSpeed}, or 'max'`);
   },
+  backToBack: boolean,
   properties: list(text),
   state: text,
 });
 
 /** Starts a swarm in this process, with a free port of the loopback interface for each machine. */
 export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
-  const { seed = '1', fresh = false, speed, properties = [], state: first, ...machines } = given;
-  const settings = { seed, fresh, speed, properties, state: first };
+  const { seed = '1', fresh = false, speed, backToBack, properties = [], state: first, ...machines } = given;
+  const settings = { seed, fresh, speed, backToBack, properties, state: first };
   rejectMisspelt('startSwarm', machines, Object.keys(settings));
   checkSettings('startSwarm', settings);
   const parsed = properties.map((line) => parseProperty(line));
@@ -82,7 +85,11 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
     for (const property of parsed) session.properties.add(property, true);
   };
   stateProperties();
-  const server = new SwarmServer(session, { speed });
+  const server = new SwarmServer(session, {
+    speed,
+    backToBack,
+    stallRemedy: 'Let it pass with swarm.sleep(), or give startSwarm a speed.',
+  });
   let failure: { readonly error: unknown } | undefined;
   void server.failure.then((found) => {
     failure = found;

@@ -28,6 +28,7 @@ export interface ServeFlags {
   readonly seed: string;
   /** 0 holds time. */
   readonly speed: Speed;
+  readonly backToBack?: boolean;
   readonly property?: readonly string[];
   readonly machinePorts?: boolean;
   readonly json?: boolean;
@@ -55,6 +56,8 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   const { speed, host, json = false } = flags;
   const server = new SwarmServer(session, {
     speed,
+    backToBack: flags.backToBack,
+    stallRemedy: 'Let it pass by sending `sleep 10` to POST /lab/shell, or serve with --speed 1.',
     host,
     hasMachinePorts: json || flags.machinePorts === true,
   });

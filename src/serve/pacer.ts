@@ -1,5 +1,7 @@
 // Advances a session's virtual time with the wall clock, at a given speed, and runs its fibers.
 
+import { performance } from 'node:perf_hooks';
+import { clearTimeout, setTimeout } from 'node:timers';
 import type { FiberEnd, FiberHandle } from '../base/fibers.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Fiber } from '../engine/fiber.ts';
@@ -38,7 +40,8 @@ export interface WallClock {
   readonly schedule: (callback: () => void, delay: number) => () => void;
 }
 
-const realWall: WallClock = {
+/** A test's fake timers do not replace these. */
+export const realWall: WallClock = {
   now: () => performance.now(),
   schedule: (callback, delay) => {
     const timer = setTimeout(callback, delay);

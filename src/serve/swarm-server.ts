@@ -7,20 +7,30 @@ import { setImmediate } from 'node:timers/promises';
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, options, text } from '../base/validate.ts';
 import { sleepUntil } from '../engine/fiber.ts';
+import type { Endpoint } from '../engine/http.ts';
+import { printError } from '../io/output.ts';
 import { millisecond } from '../model/duration.ts';
 import type { EngineAddress, LineOptions, LineResult, ServedSwarm } from '../run/client.ts';
 import { recordedEngine } from '../session/plan/request-line.ts';
 import type { Session } from '../session/session.ts';
+import { afterFollowUps } from './follow-ups.ts';
 import { HeldTime } from './held-time.ts';
 import { LabRoutes } from './lab-routes.ts';
-import { Pacer, type Speed } from './pacer.ts';
+import { Pacer, realWall, type Speed, type WallClock } from './pacer.ts';
 import { RequestLog } from './request-log.ts';
 import { createEngineServer } from './server.ts';
 import { ShellLines } from './shell-lines.ts';
+import { StallWatch } from './stall-watch.ts';
 
 export interface ServerOptions {
   /** Default: 0, which holds time. */
   readonly speed?: Speed | undefined;
+  /** In held time, a request does not wait for the leader's follow-up writes. Default: false. */
+  readonly backToBack?: boolean | undefined;
+  /** What to tell the user of a client that waits while time is held. */
+  readonly stallRemedy?: string;
+  /** Default: the real one. */
+  readonly wall?: WallClock;
   /** The address to listen on. Default: loopback. */
   readonly host?: string;
   /** Whether each machine has a port of its own. Default: true. */
@@ -41,6 +51,9 @@ export class SwarmServer {
   /** With a pacer, it only skips time for lines and sleeps. */
   readonly #held: HeldTime;
   readonly #pacer: Pacer | undefined;
+  readonly #awaitsFollowUps: boolean;
+  /** Only in held time. */
+  readonly #stalls: StallWatch | undefined;
   readonly #labRoutes: LabRoutes;
   readonly #log: RequestLog;
   readonly #servers: Server[] = [];
@@ -52,7 +65,15 @@ export class SwarmServer {
 
   constructor(
     session: Session,
-    { speed = 0, host = '127.0.0.1', hasMachinePorts = true, onStep }: ServerOptions = {},
+    {
+      speed = 0,
+      backToBack = false,
+      stallRemedy = 'Let it pass with swarm.sleep().',
+      wall = realWall,
+      host = '127.0.0.1',
+      hasMachinePorts = true,
+      onStep,
+    }: ServerOptions = {},
   ) {
     this.#session = session;
     this.#host = host;
@@ -72,8 +93,14 @@ export class SwarmServer {
       this.#onFailure({ error });
     };
     this.#held = new HeldTime(session, step, fail);
-    this.#pacer = speed === 0 ? undefined : new Pacer(session, speed, undefined, step);
+    this.#pacer = speed === 0 ? undefined : new Pacer(session, speed, wall, step);
     this.#pacer?.run().catch(fail);
+    this.#awaitsFollowUps = speed === 0 && !backToBack;
+    const onStall = (activity: string): void =>
+      printError(
+        `swarmlab: a client ${activity}, but time is held, so the swarm stands still. ${stallRemedy}`,
+      );
+    this.#stalls = speed === 0 ? new StallWatch(session, wall, onStall) : undefined;
     this.#labRoutes = new LabRoutes(session, this.#pacer ?? this.#held, {
       run: (line, signal) => this.#run(line, {}, signal),
       hosts: () => this.hosts(),
@@ -114,7 +141,8 @@ export class SwarmServer {
     const server = createEngineServer(this.#session, this.#pacer ?? this.#held, {
       machine,
       labRoutes: this.#labRoutes,
-      engineOf: (name, view) => this.#log.watching(name, recordedEngine(this.#session, name, view)),
+      engineOf: (name, view) =>
+        this.#timed(this.#log.watching(name, recordedEngine(this.#session, name, view))),
     });
     await once(server.listen(port, this.#host), 'listening');
     this.#servers.push(server);
@@ -162,7 +190,14 @@ export class SwarmServer {
     await setImmediate();
   }
 
+  /** Adds what held time does around a request. */
+  #timed(engine: Endpoint): Endpoint {
+    const delayed = this.#awaitsFollowUps ? afterFollowUps(this.#session, engine) : engine;
+    return this.#stalls?.watching(delayed) ?? delayed;
+  }
+
   #stop(reason: unknown): void {
+    this.#stalls?.stop();
     this.#pacer?.stop();
     this.#held.stop(reason);
   }
@@ -171,6 +206,7 @@ export class SwarmServer {
     text('run: the line', line);
     checkLineOptions('run', given);
     this.#pacer?.meetWallClock();
+    this.#stalls?.noteRead(`with \`${line.trim().split('\n')[0]}\``);
     const running = this.#shell.start(line, given.input);
     signal?.addEventListener('abort', running.kill);
     await this.#held.passUntil(running.isOver);
@@ -186,6 +222,7 @@ export class SwarmServer {
     if (!(Number.isSafeInteger(length) && length >= 0))
       throw new ScenarioFailure(`sleep: give 0 or more milliseconds, or a duration like 1m30s, not ${time}`);
     this.#pacer?.meetWallClock();
+    this.#stalls?.noteProgress();
     const { fibers, swarm } = this.#session;
     const timer = fibers.start(sleepUntil(swarm.world.now + length));
     await this.#held.passUntil(() => timer.end !== undefined).finally(() => timer.cancel());

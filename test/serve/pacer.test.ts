@@ -4,47 +4,10 @@ import { expect, test } from 'vitest';
 import type { FiberEnd } from '../../src/base/fibers.ts';
 import { type Fiber, sleepUntil } from '../../src/engine/fiber.ts';
 import { hour, minute, second } from '../../src/model/duration.ts';
-import { Pacer, type Speed, type WallClock } from '../../src/serve/pacer.ts';
+import { Pacer, type Speed } from '../../src/serve/pacer.ts';
 import { Session } from '../../src/session/session.ts';
 import { WorldError } from '../../src/sim/world.ts';
-
-/** A wall clock with timers that advances only when the test moves it. */
-class FakeWall implements WallClock {
-  #time = 0;
-  #due: { readonly at: number; readonly act: () => void }[] = [];
-  /** Milliseconds that each read of the clock takes, to simulate a slow host. */
-  slowness = 0;
-
-  now = (): number => {
-    this.#time += this.slowness;
-    return this.#time;
-  };
-
-  schedule = (act: () => void, delay: number): (() => void) => {
-    const entry = { at: this.#time + delay, act };
-    this.#due.push(entry);
-    return () => {
-      this.#due = this.#due.filter((each) => each !== entry);
-    };
-  };
-
-  /** Whether a timer is pending. */
-  get isAwaited(): boolean {
-    return this.#due.length > 0;
-  }
-
-  pass(milliseconds: number): void {
-    const end = this.#time + milliseconds;
-    for (;;) {
-      const [next] = this.#due.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at);
-      if (next === undefined) break;
-      this.#due = this.#due.filter((each) => each !== next);
-      this.#time = Math.max(this.#time, next.at);
-      next.act();
-    }
-    this.#time = Math.max(this.#time, end);
-  }
-}
+import { FakeWall } from './fake-wall.ts';
 
 function paced(speed: Speed) {
   const session = new Session({ seed: '1', cluster: { managers: 1, workers: 1 }, fresh: false });

@@ -1,14 +1,16 @@
 // A script prints the same in the simulator as under real bash, with the real docker client and a server.
 
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { runScript } from '../../src/run/script.ts';
 import { cli, labClient } from '../built.ts';
 import { isInstalled } from '../installed.ts';
+import { serve } from './served.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bash-'));
@@ -92,4 +94,14 @@ test.skipIf(!hasDocker)('a script under real bash prints what it prints in the l
   const real = await runBash(file, await startServer());
   expect(real.code).toBe(0);
   expect(real.out).toBe(inside);
+});
+
+test.runIf(hasDocker)('the real client deploys a stack twice in held time', async () => {
+  const { swarm } = await serve(0, {}, { managers: 3, workers: 1 });
+  const file = join(folder, 'shop.yml');
+  writeFileSync(file, 'services:\n  web:\n    image: nginx\n');
+  const env = { PATH: process.env.PATH, DOCKER_HOST: swarm.host(), DOCKER_CONFIG: folder };
+  const deploy = () => promisify(execFile)('docker', ['stack', 'deploy', '-d', '-c', file, 'shop'], { env });
+  expect((await deploy()).stdout).toContain('Creating service shop_web');
+  expect((await deploy()).stdout).toContain('Updating service shop_web');
 });

@@ -2,14 +2,14 @@
 
 import { onTestFinished } from 'vitest';
 import type { Speed } from '../../src/serve/pacer.ts';
-import { SwarmServer } from '../../src/serve/swarm-server.ts';
+import { type ServerOptions, SwarmServer } from '../../src/serve/swarm-server.ts';
 import { Session } from '../../src/session/session.ts';
 
 export const beginning = { seed: '1', cluster: { managers: 1, workers: 1 }, fresh: false };
 
-export async function serve(speed: Speed = 0) {
-  const session = new Session(beginning);
-  const server = new SwarmServer(session, { speed });
+export async function serve(speed: Speed = 0, options: ServerOptions = {}, cluster = beginning.cluster) {
+  const session = new Session({ ...beginning, cluster });
+  const server = new SwarmServer(session, { speed, ...options });
   onTestFinished(() => server.close());
   await server.openMachinePorts();
   const { swarm } = server;
