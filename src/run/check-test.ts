@@ -7,7 +7,7 @@ import type { PropertyFailure } from '../properties/failure.ts';
 import type { Check } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import { causeOf } from './cause.ts';
-import { FaultCounter, type FaultCounts } from './fault-counts.ts';
+import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
 import type { CommandError } from './workload.ts';
 
@@ -84,7 +84,7 @@ export async function checkTest(
     // A property that is malformed has no monitor.
     workloadFailure: own ?? failures.find(({ promise }) => !results.some(({ text }) => text === promise)),
     ...endOfRun,
-    faults: counter.counts,
+    faults: withRequestFaults(counter.counts, run.session.faults.requests.injected),
     causeOf: (failure) => causes.get(failure) ?? failure.found,
   };
 }
@@ -120,8 +120,7 @@ function workloadFailureOf({
     return { promise: 'every line can be typed', ...violated, found: failure.message };
   const ownMachine = session.swarm.machines[0]?.name ?? '';
   const isOwn = session.faults.madeUnreachable(ownMachine, failure.at ?? workloadEnd);
-  const cause =
-    session.faults.schedule.faults.length > 0 ? 'because of a fault' : 'without an injected fault';
+  const cause = session.faults.hasInjected ? 'because of a fault' : 'without an injected fault';
   return {
     promise: workloadSucceeds,
     ...violated,

@@ -2,11 +2,14 @@
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { type HitKind, hitKinds, watchHits } from '../faults/hits.ts';
+import { type RequestFault, requestFaultKinds } from '../session/faults/request-place.ts';
+
+type CountedKind = HitKind | RequestFault['kind'];
 
 export interface FaultCounts {
   readonly total: number;
   /** Kinds that were not injected are absent. */
-  readonly byKind: Readonly<Partial<Record<HitKind, number>>>;
+  readonly byKind: Readonly<Partial<Record<CountedKind, number>>>;
   /** How many of the faults hit the machine that was the Raft leader at that moment. */
   readonly leader: number;
 }
@@ -14,12 +17,19 @@ export interface FaultCounts {
 export const noFaults: FaultCounts = { total: 0, byKind: {}, leader: 0 };
 
 export function addFaultCounts(one: FaultCounts, other: FaultCounts): FaultCounts {
-  const byKind: Partial<Record<HitKind, number>> = {};
-  for (const kind of hitKinds) {
+  const byKind: Partial<Record<CountedKind, number>> = {};
+  for (const kind of [...hitKinds, ...requestFaultKinds]) {
     const count = (one.byKind[kind] ?? 0) + (other.byKind[kind] ?? 0);
     if (count > 0) byKind[kind] = count;
   }
   return { total: one.total + other.total, byKind, leader: one.leader + other.leader };
+}
+
+export function withRequestFaults(counts: FaultCounts, faults: readonly RequestFault[]): FaultCounts {
+  return faults.reduce(
+    (all, { kind }) => addFaultCounts(all, { total: 1, byKind: { [kind]: 1 }, leader: 0 }),
+    counts,
+  );
 }
 
 /** Such as `7 (4 crash, 3 cut), 2 on the leader`, or `none`. */

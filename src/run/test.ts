@@ -39,6 +39,8 @@ export interface TestRun {
   readonly location: string | undefined;
   /** As in `Execution`; undefined unless the workload is a client. */
   readonly requests: readonly string[] | undefined;
+  /** As in `Execution`. */
+  readonly output: readonly string[] | undefined;
   /** When the workload ended, in microseconds. */
   readonly workloadEnd: number;
   /** Whether a violation has ended the run before the workload's last line. */
@@ -90,6 +92,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     error,
     location: failure?.location ?? execution.location(),
     requests: execution.requests?.(),
+    output: execution.output?.(),
     workloadEnd: workloadEnd ?? now(),
     wasCutShort,
     plan: () => session.history?.plan(session.beginning, planEnd ?? now()),

@@ -55,6 +55,8 @@ export interface Execution {
   location(): string | undefined;
   /** The requests that a client has sent, as lines of a report. */
   requests?(): readonly string[];
+  /** The last lines that a program of the host has printed. */
+  output?(): readonly string[] | undefined;
 }
 
 export interface WorkloadFailure {

@@ -15,7 +15,7 @@ import {
   type WorkloadIo,
 } from '../run/workload.ts';
 import type { Session } from '../session/session.ts';
-import { requestLines } from './request-log.ts';
+import { requestLines } from './request-lines.ts';
 import { SwarmServer } from './swarm-server.ts';
 
 /** The virtual time after which a client is stopped. */
@@ -42,7 +42,7 @@ export function clientWorkload(setup: Workload, client: Client): Workload {
       let requests: readonly ClientRequest[] = [];
       return {
         location: () => execution.location(),
-        requests: () => requestLines(requests),
+        requests: () => requestLines(requests, session.faults),
         run: async () => {
           const failure = await execution.run();
           if (failure !== undefined || mustStop(session, io)) return failure;

@@ -1,6 +1,5 @@
-// The requests of a server's clients, for tests and reports.
+// The requests of a server's clients, for tests and reports. A test's faults may be placed at them.
 
-import { formatTime } from '../base/time.ts';
 import { isRecord } from '../base/validate.ts';
 import type { Endpoint, Response } from '../engine/http.ts';
 import type { ClientRequest } from '../run/client.ts';
@@ -30,10 +29,11 @@ export class RequestLog {
       if (this.#entries.push(entry) > maxRequests) this.#entries.shift();
       return entry;
     };
+    const { faults } = this.#session;
     return {
       *request(request) {
         const entry = add(request.method, request.target);
-        const response = yield* engine.request(request);
+        const response = yield* faults.requests.serve(machine, engine, request);
         const message = errorMessageOf(response);
         Object.assign(entry, { status: response.status }, message !== undefined && { message });
         return response;
@@ -46,32 +46,4 @@ function errorMessageOf({ status, body, headers }: Response): string | undefined
   if (status < 400 || typeof body !== 'string' || body === '') return undefined;
   const parsed: unknown = headers.get('content-type') === 'application/json' ? JSON.parse(body) : undefined;
   return isRecord(parsed) && typeof parsed.message === 'string' ? parsed.message : body.trim();
-}
-
-/** How many lines a report shows. */
-const maxLines = 30;
-
-/** One line for each request, or for several in a row that differ only in their time. */
-export function requestLines(requests: readonly ClientRequest[]): readonly string[] {
-  const groups: { readonly at: number; readonly text: string; count: number }[] = [];
-  for (const { at, machine, method, path, status = 'no response', message } of requests) {
-    const text = `${machine}  ${method} ${readable(path)}  ${status}${message === undefined ? '' : ` ${message}`}`;
-    const last = groups.at(-1);
-    if (last?.text === text) last.count += 1;
-    else groups.push({ at, text, count: 1 });
-  }
-  const omitted = groups.slice(0, -maxLines).reduce((sum, { count }) => sum + count, 0);
-  return [
-    ...(omitted > 0 ? [`(${omitted} earlier)`] : []),
-    ...groups
-      .slice(-maxLines)
-      .map(({ at, text, count }) => `${formatTime(at)}  ${text}${count > 1 ? `  (${count} times)` : ''}`),
-  ];
-}
-
-/** dockerode repeats the body of a request in its query. */
-const maxPathLength = 100;
-
-function readable(path: string): string {
-  return path.length > maxPathLength ? `${path.slice(0, maxPathLength)}...` : path.replace(/\?$/, '');
 }

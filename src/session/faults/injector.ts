@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { type FiberHandle, Fibers } from '../../base/fibers.ts';
+import { count } from '../../base/wording.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
 import {
   injectFault,
@@ -16,6 +17,7 @@ import { minute, second } from '../../model/duration.ts';
 import { limitsOutages } from '../../properties/result.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Session } from '../session.ts';
+import { ClientRequests } from './client-requests.ts';
 import { layoutOf, selectMachines } from './layout.ts';
 import { OwnChanges } from './own-changes.ts';
 import { endOf, type FaultSchedule, type ScheduledFault, type Step, scheduleText } from './schedule.ts';
@@ -34,8 +36,13 @@ export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
  * The source of a given schedule. Its targets may be selectors (`selectMachines`).
  * @param mayMiss a fault that changes nothing is no problem
  */
-export function fromSchedule({ faults, until = 0 }: FaultSchedule, { mayMiss = false } = {}): FaultSource {
+export function fromSchedule(
+  { faults, requestFaults = [], until = 0 }: FaultSchedule,
+  { mayMiss = false } = {},
+): FaultSource {
   return function* (injector, { swarm, properties }) {
+    const { requests } = injector;
+    requests.plan(requestFaults);
     const select = (selector: string) => selectMachines(layoutOf(swarm), selector).map(({ name }) => name);
     const hits = yield* injector.play(
       faults.map((fault) => ({
@@ -45,9 +52,16 @@ export function fromSchedule({ faults, until = 0 }: FaultSchedule, { mayMiss = f
       })),
     );
     yield* injector.waitUntil(until);
-    const missed = faults.filter((_, i) => hits[i] === undefined);
-    if (missed.length > 0 && !mayMiss && !properties.endsRun)
-      throw new ScenarioFailure(`"${scheduleText({ faults: missed })}" changed nothing at that moment`);
+    const missed = {
+      faults: faults.filter((_, i) => hits[i] === undefined),
+      requestFaults: yield* requests.missed(),
+    };
+    const all = [...missed.faults, ...missed.requestFaults];
+    if (all.length === 0 || mayMiss || properties.endsRun) return;
+    const reason = all.some(({ request }) => request !== undefined)
+      ? `, or that request never came: a client sent ${count(requests.seen.length, 'request')}`
+      : '';
+    throw new ScenarioFailure(`"${scheduleText(missed)}" changed nothing at that moment${reason}`);
   };
 }
 
@@ -64,6 +78,8 @@ export class FaultInjector {
   readonly #ownChanges: OwnChanges;
   /** The source and each fault. They share one fiber of the session, so their order among its others is fixed. */
   #fibers: Fibers | undefined;
+  /** That fiber of the session. */
+  #runner: FiberHandle<void> | undefined;
   #injected: ScheduledFault[] = [];
   #active: readonly ScheduledFault[] = [];
   #until: number | undefined;
@@ -81,13 +97,16 @@ export class FaultInjector {
   onLine: (line: string, isRepair: boolean) => void = () => {};
   /** Why the source could not do what it was asked to. */
   problem: string | undefined;
+  requests: ClientRequests;
 
   constructor(session: Session, source: FaultSource | undefined) {
     this.#session = session;
     this.#source = source;
     this.#ownChanges = new OwnChanges(session);
+    this.requests = this.#newRequests();
     // Faults begin again in the new world.
     session.onWorldReplaced(() => {
+      this.requests = this.#newRequests();
       [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
       [this.#injected, this.#active, this.steps] = [[], [], []];
     });
@@ -95,7 +114,17 @@ export class FaultInjector {
 
   /** The faults that have been injected, each with the machines that it hit and its planned duration. */
   get schedule(): FaultSchedule {
-    return { faults: this.#injected, ...(this.#until !== undefined && { until: this.#until }) };
+    const { injected: requestFaults } = this.requests;
+    return {
+      faults: this.#injected,
+      ...(requestFaults.length > 0 && { requestFaults }),
+      ...(this.#until !== undefined && { until: this.#until }),
+    };
+  }
+
+  /** Whether a fault has hit a machine or a request. */
+  get hasInjected(): boolean {
+    return this.#injected.length + this.requests.injected.length > 0;
   }
 
   /** Whether the run is a test under faults. */
@@ -123,6 +152,12 @@ export class FaultInjector {
     return this.#fibers !== undefined && this.#fibers.size > 0;
   }
 
+  /** Whether a fault or a repair will come even if a client sends no more requests. */
+  get isBusy(): boolean {
+    const awaitsRepair = this.#active.some(({ duration }) => duration !== undefined);
+    return this.isRunning && (awaitsRepair || !this.requests.areAwaited);
+  }
+
   /** Microseconds since faults began. */
   get elapsed(): number {
     const { now } = this.#session.swarm.world;
@@ -145,7 +180,18 @@ export class FaultInjector {
     const fibers = new Fibers(session.swarm);
     this.#fibers = fibers;
     this.#start(this.#source(this, session));
-    session.fibers.start(fibers.asFiber());
+    this.#runner = session.fibers.start(fibers.asFiber());
+  }
+
+  #newRequests(): ClientRequests {
+    const wake = (): void => {
+      if (this.#fibers === undefined) return;
+      this.#fibers.poll();
+      // The session has to learn the new deadlines.
+      this.#runner?.cancel();
+      this.#runner = this.#session.fibers.start(this.#fibers.asFiber());
+    };
+    return new ClientRequests(this.#session, { wake, onFault: (comment) => this.#addStep(comment, false) });
   }
 
   /** Begins the faults if the workload has not, and runs until they are over or a property is violated. */
@@ -154,6 +200,7 @@ export class FaultInjector {
     if (this.#source === undefined) return;
     properties.endTornDown();
     this.begin(false);
+    this.requests.end();
     while (this.isRunning && !properties.endsRun) fibers.step(Number.POSITIVE_INFINITY);
   }
 
@@ -187,9 +234,11 @@ export class FaultInjector {
     yield* sleepUntil((this.beganAt ?? 0) + time);
   }
 
-  *#play({ kind, targets, reach, start, duration }: PlannedFault): Fiber<ScheduledFault | undefined> {
+  *#play(planned: PlannedFault): Fiber<ScheduledFault | undefined> {
+    const { kind, targets, reach, start, request, duration } = planned;
     const { swarm, properties } = this.#session;
-    yield* this.#sleepUntil(start);
+    if (request === undefined) yield* this.#sleepUntil(start);
+    else if (!(yield* this.requests.waitFor(request))) return undefined;
     swarm.advance(0);
     const wanted = { kind, targets: targets() };
     const isWriting = () => wanted.targets.some((name) => swarm.world.isWriting(name));
@@ -204,7 +253,13 @@ export class FaultInjector {
     const chosen = reach?.(wanted.targets);
     const hit = this.#act(() => injectFault(swarm, wanted));
     if (hit === undefined) return undefined;
-    const fault = { ...hit, start: this.elapsed, ...(duration !== undefined && lasts(kind) && { duration }) };
+    const place = request ?? this.requests.place;
+    const fault = {
+      ...hit,
+      start: this.elapsed,
+      ...(place && { request: place }),
+      ...(duration !== undefined && lasts(kind) && { duration }),
+    };
     this.#injected.push(fault);
     expose({ hosts: hit.targets, reach: chosen, lasts: () => this.#active.includes(fault) });
     this.#record(fault, injectionLine(fault, this.#machines), false);
@@ -252,7 +307,12 @@ export class FaultInjector {
     const { swarm, history } = this.#session;
     const leader = kind === 'drain' ? swarm.leader() : undefined;
     history?.add(swarm.world.now, leader ?? this.#terminal, line);
-    this.steps.push({ at: this.elapsed, line });
+    this.#addStep(line, isRepair);
+  }
+
+  #addStep(line: string, isRepair: boolean): void {
+    const { length: requests } = this.requests.seen;
+    this.steps.push({ at: this.elapsed, line, ...(requests > 0 && { requests }) });
     this.onLine(line, isRepair);
   }
 }

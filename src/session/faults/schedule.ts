@@ -6,16 +6,27 @@ import { duration, invalidChoice } from '../../base/validate.ts';
 import { injectionLine, lasts, repairLine, type TargetedFault } from '../../faults/inject.ts';
 import { type FaultKind, faultKinds, isFaultName, kindOf, usualName } from '../../faults/kinds.ts';
 import { formatDuration, hour, second } from '../../model/duration.ts';
+import {
+  parseRequestFault,
+  parseRequestName,
+  type RequestFault,
+  type RequestPlace,
+  requestFaultText,
+  requestText,
+} from './request-place.ts';
 
 /** Times are in microseconds, counted from the moment at which faults begin. */
 export interface ScheduledFault extends TargetedFault {
   readonly start: number;
+  /** If set, the fault comes there, and `start` only records when that was. */
+  readonly request?: RequestPlace;
   /** Absent if the fault is never repaired, or is over at once. */
   readonly duration?: number;
 }
 
 export interface FaultSchedule {
   readonly faults: readonly ScheduledFault[];
+  readonly requestFaults?: readonly RequestFault[];
   /** The run lasts at least until then. Default: until the last fault is over. */
   readonly until?: number;
 }
@@ -29,18 +40,18 @@ export function endOf({ start, duration = 0 }: ScheduledFault): number {
 
 /** Such as `crash worker1,worker2 at 12s for 1m30s; wait until 3m`, or `none`. */
 export function scheduleText(
-  { faults, until }: FaultSchedule,
+  { faults, requestFaults = [], until }: FaultSchedule,
   nameOf: (kind: FaultKind) => string = String,
 ): string {
-  const parts = faults.map(({ kind, targets, start, duration }) =>
+  const parts = faults.map(({ kind, targets, start, request, duration }) =>
     [
       nameOf(kind),
       targets.join(),
-      'at',
-      timeText(start),
+      request === undefined ? `at ${timeText(start)}` : `${request.when} ${requestText(request)}`,
       ...(duration === undefined ? [] : ['for', timeText(duration)]),
     ].join(' '),
   );
+  parts.push(...requestFaults.map(requestFaultText));
   if (until !== undefined) parts.push(`wait until ${timeText(until)}`);
   return parts.join('; ') || 'none';
 }
@@ -71,19 +82,25 @@ export function parseSchedule(what: string, text: string): FaultSchedule {
   if (parts.length === 0)
     throw new ScenarioFailure(`${what} is empty: for a run without faults, give "none"`);
   const waits = parts.flatMap((part) => /^wait until (\S+)$/.exec(part)?.[1] ?? []);
+  const requestFaults = [...new Set(parts)].flatMap((part) => parseRequestFault(part) ?? []);
   return {
-    faults: parts.filter((part) => !/^wait until \S+$/.test(part)).map((part) => parseFault(what, part)),
+    faults: parts
+      .filter((part) => !/^wait until \S+$/.test(part) && parseRequestFault(part) === undefined)
+      .map((part) => parseFault(what, part)),
+    ...(requestFaults.length > 0 && { requestFaults }),
     ...(waits.length > 0 && { until: Math.max(...waits.map((time) => parseTime(what, time))) }),
   };
 }
 
 function parseFault(what: string, text: string): ScheduledFault {
-  const [, name, targets, start = '0s', length] =
-    /^(\S+) (\S+)(?: at (\S+))?(?: for (\S+))?$/.exec(text) ?? [];
-  if (name === undefined || targets === undefined) {
-    throw new ScenarioFailure(
-      `${what}: ${JSON.stringify(text)} is not a fault: write it like "crash worker1,worker2 at 10s for 2m"`,
-    );
+  const [, name, targets, start = '0s', when, place = '', length] =
+    /^(\S+) (\S+)(?: at (\S+)| (before|after) (.+?))?(?: for (\S+))?$/.exec(text) ?? [];
+  const request = parseRequestName(place);
+  if (name === undefined || targets === undefined || (when !== undefined && request === undefined)) {
+    const examples = /\brequest/.test(text)
+      ? '"crash leader after request 4 for 30s", "lose response to request 4" or "conflict with request 4"'
+      : '"crash worker1,worker2 at 10s for 2m"';
+    throw new ScenarioFailure(`${what}: ${JSON.stringify(text)} is not a fault: write it like ${examples}`);
   }
   const kind = parseFaultKind(`${what}: the kind of a fault`, name);
   if (length !== undefined && !lasts(kind))
@@ -92,6 +109,7 @@ function parseFault(what: string, text: string): ScheduledFault {
     kind,
     targets: targets.split(','),
     start: parseTime(what, start),
+    ...(request && { request: { ...request, when: when === 'before' ? when : 'after' } }),
     ...(length !== undefined && { duration: parseTime(what, length) }),
   };
 }
@@ -117,6 +135,8 @@ export interface Step {
   /** Microseconds since faults began. */
   readonly at: number;
   readonly line: string;
+  /** How many requests a client had sent by then. Absent if none. */
+  readonly requests?: number;
 }
 
 /** The schedule as command lines, with `sleep` between them. */
