@@ -340,6 +340,10 @@ program
     1,
   )
   .addOption(propertyOption())
+  .option(
+    '--back-to-back',
+    'in held time, do not let the leader finish its follow-up writes between requests',
+  )
   .option('--machine-ports', 'also give each machine a free port of its own')
   .option(
     '--json',
