@@ -37,7 +37,7 @@ export interface RunRequest {
 /** @throws ScenarioFailure if a script or plan cannot start */
 export async function runProgram(
   { file, program, seed, name }: RunRequest,
-  { faults: schedule, invariants = false, keepGoing = false, repair = true }: RunFlags,
+  { faults: schedule, invariants = false, strict = false, keepGoing = false, repair = true }: RunFlags,
   options: CheckOptions,
 ): Promise<ProgramRun> {
   const faults = schedule === undefined ? undefined : fromSchedule(parseSchedule('--faults', schedule));
@@ -46,7 +46,7 @@ export async function runProgram(
   try {
     checked = await checkTest(
       { ...program.test(), seed, faults },
-      { ...options, invariants, keepsGoing: keepGoing, skipsRepair: !repair },
+      { ...options, invariants, strict, keepsGoing: keepGoing, skipsRepair: !repair },
     );
   } catch (error) {
     const isExpected = [ScenarioFailure, BrokenInvariant, WorldError].some((type) => error instanceof type);

@@ -6,6 +6,7 @@ import { exitCodes } from '../base/exit-codes.ts';
 import { count, listOf } from '../base/wording.ts';
 import { Progress, painter, print, printError } from '../io/output.ts';
 import { runCommandLine } from '../run/command-line.ts';
+import { notSimulatedIn, notSimulatedLines } from '../run/not-simulated.ts';
 import { assert } from '../sim/assert.ts';
 import { hasFailed } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
@@ -74,7 +75,8 @@ export async function runSeeds(
       `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf(ran, 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
     );
   }
-  for (const line of remarksOn(judgement)) printError(line);
+  const notSimulated = notSimulatedIn(outcomes.map(({ result }) => result));
+  for (const line of [...remarksOn(judgement), ...notSimulatedLines(notSimulated)]) printError(line);
   const isScenario = programs.some(({ title }) => title !== undefined);
   const summary = {
     file,
@@ -87,6 +89,7 @@ export async function runSeeds(
     events: outcomes.reduce((sum, { result }) => sum + result.events, 0),
     wallMilliseconds,
     verdict: judgement.verdict,
+    ...notSimulated,
   };
   const hasPassed = judgement.verdict === 'held';
   const verdict = painter(process.stdout)(

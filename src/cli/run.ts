@@ -18,6 +18,7 @@ import type { StoryLine } from '../observe/story.ts';
 import { storyFormatter } from '../observe/story-text.ts';
 import { checkProperty } from '../properties/conditions/parse.ts';
 import type { CheckOptions } from '../run/check-test.ts';
+import { notSimulatedLines } from '../run/not-simulated.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import type { Session } from '../session/session.ts';
 import { reportingFailure } from './report-failure.ts';
@@ -104,6 +105,7 @@ async function runOnce(request: RunRequest, flags: RunFlags, options: CheckOptio
     for (const line of outcome.problems)
       printError(painter(process.stderr)(isScenario ? 'red' : undefined, line));
     if (outcome.result.passed) for (const line of remarksOn(judgement)) printError(line);
+    for (const line of notSimulatedLines(result)) printError(line);
     if (flags.seed !== undefined && flags.seed !== result.seed)
       printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);
   };

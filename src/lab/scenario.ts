@@ -1,6 +1,7 @@
 // The types of a scenario and its outcome. A scenario file's default export is one scenario or an array of
 // them. They run in order, each in its own world.
 
+import type { NotSimulatedEntry } from '../model/not-simulated.ts';
 import type { ClusterRequest } from './cluster.ts';
 import type { Lab } from './lab.ts';
 
@@ -33,4 +34,6 @@ export interface Outcome {
   readonly timedOutWaits?: number;
   /** Which of the requested invariants could not be checked, and why. Absent if all were. */
   readonly unchecked?: string;
+  /** What the run was asked for and did not simulate. Absent if there was nothing. */
+  readonly notSimulated?: readonly NotSimulatedEntry[];
 }

@@ -172,6 +172,7 @@ export class Story implements Watcher<SwarmTypes> {
       case 'container.internet':
         this.#limitation(host, `answers pings to ${note.address} itself: the internet is not simulated`);
         return;
+      case 'not-simulated':
       case 'container.output':
       case 'container.exec-ended':
       case 'container.command-ended':

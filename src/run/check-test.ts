@@ -41,7 +41,7 @@ export interface CheckedRun extends RunResult {
 /** A test without its seed and its faults: what the runs of a sweep have in common. */
 export interface Subject
   extends Pick<Test, 'workload' | 'properties'>,
-    Pick<CheckOptions, 'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants'> {}
+    Pick<CheckOptions, 'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants' | 'strict'> {}
 
 /** Another run may satisfy a `sometimes` property. */
 export function checkSubject(
@@ -105,6 +105,7 @@ function workloadFailureOf({
   error,
   location,
   workloadEnd,
+  strictProblem,
 }: TestRun): PropertyFailure | undefined {
   const { now } = session.swarm.world;
   if (error !== undefined) return failureOfError(error, now);
@@ -113,8 +114,10 @@ function workloadFailureOf({
   if (assertion !== undefined) return failureOfAssertion(assertion);
   if (failure === undefined) {
     const { problem } = session.faults;
-    if (problem === undefined) return undefined;
-    return { promise: 'the fault schedule', verdict: 'not tested', at: now, found: problem, subject: 'last' };
+    const untested = { verdict: 'not tested', at: now, subject: 'last' } as const;
+    if (problem !== undefined) return { promise: 'the fault schedule', ...untested, found: problem };
+    if (strictProblem === undefined) return undefined;
+    return { promise: 'everything is simulated', ...untested, found: strictProblem };
   }
   if (location === undefined)
     return { promise: 'every line can be typed', ...violated, found: failure.message };

@@ -11,6 +11,7 @@ export interface ReplayFlags {
   readonly property?: readonly string[];
   readonly faults?: string;
   readonly invariants?: boolean;
+  readonly strict?: boolean;
   readonly keepGoing?: boolean;
   /** False for `--no-repair`. */
   readonly repair?: boolean;
@@ -32,6 +33,7 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
     ...property.flatMap((text) => ['--property', text]),
     ...(faults === undefined ? [] : ['--faults', scheduleText(parseSchedule('--faults', faults), usualName)]),
     ...(invariants === true ? ['--invariants'] : []),
+    ...(flags.strict === true ? ['--strict'] : []),
     ...(flags.keepGoing === true ? ['--keep-going'] : []),
     ...(flags.repair === false ? ['--no-repair'] : []),
   ]

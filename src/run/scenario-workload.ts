@@ -24,7 +24,7 @@ export function scenarioWorkload(
     start: (session, io) => ({
       location: () => locate(undefined),
       run: () => {
-        const { swarm, history, faults } = session;
+        const { swarm, history, faults, notSimulated } = session;
         let isRunning = true;
         const recorder = new ScenarioRecorder(swarm.world, history, () => !isRunning || faults.isActing);
         swarm.watch({
@@ -34,7 +34,7 @@ export function scenarioWorkload(
         });
         try {
           const addLine = session.addStoryLine.bind(session);
-          playScenario(scenario, { swarm, limits, addLine, recorder, background: session });
+          playScenario(scenario, { swarm, limits, addLine, notSimulated, recorder, background: session });
           return undefined;
         } catch (error) {
           if (isSimulatorError(error)) throw error;

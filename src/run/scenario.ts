@@ -24,6 +24,7 @@ import { formSwarm } from '../lab/form-swarm.ts';
 import { Lab } from '../lab/lab.ts';
 import type { LabListener } from '../lab/listener.ts';
 import type { Outcome, Scenario } from '../lab/scenario.ts';
+import { NotSimulatedList } from '../observe/not-simulated.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { ScenarioRecorder } from '../session/plan/scenario-recorder.ts';
@@ -83,6 +84,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
   let emitPlan = (): void => {};
   let promises = 0;
   let unchecked: string | undefined;
+  const notSimulated = new NotSimulatedList();
   const story = onLine && new Story(onLine);
   const ended = (failure?: unknown): Outcome => ({
     passed: failure === undefined,
@@ -94,6 +96,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     digest: swarm?.world.digest ?? '',
     promises,
     ...(unchecked !== undefined && { unchecked }),
+    ...notSimulated.member,
   });
   try {
     checkRun('runScenario', given);
@@ -105,6 +108,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
     swarm = Swarm.create(seed, clusterShape(scenario.cluster), watchers);
     const { world } = swarm;
     story?.follow(world);
+    notSimulated.watch(swarm);
     onStart?.(world);
     if (given.invariants === true) {
       watchInvariants(swarm, undefined, (text) => {
@@ -121,7 +125,8 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
       if (kind === 'kept') promises += 1;
       story?.addLine(world.now, kind, who, text);
     };
-    playScenario(scenario, { swarm, limits, addLine, recorder, recordsWaits: given.recordsWaits === true });
+    const recordsWaits = given.recordsWaits === true;
+    playScenario(scenario, { swarm, limits, addLine, notSimulated, recorder, recordsWaits });
     return ended();
   } catch (error) {
     return ended(error);
@@ -146,6 +151,7 @@ interface ScenarioContext {
   readonly limits: Limits;
   /** Adds a line to the story. */
   readonly addLine: (kind: StoryKind, who: string, text: string) => void;
+  readonly notSimulated: NotSimulatedList;
   readonly recorder: ScenarioRecorder | undefined;
   readonly recordsWaits?: boolean;
   readonly background?: Background;
@@ -153,7 +159,7 @@ interface ScenarioContext {
 
 /** Calls the script of a scenario in a swarm that has been formed. */
 export function playScenario(scenario: Scenario, context: ScenarioContext): void {
-  const { swarm, limits, addLine, recorder, recordsWaits = false, background } = context;
+  const { swarm, limits, addLine, notSimulated, recorder, recordsWaits = false, background } = context;
   const listener: LabListener = {
     onSay: (text) => addLine('say', '', text),
     onRaft: (who, text) => addLine('raft', who, text),
@@ -165,7 +171,10 @@ export function playScenario(scenario: Scenario, context: ScenarioContext): void
     },
     ...(recorder && { onImage: (name, script, on) => recorder.image(name, script, on) }),
     ...(recordsWaits && { onConverged: (service, limit) => recorder?.converged(service, limit) }),
-    onStderr: (host, text) => addLine('trouble', host, text),
+    onStderr: (host, text) => {
+      addLine('trouble', host, text);
+      notSimulated.addMessage(text);
+    },
   };
   const result: unknown = scenario.script(new Lab(swarm, limits, listener, background));
   if (!isThenable(result)) return;

@@ -60,11 +60,12 @@ export function problemLines(run: TestRun): readonly string[] {
     ...properties.failures.map(propertyFailureText),
     ...failedAssertions.map((check) => (check.place === undefined ? check.message : checkText(check))),
     ...(faults.problem === undefined ? [] : [`the faults were not tested: ${faults.problem}`]),
+    ...(run.strictProblem === undefined ? [] : [run.strictProblem]),
   ];
 }
 
 export function scriptOutcome(run: TestRun): ScriptOutcome {
-  const { beginning, properties, heldCount, timedOutWaits, unchecked } = run.session;
+  const { beginning, properties, heldCount, timedOutWaits, unchecked, notSimulated } = run.session;
   const exitCode = run.failure?.exitCode ?? Number(problemLines(run).length > 0);
   return {
     exitCode,
@@ -73,6 +74,7 @@ export function scriptOutcome(run: TestRun): ScriptOutcome {
     promises: heldCount,
     ...(timedOutWaits > 0 && { timedOutWaits }),
     ...(unchecked !== undefined && { unchecked }),
+    ...notSimulated.member,
     passed: exitCode === 0,
     failure: exitCode === 0 ? undefined : `exit code ${exitCode}`,
     stack: undefined,

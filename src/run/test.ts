@@ -8,6 +8,7 @@ import type { CustomProperty, FinishOptions } from '../properties/properties.ts'
 import type { FaultSource } from '../session/faults/injector.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { Session, type SessionOptions } from '../session/session.ts';
+import { strictProblem } from './not-simulated.ts';
 import { mustStop, type Workload, type WorkloadFailure, type WorkloadIo } from './workload.ts';
 
 export interface Test {
@@ -25,6 +26,8 @@ export interface TestOptions
     Pick<SessionOptions, 'invariants' | 'trace' | 'onStart' | 'onLine' | 'hasStory'> {
   /** Every property gets its verdict, also after another is violated or the workload has failed. Default: false. */
   readonly keepsGoing?: boolean;
+  /** The run does not pass if something in it was not simulated. Default: false. */
+  readonly strict?: boolean;
   /** Called before the workload starts. */
   readonly onSession?: (session: Session) => void;
 }
@@ -35,6 +38,8 @@ export interface TestRun {
   readonly failure: WorkloadFailure | undefined;
   /** What the simulator has thrown, such as a violated invariant. */
   readonly error: unknown;
+  /** Why a strict run does not pass. */
+  readonly strictProblem: string | undefined;
   /** Where the workload was when it ended. */
   readonly location: string | undefined;
   /** As in `Execution`; undefined unless the workload is a client. */
@@ -90,6 +95,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     session,
     failure,
     error,
+    strictProblem: options.strict === true ? strictProblem(session) : undefined,
     location: failure?.location ?? execution.location(),
     requests: execution.requests?.(),
     output: execution.output?.(),

@@ -18,6 +18,7 @@ import { Lab } from '../lab/lab.ts';
 import type { LabListener } from '../lab/listener.ts';
 import { RequestSender } from '../lab/traffic.ts';
 import type { WorldSetup } from '../lab/world-setup.ts';
+import { NotSimulatedList } from '../observe/not-simulated.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
 import type { PropertyHost } from '../properties/host.ts';
@@ -77,6 +78,8 @@ export class Session implements PropertyHost {
   readonly forks = new Map<string, string>();
   /** The docker client's configuration (`~/.docker`). */
   readonly docker: DockerConfig = emptyConfig();
+  /** What was asked for and not simulated, in all worlds of the session. */
+  readonly notSimulated = new NotSimulatedList();
 
   constructor(
     beginning: WorldSetup,
@@ -148,7 +151,7 @@ export class Session implements PropertyHost {
    * @throws ScenarioFailure if there is no such machine
    */
   engine(host: string, view = this.view): Endpoint {
-    return createEngine(this.#swarm, this.machine(host), view);
+    return this.notSimulated.watching(createEngine(this.#swarm, this.machine(host), view));
   }
 
   /** A read-only engine for conditions. Where possible, it responds without advancing virtual time. */
@@ -236,7 +239,7 @@ export class Session implements PropertyHost {
     const state = swarm.state();
     if (state !== undefined) this.#story.loadNames(state);
     this.#story.resume(swarm);
-    this.#watchInvariants(swarm);
+    this.#watch(swarm);
     this.#enter(swarm);
   }
 
@@ -246,10 +249,11 @@ export class Session implements PropertyHost {
     this.#beginning = other.#beginning;
     this.#isPastConcealed = other.#isPastConcealed;
     this.explanations = other.explanations;
+    for (const entry of other.notSimulated.entries) this.notSimulated.add(entry);
     this.#typed = other.#typed && new CommandHistory(other.#typed.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.resume(swarm);
-    this.#watchInvariants(swarm);
+    this.#watch(swarm);
     this.#enter(swarm);
   }
 
@@ -342,7 +346,8 @@ export class Session implements PropertyHost {
   /** As in `Outcome`. */
   unchecked: string | undefined;
 
-  #watchInvariants(swarm: Swarm): void {
+  #watch(swarm: Swarm): void {
+    this.notSimulated.watch(swarm);
     if (!this.#invariants) return;
     watchInvariants(swarm, undefined, (text) => {
       this.unchecked = withUnchecked(this.unchecked, text);
@@ -354,7 +359,7 @@ export class Session implements PropertyHost {
     const swarm = Swarm.create(seed, shape, this.#watchers());
     this.#story.follow(swarm.world);
     this.#onStart?.(swarm.world);
-    this.#watchInvariants(swarm);
+    this.#watch(swarm);
     if (!fresh) formSwarm(swarm, cluster);
     return swarm;
   }

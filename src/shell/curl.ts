@@ -18,6 +18,7 @@ import type { Session } from '../session/session.ts';
 import { machineAt, type Terminal } from '../session/terminal.ts';
 import { assert } from '../sim/assert.ts';
 import { type Options, transfersOf } from './curl-options.ts';
+import { placeText } from './not-simulated.ts';
 
 interface Reply {
   readonly status: number;
@@ -111,6 +112,13 @@ function* sendRequest(options: Options, session: Session, terminal: Terminal): F
   const { url, socket, method, headers, agent } = options;
   const here = machineAt(terminal, session);
   const host = machineOf(session, url.hostname, here);
+  if (host === undefined && url.hostname.includes('.')) {
+    const { place } = terminal;
+    session.notSimulated.addMessage(
+      `the internet is not simulated, so ${url.hostname} is unknown; give a machine's name or address, or let a shell function stand in for curl`,
+      place && placeText(place),
+    );
+  }
   if (host === undefined) return { code: 6, why: `Could not resolve host: ${url.hostname}` };
   if (socket || enginePorts.has(url.port)) return yield* requestEngine(options, session, terminal, host);
   const seconds = Math.floor(options.timeout / 1_000);

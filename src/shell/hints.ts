@@ -5,6 +5,7 @@
 import { listOf } from '../base/wording.ts';
 import type { Session } from '../session/session.ts';
 import { addressOf, isPoweredOn } from './machine.ts';
+import { forBuildx } from './programs/out-of-scope.ts';
 
 /** A command line that has ended. */
 export interface Outcome {
@@ -88,7 +89,7 @@ const hints: readonly Hint[] = [
     error: /No such container: [0-9a-f]{3,64}$/m,
     text: () => 'container IDs differ in every run; `docker ps` lists those on this machine',
   },
-  { error: /unknown command: docker buildx/, text: () => 'Buildx is not simulated: use `docker build`' },
+  { error: /unknown command: docker buildx/, text: () => forBuildx },
   {
     error: /: not simulated in swarmlab/,
     text: () => 'a swarm does not depend on this command: skip this step',

@@ -5,10 +5,12 @@ import type { FileTree } from '../bash/files.ts';
 import { evaluate } from '../bash/interpreter.ts';
 import { Processes } from '../bash/processes.ts';
 import type { Program, Shell, System } from '../bash/shell.ts';
+import type { Place } from '../bash/status-causes.ts';
 import { launcherPrograms } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
 import type { Session } from '../session/session.ts';
 import { MachineFiles, scriptFolder } from './machine-files.ts';
+import { placeText, tappingErrors } from './not-simulated.ts';
 import type { Interrupt, ProgramContext } from './program-context.ts';
 import { daemonPid } from './programs/daemon.ts';
 import { curlProgram, dockerProgram, labProgram, wgetProgram } from './programs/docker.ts';
@@ -53,7 +55,6 @@ export class LabSystem implements System {
   commands = 0;
   at?: Shell;
   readonly evaluate = evaluate;
-  readonly whyNotInstalled = whyNotInstalled;
   readonly onFailure: System['onFailure'];
   readonly onError: System['onError'];
   readonly #interrupt: Interrupt;
@@ -95,10 +96,26 @@ export class LabSystem implements System {
       ...(surroundings.programs ?? []),
     ];
     this.#programs = new Map(
-      programs.map(([name, program]) => [name, endingWithWorld(this.files.withMachineDisks(name, program))]),
+      programs.map(([name, program]) => {
+        // `lab` has no real counterpart to fall short of.
+        const tapped = name === 'lab' ? program : tappingErrors(program, this.onErrorText);
+        return [name, endingWithWorld(this.files.withMachineDisks(name, tapped))];
+      }),
     );
     this.files.install(this.#programs.keys());
   }
+
+  onErrorText = (text: string, place: Place | undefined): void =>
+    this.session.notSimulated.addMessage(text, place && placeText(place));
+
+  /** A real machine may have the program, so a script that looks for it with `command -v` is told too. */
+  whyNotInstalled = (name: string): string | undefined => {
+    const reason = whyNotInstalled(name);
+    const unknown =
+      'not installed in swarmlab; `ls /usr/bin` lists the programs, and a shell function can stand in for others';
+    this.onErrorText(`${name}: ${reason ?? unknown}`, this.at?.place);
+    return reason;
+  };
 
   history = (): readonly string[] => this.#history();
 

@@ -17,7 +17,7 @@ export async function runWith(
   {
     invariants = false,
     ...options
-  }: Pick<ScriptOptions, 'invariants' | 'onSession'> & { seed?: string } = {},
+  }: Pick<ScriptOptions, 'invariants' | 'onSession' | 'strict'> & { seed?: string } = {},
 ) {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-script-'));
   for (const [path, text] of Object.entries({ ...files, 'script.sh': script })) {

@@ -4,6 +4,7 @@ import type { ConnectionReport } from '../../container/host.ts';
 import { createProcessTable, type SessionSpec } from '../../container/sessions.ts';
 import type { ProcessTable } from '../../container/state.ts';
 import type { LogStream } from '../../model/messages.ts';
+import type { NotSimulatedNote } from '../../model/not-simulated.ts';
 import type { Container } from '../container.ts';
 import type { RefusalReason } from '../network/serve.ts';
 
@@ -94,4 +95,5 @@ export type CommandNote =
       readonly name: string;
       readonly role: 'command' | 'health check';
       readonly what: string;
-    };
+    }
+  | NotSimulatedNote;

@@ -21,7 +21,7 @@ import { ForwardedInput } from '../forwarded-input.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import type { LabSystem } from '../system.ts';
 import { attempt } from '../wait-until.ts';
-import { forCompose } from './out-of-scope.ts';
+import { forBuildx, forCompose } from './out-of-scope.ts';
 
 /** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
 const clientStart = 50 * millisecond;
@@ -34,6 +34,7 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
       terminal.err(`docker compose: ${forCompose}\n`);
       return 1;
     }
+    if (commandLine(args).startsWith('buildx ')) system.onErrorText(forBuildx, terminal.place);
     if (terminal.rejectWrite) return yield* readOnlyDocker(args, dockerHost(session, terminal), terminal);
     yield* sleepUntil(session.swarm.world.now + clientStart);
     session.addStoryLine(
@@ -44,7 +45,7 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
     const host = dockerHost(session, terminal);
     const wrap = (endpoint: Endpoint): Endpoint =>
       emptyLogs.explaining(withFolders(endpoint, system), terminal.err);
-    return yield* docker(args, {
+    const running = docker(args, {
       ...host,
       endpoint: wrap(host.endpoint),
       connect: (address) => {
@@ -52,6 +53,16 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
         return endpoint && wrap(endpoint);
       },
     });
+    // A command that waits for such a job would never say why.
+    const stopListening = session.notSimulated.listen(({ kind, what, remedy }) => {
+      if (kind === 'job' && /^(?:service|stack) /.test(commandLine(args)))
+        terminal.err(`swarmlab: ${what}; ${remedy}\n`);
+    });
+    try {
+      return yield* running;
+    } finally {
+      stopListening();
+    }
   });
 }
 

@@ -5,6 +5,7 @@ import type { ProgramContext } from '../program-context.ts';
 
 export const forCompose =
   'Compose is not simulated in swarmlab; deploy the file with `docker stack deploy -c FILE NAME`, or check it with `docker stack config -c FILE`';
+export const forBuildx = 'Buildx is not simulated: use `docker build`';
 const forPackages =
   'packages are not simulated in swarmlab; skip this step, because every machine already has Docker, curl, jq and the usual tools';
 const forMachines =
@@ -40,6 +41,10 @@ const remedies: readonly (readonly [names: string, remedy: string])[] = [
     "a machine's processes and their usage are not simulated in swarmlab; use `docker ps` and `docker info`",
   ],
   ['journalctl', 'the logs of the system are not simulated in swarmlab; use `lab story` or `docker events`'],
+  [
+    'dumpcap tcpdump tshark wireshark',
+    'packets are not simulated in swarmlab; `lab story` shows what the machines do, and `lab explain` says why',
+  ],
   ['man', 'not installed in swarmlab; use `help COMMAND`'],
 ];
 

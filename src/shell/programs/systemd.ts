@@ -9,9 +9,10 @@ import { ToolFailure } from '../../text/failure.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import { controlDaemon, daemonPid, shutDownMachine, signalDaemon, unitState, waitForUnit } from './daemon.ts';
 import { signalNumber } from './process-tools.ts';
+import { listUnits } from './systemd-units.ts';
 
 const systemctlOptions =
-  's,signal= p,property= P= n,lines= t,type= kill-whom,kill-who= value now wait no-block f,force q,quiet l,full a,all system no-pager no-legend no-wall no-ask-password i';
+  's,signal= p,property= P= n,lines= t,type= plain kill-whom,kill-who= value now wait no-block f,force q,quiet l,full a,all system no-pager no-legend no-wall no-ask-password i';
 const powerOptions = 'f,force p,poweroff reboot halt d,no-wtmp no-wall';
 const shutdownOptions = 'r,reboot P,poweroff H,halt h c k no-wall';
 
@@ -107,6 +108,10 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
   function* act(call: ToolCall, action: string, units: readonly string[]): Fiber<void> {
     if (['reboot', 'poweroff', 'halt'].includes(action)) return yield* shutDown(call, action === 'reboot');
     if (action === 'daemon-reload' || action === 'daemon-reexec') return;
+    if (action === 'list-unit-files' || action === 'list-units') {
+      const isActive = unitState(session.swarm, call.shell.host) === 'active';
+      return yield* listUnits(call, action, units, isActive);
+    }
     const isDocker = (unit: string): boolean => /^docker(?:\.service|\.socket)?$/.test(unit);
     // The unit of ufw only loads the rules at boot, which the simulated firewall always does.
     const isFirewall = (unit: string): boolean =>
@@ -128,7 +133,7 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
     ...['reboot', 'poweroff', 'halt'].map(power),
     tool('shutdown', { options: shutdownOptions }, shutdown),
     tool('systemctl', { options: systemctlOptions }, (call) => {
-      const [action = 'status', ...units] = call.operands;
+      const [action = 'list-units', ...units] = call.operands;
       const immediate = { enable: 'start', disable: 'stop' }[action];
       return act(call, (call.options.has('now') && immediate) || action, units);
     }),
