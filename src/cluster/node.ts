@@ -9,7 +9,7 @@ import { handleNetworkMessage, type NodeTraffic } from '../agent/network/network
 import { requestFrom } from '../agent/network/outgoing.ts';
 import { restartStandalone } from '../agent/standalone.ts';
 import { createAgentState } from '../agent/state.ts';
-import { expireElectionTimeout } from '../manager/election-timeout.ts';
+import { expireElectionTimeout, handOverTo } from '../manager/experiments.ts';
 import { callManager, handleManager, replaceManager, restartManager } from '../manager/manager.ts';
 import type { ManagerRecord } from '../manager/peer.ts';
 import { passReply } from '../manager/reply.ts';
@@ -393,6 +393,9 @@ function handleCommand(
       return;
     case 'node.election-timeout':
       if (memory.manager !== undefined) expireElectionTimeout(context, memory.manager);
+      return;
+    case 'node.hand-over':
+      if (memory.manager !== undefined) handOverTo(context, memory.manager, command.successor);
       return;
     case 'node.pruned':
       context.note({ kind: 'pruned', what: command.what });

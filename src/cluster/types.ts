@@ -271,6 +271,8 @@ export type NodeCommand =
   | { readonly kind: 'node.drop-network'; readonly name: string }
   /** `lab timeout`. */
   | { readonly kind: 'node.election-timeout' }
+  /** `lab lead`. It is sent to the leader. */
+  | { readonly kind: 'node.hand-over'; readonly successor: string }
   /** A prune has finished; the engine emits its event. */
   | { readonly kind: 'node.pruned'; readonly what: PruneNote['what'] }
   /** Without a value, it deletes the file. */

@@ -20,6 +20,7 @@ import { readOnlyCommands } from './inspect.ts';
 import { load } from './load.ts';
 import { raftCommands } from './raft.ts';
 import { readOnlyDocker } from './read-only-docker.ts';
+import { restartCommands } from './restarts.ts';
 import { setupCommands } from './setup.ts';
 import { wait } from './wait.ts';
 import { worlds } from './worlds.ts';
@@ -32,6 +33,7 @@ export const labCommands: readonly LabCommand[] = [
   property,
   load,
   ...faults,
+  ...restartCommands,
   ...raftCommands,
   faultSchedule,
   ...readOnlyCommands,

@@ -6,6 +6,7 @@ import { duration } from '../base/validate.ts';
 import { atLeast, exactly, noArguments } from '../docker/command.ts';
 import { alignColumns, listStyle } from '../docker/table.ts';
 import type { Fiber } from '../engine/fiber.ts';
+import { handOver } from '../faults/actions.ts';
 import { formatDuration } from '../model/duration.ts';
 import { messageChange, raftMessages } from '../observe/raft-messages.ts';
 import { fieldsText } from '../observe/raft-text.ts';
@@ -74,6 +75,19 @@ export const raftCommands: readonly LabCommand[] = [
     run: ({ args, session }) => {
       const hosts = [...new Set(args)].map((name) => follower(session, name));
       for (const host of hosts) session.swarm.postCommand(host, { kind: 'node.election-timeout' });
+    },
+  },
+  {
+    name: 'lead',
+    usage: 'MANAGER',
+    short: 'Make the leader hand its leadership to another manager',
+    long: 'Docker has no such command: on a real swarm, restart the engine of the leader until that manager leads.',
+    arity: exactly(1),
+    run: (call) => {
+      const { session } = call;
+      const successor = manager(session, argument(call, 0));
+      if (session.swarm.leader() !== successor && !handOver(session.swarm, successor))
+        throw new ScenarioFailure(`${successor} cannot take over while it is frozen or there is no leader`);
     },
   },
   {

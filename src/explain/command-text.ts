@@ -64,6 +64,8 @@ function commandText(record: RunRecord, body: Event['body'], seq: number): strin
       return `docker swarm leave${body.force ? ' --force' : ''}`;
     case 'node.unlock':
       return 'docker swarm unlock';
+    case 'node.hand-over':
+      return `lab lead ${body.successor}`;
     case 'node.kill':
       return `docker kill ${record.taskNameOf(body.taskId)}`;
     case 'node.signal':

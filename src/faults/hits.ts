@@ -12,8 +12,8 @@ import { countKeys, isFault, isReverse, recordOf } from './records.ts';
 export const hitKinds = [...countKeys, 'drain', 'container', 'registry'] as const;
 
 /**
- * `crash` includes the generators' `restart`, which is a crash that is repaired at once. `link` is a slow or
- * lossy link, `port` a closed port, `disk` a slow or wiped disk, `container` a container that is killed,
+ * `crash` includes the generators' `restart`, which is a crash that is repaired at once. `shutdown` is the
+ * orderly end of a machine or an engine, `link` a slow or lossy link, `port` a closed port, `disk` a slow or wiped disk, `container` a container that is killed,
  * stopped or hung, and `registry` an outage of the registry.
  */
 export type HitKind = (typeof hitKinds)[number];

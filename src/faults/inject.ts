@@ -1,22 +1,25 @@
 // Injects and repairs the faults of a schedule, one by one. Call these functions between two events, whatever
 // the state of the machines. They take no virtual time.
 
+import { registryHost } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
-import type { Availability } from '../model/state.ts';
 import { lastIndex } from '../raft/index.ts';
 import type { Fault } from '../sim/fault.ts';
+import { taskOn } from './actions.ts';
 import { type FaultKind, type FaultStep, faultKindRecords, type Scope } from './kinds.ts';
 import { recordOf } from './records.ts';
 
 export interface TargetedFault {
   readonly kind: FaultKind;
-  /** Machine names. */
+  /** Machine names, or the registry's. */
   readonly targets: readonly string[];
+  /** Only for `kill`: the service whose container it hits on each target. Default: that of the first container. */
+  readonly service?: string;
 }
 
 /** Such as `crash of worker1, worker2`. */
-export function targetedFaultText({ kind, targets }: TargetedFault): string {
-  return faultKindRecords[kind].text(targets.join(', '));
+export function targetedFaultText({ kind, targets, service }: TargetedFault): string {
+  return faultKindRecords[kind].text(targets.join(', '), service);
 }
 
 /** Whether a fault stays in effect until it is repaired. */
@@ -25,8 +28,8 @@ export function lasts(kind: FaultKind): boolean {
 }
 
 /** The command line that injects a fault into a swarm with these machines. */
-export function injectionLine({ kind, targets }: TargetedFault, machines: readonly string[]): string {
-  return faultKindRecords[kind].injection.line(scopeOf(targets, machines));
+export function injectionLine(fault: TargetedFault, machines: readonly string[]): string {
+  return faultKindRecords[fault.kind].injection.line(scopeOf(fault, machines));
 }
 
 /**
@@ -40,7 +43,7 @@ export function repairLine(
   active: readonly TargetedFault[] = [],
   kept: readonly Fault[] = [],
 ): string | undefined {
-  const line = faultKindRecords[fault.kind].repair?.line(scopeOf(fault.targets, machines));
+  const line = faultKindRecords[fault.kind].repair?.line(scopeOf(fault, machines));
   return (
     line &&
     [
@@ -56,9 +59,15 @@ export function repairLine(
  * off, a drain needs a leader, and a torn write needs a write in flight.
  * @returns the fault with the targets that it has hit, to be repaired later; undefined if it has hit none
  */
-export function injectFault(swarm: Swarm, { kind, targets }: TargetedFault): TargetedFault | undefined {
-  const hit = perform(swarm, faultKindRecords[kind].injection, targets);
-  return hit.length === 0 ? undefined : { kind, targets: hit };
+export function injectFault(swarm: Swarm, fault: TargetedFault): TargetedFault | undefined {
+  const { kind } = fault;
+  const { injection, targets: sort } = faultKindRecords[kind];
+  const [service] = (sort === 'container' ? fault.targets : []).flatMap(
+    (machine) => taskOn(swarm, machine, fault.service)?.serviceAnnotations.name ?? [],
+  );
+  const named = service === undefined ? {} : { service: fault.service ?? service };
+  const targets = perform(swarm, injection, { ...fault, ...named });
+  return targets.length === 0 ? undefined : { kind, targets, ...named };
 }
 
 /**
@@ -76,7 +85,7 @@ export function repairFault(
 ): boolean {
   const { repair } = faultKindRecords[fault.kind];
   if (repair === undefined) return true;
-  const changed = perform(swarm, repair, fault.targets);
+  const changed = perform(swarm, repair, fault);
   for (const each of kept) swarm.fault(each);
   for (const other of overlapping(fault, active)) injectFault(swarm, other);
   return fault.kind !== 'drain' || (changed.length === 0 && hasIdleLeader(swarm));
@@ -91,40 +100,25 @@ function overlapping(fault: TargetedFault, active: readonly TargetedFault[]): re
   return active.filter((other) => other !== fault && links && faultKindRecords[other.kind].links === links);
 }
 
-function scopeOf(targets: readonly string[], machines: readonly string[]): Omit<Scope, 'hosts'> {
-  return { targets, others: machines.filter((name) => !targets.includes(name)) };
+function scopeOf({ targets, service }: TargetedFault, machines: readonly string[]): Omit<Scope, 'hosts'> {
+  return { targets, service, others: machines.filter((name) => !targets.includes(name)) };
 }
 
 /** @returns the targets that the step has changed */
-function perform(swarm: Swarm, step: FaultStep, wanted: readonly string[]): readonly string[] {
+function perform(swarm: Swarm, step: FaultStep, fault: TargetedFault): readonly string[] {
   const machines = swarm.machines.map(({ name }) => name);
-  const targets = wanted.filter((name) => machines.includes(name) && (step.appliesTo?.(swarm, name) ?? true));
+  const possible = faultKindRecords[fault.kind].targets === 'registry' ? [registryHost] : machines;
+  const targets = fault.targets.filter(
+    (name) => possible.includes(name) && (step.appliesTo?.(swarm, name) ?? true),
+  );
   if (targets.length === 0) return [];
-  const scope = { ...scopeOf(targets, machines), hosts: swarm.world.hostNames() };
-  const effect = step.effect(scope);
-  if (effect === 'drain') return targets.filter((name) => changeAvailability(swarm, name, 'active', effect));
-  if (effect === 'active') return targets.filter((name) => changeAvailability(swarm, name, 'drain', effect));
+  if (step.effect === undefined) return targets.filter((name) => step.act?.(swarm, name, fault.service));
+  const effect = step.effect({ ...scopeOf({ ...fault, targets }, machines), hosts: swarm.world.hostNames() });
   // There is no link between all machines and the rest.
-  if (effect.some((fault) => 'to' in fault && fault.to.length === 0)) return [];
-  if (effect.some((fault) => 'groups' in fault && fault.groups.some(({ length }) => length === 0))) return [];
-  for (const fault of effect) swarm.fault(fault);
+  if (effect.some((each) => 'to' in each && each.to.length === 0)) return [];
+  if (effect.some((each) => 'groups' in each && each.groups.some(({ length }) => length === 0))) return [];
+  for (const each of effect) swarm.fault(each);
   return targets;
-}
-
-/** Asks the leader to change the availability of a machine's node, if it is `from`. Returns whether it was asked. */
-function changeAvailability(swarm: Swarm, machine: string, from: Availability, to: Availability): boolean {
-  const leader = swarm.leader();
-  if (leader === undefined || swarm.world.isPaused(leader)) return false;
-  const node = swarm
-    .state()
-    ?.list('node')
-    .find(({ description, spec }) => description?.hostname === machine && spec.availability === from);
-  if (node === undefined) return false;
-  const spec = { ...node.spec, availability: to };
-  const call = { method: 'node.update', nodeId: node.id, version: node.meta.version, spec } as const;
-  swarm.discardAnswer(swarm.sendCommand(leader, { kind: 'node.call', call }));
-  swarm.advance(0);
-  return true;
 }
 
 /** Whether a leader has applied its whole log, so that no earlier call to it is still to be committed. */

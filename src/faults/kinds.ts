@@ -7,11 +7,20 @@ import { normalRatePpm } from '../sim/clock.ts';
 import type { Fault, LinkSettings } from '../sim/fault.ts';
 import { defaultSyncLatency } from '../sim/host.ts';
 import { localNetwork } from '../sim/network.ts';
+import {
+  changeAvailability,
+  isRestarting,
+  killContainer,
+  restartInOrder,
+  setRegistryDown,
+} from './actions.ts';
 import { isReverse, recordOf } from './records.ts';
 
 /** The machines that one fault hits, and those around them. */
 export interface Scope {
   readonly targets: readonly string[];
+  /** As in `TargetedFault`. */
+  readonly service?: string | undefined;
   /** The other machines of the swarm. */
   readonly others: readonly string[];
   /** All hosts: the machines, the registry, load balancers and clients. */
@@ -22,24 +31,28 @@ export interface Scope {
 export interface FaultStep {
   /** The command line that has the same effect. */
   line(scope: Omit<Scope, 'hosts'>): string;
-  /** What enters the world, or the availability that the leader is asked to give the targets. */
-  effect(scope: Scope): readonly Fault[] | 'drain' | 'active';
+  /** The world's own faults that it consists of. */
+  effect?(scope: Scope): readonly Fault[];
+  /** For a step that is a command to each target (actions.ts). Returns whether it has done anything. */
+  act?(swarm: Swarm, target: string, service: string | undefined): boolean;
   /** Whether the step would change a target in its current state. Default: true. */
   appliesTo?(swarm: Swarm, machine: string): boolean;
 }
 
 export interface FaultKindRecord {
   /** Describes the fault, such as `crash of worker1`. */
-  text(targets: string): string;
-  /** What a generator picks: one machine, or a group that leaves at least one machine out. */
-  readonly targets: 'machine' | 'group';
+  text(targets: string, service?: string): string;
+  /** What a generator picks: one machine, a group that leaves one out, a machine with a container, or the registry. */
+  readonly targets: 'machine' | 'group' | 'container' | 'registry';
   /** Whether campaigns inject it unless the user chooses the kinds. */
   readonly isDefault: boolean;
   /** Set if commands on its targets cannot reach the swarm meanwhile. */
   readonly disconnects?: true;
   readonly injection: FaultStep;
-  /** Absent if the fault is over at once. */
+  /** Absent if the fault is over at once, or ends by itself. */
   readonly repair?: FaultStep;
+  /** Set if it ends by itself: whether a target is still away. */
+  readonly isAway?: StateTest;
   /** Set if it changes links, which it may share with a fault that has other targets. */
   readonly links?: 'cuts' | 'delay' | 'loss';
 }
@@ -107,8 +120,28 @@ function availability(to: 'drain' | 'active'): FaultStep {
   return {
     line: ({ targets }) =>
       targets.map((node) => `docker node update --availability ${to} ${node}`).join('; '),
-    effect: () => to,
+    act: (swarm, machine) => changeAvailability(swarm, machine, to === 'drain' ? 'active' : 'drain', to),
   };
+}
+
+function orderly(
+  command: string,
+  what: 'machine' | 'daemon',
+): Pick<FaultKindRecord, 'targets' | 'isDefault' | 'disconnects' | 'injection' | 'isAway'> {
+  return {
+    targets: 'machine',
+    isDefault: false,
+    disconnects: true,
+    injection: {
+      line: ({ targets }) => `lab ${command} ${targets.join(' ')}`,
+      act: (swarm, machine) => restartInOrder(swarm, machine, what),
+    },
+    isAway: isRestarting,
+  };
+}
+
+function registry(state: 'down' | 'up'): FaultStep {
+  return { line: () => `lab registry ${state}`, act: (swarm) => setRegistryDown(swarm, state === 'down') };
 }
 
 function except(hosts: readonly string[], host: string): readonly string[] {
@@ -196,6 +229,28 @@ const records = {
     injection: step(({ targets, others }) => [{ kind: 'cut', from: targets, to: others }]),
     repair: heal,
   },
+  reboot: { text: (targets) => `reboot of ${targets}`, ...orderly('reboot', 'machine') },
+  'daemon-restart': {
+    text: (targets) => `restart of the engine on ${targets}`,
+    ...orderly('daemon-restart', 'daemon'),
+  },
+  kill: {
+    text: (targets, service = 'a service') => `kill of a container of ${service} on ${targets}`,
+    targets: 'container',
+    isDefault: false,
+    injection: {
+      line: ({ targets, service = 'SERVICE' }) =>
+        targets.map((machine) => `lab kill ${service} ${machine}`).join('; '),
+      act: killContainer,
+    },
+  },
+  registry: {
+    text: () => 'outage of the registry',
+    targets: 'registry',
+    isDefault: false,
+    injection: registry('down'),
+    repair: registry('up'),
+  },
   'slow-link': {
     text: (targets) => `slow links to and from ${targets}`,
     targets: 'machine',
@@ -245,7 +300,8 @@ const records = {
 
 /**
  * A kind of fault that campaigns can inject. `restart` is a crash with an immediate restart, `cut` isolates a
- * machine, and `one-way` drops only what it sends.
+ * machine, and `one-way` drops only what it sends. `reboot` and `daemon-restart` are orderly, and `kill` hits one
+ * container.
  */
 export type FaultKind = keyof typeof records;
 

@@ -45,26 +45,24 @@ const always = (): boolean => true;
 const english = (hosts: readonly string[]): string => hosts.join(', ');
 const chinese = (hosts: readonly string[]): string => hosts.join('、');
 
-const powerLoss = {
-  repair: ({ host }: FaultOf['crash' | 'stop']): Repair => [`power/${host}`, { kind: 'restart', host }],
-  count: {
-    as: 'crash',
-    hits: ({ host }: FaultOf['crash' | 'stop'], world: FaultWorld) => (world.isUp(host) ? [host] : undefined),
-  },
-} as const;
+const powerOn = ({ host }: FaultOf['crash' | 'stop']): Repair => [`power/${host}`, { kind: 'restart', host }];
+const ifUp = ({ host }: FaultOf['crash' | 'stop'], world: FaultWorld): readonly string[] | undefined =>
+  world.isUp(host) ? [host] : undefined;
 
 const records = {
   crash: {
     en: ({ host, torn }) => `${host} loses power${torn ? ' in the middle of a write' : ''}`,
     zh: ({ host, torn }) => `${host} ${torn ? '在写入途中' : ''}断电`,
     line: ({ host, torn }) => `lab ${torn ? 'tear-write' : 'crash'} ${host}`,
-    ...powerLoss,
+    repair: powerOn,
+    count: { as: 'crash', hits: ifUp },
   },
   stop: {
     en: ({ host, exited }) => (exited ? `the engine of ${host} is stopped` : `${host} shuts down`),
     zh: ({ host, exited }) => (exited ? `${host} 的 Docker 引擎停止` : `${host} 关机`),
     isMaintenance: always,
-    ...powerLoss,
+    repair: powerOn,
+    count: { as: 'shutdown', hits: ifUp },
   },
   restart: {
     en: ({ host }) => `${host} comes up again`,

@@ -113,6 +113,8 @@ export class Story implements Watcher<SwarmTypes> {
       else if (isFault(body)) this.#line('fault', 'fault', faultText(body));
     } else if (event.body.kind === 'node.election-timeout')
       this.#line('fault', 'fault', `the election timeout of ${event.to} expires early`);
+    else if (event.body.kind === 'node.hand-over')
+      this.#line('command', 'operator', `${event.to} hands its leadership to ${event.body.successor}`);
     else if (event.kind === 'command') this.#setupCommand(event.to, event.body);
     else if (event.kind === 'message' && event.body.kind === 'raft') {
       const { kind } = event.body.message;

@@ -38,7 +38,7 @@ export class Exposures {
     const { world } = swarm;
     watchHits(swarm, ({ kind, hosts, taskId }: Hit) => {
       if (faults.isActing) return;
-      const isOff = kind === 'crash' || kind === 'pause';
+      const isOff = kind === 'crash' || kind === 'shutdown' || kind === 'pause';
       this.beforeFault()({
         hosts,
         service:

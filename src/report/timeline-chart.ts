@@ -164,8 +164,8 @@ function totalTime(spans: readonly Span<unknown>[]): number {
   return spans.reduce((total, { from, to }) => total + to - from, 0);
 }
 
-function faultLabel({ kind, targets }: ScheduledFault): string {
-  return faultKindRecords[kind].text(listOf(targets));
+function faultLabel({ kind, targets, service }: ScheduledFault): string {
+  return faultKindRecords[kind].text(listOf(targets), service);
 }
 
 function isInstant({ kind, duration }: ScheduledFault): boolean {

@@ -33,6 +33,8 @@ export const migrations: readonly Migration[] = [
   () => {},
   // Format 7 only adds to the journal: dropping or delaying one message, and expiring an election timeout.
   () => {},
+  // Format 8 only adds, such as the handing over of leadership to the journal.
+  () => {},
 ];
 
 /**

@@ -23,6 +23,7 @@ test('lists all commands', () => {
       'cluster',
       'crash',
       'cut',
+      'daemon-restart',
       'delay',
       'drop',
       'expect',
@@ -36,6 +37,8 @@ test('lists all commands', () => {
     ],
     ...[
       'isolate',
+      'kill',
+      'lead',
       'link',
       'load',
       'load-world',
@@ -52,6 +55,7 @@ test('lists all commands', () => {
     ],
     ...[
       'random',
+      'reboot',
       'registry',
       'repair',
       'restart',

@@ -25,33 +25,77 @@ function writing() {
   return harness;
 }
 
-test.each(faultKinds.filter((kind) => kind !== 'drain'))('%s has the effect of its lines', (kind) => {
-  const [direct, typed, untouched] = [writing(), writing(), writing()];
-  const { swarm } = direct.session;
-  const fault = {
-    kind,
-    targets: faultKindRecords[kind].targets === 'group' ? ['manager2', 'worker1'] : ['manager2'],
-  };
-  const { now } = swarm.world;
-  expect(injectFault(swarm, fault)).toEqual(fault);
-  expect(swarm.world.now).toBe(now);
+test.each(faultKinds.filter((kind) => faultKindRecords[kind].injection.effect))(
+  '%s has the effect of its lines',
+  (kind) => {
+    const [direct, typed, untouched] = [writing(), writing(), writing()];
+    const { swarm } = direct.session;
+    const fault = {
+      kind,
+      targets: faultKindRecords[kind].targets === 'group' ? ['manager2', 'worker1'] : ['manager2'],
+    };
+    const { now } = swarm.world;
+    expect(injectFault(swarm, fault)).toEqual(fault);
+    expect(swarm.world.now).toBe(now);
+    type(typed, injectionLine(fault, machines));
+    for (const { session } of [direct, typed, untouched]) session.swarm.advance(5 * second);
+    expect(direct.digest).not.toBe(untouched.digest);
+    expect(repairFault(swarm, fault)).toBe(true);
+    type(typed, repairLine(fault, machines));
+    expect(direct.digest).toBe(typed.digest);
+    expect(swarm.world.journal).toEqual(typed.session.swarm.world.journal);
+    // Nothing is left that `lab repair` would change.
+    const state = () =>
+      machines.map((name) => {
+        const { up, paused, clock, closed, disk } = swarm.world.hostOf(name);
+        const links = machines.map((to) => [
+          swarm.world.isCut(name, to),
+          swarm.world.linkOf(name, to).latency,
+        ]);
+        return [up, paused, clock.ratePpm, closed.size, disk.syncLatency, links];
+      });
+    const repaired = state();
+    type(direct, 'lab repair');
+    expect(state()).toEqual(repaired);
+  },
+);
+
+/** A swarm in which each machine runs one replica. */
+function serving() {
+  const harness = new CommandHarness();
+  harness.docker('service create -q --name web --mode global nginx');
+  return harness;
+}
+
+test.each([
+  { kind: 'reboot', targets: ['worker1'] },
+  { kind: 'daemon-restart', targets: ['manager2', 'worker1'] },
+  { kind: 'kill', targets: ['worker1'], service: 'web' },
+  { kind: 'registry', targets: ['registry'] },
+] as const)('$kind has the effect of its lines', (fault) => {
+  const [direct, typed, untouched] = [serving(), serving(), serving()];
+  expect(injectFault(direct.session.swarm, fault)).toEqual(fault);
+  expect(injectFault(direct.session.swarm, fault)).toBeUndefined();
   type(typed, injectionLine(fault, machines));
-  for (const { session } of [direct, typed, untouched]) session.swarm.advance(5 * second);
+  for (const { session } of [direct, typed, untouched]) session.swarm.advance(10 * second);
   expect(direct.digest).not.toBe(untouched.digest);
-  expect(repairFault(swarm, fault)).toBe(true);
+  expect(direct.session.swarm.world.isUp('worker1')).toBe(fault.kind !== 'reboot');
+  expect(direct.session.swarm.isRegistryDown).toBe(fault.kind === 'registry');
+  repairFault(direct.session.swarm, fault);
   type(typed, repairLine(fault, machines));
   expect(direct.digest).toBe(typed.digest);
-  expect(swarm.world.journal).toEqual(typed.session.swarm.world.journal);
-  // Nothing is left that `lab repair` would change.
-  const state = () =>
-    machines.map((name) => {
-      const { up, paused, clock, closed, disk } = swarm.world.hostOf(name);
-      const links = machines.map((to) => [swarm.world.isCut(name, to), swarm.world.linkOf(name, to).latency]);
-      return [up, paused, clock.ratePpm, closed.size, disk.syncLatency, links];
-    });
-  const repaired = state();
-  type(direct, 'lab repair');
-  expect(state()).toEqual(repaired);
+  expect(direct.session.swarm.isRegistryDown).toBe(false);
+});
+
+test('`lab lead` hands the leadership over, and says why it cannot', () => {
+  const harness = serving();
+  type(harness, 'lab lead manager3; lab wait 1s');
+  expect(harness.session.swarm.leader()).toBe('manager3');
+  type(harness, 'lab pause manager2');
+  expect(harness.lab('lead manager2').err).toContain('manager2 cannot take over');
+  expect(harness.lab('kill db worker1').err).toContain('no container of db runs on worker1');
+  expect(harness.lab('reboot worker1 manager2').err).toContain('the engine of manager2 is not running');
+  expect(harness.session.swarm.memoryOf('worker1')?.shutdown).toBeUndefined();
 });
 
 test('a fault skips the machines that it would not change', () => {

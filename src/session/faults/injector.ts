@@ -3,7 +3,9 @@
 import { ScenarioFailure } from '../../base/failure.ts';
 import { type FiberHandle, Fibers } from '../../base/fibers.ts';
 import { count } from '../../base/wording.ts';
+import type { Swarm } from '../../cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
+import { handOver, taskOn } from '../../faults/actions.ts';
 import {
   injectFault,
   injectionLine,
@@ -12,7 +14,7 @@ import {
   repairLine,
   type TargetedFault,
 } from '../../faults/inject.ts';
-import { faultKindRecords } from '../../faults/kinds.ts';
+import { type FaultKind, faultKindRecords } from '../../faults/kinds.ts';
 import { minute, second } from '../../model/duration.ts';
 import { limitsOutages } from '../../properties/result.ts';
 import { assert } from '../../sim/assert.ts';
@@ -20,7 +22,15 @@ import type { Session } from '../session.ts';
 import { ClientRequests } from './client-requests.ts';
 import { layoutOf, selectMachines } from './layout.ts';
 import { OwnChanges } from './own-changes.ts';
-import { endOf, type FaultSchedule, type ScheduledFault, type Step, scheduleText } from './schedule.ts';
+import {
+  endOf,
+  type FaultSchedule,
+  type LeaderChange,
+  leadLine,
+  type ScheduledFault,
+  type Step,
+  scheduleText,
+} from './schedule.ts';
 
 /** Decides the faults of a run. It starts when faults begin, and hands them to `injector.play`. */
 export type FaultSource = (injector: FaultInjector, session: Session) => Fiber<void>;
@@ -37,19 +47,15 @@ export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
  * @param mayMiss a fault that changes nothing is no problem
  */
 export function fromSchedule(
-  { faults, requestFaults = [], until = 0 }: FaultSchedule,
+  { faults, leaders, requestFaults = [], until = 0 }: FaultSchedule,
   { mayMiss = false } = {},
 ): FaultSource {
   return function* (injector, { swarm, properties }) {
     const { requests } = injector;
     requests.plan(requestFaults);
-    const select = (selector: string) => selectMachines(layoutOf(swarm), selector).map(({ name }) => name);
     const hits = yield* injector.play(
-      faults.map((fault) => ({
-        ...fault,
-        targets: () => [...new Set(fault.targets.flatMap(select))],
-        reach: (targets) => targets,
-      })),
+      faults.map((fault) => plannedFault(fault, swarm)),
+      leaders,
     );
     yield* injector.waitUntil(until);
     const missed = {
@@ -65,11 +71,28 @@ export function fromSchedule(
   };
 }
 
+function plannedFault(fault: ScheduledFault, swarm: Swarm): PlannedFault {
+  const { service, ...rest } = fault;
+  // `kill worker1` hits any container there.
+  if (fault.targets.length === 0 && swarm.machines.some(({ name }) => name === service))
+    return plannedFault({ ...rest, targets: [String(service)] }, swarm);
+  const targets = (): readonly string[] => {
+    if (fault.kind === 'registry') return fault.targets;
+    const layout = layoutOf(swarm);
+    const machines =
+      fault.targets.length === 0
+        ? layout.machines.filter(({ name }) => taskOn(swarm, name, service)).slice(0, 1)
+        : fault.targets.flatMap((selector) => selectMachines(layout, selector));
+    return [...new Set(machines.map(({ name }) => name))];
+  };
+  return { ...fault, targets, reach: (chosen) => chosen };
+}
+
 /** About as long as Swarm takes to notice a lost machine and to replace its tasks. */
 const reactionTime = 30 * second;
 /** How long a torn write waits for the next write of its machine. */
 const writeTimeout = 30 * second;
-/** How long the repair of a drain is tried again. It needs a leader. */
+/** How long the repair of a drain is tried again, which needs a leader, and a machine may take to come back. */
 const repairTimeout = 5 * minute;
 
 export class FaultInjector {
@@ -81,7 +104,10 @@ export class FaultInjector {
   /** That fiber of the session. */
   #runner: FiberHandle<void> | undefined;
   #injected: ScheduledFault[] = [];
+  #leaders: LeaderChange[] = [];
   #active: readonly ScheduledFault[] = [];
+  /** When each fault that ends by itself has done so; Infinity until then. */
+  readonly #returns = new WeakMap<ScheduledFault, number>();
   #until: number | undefined;
   /** The terminal on which a plan of the run has the faults: one that the workload does not keep busy. */
   #terminal = '';
@@ -108,7 +134,7 @@ export class FaultInjector {
     session.onWorldReplaced(() => {
       this.requests = this.#newRequests();
       [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
-      [this.#injected, this.#active, this.steps] = [[], [], []];
+      [this.#injected, this.#leaders, this.#active, this.steps] = [[], [], [], []];
     });
   }
 
@@ -117,6 +143,7 @@ export class FaultInjector {
     const { injected: requestFaults } = this.requests;
     return {
       faults: this.#injected,
+      ...(this.#leaders.length > 0 && { leaders: this.#leaders }),
       ...(requestFaults.length > 0 && { requestFaults }),
       ...(this.#until !== undefined && { until: this.#until }),
     };
@@ -136,8 +163,8 @@ export class FaultInjector {
   madeUnreachable(machine: string, at: number): boolean {
     const time = at - (this.beganAt ?? at);
     return this.#injected.some((fault) => {
-      const isOver =
-        (fault.duration !== undefined || !lasts(fault.kind)) && endOf(fault) + reactionTime < time;
+      const end = this.#returns.get(fault) ?? endOf(fault);
+      const isOver = (fault.duration !== undefined || !lasts(fault.kind)) && end + reactionTime < time;
       return (
         faultKindRecords[fault.kind].disconnects &&
         fault.targets.includes(machine) &&
@@ -208,9 +235,14 @@ export class FaultInjector {
    * Injects and repairs faults at their times.
    * @returns when all are over: for each, what it hit, or undefined if it changed nothing
    */
-  *play(faults: readonly PlannedFault[]): Fiber<readonly (ScheduledFault | undefined)[]> {
+  *play(
+    faults: readonly PlannedFault[],
+    leaders: readonly LeaderChange[] = [],
+  ): Fiber<readonly (ScheduledFault | undefined)[]> {
+    const changes = leaders.map((change) => this.#start(this.#lead(change)));
     const running = faults.map((fault) => this.#start(this.#play(fault)));
-    yield* sleepUntil(Number.POSITIVE_INFINITY, () => running.every(({ end }) => end !== undefined));
+    const all = [...changes, ...running];
+    yield* sleepUntil(Number.POSITIVE_INFINITY, () => all.every(({ end }) => end !== undefined));
     return running.map(({ end }) => (end !== undefined && 'result' in end ? end.result : undefined));
   }
 
@@ -234,13 +266,28 @@ export class FaultInjector {
     yield* sleepUntil((this.beganAt ?? 0) + time);
   }
 
+  /** @throws ScenarioFailure if the manager cannot lead */
+  *#lead({ manager, start }: LeaderChange): Fiber<void> {
+    const session = this.#session;
+    const { swarm } = session;
+    yield* this.#sleepUntil(start);
+    swarm.advance(0);
+    if (session.properties.endsRun || swarm.leader() === session.machine(manager)) return;
+    if (!this.#act(() => handOver(swarm, manager)))
+      throw new ScenarioFailure(
+        `${manager} cannot take over: it is no running manager, or there is no leader`,
+      );
+    this.#leaders.push({ manager, start: this.elapsed });
+    this.#record(leadLine(manager), false);
+  }
+
   *#play(planned: PlannedFault): Fiber<ScheduledFault | undefined> {
-    const { kind, targets, reach, start, request, duration } = planned;
+    const { kind, targets, service, reach, start, request, duration } = planned;
     const { swarm, properties } = this.#session;
     if (request === undefined) yield* this.#sleepUntil(start);
     else if (!(yield* this.requests.waitFor(request))) return undefined;
     swarm.advance(0);
-    const wanted = { kind, targets: targets() };
+    const wanted = { kind, targets: targets(), ...(service !== undefined && { service }) };
     const isWriting = () => wanted.targets.some((name) => swarm.world.isWriting(name));
     if (kind === 'torn-write' && !isWriting()) {
       yield* sleepUntil(swarm.world.now + writeTimeout, isWriting);
@@ -261,8 +308,21 @@ export class FaultInjector {
       ...(duration !== undefined && lasts(kind) && { duration }),
     };
     this.#injected.push(fault);
-    expose({ hosts: hit.targets, reach: chosen, lasts: () => this.#active.includes(fault) });
-    this.#record(fault, injectionLine(fault, this.#machines), false);
+    const isAway = () => hit.targets.some((name) => faultKindRecords[kind].isAway?.(swarm, name));
+    expose({
+      hosts: hit.targets,
+      // A task is named after its service, whose name has no dot.
+      service: hit.service?.split('.')[0],
+      reach: chosen,
+      lasts: () => this.#active.includes(fault) || this.#returns.get(fault) === Number.POSITIVE_INFINITY,
+    });
+    this.#record(injectionLine(fault, this.#machines), false, kind);
+    if (isAway()) {
+      this.#returns.set(fault, Number.POSITIVE_INFINITY);
+      const deadline = swarm.world.now + repairTimeout;
+      while (isAway() && swarm.world.now < deadline) yield* sleepUntil(swarm.world.now + second);
+      this.#returns.set(fault, this.elapsed);
+    }
     if (!lasts(kind)) return fault;
     this.#active = [...this.#active, fault];
     if (duration === undefined) return fault;
@@ -284,7 +344,7 @@ export class FaultInjector {
     });
     if (left().targets.length === 0) return;
     const links = this.#ownChanges.linkChanges(fault);
-    this.#record(fault, repairLine(left(), this.#machines, this.#active, links), true);
+    this.#record(repairLine(left(), this.#machines, this.#active, links), true, fault.kind);
     while (!this.#act(() => repairFault(swarm, left(), this.#active, links)) && swarm.world.now < deadline)
       yield* sleepUntil(swarm.world.now + second);
   }
@@ -302,7 +362,7 @@ export class FaultInjector {
     return this.#session.swarm.machines.map(({ name }) => name);
   }
 
-  #record({ kind }: TargetedFault, line: string | undefined, isRepair: boolean): void {
+  #record(line: string | undefined, isRepair: boolean, kind?: FaultKind): void {
     if (line === undefined) return;
     const { swarm, history } = this.#session;
     const leader = kind === 'drain' ? swarm.leader() : undefined;

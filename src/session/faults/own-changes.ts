@@ -38,14 +38,12 @@ export class OwnChanges {
     const { swarm } = this.#session;
     const entries = swarm.world.journal.slice(position).filter(({ at }) => at <= swarm.world.now);
     if (kind === 'drain') return targets.filter((host) => !this.#hasSetAvailability(host, entries));
+    if (kind === 'registry') return this.#hasSetRegistry(entries) ? [] : targets;
     const { injection, repair } = faultKindRecords[kind];
     const own = this.#faultsIn(entries);
     return targets.filter((host) => {
       const scope = { targets: [host], others: [], hosts: [] };
-      const changes = [injection, repair].flatMap((step) => {
-        const effect = step?.effect(scope) ?? [];
-        return typeof effect === 'string' ? [] : effect;
-      });
+      const changes = [injection, repair].flatMap((step) => step?.effect?.(scope) ?? []);
       return !own.some((fault) => changes.some((change) => isSameSetting(fault, change)));
     });
   }
@@ -70,6 +68,13 @@ export class OwnChanges {
       const { input } = entry;
       return input.kind === 'fault' && isFault(input.fault) && !this.#injected.has(entry) ? input.fault : [];
     });
+  }
+
+  /** Other changes to the registry, such as a push, carry its state too. Only a line that names it counts. */
+  #hasSetRegistry([first]: readonly Entry[]): boolean {
+    const { history, swarm } = this.#session;
+    const lines = history?.until(swarm.world.now).slice(history.until(first?.at ?? 0).length) ?? [];
+    return lines.some(({ type }) => /^lab registry down\b/.test(type));
   }
 
   /** An update of a node always carries its availability, so one that changes only labels does not count. */

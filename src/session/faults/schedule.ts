@@ -3,8 +3,16 @@
 
 import { ScenarioFailure } from '../../base/failure.ts';
 import { duration, invalidChoice } from '../../base/validate.ts';
+import { registryHost } from '../../cluster/shape.ts';
 import { injectionLine, lasts, repairLine, type TargetedFault } from '../../faults/inject.ts';
-import { type FaultKind, faultKinds, isFaultName, kindOf, usualName } from '../../faults/kinds.ts';
+import {
+  type FaultKind,
+  faultKindRecords,
+  faultKinds,
+  isFaultName,
+  kindOf,
+  usualName,
+} from '../../faults/kinds.ts';
 import { formatDuration, hour, second } from '../../model/duration.ts';
 import {
   parseRequestFault,
@@ -20,13 +28,20 @@ export interface ScheduledFault extends TargetedFault {
   readonly start: number;
   /** If set, the fault comes there, and `start` only records when that was. */
   readonly request?: RequestPlace;
-  /** Absent if the fault is never repaired, or is over at once. */
+  /** Absent if the fault is never repaired, or needs no repair. */
   readonly duration?: number;
+}
+
+/** Makes a manager the leader. It is no fault, and exposes no property. */
+export interface LeaderChange {
+  readonly manager: string;
+  readonly start: number;
 }
 
 export interface FaultSchedule {
   readonly faults: readonly ScheduledFault[];
   readonly requestFaults?: readonly RequestFault[];
+  readonly leaders?: readonly LeaderChange[];
   /** The run lasts at least until then. Default: until the last fault is over. */
   readonly until?: number;
 }
@@ -40,17 +55,22 @@ export function endOf({ start, duration = 0 }: ScheduledFault): number {
 
 /** Such as `crash worker1,worker2 at 12s for 1m30s; wait until 3m`, or `none`. */
 export function scheduleText(
-  { faults, requestFaults = [], until }: FaultSchedule,
+  { faults, leaders = [], requestFaults = [], until }: FaultSchedule,
   nameOf: (kind: FaultKind) => string = String,
 ): string {
-  const parts = faults.map(({ kind, targets, start, request, duration }) =>
+  const parts = faults.map(({ kind, targets, service, start, request, duration }) =>
     [
       nameOf(kind),
-      targets.join(),
+      ...(service === undefined ? [] : [service, ...(targets.length > 0 ? ['on'] : [])]),
+      ...(kind === 'registry' || targets.length === 0 ? [] : [targets.join()]),
       request === undefined ? `at ${timeText(start)}` : `${request.when} ${requestText(request)}`,
       ...(duration === undefined ? [] : ['for', timeText(duration)]),
     ].join(' '),
   );
+  for (const { manager, start } of leaders.toReversed()) {
+    const position = faults.filter((fault) => fault.start < start).length;
+    parts.splice(position, 0, `lead ${manager} at ${timeText(start)}`);
+  }
   parts.push(...requestFaults.map(requestFaultText));
   if (until !== undefined) parts.push(`wait until ${timeText(until)}`);
   return parts.join('; ') || 'none';
@@ -82,19 +102,31 @@ export function parseSchedule(what: string, text: string): FaultSchedule {
   if (parts.length === 0)
     throw new ScenarioFailure(`${what} is empty: for a run without faults, give "none"`);
   const waits = parts.flatMap((part) => /^wait until (\S+)$/.exec(part)?.[1] ?? []);
+  const leaders = parts.flatMap((part) => {
+    const [, manager, start = '0s'] = leaderChange.exec(part) ?? [];
+    return manager === undefined ? [] : { manager, start: parseTime(what, start) };
+  });
   const requestFaults = [...new Set(parts)].flatMap((part) => parseRequestFault(part) ?? []);
   return {
     faults: parts
-      .filter((part) => !/^wait until \S+$/.test(part) && parseRequestFault(part) === undefined)
+      .filter(
+        (part) =>
+          !/^wait until \S+$/.test(part) && !leaderChange.test(part) && parseRequestFault(part) === undefined,
+      )
       .map((part) => parseFault(what, part)),
     ...(requestFaults.length > 0 && { requestFaults }),
+    ...(leaders.length > 0 && { leaders }),
     ...(waits.length > 0 && { until: Math.max(...waits.map((time) => parseTime(what, time))) }),
   };
 }
 
+const leaderChange = /^lead (\S+)(?: at (\S+))?$/;
+
 function parseFault(what: string, text: string): ScheduledFault {
-  const [, name, targets, start = '0s', when, place = '', length] =
-    /^(\S+) (\S+)(?: at (\S+)| (before|after) (.+?))?(?: for (\S+))?$/.exec(text) ?? [];
+  const [, name, targets, machines, start = '0s', when, place = '', length] =
+    /^(\S+) (\S+)(?:(?<=^kill \S+) on (\S+))?(?: at (\S+)| (before|after) (.+?))?(?: for (\S+))?$/.exec(
+      text.replace(/^registry(?: down| registry)?(?= |$)/, `registry ${registryHost}`),
+    ) ?? [];
   const request = parseRequestName(place);
   if (name === undefined || targets === undefined || (when !== undefined && request === undefined)) {
     const examples = /\brequest/.test(text)
@@ -104,10 +136,14 @@ function parseFault(what: string, text: string): ScheduledFault {
   }
   const kind = parseFaultKind(`${what}: the kind of a fault`, name);
   if (length !== undefined && !lasts(kind))
-    throw new ScenarioFailure(`${what}: a ${kind} is over at once: remove "for ${length}"`);
+    throw new ScenarioFailure(
+      `${what}: a ${kind} ${faultKindRecords[kind].isAway ? 'ends by itself' : 'is over at once'}: remove "for ${length}"`,
+    );
   return {
     kind,
-    targets: targets.split(','),
+    ...(kind === 'kill'
+      ? { targets: machines?.split(',') ?? [], service: targets }
+      : { targets: targets.split(',') }),
     start: parseTime(what, start),
     ...(request && { request: { ...request, when: when === 'before' ? when : 'after' } }),
     ...(length !== undefined && { duration: parseTime(what, length) }),
@@ -139,9 +175,13 @@ export interface Step {
   readonly requests?: number;
 }
 
+export function leadLine(manager: string): string {
+  return `lab lead ${manager}`;
+}
+
 /** The schedule as command lines, with `sleep` between them. */
 export function scheduleLines(
-  { faults, until = 0 }: FaultSchedule,
+  { faults, leaders = [], until = 0 }: FaultSchedule,
   machines: readonly string[],
 ): readonly string[] {
   const isActive = (time: number) => (fault: ScheduledFault) =>
@@ -156,8 +196,9 @@ export function scheduleLines(
       ...(repair === undefined ? [] : [{ at: endOf(fault), line: repair }]),
     ];
   });
+  const changes = leaders.map(({ manager, start }) => ({ at: start, line: leadLine(manager) }));
   return stepLines(
-    steps.sort((one, other) => one.at - other.at),
+    [...changes, ...steps].sort((one, other) => one.at - other.at),
     until,
   );
 }

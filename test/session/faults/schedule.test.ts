@@ -30,8 +30,14 @@ test('every schedule is read back from its text', () => {
     )
     .map(({ duration, ...rest }) =>
       duration === undefined || !lasts(rest.kind) ? rest : { ...rest, duration },
-    );
-  const schedules = fc.record({ faults: fc.array(fault), until: time }, { requiredKeys: ['faults'] });
+    )
+    .map((each) => (each.kind === 'kill' ? { ...each, service: 'web' } : each))
+    .map((each) => (each.kind === 'registry' ? { ...each, targets: ['registry'] } : each));
+  const leaders = fc.tuple(fc.record({ manager: fc.constant('m1'), start: time }));
+  const schedules = fc.record(
+    { faults: fc.array(fault), leaders, until: time },
+    { requiredKeys: ['faults'] },
+  );
   fc.assert(
     fc.property(schedules, (schedule) => void expect(parse(scheduleText(schedule))).toEqual(schedule)),
   );
