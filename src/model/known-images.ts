@@ -19,7 +19,7 @@ export const knownImages: ReadonlyMap<string, ImageKind> = new Map(
 export const upstreamPublishers =
   /^(?:library|percona|mysql|mongodb|mssql|clickhouse|redis|valkey|grafana|prom|prometheus|portainer|jenkins|gitlab|hashicorp|vaultwarden|elasticsearch|opensearchproject|cockroachdb|coreos|minio|keycloak)\//;
 /** Publishers whose builds have their own layout of directories. */
-export const repackagers = /(?:^|\/)(?:bitnami\w*|linuxserver)\//;
+const repackagers = /(?:^|\/)(?:bitnami\w*|linuxserver)\//;
 /** Options that tell a member of any of these clusters where the others are. */
 export const peerOptions =
   /cluster|seed|peer|route|discovery|join|quorum|voter|servers|zookeeper|connect|cookie|wsrep|replset|sentinel|master|bootstrap|patroni|partner|tasks\.|\.\.\./i;
@@ -60,11 +60,58 @@ export function missingVariables(
  * @param options its arguments and variables. One that moves the data directory leaves all of them unused.
  */
 export function sideVolumes(image: string, options: readonly string[]): readonly string[] {
-  const { data = [], dataOf = [], dataOptions } = knownImages.get(kindOf(parseImage(image).path) ?? '') ?? {};
-  const isMoved = options.some((option) => dataOptions?.split(' ').includes(option.split('=')[0] ?? ''));
-  const paths = isMoved ? [] : [...data, ...dataOf.flatMap(([, own]) => own)];
-  const holdsData = (volume: string): boolean => paths.some((path) => `${path}/`.startsWith(`${volume}/`));
+  const known: Partial<ImageKind> = knownImages.get(kindOf(parseImage(image).path) ?? '') ?? {};
+  const { data = [], dataOf = [] } = known;
+  const paths = movesData(known, options) ? [] : [...data, ...dataOf.flatMap(([, own]) => own)];
+  const holdsData = (volume: string): boolean => paths.some((path) => isIn(path, volume));
   return buildOf(image)?.volumes?.filter((volume) => !holdsData(volume)) ?? [];
+}
+
+/** The data directories of an image of a kind, unless its options move them. Undefined if they are not known. */
+export function dataDirectories(
+  known: ImageKind | undefined,
+  repository: string,
+  tag: string,
+): readonly string[] | undefined {
+  const [, own] = known?.dataOf?.find(([image]) => image.test(`${repository}:${tag}`)) ?? [];
+  if (own !== undefined || known?.data === undefined || known.data.length === 0) return own ?? known?.data;
+  // Other builds of a program may keep its data elsewhere.
+  const mayDiffer =
+    repackagers.test(repository) || (known.isDatabase && !upstreamPublishers.test(repository));
+  return mayDiffer ? undefined : known.data;
+}
+
+/**
+ * The directory in which a server has the only copy of its data, if it is in the container's own files.
+ * @param options its arguments and variables
+ * @param targets the paths of its mounts
+ */
+export function unmountedData(
+  image: string,
+  options: readonly string[],
+  targets: readonly string[],
+): string | undefined {
+  const { path, tag = 'latest' } = parseImage(image);
+  const known = knownImages.get(kindOf(path) ?? '');
+  if (!known?.isDatabase && !known?.needsVolume) return undefined;
+  const text = options.join(' ');
+  const isElsewhere =
+    [known.statelessWith, known.storedElsewhereWith, known.dataWith?.[0]].some((each) => each?.test(text)) ||
+    movesData(known, options);
+  const paths = isElsewhere ? [] : (dataDirectories(known, path, tag) ?? []);
+  const isMounted = (data: string): boolean =>
+    targets.some((target) => isIn(data, target) || isIn(target, data));
+  return paths.some(isMounted) ? undefined : paths[0];
+}
+
+function movesData({ dataOptions = '' }: Partial<ImageKind>, options: readonly string[]): boolean {
+  return options.some(
+    (option) => dataOptions !== '' && dataOptions.split(' ').includes(option.split('=')[0] ?? ''),
+  );
+}
+
+function isIn(path: string, directory: string): boolean {
+  return `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
 }
 
 /** The kind of a repository, such as `postgres` for `bitnami/postgresql`; undefined if it is not known. */

@@ -4,7 +4,7 @@ import { listOf } from '../base/wording.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { usableConstraints } from '../model/constraint.ts';
 import { imageLine } from './deploy-lines.ts';
-import { untagged } from './images.ts';
+import { rowOf, untagged } from './images.ts';
 import type { Assumption, ImageAssumption } from './result.ts';
 import { localData, type StackService } from './services.ts';
 import type { Settings } from './settings.ts';
@@ -164,10 +164,11 @@ function startConditions({
       text: `${volume.name} already has the data of ${name}: without ${variable}, ${image} exits instead of creating it`,
       isCondition: true,
     });
+  const usual = rowOf(profile).respondsAfter;
   if (respondsWithin !== undefined)
     conditions.push({
       about: 'health check',
-      text: `${image} responds within ${respondsWithin}, after which its health check kills it`,
+      text: `${image} responds within ${respondsWithin}, after which its health check kills it${usual === undefined ? '' : `; it can need ${usual}, so consider a longer start_period`}`,
       isCondition: true,
     });
   return conditions;

@@ -23,9 +23,15 @@ import {
   swarmCandidates,
 } from './fixes/apply.ts';
 import { locator } from './locate.ts';
-import { blockingFindings, largerSwarm, needsLargerSwarm, withRepaired } from './repairs.ts';
+import {
+  blockingFindings,
+  largerSwarm,
+  needsLargerSwarm,
+  withMissingCells,
+  withRepaired,
+} from './repairs.ts';
 import { withRepository } from './repository.ts';
-import { type Fact, failsCheck, type StackResult } from './result.ts';
+import type { Fact, StackResult } from './result.ts';
 import { runTrials, type TrialOptions, type Trials } from './run-trials.ts';
 import { importSwarm } from './running-services.ts';
 import { noSettings, type Settings } from './settings.ts';
@@ -142,18 +148,19 @@ async function resultOf(
   };
 }
 
-/** Adds the verdicts that are prevented by findings which do not fail the check. */
+/** Adds the verdicts that are prevented by accepted findings, and by warnings, whose guesses may be wrong. */
 async function behindToleratedFindings(
   trials: Trials,
-  { accept, failOn }: Grading,
+  { accept }: Settings,
   repair: Repair,
 ): Promise<Trials> {
   const { accepted, weaknesses } = withAcceptances(trials, trials.services, accept);
   const tolerated = [
     ...accepted.map(({ weakness }) => weakness),
-    ...weaknesses.filter(({ severity }) => !failsCheck(severity, failOn)),
+    ...weaknesses.filter(({ severity }) => severity === 'warning'),
   ].filter(({ name }) => blockingFindings.includes(name));
-  if (tolerated.length === 0 || !trials.cells.some(({ isBlocked }) => isBlocked)) return trials;
+  const isPrevented = trials.tried === 0 || trials.cells.some(({ isBlocked }) => isBlocked);
+  if (tolerated.length === 0 || !isPrevented) return trials;
   let repaired: Trials;
   try {
     repaired = await repair(tolerated);
@@ -161,10 +168,11 @@ async function behindToleratedFindings(
     if (error instanceof ScenarioFailure) return trials;
     throw error;
   }
-  const { cells, findings } = withRepaired(trials, repaired);
+  const before = withMissingCells(trials.cells, repaired.cells);
+  const { cells, findings } = withRepaired({ ...trials, cells: before }, repaired);
   const judged = [
     ...new Set(
-      trials.cells.flatMap(({ service, isBlocked }, i) => (isBlocked && !cells[i]?.isBlocked ? service : [])),
+      before.flatMap(({ service, isBlocked }, i) => (isBlocked && !cells[i]?.isBlocked ? service : [])),
     ),
   ];
   const causes = listOf([...new Set(tolerated.map(({ name }) => name))]);
@@ -175,6 +183,7 @@ async function behindToleratedFindings(
   };
   return {
     ...trials,
+    tried: trials.tried || repaired.tried,
     cells,
     findings: findings.toSorted((a, b) => findingNames.indexOf(a.name) - findingNames.indexOf(b.name)),
     facts: [...trials.facts, ...(judged.length === 0 ? [] : [note])],

@@ -3,7 +3,7 @@
 import { DockerfileParser, From } from 'dockerfile-ast';
 import type { ImageSettings } from './images.ts';
 
-interface Stage extends Pick<ImageSettings, 'base' | 'hasHealthCheck'> {
+interface Stage extends Pick<ImageSettings, 'base' | 'hasHealthCheck' | 'programs'> {
   readonly name: string | undefined;
 }
 
@@ -24,6 +24,12 @@ export function readDockerfile(text: string, target: string): ImageSettings | un
       const stage = stages.pop();
       const hasHealthCheck = instruction.getArguments()[0]?.getValue().toUpperCase() !== 'NONE';
       if (stage !== undefined) stages.push({ ...stage, hasHealthCheck });
+    } else if (['CMD', 'ENTRYPOINT'].includes(instruction.getKeyword())) {
+      const stage = stages.pop();
+      const [path = ''] = /[^\s"'[\],]+/.exec(instruction.getArgumentsContent() ?? '') ?? [];
+      // Options are for the entrypoint.
+      const program = path === '' || path.startsWith('-') ? [] : path.split('/').slice(-1);
+      if (stage !== undefined) stages.push({ ...stage, programs: [...(stage.programs ?? []), ...program] });
     }
   }
   const stage = target === '' ? stages.at(-1) : named(target);

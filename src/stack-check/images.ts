@@ -1,15 +1,16 @@
 // Behaviour profiles of images: startup and stop times, data directories, and who may write there. A profile
 // combines what is known about the image with the user's settings. An unknown image gets the defaults.
 
+import { formatDuration, parseDuration } from '../model/duration.ts';
 import { attempt, ParseFailure } from '../model/failure.ts';
 import { parseImage } from '../model/image.ts';
 import {
   type Build,
   buildOf,
+  dataDirectories,
   type ImageKind,
   kindOf,
   knownImages,
-  repackagers,
   upstreamPublishers,
   type Writer,
 } from '../model/known-images.ts';
@@ -37,6 +38,8 @@ export interface ImageSettings {
   readonly respondsWithin?: string;
   /** The image from which its Dockerfile starts. */
   readonly base?: string;
+  /** The programs that the `ENTRYPOINT` and the `CMD` of its Dockerfile start, without their directories. */
+  readonly programs?: readonly string[];
 }
 
 export interface ImageProfile {
@@ -80,9 +83,10 @@ export function profileOf(image: string, stated: ImageSettings = {}): ImageProfi
   const origin =
     own.known === undefined && base.known?.writer !== undefined && !base.known.isProxy ? base : own;
   const { repository, kind, known, build } = origin;
-  const implied = stated.respondsWithin !== undefined && { respondsAfter: immediateStartup };
-  const { respondsAfter, stopsIn } = { ...defaultTimes, ...implied, ...known, ...stated };
-  const usual = dataDirectories(origin);
+  const program = known ?? (runsServerOf(base, stated) ? base.known : undefined);
+  const implied = stated.respondsWithin !== undefined && { respondsAfter: half(stated.respondsWithin) };
+  const { respondsAfter, stopsIn } = { ...defaultTimes, ...program, ...implied, ...stated };
+  const usual = dataDirectories(known, repository, origin.tag);
   const data = stated.data ?? usual;
   const writer = stated.writer ?? (usual?.length === 0 ? undefined : known?.writer) ?? 'any';
   const isDurable = known?.isDatabase === true || known?.needsVolume === true;
@@ -106,6 +110,16 @@ export function profileOf(image: string, stated: ImageSettings = {}): ImageProfi
     releasesWork: stated.releasesWork ?? ((known ?? build) !== undefined && stated.base === undefined),
     stated,
   };
+}
+
+/** Whether a Dockerfile leaves the server of its base image as the program, as one that copies pages into nginx does. */
+function runsServerOf({ build }: Origin, { programs = [] }: ImageSettings): boolean {
+  const own = [build?.entrypoint?.[0], build?.cmd?.[0]].flatMap((path) => path?.split('/').at(-1) ?? []);
+  return own.length > 0 && !build?.runsCommand && programs.every((program) => own.includes(program));
+}
+
+function half(duration: string): string {
+  return formatDuration(Math.floor(parseDuration(duration) / 2));
 }
 
 /** The row of a profile in the table. Empty for an unknown image. */
@@ -139,15 +153,6 @@ function originOf(image: string): Origin {
 /** Docker's official images have no `HEALTHCHECK`. A local image such as `api` is also below `library/`. */
 function isOfficial({ repository, known, build }: Origin): boolean {
   return repository.startsWith('library/') && (known ?? build) !== undefined;
-}
-
-function dataDirectories({ repository, tag, known }: Origin): readonly string[] | undefined {
-  const [, own] = known?.dataOf?.find(([image]) => image.test(`${repository}:${tag}`)) ?? [];
-  if (own !== undefined || known?.data === undefined || known.data.length === 0) return own ?? known?.data;
-  // Other builds of a program may keep its data elsewhere.
-  const mayDiffer =
-    repackagers.test(repository) || (known.isDatabase && !upstreamPublishers.test(repository));
-  return mayDiffer ? undefined : known.data;
 }
 
 /** @param overrides by image name, with or without the tag */

@@ -1,9 +1,11 @@
-// A finding that does not fail the check must not hide others. If it prevents trials, they run again as if its cause
+// A warning or an accepted finding must not hide others. If it prevents trials, they run again as if its cause
 // were repaired. A repair only has to let them run: unlike a fix, it is neither verified nor proposed.
 
 import type { Finding, FindingName } from './finding.ts';
+import { cellOf } from './judge/cells.ts';
 import { isOnManagers, labelsOf, largeIngress } from './judge/guesses.ts';
 import type { Evaluation } from './judge/judge.ts';
+import { blocked } from './judge/violation.ts';
 import type { Cell } from './result.ts';
 import type { StackService } from './services.ts';
 import type { Settings } from './settings.ts';
@@ -43,12 +45,26 @@ export function largerSwarm(
   };
 }
 
+/** An error behind a warning of the same name has another cause, such as a second network that is full. */
+function isSame(old: Finding, { name, service, severity }: Finding): boolean {
+  return old.name === name && old.service === service && (old.severity === 'error' || severity === 'warning');
+}
+
+/** No trial runs while no service is up. The cells of those trials count as blocked. */
+export function withMissingCells(original: readonly Cell[], repaired: readonly Cell[]): readonly Cell[] {
+  if (original.some(({ group }) => group !== 'deploy')) return original;
+  return repaired.map(
+    ({ service, group }) =>
+      original.find((cell) => cell.service === service && cell.group === group) ??
+      cellOf(service, group, [blocked('it never comes up')]),
+  );
+}
+
 /** Fills the cells that were blocked, and adds the findings that their services have once the cause is repaired. */
 export function withRepaired(original: Evaluation, repaired: Evaluation): Evaluation {
-  const blocked = new Set(original.cells.flatMap(({ service, isBlocked }) => (isBlocked ? service : [])));
+  const waiting = new Set(original.cells.flatMap(({ service, isBlocked }) => (isBlocked ? service : [])));
   const revealed = repaired.findings.filter(
-    ({ name, service }) =>
-      blocked.has(service) && !original.findings.some((old) => old.name === name && old.service === service),
+    (finding) => waiting.has(finding.service) && !original.findings.some((old) => isSame(old, finding)),
   );
   const merged = (cell: Cell): Cell => {
     const other = repaired.cells.find(

@@ -31,13 +31,14 @@ export function withRepository<S extends Settings>(settings: S, { config, builds
   return { ...settings, images: new Map([...images].map((image) => [image, settingsOf(image)])) };
 }
 
-/** If nothing is known about an image, its author's health check says more about its startup than the default does. */
+/** The author's health check says more about the startup of an image than an assumed time does. */
 function impliedStartup(
-  { kind, stated, respondsAfter }: ImageProfile,
+  { stated, respondsAfter, hasHealthCheck }: ImageProfile,
   checks: readonly (Mapping | undefined)[],
 ): ImageSettings {
   const timeouts = checks.flatMap((check) => {
     if (check === undefined || isDisabled(check)) return [];
+    if (hasHealthCheck === false && stringsAt(check, 'test').length === 0) return [];
     const microseconds = (key: string): number => Math.round((numberAt(check, key) ?? 0) / 1000);
     return healthTimeout({
       startPeriod: microseconds('start_period'),
@@ -46,8 +47,7 @@ function impliedStartup(
     });
   });
   const shortest = Math.min(...timeouts);
-  const isGuessed = kind === undefined && stated.respondsAfter === undefined;
-  return isGuessed && shortest <= parseDuration(respondsAfter)
+  return stated.respondsAfter === undefined && shortest <= parseDuration(respondsAfter)
     ? { respondsWithin: formatDuration(shortest) }
     : {};
 }

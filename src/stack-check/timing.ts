@@ -14,13 +14,14 @@ export function isReadyWhenRunning(service: StackService): boolean {
   return hasHealthCheck(service) || startupTime(service) <= parseDuration(immediateStartup);
 }
 
-/** The time after which a health check kills a container that has never passed it. */
+/** The earliest time at which a health check kills a container that has never passed it. */
 export function healthTimeout({
   startPeriod,
   interval,
   retries,
 }: Pick<HealthCheck, 'startPeriod' | 'interval' | 'retries'>): number {
-  return startPeriod + (interval || 30 * second) * (retries || 3);
+  // The first check that counts can come right after the start period.
+  return startPeriod + (interval || 30 * second) * ((retries || 3) - (startPeriod > 0 ? 1 : 0));
 }
 
 /** The time until a new container counts as running. */

@@ -107,6 +107,24 @@ test('only the declared volumes that hold data count for `keeps its data`', asyn
   expect(out).toBe('kept\nlost\n');
 });
 
+test.each([
+  ['/data bitnami/postgresql:16', '/bitnami/postgresql/data'],
+  ['/data grafana/grafana', '/var/lib/grafana'],
+  ['/data timescale/timescaledb:2.17.2-pg16', '/var/lib/postgresql/data'],
+  ['/bitnami bitnami/postgresql:16', undefined],
+  ['/data -e GF_PATHS_DATA=/data grafana/grafana', undefined],
+  ['/data -e GF_DATABASE_HOST=db grafana/grafana', undefined],
+])('with a volume at %s, `keeps its data` misses the data in %s', async (rest, path) => {
+  for (const lines of [
+    'lab promise "db keeps its data"; $update',
+    '$update; lab expect "db keeps its data"',
+  ]) {
+    const { all } = await run(`docker service create -q --name db --mount src=rows,dst=${rest}
+      update='docker service update -q --force db'; ${lines}; lab promise`);
+    expect(/the data that was written to ([\w/]+)/.exec(all)?.[1]).toBe(path);
+  }
+});
+
 test('a task waits for the health check of its image, which passes without running', async () => {
   const { out, all } = await run(`docker service create -d --name viewer dockersamples/visualizer > /dev/null
     docker service create -d --name metrics --no-healthcheck gcr.io/cadvisor/cadvisor:v0.49.1 > /dev/null

@@ -112,6 +112,16 @@ describe('what the repository says', () => {
     expect(profileOf('example/shop', readDockerfile(text, target)).hasHealthCheck).toBe(hasOne);
   });
 
+  test.each([
+    ['FROM node AS build\nCMD npm start\nFROM nginx:alpine\nCOPY --from=build /dist /html', '1s'],
+    ['FROM nginx\nCMD ["/usr/sbin/nginx", "-g", "daemon off;"]', '1s'],
+    ['FROM tomcat:10\nCOPY shop.war webapps', '12s'],
+    ['FROM nginx\nENTRYPOINT ["/start.sh"]\nCMD nginx', '5s'],
+    ['FROM node:22', '5s'],
+  ])('%j is assumed to respond after %s', (text, time) => {
+    expect(profileOf('example/shop', readDockerfile(text, '')).respondsAfter).toBe(time);
+  });
+
   test('an image that is built on a database is that database', async () => {
     const builds = [['example/rows', readDockerfile('ARG V=18\nFROM postgres:$V', '') ?? {}]] as const;
     const file = { ...fileOf('services: { db: { image: example/rows, build: . } }'), builds };
@@ -187,6 +197,25 @@ describe('one standard for outages', () => {
     ]);
     const slow = readSettings('images: { example/api: { responds_after: 4s } }', 'x');
     expect(graded(await check(text, [], slow))).toEqual(['error never-comes-up api']);
+  });
+
+  test.each([
+    'interval: 5s',
+    'interval: 10s, start_period: 10s, retries: 1',
+    'interval: 7s, start_period: 4s',
+    'interval: 200ms',
+  ])('the startup time in the table is only a condition for a health check with %s', async (times) => {
+    const text = `services: { search: { image: kibana:8, healthcheck: { test: /ready, ${times} } } }`;
+    const result = await check(text, ['new image']);
+    expect([found(result), result.assumptions]).toMatchObject([
+      [],
+      [{ text: expect.stringMatching(/responds within .* can need 30s/), isCondition: true }],
+    ]);
+    const slow = { ...readSettings('images: { kibana: { responds_after: 30s } }', 'x'), groups: new Set([]) };
+    const { weaknesses } = await checkAndFix(fileOf(text), { ...slow, managers: 1, workers: 0 });
+    expect(weaknesses).toMatchObject([
+      { name: 'never-comes-up', severity: 'error', mend: { changes: [{ value: '90s' }] } },
+    ]);
   });
 
   test('a fix lengthens an outage only to protect data, and says so', async () => {
@@ -334,6 +363,31 @@ describe('following a hint adds no error', () => {
       'no-majority ',
     ]);
     expect(found(await check(db(''), ['machine lost'], { managers: 2 }))).toContain('no-majority ');
+  });
+
+  test('the errors behind a warning are reported with it', async () => {
+    const text = `services: { db: { ${postgres}, deploy: { replicas: 4, placement: { max_replicas_per_node: 1, constraints: [node.role == manager] } } } }`;
+    const result = await checkStack(fileOf(text), { workers: 0, groups: new Set(['new image']) });
+    expect(graded(result)).toEqual(
+      expect.arrayContaining(['error data-not-in-volume db', 'warning never-comes-up db']),
+    );
+  });
+
+  test('another data directory is not suggested if that one is left behind', async () => {
+    const text = `volumes: { rows: {} }\nservices: { db: { image: postgres:16, env_file: db.env, volumes: ['rows:/data'] } }`;
+    expect(graded(await check(text, ['new image']))).toEqual(['warning data-not-in-volume db']);
+    expect(graded(await check(text, ['machine drained'], { workers: 1 }))).toEqual([
+      'error data-not-in-volume db',
+    ]);
+  });
+
+  test('but an update that hangs on the swarm that a hint describes is not hidden', async () => {
+    const text = db('').replace(
+      'services: { ',
+      `services: { door: { image: nginx, ports: [{ target: 80, published: 80, mode: host }], deploy: { placement: { constraints: [node.role == manager] }, ${startFirst} } }, `,
+    );
+    expect(graded(await onDefaultSwarm(text))).toEqual(['warning data-left-behind db']);
+    expect(graded(await check(text, ['new image']))).toEqual(['error update-stuck door']);
   });
 
   test('one manager is not suggested where it would give two writers, or no room', async () => {

@@ -211,9 +211,13 @@ test('a full network is named, although docker reports no error', async () => {
 });
 
 test('a full ingress network is not blamed on the services that came up', async () => {
-  const result = await check(`
+  const result = await check(
+    `
   first: { image: example/web, ports: ['80:80'], deploy: { replicas: 2 } }
-  second: { image: example/web, ports: ['81:80'], deploy: { replicas: 260 } }`);
+  second: { image: example/web, ports: ['81:80'], deploy: { replicas: 260 } }`,
+    'networks: { default: { ipam: { config: [{ subnet: 10.20.0.0/16 }] } } }',
+    { groups: new Set() },
+  );
   expect(result.weaknesses).toMatchObject([{ name: 'network-full', service: 'second', cause: ['ports'] }]);
-  expect(cell(result, 'first', 'deploy')?.reason).toContain('the ingress network is full');
+  expect(cell(result, 'first', 'deploy')?.findings).toEqual([]);
 });

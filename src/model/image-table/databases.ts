@@ -23,11 +23,18 @@ const percona: Build = { volumes: ['/var/lib/mysql', '/var/log/mysql'] };
 /** From version 18 on, the data is in a directory per version, so the volume belongs one level higher. */
 const postgresData = { before18: '/var/lib/postgresql/data', since18: '/var/lib/postgresql' };
 const officialPostgres = (tag: string): RegExp =>
-  new RegExp(`^(?:library|postgis|pgvector|timescale)/[^:]*:${tag}`);
+  new RegExp(`^(?:library|postgis|pgvector|tensorchord|timescale)/[^:]*:${tag}`);
 const postgresVolumes: NonNullable<Build['variants']> = [
   [/^(?:9|1[0-7])\b/, { volumes: [postgresData.before18] }],
   [/^(?:1[89]|[2-8]\d|latest$|alpine$|$)/, { volumes: [postgresData.since18] }],
 ];
+/** An image that is built on the official one, and has its version in the tag as in `2.17.2-pg16`. */
+const postgresExtension: Build = {
+  variants: [
+    [/pg(?:9|1[0-7])/, { volumes: [postgresData.before18] }],
+    [/pg\d/, { volumes: [postgresData.since18] }],
+  ],
+};
 const postgresPrograms = {
   serverPrograms: 'postgres',
   tools: 'pg_*',
@@ -39,14 +46,21 @@ const influxdb3 = ['/var/lib/influxdb3', '/home/influxdb3/.influxdb3'];
 export const databases: Rows = {
   galera: {
     names: 'percona-xtradb-cluster *galera*',
-    sources: ['percona/percona-docker/percona-xtradb-cluster-8.0'],
+    sources: [
+      'percona/percona-docker/percona-xtradb-cluster-8.0',
+      'bitnami/containers/bitnami/mariadb-galera',
+    ],
     ...mysql,
     ...databaseMember,
     builds: { 'percona/percona-xtradb-cluster': percona },
   },
   patroni: {
     names: '*patroni* spilo* postgresql-repmgr',
-    sources: ['zalando/spilo/postgres-appliance/Dockerfile'],
+    sources: [
+      'patroni/patroni/kubernetes/Dockerfile',
+      'zalando/spilo/postgres-appliance/Dockerfile',
+      'bitnami/containers/bitnami/pgpool/docker-compose.yml',
+    ],
     respondsAfter: '8s',
     ...databaseMember,
     dataOptions: 'PGDATA PATRONI_POSTGRESQL_DATA_DIR',
@@ -57,7 +71,13 @@ export const databases: Rows = {
     sources: [
       'docker-library/postgres',
       'postgis/docker-postgis',
+      'timescale/timescaledb-docker/Dockerfile',
       'timescale/timescaledb-docker-ha/Dockerfile',
+      'pgvector/pgvector/Dockerfile',
+      'tensorchord/pgvecto.rs/docker/pgvecto-rs.Dockerfile',
+      'citusdata/docker/Dockerfile',
+      'sclorg/postgresql-container/16',
+      'bitnami/containers/bitnami/postgresql',
     ],
     respondsAfter: '3s',
     data: ['/var/lib/postgresql/data'],
@@ -65,6 +85,7 @@ export const databases: Rows = {
     dataOptions: '-D data_directory PGDATA POSTGRESQL_DATA_DIR',
     dataOf: [
       bitnami('postgresql'),
+      [/^sclorg\/postgresql-/, ['/var/lib/pgsql/data']],
       [/^timescale\/timescaledb-ha:/, ['/home/postgres/pgdata/data']],
       [officialPostgres('.*pg(?:9|1[0-7])'), [postgresData.before18]],
       [officialPostgres('(?:.*pg\\d|1[89]|[2-8]\\d|latest$|alpine$)'), [postgresData.since18]],
@@ -91,11 +112,20 @@ export const databases: Rows = {
         ],
       },
       'postgis/postgis': { variants: postgresVolumes },
+      'pgvector/pgvector': postgresExtension,
+      'tensorchord/pgvecto-rs': postgresExtension,
+      'timescale/timescaledb': postgresExtension,
+      'citusdata/citus': { healthCheck: healthCheck('./pg_healthcheck', { interval: 4, startPeriod: 6 }) },
     },
   },
   mongo: {
     names: 'mongo mongodb mongodb-*-server percona-server-mongodb',
-    sources: ['docker-library/mongo/8.0', 'percona/percona-docker/percona-server-mongodb-8.0'],
+    sources: [
+      'docker-library/mongo/8.0',
+      'percona/percona-docker/percona-server-mongodb-8.0',
+      'bitnami/containers/bitnami/mongodb',
+      'https://mongodb.com/docs/v6.0/tutorial/install-mongodb-community-with-docker/',
+    ],
     respondsAfter: '5s',
     data: ['/data/db'],
     ...database,
@@ -126,6 +156,7 @@ export const databases: Rows = {
       'docker-library/mysql/8.4',
       'mysql/mysql-docker/mysql-server/8.0',
       'percona/percona-docker/percona-server-8.0',
+      'bitnami/containers/bitnami/mysql',
     ],
     ...mysql,
     dataOf: [bitnami('mysql')],
@@ -154,7 +185,7 @@ export const databases: Rows = {
   },
   mariadb: {
     names: 'mariadb',
-    sources: ['MariaDB/mariadb-docker/11.8'],
+    sources: ['MariaDB/mariadb-docker/11.8', 'bitnami/containers/bitnami/wordpress/docker-compose.yml'],
     ...mysql,
     dataOf: [bitnami('mariadb')],
     clusteredWith: galeraOptions,
@@ -173,7 +204,11 @@ export const databases: Rows = {
   },
   mssql: {
     names: 'mssql/server mssql-server* azure-sql-edge',
-    sources: ['microsoft/mssql-docker'],
+    sources: [
+      'MicrosoftDocs/sql-docs/docs/linux/sql-server-linux-docker-container-configure.md',
+      'MicrosoftDocs/azure-docs/articles/azure-sql-edge/configure.md',
+      'microsoft/mssql-docker',
+    ],
     respondsAfter: '15s',
     data: ['/var/opt/mssql/data'],
     ...database,
@@ -234,10 +269,13 @@ export const databases: Rows = {
   },
   cassandra: {
     names: 'cassandra scylla',
-    sources: ['docker-library/cassandra/5.0'],
+    sources: ['docker-library/cassandra/5.0', 'scylladb/scylladb/docs/dev/docker-hub.md'],
     respondsAfter: '45s',
     ...databaseMember,
-    dataOf: [[/^library\/cassandra:/, ['/var/lib/cassandra/data']]],
+    dataOf: [
+      [/^library\/cassandra:/, ['/var/lib/cassandra/data']],
+      [/^scylladb\/scylla:/, ['/var/lib/scylla/data']],
+    ],
     clusterOptions: 'CASSANDRA_CLUSTER_NAME',
     tools: 'cqlsh',
     recognizedBy: /^\/var\/lib\/cassandra\b/,
@@ -263,7 +301,11 @@ export const databases: Rows = {
   },
   elasticsearch: {
     names: 'elasticsearch elasticsearch-oss opensearch',
-    sources: ['elastic/elasticsearch/docs/reference/setup/install/docker'],
+    sources: [
+      'elastic/dockerfiles/elasticsearch/Dockerfile',
+      'elastic/elasticsearch/docs/reference/setup/install/docker',
+      'opensearch-project/opensearch-build/docker/release',
+    ],
     respondsAfter: '30s',
     stopsIn: '3s',
     ...databaseMember,

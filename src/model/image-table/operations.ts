@@ -31,13 +31,20 @@ export const operations: Rows = {
   },
   collector: {
     names: 'promtail fluentd fluent-bit telegraf alloy filebeat metricbeat',
-    sources: ['fluent/fluentd-docker-image', 'influxdata/influxdata-docker/telegraf'],
+    sources: [
+      'fluent/fluentd-docker-image',
+      'influxdata/influxdata-docker/telegraf',
+      'grafana/loki/clients/cmd/promtail/Dockerfile',
+      'fluent/fluent-bit/dockerfiles/Dockerfile',
+      'grafana/alloy/Dockerfile',
+      'elastic/beats/dev-tools/packaging/templates/docker/Dockerfile.tmpl',
+    ],
     respondsAfter: '1s',
     data: [],
   },
   prometheus: {
     names: 'prometheus *-prometheus',
-    sources: ['prometheus/prometheus/Dockerfile'],
+    sources: ['prometheus/prometheus/Dockerfile', 'stefanprodan/swarmprom/prometheus'],
     respondsAfter: '8s',
     writer: 'own',
     needsVolume: true,
@@ -57,8 +64,8 @@ export const operations: Rows = {
     },
   },
   alertmanager: {
-    names: 'alertmanager *-alertmanager alertmanager-swarm',
-    sources: ['prometheus/alertmanager/Dockerfile'],
+    names: 'alertmanager *-alertmanager',
+    sources: ['prometheus/alertmanager/Dockerfile', 'stefanprodan/swarmprom/alertmanager'],
     respondsAfter: '1s',
     data: ['/alertmanager'],
     needsVolume: true,
@@ -70,7 +77,11 @@ export const operations: Rows = {
   },
   grafana: {
     names: 'grafana grafana-oss grafana-enterprise *-grafana',
-    sources: ['grafana/grafana/packaging/docker'],
+    sources: [
+      'grafana/grafana/Dockerfile',
+      'grafana/grafana/packaging/docker',
+      'stefanprodan/swarmprom/grafana',
+    ],
     respondsAfter: '12s',
     data: ['/var/lib/grafana'],
     ...durable,
@@ -102,6 +113,7 @@ export const operations: Rows = {
     sources: [
       'crazy-max/swarm-cronjob/Dockerfile',
       'containrrr/shepherd/Dockerfile',
+      'shizunge/gantry/Dockerfile',
       'docker-flow/docker-flow-swarm-listener/Dockerfile',
       'dockersamples/docker-swarm-visualizer/Dockerfile',
     ],
@@ -140,13 +152,18 @@ export const operations: Rows = {
   },
   kibana: {
     names: 'kibana kibana-oss opensearch-dashboards',
-    sources: ['elastic/elasticsearch/docs/reference/setup/install/docker'],
+    sources: ['elastic/dockerfiles/kibana/Dockerfile', 'opensearch-project/opensearch-build/docker/release'],
     respondsAfter: '30s',
     data: [],
   },
   'database console': {
     names: 'adminer phpmyadmin mongo-express redis-commander',
-    sources: ['TimWolla/docker-adminer', 'phpmyadmin/docker', 'joeferner/redis-commander/Dockerfile'],
+    sources: [
+      'TimWolla/docker-adminer',
+      'phpmyadmin/docker',
+      'mongo-express/mongo-express-docker',
+      'joeferner/redis-commander/Dockerfile',
+    ],
     respondsAfter: '3s',
     data: [],
     builds: { 'rediscommander/redis-commander': redisCommander, 'joeferner/redis-commander': redisCommander },
@@ -159,7 +176,7 @@ export const operations: Rows = {
   },
   agent: {
     names: 'swarmpit/agent dozzle',
-    sources: ['swarmpit/agent/Dockerfile'],
+    sources: ['swarmpit/agent/Dockerfile', 'amir20/dozzle/Dockerfile'],
     respondsAfter: '3s',
     data: [],
   },
@@ -205,7 +222,7 @@ export const operations: Rows = {
     builds: { 'jenkins/jenkins': { volumes: ['/var/jenkins_home'] } },
   },
   gitea: {
-    names: 'gitea forgejo',
+    names: 'gitea',
     sources: ['go-gitea/gitea/Dockerfile'],
     respondsAfter: '8s',
     ...durable,

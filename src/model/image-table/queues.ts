@@ -1,6 +1,6 @@
 // Rows of the table of well-known images: caches and queues.
 
-import { type Build, bitnami, durableMember, either, member, type Rows, script } from './row.ts';
+import { type Build, bitnami, durableMember, either, healthCheck, member, type Rows, script } from './row.ts';
 
 const rabbitPorts = [4369, 5671, 5672, 15_691, 15_692, 25_672];
 /** Unlike the official image, it logs every write to disk by default. */
@@ -14,6 +14,9 @@ export const queues: Rows = {
       'docker-library/docs/redis',
       'valkey-io/valkey-container/8.0',
       'bitnami/containers/bitnami/redis',
+      'redis-stack/redis-stack/envs/dockers',
+      'Snapchat/KeyDB/pkg/docker/Dockerfile',
+      'dragonflydb/dragonfly/tools/packaging/Dockerfile.ubuntu-prod',
     ],
     respondsAfter: '1s',
     data: ['/data'],
@@ -35,6 +38,11 @@ export const queues: Rows = {
         ...either,
       },
       'valkey/valkey': { volumes: ['/data'] },
+      'eqalpha/keydb': { volumes: ['/data'] },
+      'dragonflydb/dragonfly': {
+        volumes: ['/data'],
+        healthCheck: healthCheck('/usr/local/bin/healthcheck.sh'),
+      },
       'bitnami/redis': bitnamiRedis,
       'bitnamilegacy/redis': bitnamiRedis,
     },
@@ -49,7 +57,7 @@ export const queues: Rows = {
   },
   'redis-sentinel': {
     names: 'redis-sentinel valkey-sentinel',
-    sources: ['bitnami/bitnami-docker-redis-sentinel'],
+    sources: ['bitnami/bitnami-docker-redis-sentinel', 'bitnami/containers/bitnami/valkey-sentinel'],
     respondsAfter: '3s',
     ...member,
     clusterType: [/^/, 'Sentinel group'],
@@ -83,25 +91,41 @@ export const queues: Rows = {
   },
   kafka: {
     names: 'kafka cp-kafka redpanda',
-    sources: ['confluentinc/kafka-images/kafka'],
+    sources: [
+      'confluentinc/kafka-images/kafka',
+      'apache/kafka/docker/jvm/Dockerfile',
+      'redpanda-data/redpanda/conf/redpanda.yaml',
+    ],
     respondsAfter: '12s',
     stopsIn: '8s',
     ...durableMember,
     dataOptions: 'KAFKA_LOG_DIRS KAFKA_CFG_LOG_DIRS',
     tools: 'kafka-console* kafka-configs*',
     oneOffTools: 'kafka-topics*',
-    builds: { 'confluentinc/cp-kafka': { volumes: ['/etc/kafka/secrets', '/var/lib/kafka/data'] } },
+    builds: {
+      'confluentinc/cp-kafka': { volumes: ['/etc/kafka/secrets', '/var/lib/kafka/data'] },
+      'apache/kafka': { volumes: ['/etc/kafka/secrets', '/mnt/shared/config', '/var/lib/kafka/data'] },
+    },
   },
   zookeeper: {
     names: 'zookeeper cp-zookeeper',
-    sources: ['31z4/zookeeper-docker', 'docker-library/docs/zookeeper'],
+    sources: [
+      '31z4/zookeeper-docker',
+      'docker-library/docs/zookeeper',
+      'confluentinc/kafka-images/zookeeper',
+    ],
     respondsAfter: '5s',
     ...durableMember,
     // The second directory has the transactions since the last snapshot.
     dataOf: [[/^library\/zookeeper:/, ['/data', '/datalog']]],
     needsAllData: true,
     dataOptions: 'ZOO_DATA_LOG_DIR ZOO_DATA_DIR',
-    builds: { 'library/zookeeper': { volumes: ['/data', '/datalog', '/logs'] } },
+    builds: {
+      'library/zookeeper': { volumes: ['/data', '/datalog', '/logs'] },
+      'confluentinc/cp-zookeeper': {
+        volumes: ['/etc/zookeeper/secrets', '/var/lib/zookeeper/data', '/var/lib/zookeeper/log'],
+      },
+    },
   },
   nats: {
     names: 'nats',

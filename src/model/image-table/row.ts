@@ -53,7 +53,7 @@ export interface ImageKind {
    */
   readonly names: string;
   /**
-   * The Dockerfiles and documentation that the row was compared with, as paths on GitHub. Images of other
+   * The Dockerfiles and documentation that the row was compared with, as paths on GitHub or URLs. Images of other
    * publishers match only by their name.
    */
   readonly sources: readonly [string, ...string[]];

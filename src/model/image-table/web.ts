@@ -20,7 +20,11 @@ const php = { entrypoint: ['docker-php-entrypoint'], runsCommand: false };
 export const webServers: Rows = {
   nginx: {
     names: 'nginx nginx-unprivileged openresty',
-    sources: ['nginx/docker-nginx/stable', 'nginx/docker-nginx-unprivileged/stable'],
+    sources: [
+      'nginx/docker-nginx/stable',
+      'nginx/docker-nginx-unprivileged/stable',
+      'openresty/docker-openresty',
+    ],
     respondsAfter: '1s',
     data: [],
     builds: {
@@ -30,7 +34,7 @@ export const webServers: Rows = {
   },
   httpd: {
     names: 'httpd apache',
-    sources: ['docker-library/httpd/2.4'],
+    sources: ['docker-library/httpd/2.4', 'bitnami/containers/bitnami/apache'],
     respondsAfter: '1s',
     data: [],
     builds: {
@@ -122,14 +126,20 @@ export const webServers: Rows = {
   },
   proxy: {
     names: 'envoy *socket-proxy pgbouncer pgpool cloudflared',
-    sources: ['Tecnativa/docker-socket-proxy/Dockerfile'],
+    sources: [
+      'envoyproxy/envoy/ci/Dockerfile-envoy',
+      'Tecnativa/docker-socket-proxy/Dockerfile',
+      'edoburu/docker-pgbouncer/Dockerfile',
+      'bitnami/containers/bitnami/pgpool',
+      'cloudflare/cloudflared/Dockerfile',
+    ],
     respondsAfter: '1s',
     data: [],
     isProxy: true,
   },
   whoami: {
     names: 'whoami hello-world http-echo',
-    sources: ['traefik/whoami/Dockerfile'],
+    sources: ['traefik/whoami/Dockerfile', 'docker-library/hello-world', 'hashicorp/http-echo/Dockerfile'],
     respondsAfter: '1s',
     data: [],
     builds: {
@@ -140,7 +150,7 @@ export const webServers: Rows = {
   },
   wordpress: {
     names: 'wordpress',
-    sources: ['docker-library/wordpress/latest'],
+    sources: ['docker-library/wordpress/latest', 'bitnami/containers/bitnami/wordpress'],
     respondsAfter: '5s',
     data: ['/var/www/html', '/bitnami/wordpress'],
     builds: {
@@ -168,7 +178,7 @@ export const webServers: Rows = {
   },
   php: {
     names: 'php php-fpm',
-    sources: ['docker-library/php/8.3'],
+    sources: ['docker-library/php/8.3', 'bitnami/containers/bitnami/php-fpm'],
     respondsAfter: '1s',
     builds: {
       'library/php': {
@@ -183,7 +193,12 @@ export const webServers: Rows = {
   },
   tomcat: {
     names: 'tomcat jetty openjdk eclipse-temurin',
-    sources: ['docker-library/tomcat/10.1'],
+    sources: [
+      'docker-library/tomcat/10.1',
+      'jetty/jetty.docker',
+      'docker-library/openjdk',
+      'adoptium/containers/21',
+    ],
     respondsAfter: '12s',
     builds: {
       'library/tomcat': { cmd: ['catalina.sh', 'run'], ports: [8080], ...either },

@@ -3,7 +3,7 @@
 import type { Swarm } from '../../cluster/swarm.ts';
 import { volumeEntries } from '../../cluster/volume-files.ts';
 import { millisecond } from '../../model/duration.ts';
-import { sideVolumes } from '../../model/known-images.ts';
+import { sideVolumes, unmountedData } from '../../model/known-images.ts';
 import type { Task } from '../../model/objects.ts';
 import type { Mount, ServiceMode } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
@@ -26,6 +26,8 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
   const readers = new Map<string, RunningContainer>();
   /** The markers whose container ended before they could reach the disk. */
   const unsynced = new Set<string>();
+  /** The first task of each slot whose data is in no mount. */
+  const unmounted = new Map<string, string>();
   let mode: ServiceMode | undefined;
   let checked: readonly RunningContainer[] = [];
   let loss: string | undefined;
@@ -52,6 +54,13 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
         if (writtenAt > 0 && world.now - writtenAt < syncTime && !checked.includes(reader)) unsynced.add(key);
       }
       for (const running of checked) for (const mount of localVolumes(running)) check(running, mount);
+      for (const running of checked) {
+        const path = ownDataDirectory(running);
+        const slot = taskName(running.task, running.machine);
+        if (path === undefined) continue;
+        if (!unmounted.has(slot)) unmounted.set(slot, running.task.id);
+        if (unmounted.get(slot) !== running.task.id) loss ??= lossText(running, path);
+      }
     }
     return markers.size > 0 && loss === undefined;
   };
@@ -119,6 +128,8 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
         earlier.some((other) => !hasDataOf(other, task, mount)),
       );
       if (lost !== undefined) return lossText(container, lost.target);
+      const path = earlier.length === 0 ? undefined : ownDataDirectory(container);
+      if (path !== undefined) return lossText(container, path);
     }
     return undefined;
   };
@@ -155,6 +166,14 @@ function localVolumes({ container: { mounts, image, config } }: RunningContainer
       (driver === '' || driver === 'local') &&
       (!side.includes(target) || config.mounts.some((own) => own.target === target)),
   );
+}
+
+/** The data directory of a well-known server that ends with its container. A config or a bind mount may have settings that move it. */
+function ownDataDirectory({ task, container: { mounts, config } }: RunningContainer): string | undefined {
+  const { image, configs } = task.spec.container;
+  if (configs.length > 0 || mounts.some(({ type }) => type === 'bind')) return undefined;
+  const targets = mounts.map(({ target }) => target);
+  return unmountedData(image, [...config.cmd, ...config.env], targets);
 }
 
 function lossText({ task, machine }: RunningContainer, target: string): string {

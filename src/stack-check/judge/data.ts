@@ -31,7 +31,7 @@ import type { Reason, Subject, Violation } from './violation.ts';
 
 export function dataLost(subject: Subject): Violation | undefined {
   const { service, trial, seen } = subject;
-  const unpersisted = whyNotPersisted(service);
+  const unpersisted = whyNotPersisted(subject);
   // The members of a cluster restore each other's data, unless all of them are replaced at once.
   const isLost = service.role === 'quorum member' ? trial.group === 'power cut' : seen.wasReplaced;
   if (unpersisted === undefined || !isLost || trial.group === 'deploy') {
@@ -48,7 +48,8 @@ export function dataLost(subject: Subject): Violation | undefined {
 }
 
 /** Explains why a new container cannot find the data of the previous one; undefined if it can. */
-function whyNotPersisted(service: StackService): Reason | undefined {
+function whyNotPersisted(subject: Subject): Reason | undefined {
+  const { service } = subject;
   const { spec, profile, storage } = service;
   const { mounts } = spec.task.container;
   if (lacksNodeName(service) && storage.some(({ holdsData }) => holdsData))
@@ -87,23 +88,41 @@ function whyNotPersisted(service: StackService): Reason | undefined {
   const lost = paths?.filter((each) => !isKept(each)) ?? [];
   const path = lost.find((each) => nearTo(each) !== undefined) ?? lost[0];
   const near = nearTo(path);
-  const guesses = dataDirectoryGuess(service, path ?? 'its data directory');
+  const doubts = dataDirectoryGuess(service, path ?? 'its data directory');
+  // Correcting the guess would only exchange this finding for `data-left-behind`.
+  const isLostEitherWay = doubts.length > 0 && isDatabase && leavesEveryMountBehind(subject);
+  const guesses = isLostEitherWay ? [] : doubts;
+  const otherwise = isLostEitherWay
+    ? '. If its data is in another mount, it stays behind on the old machine'
+    : '';
   if (path === undefined || near === undefined) {
     const stray = storage.find(({ target, holdsData }) => !holdsData && usual?.includes(target));
     const result = needsAllData && nearTo(undefined) ? 'lacks that part of its data' : 'starts empty';
     return {
-      why: `no named volume or host directory is mounted at ${path ?? 'its data directory'}, so each new container ${result}${stray ? `; ${stray.name} is at ${stray.target}, which this version does not use` : ''}`,
+      why: `no named volume or host directory is mounted at ${path ?? 'its data directory'}, so each new container ${result}${stray ? `; ${stray.name} is at ${stray.target}, which this version does not use` : ''}${otherwise}`,
       guesses,
       cause: ['volumes'],
     };
   }
   return {
     why: isIn(path, near.target)
-      ? `each container gets its own anonymous volume at ${hidingVolume(service, near.target, path)}, which hides ${near.name} at ${near.target}`
-      : `this version keeps its data in ${path}, and ${near.name} is mounted below that, at ${near.target}`,
+      ? `each container gets its own anonymous volume at ${hidingVolume(service, near.target, path)}, which hides ${near.name} at ${near.target}${otherwise}`
+      : `this version keeps its data in ${path}, and ${near.name} is mounted below that, at ${near.target}${otherwise}`,
     guesses,
     cause: ['volumes', near.target],
   };
+}
+
+/** Whether the service has moved, and all of its writable mounts certainly exist separately on each machine. */
+function leavesEveryMountBehind(subject: Subject): boolean {
+  const { service, seen } = subject;
+  const writable = service.storage.filter(({ readOnly, scope }) => !readOnly && scope !== 'system');
+  return (
+    writable.length > 0 &&
+    writable.every(({ scope, isScopeGuessed }) => scope === 'local' && !isScopeGuessed) &&
+    seen.machines.some((machine) => !service.hosts.includes(machine)) &&
+    severalMachinesGuesses(subject).length === 0
+  );
 }
 
 /** The anonymous volume, of the image or the file, that lies between a mount and a directory below it. */

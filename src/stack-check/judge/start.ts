@@ -7,7 +7,7 @@ import { rowOf } from '../images.ts';
 import { definesHealthCheck, type StackService } from '../services.ts';
 import { isIngressFull, isOutOfAddresses } from '../task-error.ts';
 import { healthTimeout } from '../timing.ts';
-import { acceptedGuess, ingressGuess, roomGuess, startupGuess, workersGuess } from './guesses.ts';
+import { acceptedGuess, ingressGuess, roomGuess, workersGuess } from './guesses.ts';
 import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
 
 /** @param error the last task error, or an empty string */
@@ -18,12 +18,12 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
   const isUnplaced = error.includes('no suitable node');
   const check = spec.task.container.healthCheck;
   const timeout = check && healthTimeout(check);
+  // An assumed startup time is always shorter than the timeout.
   if (!isUnplaced && timeout !== undefined && timeout <= parseDuration(profile.respondsAfter)) {
     return {
       ...symptom,
       name: 'never-comes-up',
       why: `its health check gives up after ${formatDuration(timeout)}, before the program responds, so every container is killed`,
-      guesses: startupGuess(service),
       cause: ['healthcheck'],
     };
   }
