@@ -16,6 +16,7 @@ import type { AgentContext, AgentRecord, ContainerMoment } from './context.ts';
 import { effectiveHealthCheck, type Health, type Probes } from './health.ts';
 import { imageIdOf } from './local-images.ts';
 import { resolveMounts } from './mounts.ts';
+import type { CpuMeter } from './usage.ts';
 
 /** The exit code of a killed program: 128 + SIGKILL. */
 export const killedExitCode = 137;
@@ -141,6 +142,10 @@ export interface ContainerRun {
    * When the program will be killed after a manual stop, by this host's clock; undefined if no kill is due.
    */
   killAt: number | undefined;
+  /** How many requests the program has accepted. */
+  served?: number | undefined;
+  /** Undefined while the CPU time follows from the start alone. */
+  cpu?: CpuMeter | undefined;
 }
 
 /**
@@ -241,6 +246,8 @@ export function newRun({
     signalled: false,
     quitCode: undefined,
     killAt: undefined,
+    served: undefined,
+    cpu: undefined,
   };
 }
 

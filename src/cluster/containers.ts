@@ -25,6 +25,7 @@ import {
   wakeCommands,
 } from '../agent/program.ts';
 import { createStandalone } from '../agent/standalone.ts';
+import { updateCpuMeter } from '../agent/usage.ts';
 import { wakeAll } from '../container/system.ts';
 import type { ControlReply } from '../model/calls.ts';
 import { killSignal } from '../model/signal.ts';
@@ -89,6 +90,7 @@ export function answerForContainer(
     return;
   withDaemon(context, config, memory, (agentContext, daemon) =>
     withContainer(agentContext, daemon, taskId, (container) => {
+      updateCpuMeter(agentContext, daemon, container);
       if (body.kind === 'node.copy') {
         context.note({ kind: 'answer', command, ...copyFiles(agentContext, container, body.request) });
         // A process may be waiting for the file.
@@ -136,6 +138,7 @@ export function handleContainer(context: AgentContext, daemon: AgentState, comma
         startManually(context, daemon, container);
         return;
       case 'node.pause-container':
+        updateCpuMeter(context, daemon, container);
         if (command.paused) pause(container);
         else unpause(context, container);
         return;

@@ -40,7 +40,10 @@ export interface SavedSwarm {
 
 /** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
-  ['5ffb87a854e1', ['c36358e7903c', '14e5069054ff', 'f53b12a60d53', '3b53f4cdf0e5', '835c540bf7e8']],
+  [
+    '48be664af89e',
+    ['5ffb87a854e1', 'c36358e7903c', '14e5069054ff', 'f53b12a60d53', '3b53f4cdf0e5', '835c540bf7e8'],
+  ],
 ]);
 
 /** Whether a note reports a state change, as opposed to traffic, log lines or the reply to a call. */

@@ -46,6 +46,14 @@ export const clockSpeed: FlagType = {
 };
 
 /** A non-negative duration, such as `500ms` or `0s`. */
+export const cpuPercent: FlagType = {
+  name: 'percent',
+  check: (given) => {
+    if (!/^\d{1,5}(?:\.\d)?$/.test(given))
+      throw new ParseFailure('must be a percentage of one CPU, such as 2.5 or 150');
+  },
+};
+
 export const time: FlagType = { name: 'duration', check: (given) => checkDuration(given, 0) };
 
 /** A positive duration. */

@@ -8,7 +8,7 @@ import { type ImageScript, listenAddresses } from '../lab/image.ts';
 import { ParseFailure } from '../model/failure.ts';
 import { parseImage } from '../model/image.ts';
 import { argument, type LabCall, type LabCommand } from './command.ts';
-import { integerRange, oneOf, percent, stopTime, time } from './flag-types.ts';
+import { cpuPercent, integerRange, oneOf, percent, stopTime, time } from './flag-types.ts';
 
 export const image: LabCommand = {
   name: 'image',
@@ -67,6 +67,13 @@ export const image: LabCommand = {
       usage: 'What the program does if a dependency is unavailable at startup: exits or waits',
       defaultValue: 'exits',
     },
+    {
+      name: 'cpu-percent',
+      kind: cpuPercent,
+      usage: 'CPU that the program uses all the time, in docker stats; 100 is one CPU',
+    },
+    { name: 'cpu-per-request', kind: time, usage: 'CPU time that each request adds' },
+    { name: 'memory', kind: string, usage: 'Memory that the program uses, such as 200m', defaultValue: '4m' },
     { name: 'log', kind: string, usage: 'Line that the program logs at startup (repeatable)' },
   ],
   run: (call) => {
@@ -142,6 +149,7 @@ function imageScript({ flags }: LabCall): ImageScript {
     }),
     ...(stop !== '' && { stop }),
     ...servesScript(flags),
+    ...usageScript(flags),
     ...(flags.changed('needs') && {
       needs: flags.list('needs'),
       without: flags.text('if-unavailable') === 'waits' ? 'waits' : 'exits',
@@ -166,4 +174,13 @@ function servesScript(flags: Flags): Pick<ImageScript, 'serves'> {
       ...(flags.changed('error-percent') && { errorPercent: flags.number('error-percent') }),
     },
   };
+}
+
+function usageScript(flags: Flags): Pick<ImageScript, 'usage'> {
+  const usage = {
+    ...(flags.changed('cpu-percent') && { cpuPercent: flags.number('cpu-percent') }),
+    ...(flags.changed('cpu-per-request') && { cpuPerRequest: flags.text('cpu-per-request') }),
+    ...(flags.changed('memory') && { memory: flags.text('memory') }),
+  };
+  return Object.keys(usage).length > 0 ? { usage } : {};
 }

@@ -31,7 +31,6 @@ export const unsupportedContainerCommands: readonly Command[] = [
   ),
   unsupportedCommand('diff', "Inspect changes to files or directories on a container's filesystem"),
   unsupportedCommand('export', "Export a container's filesystem as a tar archive"),
-  unsupportedCommand('stats', 'Display a live stream of container(s) resource usage statistics'),
 ];
 
 /** Unsupported subcommands of both `docker` and `docker image`. */

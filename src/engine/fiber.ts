@@ -33,3 +33,36 @@ export function* attemptFiber<R>(
     throw error;
   }
 }
+
+/** Runs fibers side by side, and returns their results in order. If one throws, the others are cancelled. */
+export function* allFibers<R>(fibers: readonly Fiber<R>[]): Fiber<R[]> {
+  const results: R[] = [];
+  const waits = new Map(fibers.map((fiber, index) => [fiber, { index, wait: noWait }]));
+  try {
+    while (waits.size > 0) {
+      const pending = [...waits.values()].map(({ wait }) => wait);
+      const deadline = pending.reduce(
+        (first, wait) => Math.min(first, wait.deadline),
+        Number.POSITIVE_INFINITY,
+      );
+      yield { until: () => pending.some(({ until }) => until()), deadline };
+      // Unless a condition has ended the wait, the first deadline has.
+      const reached = pending.some(({ until }) => until()) ? 0 : deadline;
+      for (const [fiber, entry] of waits) {
+        if (entry.wait.deadline > reached && !entry.wait.until()) continue;
+        const { done, value } = fiber.next();
+        if (done !== true) entry.wait = value;
+        else if (waits.delete(fiber)) results[entry.index] = value;
+      }
+    }
+    return results;
+  } finally {
+    for (const closing of waits.keys()) cancel(closing);
+  }
+}
+
+const noWait: Wait = { until: () => true, deadline: 0 };
+
+function cancel(fiber: Iterator<Wait, unknown, void>): void {
+  fiber.return?.();
+}

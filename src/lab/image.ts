@@ -59,6 +59,15 @@ export interface ImageScript {
   readonly needs?: readonly string[];
   /** What it does if a dependency is unavailable at startup: `exits` with code 1 (default), or `waits`. */
   readonly without?: 'exits' | 'waits';
+  /** What `docker stats` shows for its containers. */
+  readonly usage?: {
+    /** The CPU that it uses all the time; 100 is one CPU. Default: 0. */
+    readonly cpuPercent?: number;
+    /** The CPU time of each request, such as `5ms`. Default: none. */
+    readonly cpuPerRequest?: string;
+    /** Default: `4m`. */
+    readonly memory?: string;
+  };
   /** Lines that the program logs, once (`after` it starts) or repeatedly (`every`). */
   readonly logs?: readonly LogScript[];
 }
@@ -105,6 +114,11 @@ const check = options<ImageScript>({
   }),
   needs: list(text),
   without: oneOf('exits', 'waits'),
+  usage: options<NonNullable<ImageScript['usage']>>({
+    cpuPercent: number,
+    cpuPerRequest: time,
+    memory: text,
+  }),
   logs: list(options<LogLine>({ after: time, every: time, line: text, to: oneOf('stdout', 'stderr') })),
 });
 
@@ -121,7 +135,7 @@ const imageHealthCheck = {
 export function imageBehaviour(script: ImageScript): ImageBehaviour {
   check('image', script);
   const { content, pull, platforms, start, startError, exits, health, stop, serves, logs } = script;
-  const { needs = [], without } = script;
+  const { needs = [], without, usage } = script;
   if (without !== undefined && needs.length === 0) {
     throw new ScenarioFailure(
       'image.without requires image.needs: list the services that the program depends on',
@@ -141,6 +155,7 @@ export function imageBehaviour(script: ImageScript): ImageBehaviour {
     ...(stop !== undefined && { stop: stopBehaviour(stop) }),
     ...(serves && { serves: serveBehaviour(serves) }),
     ...(needs.length > 0 && { needs: { services: needs.map(neededService), without: without ?? 'exits' } }),
+    ...(usage && { usage: usageBehaviour(usage) }),
     ...(logs && { logs: logs.map(scriptedLine) }),
   };
 }
@@ -193,8 +208,25 @@ function serveBehaviour({
     ...(after !== undefined && { after: duration('serves.after', after) }),
     ...(time !== undefined && { time: duration('serves.in', time) }),
     fails: { num: Math.round(errorPercent * 10), den: 1_000 },
-    ...(bytes !== undefined && { bytes: responseSize(bytes) }),
+    ...(bytes !== undefined && { bytes: size('serves.bytes', bytes) }),
     ...(on !== '0.0.0.0' && { loopback: true }),
+  };
+}
+
+/** That of 1,000 CPUs. */
+const maxCpuPercent = 100_000;
+
+function usageBehaviour({
+  cpuPercent = 0,
+  cpuPerRequest,
+  memory,
+}: NonNullable<ImageScript['usage']>): NonNullable<ImageBehaviour['usage']> {
+  if (!(cpuPercent >= 0 && cpuPercent <= maxCpuPercent))
+    throw new ScenarioFailure(`usage.cpuPercent must be from 0 to ${maxCpuPercent}, not ${cpuPercent}`);
+  return {
+    milliCpus: Math.round(cpuPercent * 10),
+    ...(cpuPerRequest !== undefined && { cpuPerRequest: duration('usage.cpuPerRequest', cpuPerRequest) }),
+    ...(memory !== undefined && { memoryBytes: size('usage.memory', memory) }),
   };
 }
 
@@ -208,11 +240,11 @@ function neededService(text: string): { readonly name: string; readonly port: nu
   );
 }
 
-function responseSize(text: string): number {
+function size(what: string, text: string): number {
   try {
     return parseBytes(text);
   } catch {
-    throw new ScenarioFailure(`serves.bytes must be a size like 100k, not ${JSON.stringify(text)}`);
+    throw new ScenarioFailure(`${what} must be a size like 100k, not ${JSON.stringify(text)}`);
   }
 }
 

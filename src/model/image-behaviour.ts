@@ -80,6 +80,14 @@ export interface ImageBehaviour {
     readonly services: readonly { readonly name: string; readonly port: number }[];
     readonly without: 'exits' | 'waits';
   };
+  /** What the program's stats show. Defaults: no CPU time, and 4 MiB. */
+  readonly usage?: {
+    /** Thousandths of a CPU that it uses all the time. */
+    readonly milliCpus?: number;
+    /** CPU time for each request. */
+    readonly cpuPerRequest?: number;
+    readonly memoryBytes?: number;
+  };
   /** The program's log output. Times count from the start of the program. */
   readonly logs?: readonly ScriptedLine[];
 }

@@ -162,7 +162,7 @@ describe('a container', () => {
     expect(machine.run(`inspect -f {{.State.Status}} ${id}`).stdout).toBe('running\n');
   });
 
-  test.each(['attach', 'diff', 'stats'])('is nothing for docker %s, and one sentence says so', (command) => {
+  test.each(['attach', 'diff'])('is nothing for docker %s, and one sentence says so', (command) => {
     const machine = new Machine();
     for (const path of [command, `container ${command}`]) {
       expect(machine.run(`${path} -it x sh`)).toMatchObject({

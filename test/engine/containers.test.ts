@@ -239,14 +239,6 @@ describe('a container', () => {
     expect(seconds).toBeGreaterThan(10);
     expect(inspect(bench, id).State.ExitCode).toBe(0);
   });
-
-  test('is unaffected by a request for its stats, which fails with a reason', () => {
-    const bench = running();
-    const { id } = first(bench);
-    const [status, why] = errorOf(bench.send('manager1', 'GET', `/containers/${id}/stats`));
-    expect([status, why.length > 20]).toEqual([501, true]);
-    expect(inspect(bench, id).State.Status).toBe('running');
-  });
 });
 
 describe('container wait', () => {

@@ -10,6 +10,7 @@ import { runsSimulatedCommand } from '../commands/listening.ts';
 import { type Container, isStandalone } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
+import { countRequest } from '../usage.ts';
 import { handleHttp } from './http.ts';
 import type { Serving } from './state.ts';
 
@@ -19,7 +20,12 @@ const ok = 200;
 const internalServerError = 500;
 
 /** The packet size of a typical response, in bytes. */
-const smallPacket = 300;
+export const smallPacket = 300;
+
+/** In bytes. */
+export function responseSize({ behaviour }: Container): number {
+  return Math.max(behaviour.serves?.bytes ?? 0, smallPacket);
+}
 
 /** A request that has arrived at this node for one of its containers. */
 export type IncomingRequest = Omit<Serving, 'taskId' | 'timer' | 'askedAt'>;
@@ -66,6 +72,7 @@ function begin(
   const { behaviour, health, key: taskId } = container;
   // A hung program accepts connections and never responds.
   const hangs = health.hungAt !== undefined || container.paused !== undefined || hasHung(context, container);
+  if (!hangs) countRequest(context, state, container);
   const hasDependencies = behaviour.needs !== undefined && !hangs;
   const timer = hangs || hasDependencies ? undefined : startProcessingTimer(context, container, key);
   // Copied field by field: this runs for every request, and a spread is several times slower.
@@ -138,7 +145,7 @@ function respond(context: AgentContext, state: AgentState, key: string, lacks: b
   state.network.serving.delete(key);
   const container = state.containers.get(serving.taskId);
   assert(container?.phase === 'running', 'only a container that runs answers');
-  const { fails, time = defaultServeTime, bytes = 0 } = container.behaviour.serves ?? {};
+  const { fails, time = defaultServeTime } = container.behaviour.serves ?? {};
   const failed =
     lacks ||
     (fails !== undefined && fails.num > 0 && context.random(`serve/${context.host}`, fails.den) < fails.num);
@@ -147,7 +154,7 @@ function respond(context: AgentContext, state: AgentState, key: string, lacks: b
     kind: 'response',
     status: failed ? internalServerError : ok,
     took: serving.askedAt === undefined ? time : context.now() - serving.askedAt,
-    packet: Math.min(Math.max(bytes, smallPacket), (serving.mtu ?? defaultMtu) - vxlanOverhead),
+    packet: Math.min(responseSize(container), (serving.mtu ?? defaultMtu) - vxlanOverhead),
     by: {
       taskId: serving.taskId,
       name: task === undefined ? nameWithoutTask(container) : taskName(task),

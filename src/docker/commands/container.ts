@@ -16,6 +16,7 @@ import { containerRename } from './container-rename.ts';
 import { containerRm } from './container-rm.ts';
 import { containerRun } from './container-run.ts';
 import { containerStart } from './container-start.ts';
+import { containerStats } from './container-stats.ts';
 import { containerRestart, containerStop } from './container-stop.ts';
 import { containerTop } from './container-top.ts';
 import { containerUpdate } from './container-update.ts';
@@ -33,6 +34,7 @@ const shared: readonly Command[] = [
   containerRename,
   containerRestart,
   containerStart,
+  containerStats,
   containerStop,
   containerTop,
   containerUnpause,

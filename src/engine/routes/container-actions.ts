@@ -33,13 +33,7 @@ export const containerActionRoutes: readonly Route[] = [
   { method: 'POST', path: '/containers/{}/restart', handle: restart },
   { method: 'POST', path: '/containers/{}/pause', handle: pause },
   { method: 'POST', path: '/containers/{}/unpause', handle: unpause },
-  { method: 'GET', path: '/containers/{}/stats', handle: stats },
 ];
-
-function stats(engine: Engine, { params: [key = ''] }: RouteCall): never {
-  findContainer(engine, key);
-  throw new RequestFailure(501, 'the resource usage of a container is not simulated');
-}
 
 /** Sends a signal, SIGKILL by default. Waits for the exit only after SIGKILL. */
 function* kill(engine: Engine, { params: [key = ''], query }: RouteCall): Fiber<Reply> {

@@ -62,7 +62,7 @@ export function top(engine: Engine, { query, params: [key = ''] }: RouteCall): R
   return json(list);
 }
 
-function processesOf(container: Container): readonly ListedProcess[] {
+export function processesOf(container: Container): readonly ListedProcess[] {
   const { pid: first, config, image, commands } = container;
   const shim = first - shimDistance;
   const all = [...(commands?.table.processes.values() ?? [])];

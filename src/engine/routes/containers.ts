@@ -14,6 +14,7 @@ import { archiveRoutes } from './archive.ts';
 import { containerActionRoutes } from './container-actions.ts';
 import { containerCreateRoutes } from './container-create.ts';
 import { listContainers } from './container-list.ts';
+import { stats } from './container-stats.ts';
 import { top } from './container-top.ts';
 import { containerUpdateRoutes } from './container-update.ts';
 import { pendingExecs } from './exec.ts';
@@ -24,6 +25,7 @@ export const containerRoutes: readonly Route[] = [
   { method: 'GET', path: '/containers/{}/json', handle: inspect },
   { method: 'GET', path: '/containers/{}/logs', handle: logs },
   { method: 'GET', path: '/containers/{}/top', handle: top },
+  { method: 'GET', path: '/containers/{}/stats', handle: stats },
   ...archiveRoutes,
   ...containerCreateRoutes,
   ...containerUpdateRoutes,

@@ -47,7 +47,7 @@ function lineOfMachine(name: string, config: SwarmTypes['config']): string | und
 /** Omits the image's platforms, and log lines that are written later than at startup. */
 export function lineOfImage(name: string, script: ImageScript, on: string | undefined): string {
   const { content, pull, start, startError, exits, health, stop, serves = {}, logs = [] } = script;
-  const { needs = [], without } = script;
+  const { needs = [], without, usage = {} } = script;
   const pullErrors = ['missing', 'denied', 'private'];
   const pullFails = pull !== undefined && pullErrors.includes(pull);
   const healthy = health === 'never' ? undefined : health;
@@ -69,6 +69,9 @@ export function lineOfImage(name: string, script: ImageScript, on: string | unde
     'response-size': serves.bytes,
     'error-percent': serves.errorPercent?.toString(),
     'if-unavailable': without,
+    'cpu-percent': usage.cpuPercent?.toFixed(1).replace(/\.0$/, ''),
+    'cpu-per-request': usage.cpuPerRequest,
+    memory: usage.memory,
   })}${needs.map((service) => ` --needs ${quotedForTerminal(service)}`).join('')}${logs
     .filter((each) => 'after' in each && each.after === '0s')
     .map(({ line }) => ` --log ${quotedForTerminal(line)}`)

@@ -114,12 +114,7 @@ test('every route that takes fields or parameters has a table', () => {
     'GET /distribution/{*}/json',
     // Refused, unless it comes from our own docker command.
     'POST /build',
-    ...[
-      'POST /containers/{}/pause',
-      'POST /containers/{}/unpause',
-      'GET /containers/{}/stats',
-      'GET /exec/{}/json',
-    ],
+    ...['POST /containers/{}/pause', 'POST /containers/{}/unpause', 'GET /exec/{}/json'],
   ]);
 });
 

@@ -88,6 +88,7 @@ const byRoute: Readonly<Record<string, Parameters>> = {
   },
   'GET /containers/{}/json': { observed: { size: '1' } },
   'GET /containers/{}/top': { observed: { ps_args: 'aux' } },
+  'GET /containers/{}/stats': { base: { stream: '0' }, observed: { stream: '1', 'one-shot': '1' } },
   'GET /containers/{}/logs': {
     base: { stdout: '1' },
     observed: { ...logs, until: `${Math.ceil(startedAt)}` },
