@@ -23,6 +23,7 @@ import {
   isOneOf,
   propertyOption,
   spareOption,
+  strictOption,
   warnAboutIgnored,
 } from './cli/options.ts';
 import type { PlayFlags } from './cli/play.ts';
@@ -62,8 +63,8 @@ async function judged(command: () => Promise<number>): Promise<void> {
   exitCode = await command();
 }
 
-function addCampaignMerge(parent: Command): void {
-  addMerge(parent, ['--json', '--junit', '--html'], async (paths, merge) => {
+function addCampaignMerge(parent: Command, ...more: readonly string[]): void {
+  addMerge(parent, ['--json', '--junit', '--html', ...more], async (paths, merge) => {
     const { mergeCommand } = await import('./cli/campaign-merge.ts');
     await judged(() => mergeCommand(paths, merge.optsWithGlobals<CampaignFlags>()));
   });
@@ -104,6 +105,7 @@ const run = program
   .option('--keep-going', 'continue after a violation, so that every property gets its verdict')
   .option('--no-repair', 'leave the faults in force for the `eventually` properties')
   .option('--invariants', "check the simulator's invariants after every event")
+  .addOption(strictOption())
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
   .option('--json', 'print the outcome as a line of JSON, after those of the story of a scenario')
   .option('--quiet', 'print only the outcome')
@@ -122,12 +124,13 @@ const campaign = program
   .description('run a script or scenario under random faults, and shrink those that break it')
   .argument('<file>', 'the script, scenario, plan or saved session that each run executes')
   .addOption(propertyOption())
+  .addOption(strictOption())
   .action(async (file: string, flags: CampaignFlags) => {
     const { campaignCommand } = await import('./cli/campaign.ts');
     await judged(() => campaignCommand(file, flags));
   });
 addSweepOptions(addReportOptions(addFaultOptions(addSeedOptions(campaign)), campaignJson));
-addCampaignMerge(campaign);
+addCampaignMerge(campaign, '--strict');
 
 const selfTest = program
   .command('self-test')
@@ -243,8 +246,8 @@ const tolerance = program
     const { toleranceCommand } = await import('./cli/tolerance.ts');
     await judged(() => toleranceCommand(files, flags));
   });
-addSweepOptions(addStackOptions(tolerance));
-addMerge(tolerance, ['--require', '--json', '--html'], async (paths, merge) => {
+addSweepOptions(addStackOptions(tolerance.addOption(strictOption())));
+addMerge(tolerance, ['--require', '--strict', '--json', '--html'], async (paths, merge) => {
   const { toleranceMergeCommand } = await import('./cli/tolerance.ts');
   await judged(() => toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>()));
 });

@@ -3,6 +3,7 @@
 
 import { count } from '../base/wording.ts';
 import { faultCountsText } from '../run/fault-counts.ts';
+import { notSimulatedIn, notSimulatedText } from '../run/not-simulated.ts';
 import { coveragePoints, coveragePointText } from '../self-test/coverage.ts';
 import { exemptionCountsText } from '../self-test/self-test.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
@@ -97,7 +98,7 @@ function coverageLines(outcomes: readonly SeedOutcome[]): readonly string[] {
 export type TitledList = readonly [heading: string, lines: readonly string[]];
 
 /**
- * The failures other than those of properties.
+ * The failures other than those of properties, and what was not simulated.
  * @param replayOf the command that repeats a seed
  */
 export function failureLists(
@@ -126,6 +127,7 @@ export function failureLists(
       'Commands that failed without stopping the workload',
       tally(outcomes, ({ failedCommands = [] }) => failedCommands, replayOf),
     ],
+    ['Not simulated', notSimulatedIn(outcomes).notSimulated?.map(notSimulatedText) ?? []],
   ];
 }
 

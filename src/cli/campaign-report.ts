@@ -9,11 +9,14 @@ import { junitText } from '../campaign/junit.ts';
 import { type CampaignSummary, failureLists, type TitledList } from '../campaign/summary.ts';
 import { painter, print, printError } from '../io/output.ts';
 import type { Subject } from '../run/check-test.ts';
+import { notSimulatedIn } from '../run/not-simulated.ts';
 import { evidenceText } from '../sweep/evidence-text.ts';
+import { strictly } from '../sweep/strict.ts';
 import { Findings } from './campaign-findings.ts';
 import type { HtmlFile } from './html-file.ts';
 
 export interface ReportFlags {
+  readonly strict?: boolean;
   readonly json?: boolean;
   readonly junit?: string;
 }
@@ -29,7 +32,8 @@ export interface ReportOptions extends ReportFlags {
 }
 
 /** @returns the exit code */
-export async function printReport(summary: CampaignSummary, options: ReportOptions): Promise<number> {
+export async function printReport(given: CampaignSummary, options: ReportOptions): Promise<number> {
+  const summary = options.strict === true ? strictly(given) : given;
   const { verdict, outcomes, problems, notes, run } = summary;
   const { json, junit, html, subject, wall, skipsShrinking = false } = options;
   const findings = new Findings(run, subject);
@@ -64,6 +68,7 @@ function summaryJson(summary: CampaignSummary, wall: number | undefined): string
     faults,
     ...run,
     ...(gaps && { properties, notTested: gaps }),
+    ...notSimulatedIn(outcomes),
   });
 }
 

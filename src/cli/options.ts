@@ -43,6 +43,10 @@ export function propertyOption(): Option {
   ).argParser(collect);
 }
 
+export function strictOption(): Option {
+  return new Option('--strict', 'fail if a run asks for something that is not simulated');
+}
+
 /** The flags with which a command reads a stack file or a real swarm as its workload. */
 export function addStackOptions(command: Command): Command {
   return command

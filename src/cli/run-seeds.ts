@@ -75,7 +75,7 @@ export async function runSeeds(
       `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf(ran, 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
     );
   }
-  const notSimulated = notSimulatedIn(outcomes.map(({ result }) => result));
+  const notSimulated = notSimulatedIn(outcomes);
   for (const line of [...remarksOn(judgement), ...notSimulatedLines(notSimulated)]) printError(line);
   const isScenario = programs.some(({ title }) => title !== undefined);
   const summary = {

@@ -4,6 +4,7 @@ import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../base/failure.ts';
 import { print, printError } from '../io/output.ts';
+import { notSimulatedIn, strictProblem } from '../run/not-simulated.ts';
 import type { Outcome } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
 import { answerOf, reportOf, verdictOf } from '../tolerance/answer.ts';
@@ -29,6 +30,7 @@ export interface ToleranceFlags extends Omit<ToleranceOptions, 'properties'>, Ht
   /** The exit code is 1 unless this many failures are tolerated. */
   readonly require?: number;
   readonly json?: boolean;
+  readonly strict?: boolean;
 }
 
 /** @returns the exit code */
@@ -131,11 +133,15 @@ function printReport(report: ToleranceReport, { json }: ToleranceFlags, shard?: 
   print(json === true ? JSON.stringify({ ...report, ...(shard && { shard }) }) : reportText(report));
 }
 
-function exitCodeOf(report: ToleranceReport, { require: required }: ToleranceFlags): number {
+function exitCodeOf(report: ToleranceReport, { require: required, strict }: ToleranceFlags): number {
+  const problem = strict === true ? strictProblem(notSimulatedIn(report.files)) : undefined;
+  if (problem !== undefined) printError(problem);
   const { tolerates } = report;
   if (required !== undefined && tolerates < required)
     printError(
       `--require ${required} is not met: ${tolerates < 0 ? 'a property does not hold without faults' : `the tolerance shown is ${tolerates}`}`,
     );
-  return verdictOf(report, required) === 'held' ? exitCodes.passed : exitCodes.failed;
+  return problem === undefined && verdictOf(report, required) === 'held'
+    ? exitCodes.passed
+    : exitCodes.failed;
 }

@@ -121,7 +121,7 @@ function entryOfNote(note: SwarmTypes['note']): NotSimulatedEntry | undefined {
       return {
         kind: 'simplification',
         what: `${note.name} keeps running, but the real image exits on an empty data directory`,
-        remedy: `set one of ${note.variables.join(', ')}`,
+        remedy: `give one of ${note.variables.join(', ')} a value; an imported swarm has only the names`,
       };
     case 'container.internet':
       return {

@@ -4,6 +4,7 @@ import { isProperSubset } from '../base/subsets.ts';
 import { count } from '../base/wording.ts';
 import { second } from '../model/duration.ts';
 import type { Subject } from '../run/check-test.ts';
+import { notSimulatedText } from '../run/not-simulated.ts';
 import { timeText } from '../session/faults/schedule.ts';
 import { verdictOf } from '../tolerance/answer.ts';
 import type {
@@ -142,6 +143,8 @@ async function fileSections(
       ),
     ),
     section(heading('Not tested'), plate(list([...file.notes, ...limitsOf(search)]))),
+    file.notSimulated &&
+      section(heading('Not simulated'), plate(list(file.notSimulated.map(notSimulatedText)))),
     details,
   ];
 }

@@ -3,14 +3,14 @@
 import { count } from '../base/wording.ts';
 import type { NotSimulatedEntry } from '../model/not-simulated.ts';
 import { NotSimulatedList } from '../observe/not-simulated.ts';
-import type { Session } from '../session/session.ts';
 
-interface HasList {
+export interface WithNotSimulated {
+  /** What was asked for and not simulated. Absent if there was nothing. */
   readonly notSimulated?: readonly NotSimulatedEntry[];
 }
 
 /** The lists of several runs as one: a member for the result of their sweep, absent if it would be empty. */
-export function notSimulatedIn(runs: readonly HasList[]): HasList {
+export function notSimulatedIn(runs: readonly WithNotSimulated[]): WithNotSimulated {
   const list = new NotSimulatedList();
   for (const { notSimulated = [] } of runs) for (const entry of notSimulated) list.add(entry);
   return list.member;
@@ -22,13 +22,13 @@ export function notSimulatedText({ what, remedy, locations }: NotSimulatedEntry)
 }
 
 /** A heading and a line for each entry; no lines if there is none. */
-export function notSimulatedLines({ notSimulated = [] }: HasList): readonly string[] {
+export function notSimulatedLines({ notSimulated = [] }: WithNotSimulated): readonly string[] {
   if (notSimulated.length === 0) return [];
   return ['Not simulated:', ...notSimulated.map((entry) => `  ${notSimulatedText(entry)}`)];
 }
 
-/** Why a strict run does not pass; undefined if everything in it was simulated. */
-export function strictProblem({ notSimulated: { entries } }: Session): string | undefined {
+/** Why a strict run or sweep does not pass; undefined if everything in it was simulated. */
+export function strictProblem({ notSimulated: entries = [] }: WithNotSimulated): string | undefined {
   const [first] = entries;
   if (first === undefined) return undefined;
   const more = entries.length === 1 ? '' : ` (and ${count(entries.length - 1, 'other')})`;

@@ -95,7 +95,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     session,
     failure,
     error,
-    strictProblem: options.strict === true ? strictProblem(session) : undefined,
+    strictProblem: options.strict === true ? strictProblem(session.notSimulated.member) : undefined,
     location: failure?.location ?? execution.location(),
     requests: execution.requests?.(),
     output: execution.output?.(),

@@ -6,6 +6,7 @@ import type { FailedVerdict } from '../properties/failure.ts';
 import type { Exposure, Outage, PropertyResult } from '../properties/result.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';
+import type { WithNotSimulated } from '../run/not-simulated.ts';
 
 export interface Failure {
   readonly verdict: FailedVerdict;
@@ -41,7 +42,7 @@ export interface Observation {
 
 export type PropertyOutcome = Observation & RunVerdict;
 
-export interface Outcome {
+export interface Outcome extends WithNotSimulated {
   /** The name that the strategy has given the run. */
   readonly run: string;
   readonly properties: readonly PropertyOutcome[];
@@ -76,6 +77,7 @@ export function outcomeOf(name: string, checked: CheckedRun): Outcome {
     properties: firsts.map((first) => propertyOutcome(first, checked)),
     workload: workloadVerdict(checked),
     ...(broken === undefined && commands.length > 0 && { failedCommands: commands }),
+    ...run.session.notSimulated.member,
   };
 }
 

@@ -4,6 +4,7 @@
 import { isProperSubset } from '../base/subsets.ts';
 import { count } from '../base/wording.ts';
 import { runCommandLine } from '../run/command-line.ts';
+import { notSimulatedIn } from '../run/not-simulated.ts';
 import { type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
 import { type Failure, isFailure, type Outcome } from '../sweep/outcome.ts';
 import {
@@ -92,6 +93,7 @@ export function answerOf(
       ...[...answers.flatMap(({ notes }) => notes), ...problems].map(sentence),
       ...failedCommandNotes(plan, made),
     ],
+    ...notSimulatedIn(made),
   };
 }
 

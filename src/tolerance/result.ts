@@ -2,6 +2,7 @@
 // All times are microseconds of virtual time.
 
 import type { FailedVerdict } from '../properties/failure.ts';
+import type { WithNotSimulated } from '../run/not-simulated.ts';
 
 /** The faults that a search can try. Each lasts to the end of its run. */
 export const toleranceFaults = ['crash', 'isolate', 'drain'] as const;
@@ -30,7 +31,7 @@ export interface ToleranceReport extends Answer {
 }
 
 /** The answer for a file is the worst of those for its properties. */
-export interface FileTolerance extends Answer {
+export interface FileTolerance extends Answer, WithNotSimulated {
   readonly file: string;
   readonly search: SearchScope;
   readonly properties: readonly PropertyTolerance[];

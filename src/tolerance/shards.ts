@@ -18,7 +18,7 @@ export interface ShardJson extends Shard {
   readonly checksum: string;
 }
 
-interface RunJson extends Pick<Outcome, 'run' | 'failedCommands'> {
+interface RunJson extends Pick<Outcome, 'run' | 'failedCommands' | 'notSimulated'> {
   /** One for each property of the plan. Release 0.4.0 wrote no observations. */
   readonly verdicts: readonly (RunVerdict & Partial<Observation>)[];
   readonly workloadFailure?: string;
@@ -50,12 +50,13 @@ export function shardJson(
 }
 
 function runJson(outcome: Outcome, { properties }: SearchPlan): RunJson {
-  const { run, workload, failedCommands } = outcome;
+  const { run, workload, failedCommands, notSimulated } = outcome;
   return {
     run,
     verdicts: properties.map(({ text }) => verdictFor(outcome, text)),
     ...(isFailure(workload) && { workloadFailure: workload.cause }),
     ...(failedCommands && { failedCommands }),
+    ...(notSimulated && { notSimulated }),
   };
 }
 

@@ -3,6 +3,7 @@
 import { countSets } from '../base/subsets.ts';
 import { count, listOf } from '../base/wording.ts';
 import { millisecond, second } from '../model/duration.ts';
+import { notSimulatedLines } from '../run/not-simulated.ts';
 import { timeText } from '../session/faults/schedule.ts';
 import { printable } from '../stack-check/report/format.ts';
 import { countAllSets, countMoments, countRuns, type SearchPlan } from './plan.ts';
@@ -33,7 +34,8 @@ export function announcement(plan: SearchPlan): string {
   return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), 'set')} with ${count(plan.seeds.length, 'seed')}${more})`;
 }
 
-function fileLines({ search, properties, notes }: FileTolerance): readonly string[] {
+function fileLines(file: FileTolerance): readonly string[] {
+  const { search, properties, notes } = file;
   const heads = aligned(
     properties.map((each) => [each.property, toleratesText(each, search), recoveryText(each)]),
   );
@@ -52,6 +54,7 @@ function fileLines({ search, properties, notes }: FileTolerance): readonly strin
     '',
     certaintyText(search),
     ...notes,
+    ...notSimulatedLines(file),
   ];
 }
 

@@ -18,7 +18,7 @@ test.each([
   ['rsync a b', 'rsync: not installed in swarmlab', /shell function/],
   ['command -v rsync', 'rsync: not installed in swarmlab', /shell function/],
   ["ssh worker1 'grep --frob x'", "grep: option '--frob' is not supported in swarmlab", undefined],
-  ['docker stats', 'docker stats: not simulated in swarmlab', undefined],
+  ['docker search x', 'docker search: not simulated in swarmlab', undefined],
   ['docker buildx ls', 'Buildx is not simulated', /docker build/],
   [
     'curl -s http://example.com',
@@ -83,7 +83,7 @@ test('a scenario has the list too', () => {
       title: 'unsimulated',
       cluster: { managers: 1 },
       script: (lab) => {
-        lab.refusal(() => lab.docker('stats'));
+        lab.refusal(() => lab.docker('search x'));
         lab.docker('service create --name app example/app node app.js');
       },
     },
