@@ -18,6 +18,7 @@ import { Lab } from '../lab/lab.ts';
 import type { LabListener } from '../lab/listener.ts';
 import { RequestSender } from '../lab/traffic.ts';
 import type { WorldSetup } from '../lab/world-setup.ts';
+import { watchFirstTasks } from '../observe/first-tasks.ts';
 import { NotSimulatedList } from '../observe/not-simulated.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
@@ -348,6 +349,7 @@ export class Session implements PropertyHost {
 
   #watch(swarm: Swarm): void {
     this.notSimulated.watch(swarm);
+    watchFirstTasks(swarm);
     if (!this.#invariants) return;
     watchInvariants(swarm, undefined, (text) => {
       this.unchecked = withUnchecked(this.unchecked, text);

@@ -9,6 +9,7 @@ import type { Mount, ServiceMode } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
 import { taskName } from '../../model/task-name.ts';
 import { backingOf, type VolumeBacking } from '../../model/volume-options.ts';
+import { firstTaskLike, volumeOfNode } from '../../observe/first-tasks.ts';
 import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
 import type { Probe } from './probe.ts';
 import { serviceProbe } from './recorded.ts';
@@ -99,21 +100,25 @@ function isMissed(
 }
 
 /**
- * For `lab wait` and `lab expect`, which have not watched the run: a container has its data if the earlier tasks of its slot in the task
- * history used the same named volume on the same node, or the same export of a file server.
+ * For `lab wait` and `lab expect`, which have written no markers: a container has its data if the first task of its slot, and those in the
+ * task history, used the same export of a file server, or the same named volume on the same node and that has not been created anew.
  */
 export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
   const tracker = ContainerTracker.of(swarm);
   /** A volume keeps its first options, so the machine's volume counts before the task's mount. */
-  const backingFor = ({ nodeId }: Task, mount: Mount): VolumeBacking => {
-    const memories = swarm.machines.map(({ name }) => swarm.memoryOf(name));
-    const memory = memories.find((each) => each?.identity?.nodeId === nodeId);
-    return backingOf(memory?.volumeInfo.get(mount.source) ?? mount);
+  const backingFor = ({ nodeId }: Task, mount: Mount): VolumeBacking =>
+    backingOf(volumeOfNode(swarm, nodeId, mount.source) ?? mount);
+  const isRecreated = (task: Task, { source }: Mount): boolean => {
+    const createdAt = firstTaskLike(swarm, task)?.volumes.get(source);
+    return createdAt !== undefined && createdAt !== volumeOfNode(swarm, task.nodeId, source)?.createdAt;
   };
   const hasDataOf = (earlier: Task, task: Task, mount: Mount): boolean => {
     const backing = backingFor(task, mount);
     if (backing.kind === 'tmpfs') return false;
-    if (backing.kind !== 'share') return earlier.nodeId === task.nodeId && usesVolume(earlier, mount);
+    if (backing.kind !== 'share') {
+      const isLost = backing.kind === 'disk' && isRecreated(task, mount);
+      return earlier.nodeId === task.nodeId && usesVolume(earlier, mount) && !isLost;
+    }
     const earlierMount = earlier.spec.container.mounts.find(({ target }) => target === mount.target);
     const before = earlierMount && backingFor(earlier, earlierMount);
     return before?.kind === 'share' && before.url === backing.url;
@@ -123,7 +128,10 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
       const state = swarm.state();
       const task = state?.get('task', container.task.id);
       if (state === undefined || task === undefined) continue;
-      const earlier = state.tasksOfService(task.serviceId).filter((other) => isPredecessor(other, task));
+      const earlier = [
+        firstTaskLike(swarm, task)?.task ?? task,
+        ...state.tasksOfService(task.serviceId),
+      ].filter((other) => isPredecessor(other, task));
       const lost = localVolumes(container).find((mount) =>
         earlier.some((other) => !hasDataOf(other, task, mount)),
       );
@@ -148,7 +156,9 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
 
 function isPredecessor(other: Task, task: Task): boolean {
   const isSameSlot = other.slot === task.slot && (task.slot > 0 || other.nodeId === task.nodeId);
-  return isSameSlot && other.meta.createdAt < task.meta.createdAt && other.status.container !== undefined;
+  // A task whose container was gone after a restart of the daemon has only the message of its last step.
+  const hasRun = other.status.container !== undefined || other.status.message === 'started';
+  return isSameSlot && other.meta.createdAt < task.meta.createdAt && hasRun;
 }
 
 /** An anonymous volume is new for each container. */
