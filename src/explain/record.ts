@@ -19,8 +19,8 @@ import type { Watcher } from '../sim/world.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
-import { ContainerHistory } from './container-history.ts';
 import { type ReplayableRun, replay, replayModified } from './replay.ts';
+import { ContainerHistory } from './tasks/container-history.ts';
 import type { TypedCommand } from './typed-commands.ts';
 
 export type Event = SimEvent<SwarmTypes>;

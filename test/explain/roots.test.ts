@@ -5,7 +5,7 @@ import process from 'node:process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SwarmWorld } from '../../src/cluster/types.ts';
-import { causesOf } from '../../src/explain/causes.ts';
+import { causesOf } from '../../src/explain/causes/causes.ts';
 import { chainOf } from '../../src/explain/explanation.ts';
 import { type Change, RunRecord } from '../../src/explain/record.ts';
 import { plans, swarmAfter } from '../self-test/generated.ts';

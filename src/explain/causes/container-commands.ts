@@ -1,0 +1,43 @@
+// What the commands and health checks of containers contribute to an explanation.
+
+import { quoted } from '../../base/shell-words.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import type { RunRecord } from '../record.ts';
+
+/** Longer commands are cut. */
+const maxCommandLength = 80;
+
+/** How a command has decided the fate of its container during an event; undefined if it has not. */
+export function commandOutcome(record: RunRecord, seq: number): Message | undefined {
+  const note = record.notes.find(
+    (each) => each.seq === seq && each.note.kind === 'container.command-ended',
+  )?.note;
+  if (note?.kind !== 'container.command-ended') return undefined;
+  const { container, role, command, exitCode } = note;
+  const words = command.length > 1 ? command.map(quoted) : command;
+  const line = words.join(' ').replace(/\s+/g, ' ');
+  const shown = line.length > maxCommandLength ? `${line.slice(0, maxCommandLength)}...` : line;
+  const task = record.taskNameOf(container);
+  if (role === 'command') return msg('commandExits', task, shown, exitCode);
+  return exitCode < 0
+    ? msg('healthCommandHangs', task, shown)
+    : msg('healthCommandFails', task, shown, exitCode);
+}
+
+/** Adds which commands of a service or task the simulation has not run. */
+export function withUnsimulatedCommands(record: RunRecord, diagnosis: Diagnosis): Diagnosis {
+  const { subject, next } = diagnosis;
+  const found = new Map<string, Message>();
+  for (const { note } of record.notes) {
+    if (note.kind !== 'container.not-simulated') continue;
+    const task = record.state()?.get('task', note.container);
+    const names = task === undefined ? [] : [note.name, task.id, record.taskName(task)];
+    if (!names.includes(subject) && record.standalone.get(note.container)?.container.config.name !== subject)
+      continue;
+    const key = note.role === 'command' ? 'commandNotSimulated' : 'healthCommandNotSimulated';
+    found.set(note.role, msg(key, note.name, note.what));
+  }
+  if (found.size === 0) return diagnosis;
+  return { ...diagnosis, next: msg('sentences', [...(next === undefined ? [] : [next]), ...found.values()]) };
+}

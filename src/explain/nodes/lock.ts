@@ -1,0 +1,36 @@
+// Explains a manager that has restarted with autolock on, and waits for the unlock key.
+
+import { msg } from '../catalogue/message.ts';
+import { currentOutage } from '../causes/availability.ts';
+import { linkAt } from '../causes/links.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { restoreAdvice } from '../future/advice.ts';
+import { list } from '../phrases.ts';
+import type { RunRecord } from '../record.ts';
+
+/** Returns undefined unless the machine is locked. */
+export function explainLocked(record: RunRecord, host: string): Diagnosis | undefined {
+  const outage = currentOutage(record, host);
+  if (outage?.state !== 'locked') return undefined;
+  const { cause } = outage;
+  const advice = restoreAdvice(record, [host]);
+  return {
+    subject: host,
+    line: msg('managerLocked', host),
+    chain: chainOf([...(cause ? [cause.link] : []), ...lockLinks(record, [host])]),
+    ...(cause && { since: { at: cause.event.at, what: cause.what } }),
+    rule: { text: msg('ruleAutolock'), tag: 'src', reference: 'R-R153' },
+    next: msg('untilUnlocked'),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** One link that names those of the machines that are locked; none if none is. */
+export function lockLinks(record: RunRecord, hosts: readonly string[]): readonly Step[] {
+  const locked = hosts.filter((host) => currentOutage(record, host)?.state === 'locked');
+  const [first] = locked;
+  if (first === undefined) return [];
+  const now = { at: record.world.now, seq: record.last.seq };
+  return [linkAt(now, first, msg('waitForUnlockKey', list(locked), locked.length))];
+}

@@ -1,0 +1,70 @@
+// Explains an entry that a leader appended and another leader overwrote, back to the command that it came from.
+
+import { commandOfEntry } from '../../observe/entry-command.ts';
+import { msg } from '../catalogue/message.ts';
+import { rootLink } from '../causes/links.ts';
+import { faultAround, inputBefore } from '../causes/origins.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { quote } from '../phrases.ts';
+import type { RunRecord } from '../record.ts';
+import { raftNotes } from './raft-facts.ts';
+
+/**
+ * Explains the last discarded entry, one from a command if there is any.
+ * @param name considers only commands about the object of this name
+ */
+export function explainDiscarded(record: RunRecord, name?: string): Diagnosis | undefined {
+  const all = record.notes.flatMap(({ note, host, at, seq }) =>
+    note.kind === 'raft.discarded'
+      ? note.entries.map((entry) => ({ entry, command: commandOfEntry(entry), note, host, at, seq }))
+      : [],
+  );
+  const found =
+    name === undefined
+      ? (all.findLast(({ command, seq }) => command !== undefined && seq === all.at(-1)?.seq) ?? all.at(-1))
+      : all.findLast(({ command }) => command?.endsWith(` ${name}`));
+  if (found === undefined) return undefined;
+  const { entry, command, note, host, at, seq } = found;
+  const { index, term } = entry;
+  const origin = record.proposals.get(`${term}/${index}`);
+  const appended = origin && record.eventOf(origin.begun);
+  const fault = faultAround(record, [origin?.host ?? host], appended ?? record.eventOf(seq));
+  const won = raftNotes(record, 'raft.elected').findLast(
+    (each) => each.term > term && record.isBefore(each.seq, seq),
+  );
+  const links: Step[] = fault ? [fault.link] : [];
+  if (origin !== undefined && appended !== undefined) {
+    if (command !== undefined) links.push(rootLink(record, inputBefore(record, origin.requested)));
+    const sentence = msg('appendsUncommitted', origin.host, index, term);
+    links.push({
+      at: appended.at,
+      actor: origin.host,
+      sentence,
+      facts: { index, term },
+      event: appended.seq,
+    });
+  }
+  if (won !== undefined) {
+    const sentence = msg('electionWon', won.host, won.term);
+    links.push({ at: won.at, actor: won.host, sentence, facts: { term: won.term }, event: won.seq });
+  }
+  if (!links.some(({ root }) => root)) links.push(rootLink(record, inputBefore(record, seq)));
+  links.push({
+    at,
+    actor: host,
+    sentence: msg('discardsEntry', host, index, term, note.leader),
+    facts: { index, term, ...(command !== undefined && { command }) },
+    event: seq,
+  });
+  return {
+    subject: name ?? 'discarded',
+    line:
+      command === undefined
+        ? msg('entryDiscarded', host, index)
+        : msg('commandDiscarded', quote(command), host, index),
+    chain: chainOf(links),
+    rule: { text: msg('ruleOverwrite'), tag: 'src', reference: 'R-R70' },
+    next: msg(command === undefined ? 'nothingCommittedIsLost' : 'repeatTheCommand'),
+  };
+}

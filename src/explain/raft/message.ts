@@ -1,0 +1,163 @@
+// Explains a message between two machines: what it means and what caused it.
+
+import type { FlightKind } from '../../observe/view-model.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { lastDisruption } from '../causes/disruptions.ts';
+import { originLinks, timerOrigin } from '../causes/origins.ts';
+import { isTrigger } from '../causes/root.ts';
+import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { messageKind } from '../message-kind.ts';
+import { duration } from '../phrases.ts';
+import type { Event, RunRecord } from '../record.ts';
+import { lastHeard, raftNotes } from './raft-facts.ts';
+import { refusalBefore } from './votes.ts';
+
+/** Identifies a message. `sent` is the sequence number of the event that sent it. */
+export interface SentMessage {
+  readonly kind: FlightKind;
+  readonly sent: number;
+  readonly to: string;
+}
+
+export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessage): Diagnosis | undefined {
+  const event = record.events.find(({ seq }) => seq === sent);
+  if (event === undefined) return undefined;
+  const from = event.to;
+  const { line, next, rule } = meanings[kind](from, to);
+  const silence = lastDisruption(record, to, event.seq);
+  return {
+    subject: `message from ${from} to ${to}`,
+    line: silence === undefined ? line : msg('messageLost', line),
+    chain: chainOf([
+      ...electionLinks(record, kind, event),
+      ...causesBefore(record, event),
+      ...(kind === 'no' ? refusalBefore(record, from, to, event.seq) : []),
+      ...(silence === undefined ? [] : [silence.link]),
+      { at: event.at, actor: from, sentence: line, facts: {}, event: event.seq },
+    ]),
+    ...(rule && { rule }),
+    next: silence === undefined ? next : msg('senderNotNotified', from),
+  };
+}
+
+/** For a message that only leaders send, the election that the sender won. */
+function electionLinks(record: RunRecord, kind: FlightKind, event: Event): readonly Step[] {
+  const from = event.to;
+  if (kind === 'heartbeat' || kind === 'entries' || kind === 'snapshot') {
+    const won = raftNotes(record, 'raft.elected').findLast(
+      ({ host, seq }) => host === from && !record.isBefore(event.seq, seq),
+    );
+    if (won === undefined) return [];
+    const sentence = msg('electionWon', from, won.term);
+    return [{ at: won.at, actor: from, sentence, facts: { term: won.term }, event: won.seq }];
+  }
+  return [];
+}
+
+/** The root of a chain of messages. A tick that starts a campaign gets its own cause: no leader was heard. */
+function rootLinks(record: RunRecord, event: Event): readonly Step[] {
+  // A manager whose election timer expires picks its next timeout on the same tick.
+  const isCampaign =
+    event.body.kind === 'manager.tick' &&
+    record.draws.some(({ seq, stream }) => seq === event.seq && stream === `election/${event.to}`);
+  const heard = isCampaign ? lastHeard(record, event.to, event) : undefined;
+  if (heard === undefined) return originLinks(record, event);
+  const silence = lastDisruption(record, heard.from, event.seq);
+  const silent = event.at - heard.at;
+  return [
+    ...(silence === undefined ? timerOrigin(record, event) : [silence.link]),
+    {
+      at: event.at,
+      actor: event.to,
+      sentence: msg('electionTimeoutExpires', event.to, duration(silent)),
+      facts: { silent },
+      event: event.seq,
+    },
+  ];
+}
+
+/** The messages that led to an event, back to a command, a fault or a timer. */
+function causesBefore(record: RunRecord, event: Event): readonly Step[] {
+  const links: Step[] = [];
+  for (let at = event; ; at = record.eventOf(at.cause)) {
+    if (isTrigger(at) || at.cause === 0) return [...rootLinks(record, at), ...links.reverse()];
+    if (at.kind !== 'message' || at.from === at.to) continue;
+    const kind = messageKind(at.body);
+    if (kind === 'other') continue;
+    const { line } = meanings[kind](at.from, at.to);
+    links.push({ at: at.at, actor: at.from, sentence: line, facts: {}, event: at.seq });
+  }
+}
+
+export function isMessageKind(text: string): text is FlightKind {
+  return Object.hasOwn(meanings, text);
+}
+
+interface Meaning {
+  readonly line: Message;
+  readonly next: Message;
+  readonly rule?: CitedRule;
+}
+
+function rule(reference: string, text: Message): CitedRule {
+  return { text, tag: 'src', reference };
+}
+
+const meanings: Readonly<Record<FlightKind, (from: string, to: string) => Meaning>> = {
+  heartbeat: (from, to) => ({
+    line: msg('sendsHeartbeat', from, to),
+    next: msg('electionTimerReset', to),
+    rule: rule('R-R2', msg('ruleLeaderHeartbeat')),
+  }),
+  'heartbeat-answer': (from, to) => ({
+    line: msg('acknowledgesHeartbeat', from, to),
+    next: msg('staysLeader', to),
+    rule: rule('R-R4', msg('ruleCheckQuorum')),
+  }),
+  entries: (from, to) => ({
+    line: msg('sendsEntries', from, to),
+    next: msg('persistsEntries', to),
+    rule: rule('R-R84', msg('ruleCommit')),
+  }),
+  'entries-taken': (from, to) => ({
+    line: msg('acknowledgesEntries', from, to),
+    next: msg('entriesCommit'),
+    rule: rule('R-R84', msg('ruleCommit')),
+  }),
+  'entries-refused': (from, to) => ({
+    line: msg('rejectsEntries', from, to),
+    next: msg('resendsEntries', to),
+  }),
+  'vote?': (from, to) => ({
+    line: msg('requestsVote', from, to),
+    next: msg('majorityWins'),
+    rule: rule('R-R55', msg('ruleRequestVote')),
+  }),
+  yes: (from, to) => ({
+    line: msg('grantsVote', from, to),
+    next: msg('majorityWins'),
+    rule: rule('R-R61', msg('ruleOneVote')),
+  }),
+  no: (from, to) => ({
+    line: msg('deniesVote', from, to),
+    next: msg('needsOtherVotes', to),
+    rule: rule('R-R61', msg('ruleOneVote')),
+  }),
+  snapshot: (from, to) => ({
+    line: msg('sendsSnapshot', from, to),
+    next: msg('restoresSnapshot', to),
+  }),
+  tasks: (from, to) => ({
+    line: msg('sendsAssignments', from, to),
+    next: msg('appliesAssignments', to),
+  }),
+  report: (from, to) => ({
+    line: msg('sendsReport', from, to),
+    next: msg('forwardsReport', to),
+  }),
+  other: (from, to) => ({
+    line: msg('sendsMessage', from, to),
+    next: msg('nothingVisible'),
+  }),
+};
