@@ -12,7 +12,7 @@ import type { EngineAddress } from '../run/client.ts';
 import type { Speed } from '../serve/pacer.ts';
 import { dockerHost, SwarmServer } from '../serve/swarm-server.ts';
 import { giveVerdicts } from '../serve/verdicts.ts';
-import { engineAddress, Session } from '../session/session.ts';
+import { Session } from '../session/session.ts';
 import { simulatorErrorText } from '../session/simulator-error.ts';
 import { createStopControl } from './stop.ts';
 
@@ -134,18 +134,20 @@ function printAddresses({ main, machines }: Addresses): void {
   print(JSON.stringify({ host, url: host.replace(/^tcp/, 'http'), machines }));
 }
 
-function announce({ swarm }: Session, { main: { port }, machines }: Addresses, flags: ServeFlags): void {
+function announce({ swarm }: Session, { main, machines }: Addresses, flags: ServeFlags): void {
   const names = swarm.machines.map(({ name }) => name);
+  const host = dockerHost(main);
+  const address = host.replace('tcp://', '');
   const [first = ''] = names;
   const other = names.includes('worker1') ? 'worker1' : (names.at(-1) ?? first);
   print(`${names.length} engines, ${flags.fresh ? 'in no swarm yet' : 'one swarm'}: ${names.join(', ')}`);
   print(`\nTo talk to ${first} with docker:\n`);
-  print(`    export DOCKER_HOST=tcp://127.0.0.1:${port}`);
+  print(`    export DOCKER_HOST=${host}`);
   print(`\nTo create a context for each machine, as in \`docker --context ${other} ps\`:\n`);
   for (const name of names)
-    print(`    docker context create ${name} --docker host=${machines[name] ?? engineAddress(name, port)}`);
-  print(`\nTo inject a fault: curl -d 'crash ${other}' 127.0.0.1:${port}/lab/command`);
-  print(`To follow events:  curl -N 127.0.0.1:${port}/lab/story`);
+    print(`    docker context create ${name} --docker host=${machines[name] ?? `${host}/${name}`}`);
+  print(`\nTo inject a fault: curl -d 'crash ${other}' ${address}/lab/command`);
+  print(`To follow events:  curl -N ${address}/lab/story`);
   const pace =
     flags.speed === 0 ? 'Time is held' : `Speed: ${flags.speed === 'max' ? 'max' : `${flags.speed}x`}`;
   print(`\n${pace}. Press Ctrl-C to stop${flags.save === undefined ? '' : ` and save to ${flags.save}`}.`);

@@ -1,7 +1,6 @@
 // Serves requests with `Upgrade: tcp`, whose connection becomes a two-way stream: exec and attach.
 
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
-import { Socket } from 'node:net';
 import { type Duplex, PassThrough, type Writable } from 'node:stream';
 import { clearInterval, clearTimeout, setInterval, setTimeout } from 'node:timers';
 import type { Fiber } from '../engine/fiber.ts';
@@ -34,7 +33,7 @@ export function withoutUpgrade({ method, url, httpVersion, rawHeaders }: Incomin
   return Buffer.from(`${method} ${url} HTTP/${httpVersion}\r\n${headers.join('')}\r\n`, 'latin1');
 }
 
-/** Reads the request body, which Node.js leaves on an upgraded socket. What follows it stays unread. */
+/** Reads a request body that Node.js has left on an upgraded socket. What follows it stays unread. */
 export function readUpgradeBody(socket: Duplex, length: number, onBody: (body: string) => void): void {
   if (length === 0) {
     onBody('');
@@ -78,7 +77,7 @@ export function respond(
   const delay = setTimeout(() => output.pipe(socket), response.status === 101 ? outputDelay : 0);
   const isFramed = response.headers.get('content-type')?.endsWith('multiplexed-stream') === true;
   const probes = setInterval(() => probe(socket, output, isFramed), probeInterval).unref();
-  if (socket instanceof Socket) socket.setKeepAlive(true, probeInterval);
+  request.socket.setKeepAlive(true, probeInterval);
   socket.on('close', () => {
     clearTimeout(delay);
     clearInterval(probes);

@@ -17,13 +17,16 @@ function server(): { readonly host: string; readonly port: number } {
 
 const { host, port } = server();
 const line = process.argv.slice(2).map(quoted).join(' ');
-const sent = request({ host, port, method: 'POST', path: '/lab/command' }, (response) => {
-  const exitCode = Number(response.headers[exitCodeHeader] ?? 1);
-  response.pipe(exitCode === 0 ? process.stdout : process.stderr);
-  response.on('end', () => {
-    process.exitCode = exitCode;
-  });
-});
+const sent = request(
+  { host: host.replace(/^\[|\]$/g, ''), port, method: 'POST', path: '/lab/command' },
+  (response) => {
+    const exitCode = Number(response.headers[exitCodeHeader] ?? 1);
+    response.pipe(exitCode === 0 ? process.stdout : process.stderr);
+    response.on('end', () => {
+      process.exitCode = exitCode;
+    });
+  },
+);
 sent.on('error', () => {
   process.stderr.write(
     `lab: cannot connect to ${host}:${port}: start swarmlab serve, or set DOCKER_HOST to its address\n`,

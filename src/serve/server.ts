@@ -1,9 +1,9 @@
 // The HTTP server for the engines of all machines, on one port. `/worker1/v1.50/services` goes to the engine
 // of worker1, and a path without a machine name goes to the machine of the port.
 
-import { type IncomingMessage, Server, type ServerResponse } from 'node:http';
+import { type IncomingMessage, Server, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { Duplex, Writable } from 'node:stream';
-import { setImmediate } from 'node:timers';
+import { clearTimeout, setImmediate, setTimeout } from 'node:timers';
 import { type FiberEnd, WorldReplaced } from '../base/fibers.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
 import type { View } from '../engine/view.ts';
@@ -20,8 +20,8 @@ import { streamRun } from './run-stream.ts';
 
 /** In bytes. Enough for a config of 1,000 KB in base64, with its JSON envelope. */
 const maxBodyBytes = 4 * 1024 * 1024;
-/** How long a client may take to send a request, milliseconds. */
-const requestTimeout = 30_000;
+/** Milliseconds. */
+const lingerTime = 1_000;
 const maxConnections = 1_000;
 /** Linux gives out no process ID above 4,194,304, so a client that signals a simulated process hits no real one. */
 const pidOffset = 5_000_000;
@@ -43,10 +43,12 @@ export interface PortOptions {
   readonly labRoutes?: LabRoutes;
   /** Default: `recordedEngine`. */
   readonly engineOf?: (machine: string, view: View) => Endpoint;
+  /** How long a client may take to send a request, in milliseconds. Default: 30 s. */
+  readonly requestTimeout?: number;
 }
 
 /** Everything that a port needs to serve a request. */
-interface Port extends Required<PortOptions> {
+interface Port extends Required<Omit<PortOptions, 'requestTimeout'>> {
   readonly session: Session;
   readonly clockwork: FiberRunner;
 }
@@ -59,17 +61,22 @@ export function createEngineServer(
     machine,
     labRoutes = new LabRoutes(session, clockwork),
     engineOf = (name, view) => recordedEngine(session, name, view),
+    requestTimeout = 30_000,
   }: PortOptions = {},
 ): Server {
   session.view = { ...session.view, pidOffset };
   const port = { session, clockwork, machine, labRoutes, engineOf };
-  const server = new EngineServer({
+  const options = {
     requestTimeout,
     headersTimeout: requestTimeout,
+    connectionsCheckingInterval: Math.ceil(requestTimeout / 30),
     keepAliveTimeout: 60_000,
     // Node.js would reject the request without a message.
     requireHostHeader: false,
-  });
+    // Since Node.js 22.21 and 24.9.
+    shouldUpgradeCallback: isUpgradeAccepted,
+  };
+  const server = new EngineServer(options);
   server.maxConnections = maxConnections;
   server.on('request', (request: IncomingMessage, response: ServerResponse) => {
     const rejection = rejectionReason(request.headers.host, request.headers.origin);
@@ -87,41 +94,68 @@ export function createEngineServer(
     });
   });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-    const { host, origin, upgrade, 'content-length': length = '0' } = request.headers;
     if (head.length > 0) socket.unshift(head);
-    // Other protocols are declined, and the ordinary handler rejects what is not allowed.
-    if (
-      upgrade?.toLowerCase() !== 'tcp' ||
-      rejectionReason(host, origin) !== undefined ||
-      Number(length) > maxBodyBytes
-    ) {
+    if (!isUpgradeAccepted(request)) {
       socket.unshift(withoutUpgrade(request));
       server.emit('connection', socket);
       return;
     }
     server.upgraded.add(socket);
-    socket.on('close', () => server.upgraded.delete(socket));
+    const timeout = setTimeout(() => endWithStatus(socket, 408), requestTimeout);
+    socket.on('close', () => {
+      clearTimeout(timeout);
+      server.upgraded.delete(socket);
+    });
     socket.on('error', () => socket.destroy());
-    readUpgradeBody(socket, Number(length), (body) => {
+    const serve = (body: string): void => {
+      clearTimeout(timeout);
       const output = createOutput(socket);
       serveEngine(port, request, body, output, (response) =>
         respond(request, socket, output, response, clockwork),
       );
+    };
+    // Node.js 26 reads the body as that of any request. Earlier versions report an empty one, and leave it on the socket.
+    readBody(request, (body) => {
+      if (body === undefined) endWithStatus(socket, 413);
+      else if (body !== '') serve(body);
+      else readUpgradeBody(socket, Number(request.headers['content-length'] ?? 0), serve);
     });
   });
-  server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
-    if (error.code === 'ECONNRESET' || !socket.writable) {
-      socket.destroy();
-      return;
-    }
-    const status =
-      error.code === 'HPE_HEADER_OVERFLOW' ? '431 Request Header Fields Too Large' : '400 Bad Request';
-    const text = JSON.stringify({ message: status.slice(4) });
-    socket.end(
-      `HTTP/1.1 ${status}\r\ncontent-type: application/json\r\ncontent-length: ${text.length}\r\nconnection: close\r\n\r\n${text}`,
-    );
+  server.on('clientError', ({ code }: NodeJS.ErrnoException, socket) => {
+    if (code === 'ECONNRESET') socket.destroy();
+    else endWithStatus(socket, clientErrorStatuses.get(code) ?? 400);
   });
   return server;
+}
+
+/** Other protocols are declined, and the ordinary handler rejects what is not allowed. */
+function isUpgradeAccepted({ headers }: IncomingMessage): boolean {
+  const { host, origin, upgrade, 'content-length': length = '0' } = headers;
+  return (
+    upgrade?.toLowerCase() === 'tcp' &&
+    rejectionReason(host, origin) === undefined &&
+    Number(length) <= maxBodyBytes
+  );
+}
+
+const clientErrorStatuses: ReadonlyMap<string | undefined, number> = new Map([
+  ['HPE_HEADER_OVERFLOW', 431],
+  ['ERR_HTTP_REQUEST_TIMEOUT', 408],
+]);
+
+/** Answers on a connection that has no response object, and closes it, whether or not the client does. */
+function endWithStatus(socket: Duplex, status: number): void {
+  if (!socket.writable) {
+    socket.destroy();
+    return;
+  }
+  const message = STATUS_CODES[status];
+  const text = JSON.stringify({ message });
+  socket.end(
+    `HTTP/1.1 ${status} ${message}\r\ncontent-type: application/json\r\ncontent-length: ${text.length}\r\nconnection: close\r\n\r\n${text}`,
+  );
+  // Closing at once would reset a client that is still sending, before it has read the answer.
+  setTimeout(() => socket.destroy(), lingerTime).unref();
 }
 
 function route(port: Port, request: IncomingMessage, body: string, response: ServerResponse): void {

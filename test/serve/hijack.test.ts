@@ -1,14 +1,15 @@
 // Upgraded connections: exec through the server, with and without a TTY.
 
 import { once } from 'node:events';
-import { connect } from 'node:net';
+import { connect, type Server } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { play } from '../../src/run/plan.ts';
 import { Pacer } from '../../src/serve/pacer.ts';
 import { createEngineServer } from '../../src/serve/server.ts';
 import { Session } from '../../src/session/session.ts';
 import { Terminals } from '../../src/shell/terminals.ts';
+import { atOnce } from './instant-runner.ts';
 
 const beginning = { seed: '1', cluster: { managers: 1, workers: 0 }, fresh: false };
 let session: Session;
@@ -21,8 +22,7 @@ beforeEach(async () => {
   const server = createEngineServer(session, pacer);
   void pacer.run();
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const address = server.address();
-  port = typeof address === 'object' && address !== null ? address.port : 0;
+  port = portOf(server);
   close = () => {
     pacer.stop();
     server.closeAllConnections();
@@ -34,6 +34,11 @@ beforeEach(async () => {
 });
 
 afterEach(() => close());
+
+function portOf(server: Server): number {
+  const address = server.address();
+  return typeof address === 'object' && address !== null ? address.port : 0;
+}
 
 async function post(path: string, body?: object): Promise<string> {
   const content = body && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
@@ -91,6 +96,31 @@ test('an upgrade to another protocol is declined', async () => {
   );
   expect(await text(socket)).toMatch(/^HTTP\/1.1 200 .*\r\nOK\r\n/s);
 });
+
+test('the body may come after the head, with input behind it', async () => {
+  const { Id } = JSON.parse(
+    await post('/containers/box/exec', { Cmd: ['cat'], AttachStdin: true, AttachStdout: true }),
+  );
+  const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
+  socket.write(
+    `POST /exec/${Id}/start HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{`,
+  );
+  await post('/containers/box/start');
+  socket.end('}hi\n');
+  expect(await text(socket)).toMatch(/^HTTP\/1.1 101 .*hi\n$/s);
+});
+
+test.each(['', 'Connection: Upgrade\r\nUpgrade: tcp\r\n'])(
+  'half a body gets 408, with the headers %j',
+  async (headers) => {
+    const server = createEngineServer(session, atOnce(session), { requestTimeout: 30 });
+    onTestFinished(() => server.close().closeAllConnections());
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const socket = connect(portOf(server), '127.0.0.1');
+    socket.write(`POST /exec/a/start HTTP/1.1\r\nHost: localhost\r\n${headers}Content-Length: 2\r\n\r\n{`);
+    expect(await text(socket)).toMatch(/^HTTP\/1.1 408 .*\{"message":"Request Timeout"\}$/s);
+  },
+);
 
 test('the server closes with an exec in progress, and its plan starts the exec without blocking', async () => {
   const { socket } = await exec(['sh', '-c', 'touch /started; sleep 100d'], false);

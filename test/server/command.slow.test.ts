@@ -3,13 +3,13 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { startSwarm } from 'swarmlab/server';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { cli } from '../built.ts';
+import { cli, labClient } from '../built.ts';
 import { isInstalled } from '../installed.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
@@ -90,3 +90,29 @@ test.skipIf(!isInstalled('python3-pytest', python !== undefined))(
     expect(stdout).toContain('the property "web.running >= 6" is violated');
   },
 );
+
+const hasIpv6 = Object.values(networkInterfaces()).some((all) =>
+  all?.some(({ address }) => address === '::1'),
+);
+
+test('over IPv6, it prints the address that it listens on, and the lab command connects', async ({
+  skip,
+}) => {
+  skip(!hasIpv6, 'this computer has no IPv6 loopback address');
+  const flags = ['--host', '::1', '--port', '0', '--managers', '1', '--workers', '0'];
+  const server = spawn(process.execPath, [cli, 'serve', ...flags]);
+  onTestFinished(() => void server.kill());
+  let said = '';
+  for await (const line of createInterface(server.stdout)) {
+    said += `${line}\n`;
+    if (line.includes('Ctrl-C')) break;
+  }
+  expect(said).not.toContain('127.0.0.1');
+  const [, DOCKER_HOST = ''] = /DOCKER_HOST=(tcp:\/\/\[::1\]:\d+)/.exec(said) ?? [];
+  expect(DOCKER_HOST).not.toBe('');
+  const { stdout } = spawnSync(process.execPath, [labClient, 'status'], {
+    env: { DOCKER_HOST },
+    encoding: 'utf8',
+  });
+  expect(stdout).toContain('manager1');
+});
