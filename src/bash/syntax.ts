@@ -36,18 +36,37 @@ export function parseBash(text: string): ScriptNode {
   let source = text.replaceAll('\r\n', '\n');
   // The parser loops forever on such a word, which is invalid in bash too.
   if (/\}\S*\$\{\[/.test(source)) throw new ShellSyntaxError('bad substitution', 1, false);
+  const guarded = source.includes(braceGuard) ? source : source.replace(beforeBraces, braceGuard);
+  const isGuarded = guarded !== source;
+  source = guarded;
   for (;;) {
     try {
-      return parse(source);
+      const script = parse(source);
+      if (isGuarded) removeBraceGuards(script);
+      return script;
     } catch (error) {
       if (!(error instanceof Error)) throw error;
       const marked =
         withoutSelect(source, error.message) ??
         withoutLoneGroup(source, error.message) ??
         withoutFalseAssignment(source, error.message);
-      if (marked === undefined) throw problem(error.message, source);
+      if (marked === undefined) throw problem(error.message.replaceAll(braceGuard, ''), source);
       source = marked;
     }
+  }
+}
+
+/**
+ * In a word that begins with a brace, the parser ignores quotes and backslashes. So such a word gets a character in front,
+ * which is taken out of the tree again, also where it was in a string and no word.
+ */
+const braceGuard = '\ufdd0';
+const beforeBraces = /(?<=^|[\s;&|(<>`])(?=\{(?!\\\n)[^\s;&|<>]{0,200}[\\"'$`])/g;
+
+function removeBraceGuards(node: object): void {
+  for (const [key, value] of Object.entries(node)) {
+    if (typeof value === 'string') Reflect.set(node, key, value.replaceAll(braceGuard, ''));
+    else if (typeof value === 'object' && value !== null) removeBraceGuards(value);
   }
 }
 

@@ -4,6 +4,7 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { test } from '../conditions.ts';
 import type { Shell } from '../shell.ts';
 import { expandArithmetic } from '../variable-access.ts';
+import { compgen } from './compgen.ts';
 import { declareBuiltin, unset } from './declare.ts';
 import { cd, dirs, popd, pushd, pwd } from './directories.ts';
 import {
@@ -80,6 +81,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ],
   ['cd', cd],
   ['command', command],
+  ['compgen', compgen],
   ['continue', loopControlBuiltin('continue')],
   ['declare', declareBuiltin('declare')],
   ['dirs', dirs],
