@@ -1,6 +1,7 @@
 // Conditional expressions: `[[ $x == a* ]]`, `test` and `[`.
 
 import type { Fiber } from '../engine/fiber.ts';
+import { Matcher } from '../text/matcher/matcher.ts';
 import { matchesShellPattern } from '../text/pattern.ts';
 import { compareWords, evaluateTest } from '../text/test-expression.ts';
 import { ShellError } from './errors.ts';
@@ -58,16 +59,17 @@ function* matches(shell: Shell, text: string, word: WordNode): Fiber<boolean> {
   const regex = source
     .replace(/\[\[:(\w+):\]\]/g, (all, name) => posix.get(name) ?? all)
     .replace(/\[:(\w+):\]/g, (all, name) => posix.get(name)?.slice(1, -1) ?? all);
-  let found: RegExpExecArray | null;
+  let matcher: Matcher;
   try {
-    found = new RegExp(regex, shell.options.has('nocasematch') ? 'i' : '').exec(text);
+    matcher = new Matcher(regex, shell.options.has('nocasematch') ? 'i' : '');
   } catch {
     throw new ShellError(`[[: invalid regular expression \`${source}'`);
   }
+  const found = matcher.find(text);
   shell.variables.findOrCreate('BASH_REMATCH').value = ShellArray.list(
     [...(found ?? [])].map((each) => each ?? ''),
   );
-  return found !== null;
+  return found !== undefined;
 }
 
 const posix: ReadonlyMap<string, string> = new Map([

@@ -4,11 +4,13 @@ import type { Fiber } from '../engine/fiber.ts';
 import { escaped, isPattern } from '../text/pattern.ts';
 import { ShellError } from './errors.ts';
 import { expandGlob } from './glob.ts';
+import { checkSize } from './memory.ts';
 import { expandParameter } from './parameters.ts';
 import type { Shell } from './shell.ts';
 import { substituteCommand, substituteProcess } from './substitute.ts';
 import type { Part, PartOf, WordNode } from './syntax.ts';
 import { expandArithmetic } from './variable-access.ts';
+import { sizeOfText } from './variables.ts';
 
 /** A part of an expanded word, or `next` for a field boundary. */
 export type Piece =
@@ -28,10 +30,15 @@ export function quoted(text: string): Piece {
 /** Fully expands words to the arguments of a command. */
 export function* fieldsOf(shell: Shell, words: readonly WordNode[]): Fiber<string[]> {
   const fields: string[] = [];
+  let size = 0;
   for (const word of words) {
     for (const single of expandBraces(word)) {
       for (const { text, pattern } of split(yield* piecesOf(shell, single), separators(shell))) {
-        for (const name of fileNames(shell, text, pattern)) fields.push(name);
+        for (const name of fileNames(shell, text, pattern)) {
+          size += sizeOfText(name);
+          checkSize(size);
+          fields.push(name);
+        }
       }
     }
   }
@@ -56,8 +63,15 @@ export function* patternOf(shell: Shell, word: WordNode): Fiber<string> {
 
 export function* piecesOf(shell: Shell, { parts }: WordNode, isQuoted = false): Fiber<Piece[]> {
   const pieces: Piece[] = [];
+  let size = 0;
   for (const part of parts) {
-    for (const piece of yield* expandPart(shell, part, isQuoted)) pieces.push(piece);
+    for (const piece of yield* expandPart(shell, part, isQuoted)) {
+      pieces.push(piece);
+      if (piece === 'next') continue;
+      checkSize(size);
+      size += sizeOfText(piece.text);
+      shell.produce(piece.text);
+    }
   }
   return pieces;
 }
@@ -182,7 +196,7 @@ function split(pieces: readonly Piece[], ifs: string): readonly Field[] {
   const fields: Field[] = [];
   let field: { text: string; pattern: string } | undefined;
   const finish = (): void => {
-    if (field !== undefined) fields.push(field);
+    if (field !== undefined) checkSize(fields.push(field) * sizeOfText(''));
     field = undefined;
   };
   const add = (text: string, isQuoted: boolean): void => {

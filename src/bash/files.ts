@@ -4,6 +4,7 @@
 import { bytesOfText, textOfBytes } from '../model/bytes.ts';
 import { readDevice, sourceOf } from '../text/devices.ts';
 import { absolute } from '../text/path.ts';
+import { type DiskSpace, nodeSize } from './disk-space.ts';
 import { LimitExceeded } from './errors.ts';
 
 /** File content that is read on first use. */
@@ -19,6 +20,8 @@ export class FileNode {
   mode: number;
   /** Microseconds since 1970. */
   time: number;
+  /** Set when it is opened for writing. */
+  space: DiskSpace | undefined;
   #text: string | LazyContent;
 
   constructor(content: string | LazyContent, mode: number, time: number) {
@@ -32,6 +35,11 @@ export class FileNode {
     return typeof this.#text === 'string' ? bytesOfText(this.#text).length : this.#text.size;
   }
 
+  /** Characters in memory. */
+  get loadedLength(): number {
+    return typeof this.#text === 'string' ? this.#text.length : 0;
+  }
+
   /** @throws FileSystemError */
   get text(): string {
     if (typeof this.#text !== 'string') this.#text = textOfBytes(this.#text.read());
@@ -40,7 +48,9 @@ export class FileNode {
 
   /** @throws FileSystemError */
   set text(text: string) {
-    if (text.length > maxFileLength) throw new FileSystemError('No space left on device');
+    const growth = text.length - this.loadedLength;
+    if (text.length > maxFileLength || (growth > 0 && this.space?.take(growth) === false))
+      throw new FileSystemError(noSpace);
     this.#text = text;
   }
 
@@ -116,6 +126,11 @@ export class Folder {
     this.#load = load;
   }
 
+  /** Those that are in memory. */
+  get loadedEntries(): Iterable<Node> {
+    return this.#entries.values();
+  }
+
   get entries(): Map<string, Node> {
     const load = this.#load;
     this.#load = undefined;
@@ -144,6 +159,7 @@ export class FileSystemError extends Error {
 }
 
 const missing = 'No such file or directory';
+const noSpace = 'No space left on device';
 const maxLinks = 40;
 
 /** The error message for a path that was expected to be a folder. */
@@ -157,6 +173,8 @@ export { absolute };
 export class FileTree {
   readonly root: Folder;
   readonly #now: () => number;
+  /** The limit that it shares with other trees. Default: none. */
+  space: DiskSpace | undefined;
   /** Called for every folder that is created. */
   onFolder: (path: string) => void = () => {};
 
@@ -222,10 +240,13 @@ export class FileTree {
     if (node instanceof Inaccessible) throw new FileSystemError(node.reason);
     if (node?.kind === 'file') {
       node.time = this.#now();
+      node.space = this.space;
       return node;
     }
     if (node !== undefined) throw new FileSystemError('Is a directory');
+    this.reserve();
     const created = new FileNode('', 0o644, this.#now());
+    created.space = this.space;
     this.put(place?.path ?? path, created);
     return created;
   }
@@ -242,6 +263,14 @@ export class FileTree {
     const [folder, name] = this.#parentOf(path);
     folder.entries.set(name, node);
     folder.time = this.#now();
+  }
+
+  /**
+   * Call it before adding a node with this many characters.
+   * @throws FileSystemError
+   */
+  reserve(length = 0): void {
+    if (this.space?.take(nodeSize + length) === false) throw new FileSystemError(noSpace);
   }
 
   #parentOf(path: string): readonly [folder: Folder, name: string] {
@@ -262,6 +291,7 @@ export class FileTree {
       throw new FileSystemError('File exists');
     }
     if (parents) this.makeFolder(absolute(`${path}/..`, '/'), true);
+    this.reserve();
     this.put(path, new Folder(this.#now()));
     this.onFolder(path);
   }
@@ -286,6 +316,7 @@ export class FileTree {
 
   /** A recursive copy. */
   copyOf(node: Node): Node {
+    this.reserve(node.kind === 'file' ? node.loadedLength : 0);
     if (node.kind === 'link') return new Link(node.target, this.#now());
     if (node.kind === 'file') return new FileNode(node.text, node.mode, this.#now());
     const copy = new Folder(this.#now());

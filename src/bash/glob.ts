@@ -1,5 +1,6 @@
 // Pathname expansion.
 
+import { Matcher } from '../text/matcher/matcher.ts';
 import { isPattern, regexOf, unescaped } from '../text/pattern.ts';
 import { absolute, type FileTree } from './files.ts';
 
@@ -40,7 +41,7 @@ function below(
   }
   const folder = files.find(absolute(base, cwd));
   if (folder?.kind !== 'folder') return [];
-  const regex = new RegExp(`^(?:${regexOf(part)})$`, options.has('nocaseglob') ? 'i' : '');
+  const regex = new Matcher(`^(?:${regexOf(part)})$`, options.has('nocaseglob') ? 'i' : '');
   const seesHidden = part.startsWith('.') || options.has('dotglob');
   return [...folder.entries.keys()]
     .filter((name) => (seesHidden || !name.startsWith('.')) && regex.test(name))

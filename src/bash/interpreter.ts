@@ -1,6 +1,7 @@
 // Executes lists, pipelines, loops and functions. Commands are fibers, so other jobs run while one waits.
 
 import type { Fiber } from '../engine/fiber.ts';
+import { RegexTooComplex } from '../text/matcher/compile.ts';
 import { matchesShellPattern } from '../text/pattern.ts';
 import { conditionHolds } from './conditions.ts';
 import { Exit, LoopControl, ShellError } from './errors.ts';
@@ -219,7 +220,7 @@ const commandsPerTurn = 500;
 export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
   const { system } = shell;
   system.commands += 1;
-  if (system.commands % commandsPerTurn === 0) yield turn;
+  if (system.commands % commandsPerTurn === 0 || system.processes.memory.takeTurn()) yield turn;
   if (system.takeInterrupt()) throw new Killed('INT');
   const line = command.type === 'Subshell' ? lineOf(command.body[0]) : command.line;
   if (line !== undefined && line > 0) shell.line = line + shell.lineOffset;
@@ -234,6 +235,7 @@ export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
     if (command.redirections.length === 0) return yield* runCompound(shell, command);
     return yield* redirected(shell, command.redirections, () => runCompound(shell, command));
   } catch (error) {
+    if (error instanceof RegexTooComplex) throw new ShellError(error.message, 'shell');
     // A file error that the command does not report itself fails only that command.
     if (!(error instanceof FileSystemError)) throw error;
     yield* shell.printError(error.message);

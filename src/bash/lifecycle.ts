@@ -15,6 +15,8 @@ export function* runShellToExit(shell: Shell, body: () => Fiber<number>): Fiber<
     if (shell.traps.get(signal) !== '') shell.pendingSignals.push(signal);
     return true;
   };
+  const { memory } = shell.system.processes;
+  memory.enter(shell);
   try {
     shell.status = yield* runToExit(shell, () => nested(shell, 'shell', shell.name, body));
     yield* runTrap(shell, 'EXIT');
@@ -26,6 +28,7 @@ export function* runShellToExit(shell: Shell, body: () => Fiber<number>): Fiber<
     }
     throw error;
   } finally {
+    memory.leave(shell);
     proc.onSignal = outerHandler;
     shell.descriptors.closeAll();
   }

@@ -1,6 +1,7 @@
 // Parameter expansion: `$x`, `${x:-y}`, `${a[@]/b/c}` and so on.
 
 import type { Fiber } from '../engine/fiber.ts';
+import { type Match, Matcher } from '../text/matcher/matcher.ts';
 import { regexOf, stripPattern } from '../text/pattern.ts';
 import { ShellError } from './errors.ts';
 import { type Piece, patternOf, piecesOf, quoted, separators, textOf } from './expand.ts';
@@ -198,13 +199,13 @@ function* applyOperation(shell: Shell, parameter: string, operation: StringOpera
       return each(yield* replacing(shell, operation));
     case 'CaseModification': {
       const pattern = operation.pattern && (yield* patternOf(shell, operation.pattern));
-      const letter = new RegExp(pattern === null ? '[^]' : regexOf(pattern), operation.all ? 'gu' : 'u');
-      const change = (text: string): string =>
+      const letter = new Matcher(pattern === null ? '[^]' : regexOf(pattern), 'u');
+      const change = ([text = '']: Match): string =>
         operation.direction === 'upper' ? text.toUpperCase() : text.toLowerCase();
       return each((value) =>
         operation.all
-          ? value.replace(letter, change)
-          : value.slice(0, 1).replace(letter, change) + value.slice(1),
+          ? letter.replace(value, true, change)
+          : letter.replace(value.slice(0, 1), false, change) + value.slice(1),
       );
     }
     case 'Transform':
@@ -240,8 +241,8 @@ function* replacing(
   const text = replacement === null ? '' : yield* textOf(shell, replacement);
   if (source === '' && anchor === null) return (value) => value;
   const anchored = anchor === 'start' ? `^(?:${source})` : anchor === 'end' ? `(?:${source})$` : source;
-  const regex = new RegExp(anchored, all ? 'g' : '');
-  return (value) => value.replace(regex, () => text);
+  const regex = new Matcher(anchored);
+  return (value) => regex.replace(value, all, () => text);
 }
 
 function transformed(

@@ -3,6 +3,7 @@
 
 import type { Fiber, Wait } from '../engine/fiber.ts';
 import { LimitExceeded } from './errors.ts';
+import { ShellMemory } from './memory.ts';
 import { StatusCauses } from './status-causes.ts';
 
 export const signals = {
@@ -120,6 +121,7 @@ export function* onNewStack<R>(processes: Processes, fiber: Fiber<R>): Fiber<R> 
 const maxProcesses = 4_000;
 
 export class Processes {
+  readonly memory = new ShellMemory();
   readonly #running = new Map<number, Process>();
   #next = 1_000;
 

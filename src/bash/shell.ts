@@ -222,8 +222,14 @@ export class Shell {
 
   /** Assigns a variable as the script itself does: `set -a` exports it. @throws ShellError if it is read-only */
   assign(name: string, value: string): void {
+    this.produce(value);
     this.variables.set(name, value);
     if (this.options.has('allexport')) this.variables.findOrCreate(name).exported = true;
+  }
+
+  /** Counts a text that it may keep against the limit of memory. @throws LimitExceeded */
+  produce(text: string): void {
+    this.system.processes.memory.produce(this, text);
   }
 
   /** Prints an error as bash does, with the file and line. */

@@ -114,6 +114,7 @@ function* callFunction(
   args: readonly string[],
 ): Fiber<number> {
   const { positional, frames, loops, lineOffset } = shell;
+  const release = shell.system.processes.memory.hold(args);
   shell.variables.pushScope();
   shell.positional = args;
   shell.frames = [{ name, source: sourceFile, line: shell.line }, ...frames];
@@ -128,6 +129,7 @@ function* callFunction(
     );
   } finally {
     if (outerTrap !== undefined && !shell.traps.has('RETURN')) shell.traps.set('RETURN', outerTrap);
+    release();
     shell.variables.popScope();
     shell.positional = positional;
     shell.frames = frames;

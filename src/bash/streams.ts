@@ -5,6 +5,7 @@ import type { Screen } from '../base/screen.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { ShellError } from './errors.ts';
 import { type Device, type FileNode, FileSystemError } from './files.ts';
+import { checkSize } from './memory.ts';
 import { Killed, turn, until } from './processes.ts';
 
 export abstract class Stream {
@@ -55,6 +56,7 @@ export abstract class Input extends Stream {
     const text = yield* this.readChunk();
     if (text === '') return false;
     this.#buffer = this.#buffer.slice(this.#at) + text;
+    checkSize(this.#buffer.length);
     this.#at = 0;
     return true;
   }
@@ -180,6 +182,7 @@ export class Capture extends Output {
 
   print(text: string): void {
     this.text += text;
+    checkSize(this.text.length);
   }
 
   get isOpen(): boolean {

@@ -23,7 +23,9 @@ export function* substituteCommand(shell: Shell, body: ScriptNode): Fiber<string
   // A background job may still write to it.
   if (capture.isOpen) yield until(() => !capture.isOpen);
   shell.status = shell.substitutionStatus;
-  return decodeBytes(capture.text).replaceAll('\0', '').replace(/\n+$/, '');
+  return decodeBytes(capture.text)
+    .replaceAll('\0', '')
+    .replace(/(?<!\n)\n+$/, '');
 }
 
 /** Decodes UTF-8 sequences that were written byte by byte. */

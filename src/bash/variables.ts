@@ -3,6 +3,11 @@
 
 import { LimitExceeded, ShellError } from './errors.ts';
 
+/** Roughly the bytes that a string takes in a list or table. */
+export function sizeOfText(text: string): number {
+  return text.length + 64;
+}
+
 /** An indexed array, or an associative one if `isTable` is true. */
 export class ShellArray {
   readonly isAssociative: boolean;
@@ -10,6 +15,7 @@ export class ShellArray {
   /** For an indexed array: the highest index plus one, and whether the items were inserted in order. */
   #end = 0;
   #isSorted = true;
+  #size = 0;
 
   constructor(isTable: boolean, items: Iterable<readonly [string, string]> = []) {
     this.isAssociative = isTable;
@@ -33,10 +39,22 @@ export class ShellArray {
       if (number >= this.#end) this.#end = number + 1;
       else if (!this.#items.has(key)) this.#isSorted = false;
     }
+    this.#size += sizeOfText(value) + key.length - this.#sizeOf(key);
     this.#items.set(key, value);
   }
 
+  /** As `sizeOfText`. */
+  get size(): number {
+    return this.#size;
+  }
+
+  #sizeOf(key: string): number {
+    const value = this.#items.get(key);
+    return value === undefined ? 0 : sizeOfText(value) + key.length;
+  }
+
   delete(key: string): void {
+    this.#size -= this.#sizeOf(key);
     this.#items.delete(key);
     if (Number(key) === this.#end - 1) {
       this.#end = 0;
@@ -157,6 +175,16 @@ export class Variables {
     const seen = new Map<string, Variable>();
     for (const scope of this.#scopes) for (const [name, variable] of scope) seen.set(name, variable);
     return [...seen].sort(([a], [b]) => (a < b ? -1 : 1));
+  }
+
+  /** As `sizeOfText`, also of the variables that locals hide. */
+  get size(): number {
+    let size = 0;
+    for (const scope of this.#scopes) {
+      for (const [name, { value = '' }] of scope)
+        size += name.length + (typeof value === 'string' ? sizeOfText(value) : value.size);
+    }
+    return size;
   }
 
   /** The environment for programs. */

@@ -1,6 +1,7 @@
 // The build context of `docker build`: finds its Dockerfile, and hashes the files that `.dockerignore` leaves.
 
 import { hexOf } from '../model/hex.ts';
+import { Matcher } from '../text/matcher/matcher.ts';
 import { CommandFailure } from './failure.ts';
 import { type DockerHost, FileError, type FolderEntry } from './process.ts';
 
@@ -70,7 +71,7 @@ function readDockerfile(host: DockerHost, context: string, file: string): string
 }
 
 interface IgnoreRule {
-  readonly pattern: RegExp;
+  readonly pattern: Matcher;
   /** The line starts with `!`. */
   readonly isException: boolean;
 }
@@ -89,7 +90,7 @@ function ignoreRules(text: string): readonly IgnoreRule[] {
         return token.length > 1 ? token : `\\${token}`;
       });
       try {
-        return { pattern: new RegExp(`^${source}(?:/|$)`), isException: line.startsWith('!') };
+        return { pattern: new Matcher(`^${source}(?:/|$)`), isException: line.startsWith('!') };
       } catch {
         throw new CommandFailure(
           `error checking context: syntax error in pattern ${JSON.stringify(line)} of .dockerignore`,

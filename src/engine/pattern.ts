@@ -1,5 +1,9 @@
 // Matches Go's regular expressions (regexp) and globs (path.Match).
 
+import { attempt } from '../model/failure.ts';
+import { RegexTooComplex } from '../text/matcher/compile.ts';
+import { Matcher } from '../text/matcher/matcher.ts';
+
 /** Syntax that JavaScript accepts and Go rejects: lookarounds, backreferences and unknown escapes. */
 const notInGo = /\(\?<?[=!]|\\(?![DSWBabdfnrstvwx0])[A-Za-z1-9]/;
 const classes: ReadonlyMap<string, string> = new Map([
@@ -14,12 +18,12 @@ const classes: ReadonlyMap<string, string> = new Map([
   ['xdigit', '0-9A-Fa-f'],
 ]);
 
-/** Whether a Go regular expression matches anywhere in a string. An invalid expression matches nothing. */
+/** Whether a Go regular expression matches anywhere in a string. An invalid or too big expression matches nothing. */
 export function matchesExpression(expression: string, text: string): boolean {
-  return compile(expression)?.test(text) ?? false;
+  return attempt(RegexTooComplex, () => compile(expression)?.test(text)) ?? false;
 }
 
-function compile(expression: string): RegExp | undefined {
+function compile(expression: string): Matcher | undefined {
   const [whole = '', flags = ''] = /^\(\?([ims]+)\)/.exec(expression) ?? [];
   const source = expression
     .slice(whole.length)
@@ -29,7 +33,7 @@ function compile(expression: string): RegExp | undefined {
     .replaceAll('\\z', '$');
   if (notInGo.test(source.replaceAll('\\\\', ''))) return undefined;
   try {
-    return new RegExp(source, [...new Set(flags)].join(''));
+    return new Matcher(source, [...new Set(flags)].join(''));
   } catch {
     return undefined;
   }
@@ -48,7 +52,7 @@ export function matchesGlob(glob: string, text: string): boolean | undefined {
     else source += part.length > 2 && part.startsWith('[') ? part : literal(part.replace(/^\\/, ''));
   }
   try {
-    return new RegExp(`^${source}$`, 'su').test(text);
+    return new Matcher(`^${source}$`, 'su').test(text);
   } catch {
     return undefined;
   }

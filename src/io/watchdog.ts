@@ -65,18 +65,6 @@ function mayBeEndless(text: string): boolean {
   return /\bwhile\b|\bdo\s*\{|\bfor\s*\([^)]*;|['"]\.\.?\//.test(text);
 }
 
-/**
- * Watches a bash script. The runner counts commands and the tools have limits, so only a regular expression
- * with nested quantifiers can compute without end.
- */
-export function watchScript(
-  text: string,
-  { progress, location }: { readonly progress: () => number; readonly location: () => string },
-): void {
-  if (/[+*}]\)[+*{]/.test(text))
-    watch(progress, () => `${location()}: stopped: this command does not finish`);
-}
-
 /** Call it when the user's code has ended. What the process computes next says nothing about that code. */
 export function stopWatching(): void {
   Reflect.deleteProperty(globalThis, name);

@@ -49,27 +49,13 @@ export interface Script {
   readonly cluster?: ClusterRequest;
 }
 
-/** What a watchdog needs to know of a running script. */
-export interface ScriptProgress {
-  readonly progress: () => number;
-  readonly location: () => string;
-}
-
-export function scriptWorkload(
-  script: Script,
-  fill: Fill,
-  watch?: (progress: ScriptProgress) => void,
-): Workload {
+export function scriptWorkload(script: Script, fill: Fill): Workload {
   return {
     setup: { cluster: script.cluster ?? { managers: 3, workers: 3 }, fresh: false },
     replacesWorld: startsWithCluster(script.text),
     start: (session, io) => {
       const execution = new ScriptExecution(script, session, io);
       fill(execution.system.filesOf(session.swarm.machines[0]?.name ?? ''));
-      watch?.({
-        progress: () => execution.system.commands + session.swarm.world.handled,
-        location: () => execution.location(),
-      });
       return execution;
     },
   };

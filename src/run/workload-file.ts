@@ -8,7 +8,6 @@ import { fileText } from '../base/file-text.ts';
 import { fileKindOf } from '../io/file-kind.ts';
 import { readFolder } from '../io/folder.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
-import { watchScript } from '../io/watchdog.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
 import { embeddedPlan } from '../session/export/embedded.ts';
 import type { Plan } from '../session/plan/plan.ts';
@@ -17,7 +16,6 @@ import { openSession } from '../session/saved-session.ts';
 import { planWorkload, sessionWorkload } from './plan-workload.ts';
 import { scenariosIn } from './scenario-file.ts';
 import { scriptWorkload } from './script-workload.ts';
-import { watched } from './watched.ts';
 import type { Workload } from './workload.ts';
 import { WorkloadFiles } from './workload-files.ts';
 
@@ -54,15 +52,13 @@ export function filesBeside(file: string): WorkloadFiles {
 }
 
 /**
- * @param watchdog ends the process if the workload computes without end
+ * @param watchdog ends the process if a scenario computes without end
  * @throws ScenarioFailure if a scenario cannot be loaded
  */
 export function workloadOf(spec: WorkloadSpec, { fill }: WorkloadFiles, watchdog = false): Workload {
   switch (spec.kind) {
     case 'script':
-      return watchdog
-        ? watched(scriptWorkload(spec, fill, (progress) => watchScript(spec.text, progress)))
-        : scriptWorkload(spec, fill);
+      return scriptWorkload(spec, fill);
     case 'plan':
       // Only a recording has an end time.
       return {

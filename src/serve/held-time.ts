@@ -13,7 +13,7 @@ import type { FiberRunner } from './pacer.ts';
 /** The virtual time that passes for one silent request before its connection is dropped, as by a timeout. */
 const requestLimit = 15 * minute;
 /** How many steps the simulation takes before it yields to the event loop. */
-const stepsPerTurn = 2_000;
+const stepsPerTurn = 200;
 
 /** Something that waits for virtual time to pass. */
 interface Need {
@@ -31,6 +31,7 @@ interface RequestNeed extends Need {
 export class HeldTime implements FiberRunner {
   readonly #session: Session;
   readonly #step: (limit: number) => void;
+  readonly #isStepLong: () => boolean;
   readonly #onFailure: (error: unknown) => void;
   readonly #requests = new Set<RequestNeed>();
   /** The needs of `passUntil`. */
@@ -42,8 +43,15 @@ export class HeldTime implements FiberRunner {
   /**
    * @param step as `Fibers.step`
    * @param onFailure receives what the simulation has thrown
+   * @param isStepLong whether the next step may compute for long, so that it gets a turn of its own
    */
-  constructor(session: Session, step: (limit: number) => void, onFailure: (error: unknown) => void) {
+  constructor(
+    session: Session,
+    step: (limit: number) => void,
+    onFailure: (error: unknown) => void,
+    isStepLong: () => boolean,
+  ) {
+    this.#isStepLong = isStepLong;
     this.#session = session;
     this.#step = step;
     this.#onFailure = onFailure;
@@ -124,7 +132,7 @@ export class HeldTime implements FiberRunner {
     for (let steps = 0; steps < stepsPerTurn; steps++) {
       settle(this.#requests);
       // The caller of a wait gets its turn before more time passes.
-      if (settle(this.#waits)) break;
+      if (settle(this.#waits) || (steps > 0 && this.#isStepLong())) break;
       if (this.#waits.size > 0) this.#step(this.#session.swarm.world.now + requestLimit);
       else if (!this.#stepForRequests()) return;
     }

@@ -7,6 +7,7 @@ import { createShell, runText } from '../bash/programs.ts';
 import { Printer, TextInput } from '../bash/streams.ts';
 import { Tools } from '../bash/tools/tools.ts';
 import { hour } from '../model/duration.ts';
+import { BusyContainerWatch } from '../observe/busy-container.ts';
 import type { LineResult } from '../run/client.ts';
 import type { Session } from '../session/session.ts';
 import { scriptFolder } from '../shell/machine-files.ts';
@@ -41,6 +42,11 @@ export class ShellLines {
 
   constructor(session: Session) {
     this.#session = session;
+  }
+
+  /** Whether the next step runs commands. */
+  get isReady(): boolean {
+    return this.#system?.processes.isReady === true;
   }
 
   /** The line runs as `step` is called. */
@@ -90,10 +96,19 @@ export class ShellLines {
     this.#stoppers.add(stop);
     this.#moment = undefined;
     const deadline = session.swarm.world.now + timeLimit;
+    const busyContainers = new BusyContainerWatch();
     return {
       isOver: () => {
         if (session.swarm.world.now > deadline)
           stop('stopped: the line has run for 24 hours of virtual time');
+        const busy = busyContainers.find(session.swarm);
+        // With a `sleep` or a timeout, the line ends by itself.
+        if (
+          busy !== undefined &&
+          main.status === undefined &&
+          session.fibers.deadline === Number.POSITIVE_INFINITY
+        )
+          stop(`stopped: a busy loop in the container ${busy}; a loop that waits needs \`sleep 1\``);
         return main.status !== undefined && !system.processes.isReady && !tools.isWaiting;
       },
       result: () => {

@@ -92,7 +92,7 @@ export class SwarmServer {
       this.#stop(error);
       this.#onFailure({ error });
     };
-    this.#held = new HeldTime(session, step, fail);
+    this.#held = new HeldTime(session, step, fail, () => this.#shell.isReady);
     this.#pacer = speed === 0 ? undefined : new Pacer(session, speed, wall, step);
     this.#pacer?.run().catch(fail);
     this.#awaitsFollowUps = speed === 0 && !backToBack;

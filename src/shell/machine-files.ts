@@ -2,6 +2,7 @@
 // shared.
 
 import { isSimulatedPath } from '../agent/mounts.ts';
+import { DiskSpace } from '../bash/disk-space.ts';
 import { Device, FileNode, FileTree, Folder } from '../bash/files.ts';
 import type { Call, Program } from '../bash/shell.ts';
 import { cleanPath } from '../model/volume-options.ts';
@@ -27,6 +28,9 @@ export class MachineFiles {
   readonly #bindSources = new WeakMap<Session['swarm'], Map<string, BindSource>>();
   /** The swarm folders that commands have looked at, and may have changed. */
   readonly #openFolders = new Set<SwarmFolder>();
+  readonly #space = new DiskSpace(() =>
+    [...(this.#trees.get(this.#session.swarm)?.values() ?? [])].map(({ root }) => root),
+  );
 
   constructor(session: Session) {
     this.#session = session;
@@ -47,6 +51,7 @@ export class MachineFiles {
     const known = trees.get(host);
     if (known !== undefined) return known;
     const tree = this.#createTree(host);
+    tree.space = this.#space;
     trees.set(host, tree);
     return tree;
   }

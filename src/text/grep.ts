@@ -1,8 +1,9 @@
 // What `grep` makes of lines. Its callers find and read the files.
 
+import type { Matcher } from './matcher/matcher.ts';
 import type { Options } from './options.ts';
 import { keepGroup, perlSource } from './perl-regex.ts';
-import { literalSource, posixSource, Regex, wordCharacter } from './regex.ts';
+import { compileRegex, literalSource, posixSource, wordCharacter } from './regex.ts';
 
 /** `-3` means `-C 3`, unless it is the value of an option. */
 export function withContext(args: readonly string[]): readonly string[] {
@@ -12,7 +13,7 @@ export function withContext(args: readonly string[]): readonly string[] {
   return args.map((arg, i) => (i < end && /^-\d+$/.test(arg) && !isValue(i) ? `-C${arg.slice(1)}` : arg));
 }
 
-function compile(pattern: string, options: Options): Regex {
+function compile(pattern: string, options: Options): Matcher {
   const syntax = options.last('E', 'F', 'G', 'P') ?? 'G';
   const ignoreCase = options.last('i', 'no-ignore-case') === 'i' ? 'i' : '';
   const whole = (source: string): string => {
@@ -21,17 +22,17 @@ function compile(pattern: string, options: Options): Regex {
   };
   if (syntax === 'P') {
     const { source, flags } = perlSource(pattern, ignoreCase);
-    return new Regex(whole(source), `${flags}d`, false);
+    return compileRegex(whole(source), `${flags}d`, false);
   }
   const source =
     syntax === 'F'
       ? literalSource(pattern)
       : posixSource(pattern, { extended: syntax === 'E', tool: 'grep' });
-  return new Regex(whole(source), `s${ignoreCase}`);
+  return compileRegex(whole(source), `s${ignoreCase}`);
 }
 
 /** What `-o` prints: at each place the longest match of any pattern. */
-function matchingParts(line: string, regexes: readonly Regex[]): readonly string[] {
+function matchingParts(line: string, regexes: readonly Matcher[]): readonly string[] {
   const parts: string[] = [];
   for (let from = 0; from < line.length; ) {
     const [match] = regexes
@@ -71,7 +72,7 @@ export class Search {
   /** Whether it prints no lines. */
   readonly isSilent: boolean;
   readonly #options: Options;
-  readonly #regexes: readonly Regex[];
+  readonly #regexes: readonly Matcher[];
   readonly #limit: number;
   readonly #before: number;
   readonly #after: number;

@@ -1,5 +1,7 @@
 // Shell patterns: `*.txt`, `[a-z]?`, `@(a|b)`. A backslash makes the next character literal.
 
+import { Matcher } from './matcher/matcher.ts';
+
 const special = /[\\*?[\]()|+@!]/g;
 
 /** Returns a pattern that matches only this text. */
@@ -112,7 +114,7 @@ function hasGroups(pattern: string): boolean {
 
 export function matchesShellPattern(text: string, pattern: string, ignoreCase = false): boolean {
   const flags = ignoreCase ? 'i' : '';
-  if (hasGroups(pattern)) return new RegExp(`^(?:${regexOf(pattern)})$`, flags).test(text);
+  if (hasGroups(pattern)) return new Matcher(`^(?:${regexOf(pattern)})$`, flags).test(text);
   // Match each part between stars at its first occurrence. A single regular expression would backtrack over
   // all others.
   const [first = '', ...others] = regexOf(pattern, '[^]', '\0').split('\0');
@@ -138,14 +140,22 @@ export function stripPattern(
 ): string {
   if (hasGroups(pattern)) return stripByTrial(text, pattern, side, longest);
   if (side === 'prefix') {
-    return after(text, new RegExp(`^${regexOf(pattern, '[^]', longest ? '[^]*' : '[^]*?')}`)) ?? text;
+    const prefix = new Matcher(`^${regexOf(pattern, '[^]', longest ? '[^]*' : '[^]*?')}`).find(text);
+    return text.slice(prefix?.[0].length);
   }
-  const found = new RegExp(`^([^]*${longest ? '?' : ''})${regexOf(pattern)}$`).exec(text);
+  const found = new Matcher(`^([^]*${longest ? '?' : ''})${regexOf(pattern)}$`).find(text);
   return found?.[1] ?? text;
 }
 
 function stripByTrial(text: string, pattern: string, side: 'prefix' | 'suffix', longest: boolean): string {
-  const whole = new RegExp(`^(?:${regexOf(pattern)})$`);
+  const source = regexOf(pattern);
+  // Most texts have no such part at all, and each trial reads the text again.
+  if (
+    !pattern.includes('!(') &&
+    !new Matcher(side === 'prefix' ? `^(?:${source})` : `(?:${source})$`).test(text)
+  )
+    return text;
+  const whole = new Matcher(`^(?:${source})$`);
   const lengths = Array.from({ length: text.length + 1 }, (_, i) => (longest ? text.length - i : i));
   const length = lengths.find((count) =>
     whole.test(side === 'prefix' ? text.slice(0, count) : text.slice(text.length - count)),

@@ -1,6 +1,7 @@
 // POSIX regular expressions with the GNU extensions, translated to those of JavaScript.
 
 import { ToolFailure, unsupported } from './failure.ts';
+import { Matcher } from './matcher/matcher.ts';
 import { controlEscapes, Scanner } from './text.ts';
 
 export interface Dialect {
@@ -157,63 +158,16 @@ function bracketSource(scanner: Scanner, { tool }: Dialect): string {
   return `${source}]`;
 }
 
-/** A compiled expression. */
-export class Regex {
-  readonly source: string;
-  readonly #regex: RegExp;
-  readonly #prefersLongest: boolean;
-  /** Variants that only match if fewer than N characters remain, by N. */
-  readonly #longer = new Map<number, RegExp>();
-
-  /** @param isPosix take the longest of the alternatives, where JavaScript and Perl take the first */
-  constructor(source: string, flags = 's', isPosix = true) {
-    this.source = source;
-    this.#prefersLongest = isPosix && source.includes('|');
-    try {
-      this.#regex = new RegExp(source, `${flags}gu`);
-    } catch (error) {
-      if (!(error instanceof SyntaxError)) throw error;
-      throw new ToolFailure(`invalid or unsupported regular expression: ${error.message.split(': ').at(-1)}`);
-    }
-  }
-
-  test(text: string): boolean {
-    this.#regex.lastIndex = 0;
-    return this.#regex.test(text);
-  }
-
-  /** The first match at or after an index. */
-  find(text: string, from = 0): RegExpExecArray | undefined {
-    this.#regex.lastIndex = from;
-    let match = this.#regex.exec(text) ?? undefined;
-    while (match !== undefined && this.#prefersLongest) {
-      const longer = this.#longerThan(match, text);
-      if (longer === null) break;
-      match = longer;
-    }
-    return match;
-  }
-
-  /** All matches. As in POSIX tools, an empty match directly after another match does not count. */
-  *findAll(text: string): Generator<RegExpExecArray> {
-    let previousEnd = -1;
-    for (let match = this.find(text); match !== undefined; ) {
-      const end = match.index + match[0].length;
-      if (end !== previousEnd) yield match;
-      previousEnd = end;
-      const skip = match[0] !== '' ? 0 : (text.codePointAt(end) ?? 0) > 0xffff ? 2 : 1;
-      match = this.find(text, end + skip);
-    }
-  }
-
-  #longerThan(match: RegExpExecArray, text: string): RegExpExecArray | null {
-    const remaining = [...text.slice(match.index + match[0].length)].length;
-    if (remaining === 0) return null;
-    const regex =
-      this.#longer.get(remaining) ??
-      new RegExp(`(?:${this.source})(?![^]{${remaining}})`, this.#regex.flags.replace('g', 'y'));
-    this.#longer.set(remaining, regex);
-    regex.lastIndex = match.index;
-    return regex.exec(text);
+/**
+ * Compiles the result of `posixSource` or `perlSource`.
+ * @param isPosix take the longest of the alternatives, where JavaScript and Perl take the first
+ * @throws ToolFailure
+ */
+export function compileRegex(source: string, flags = 's', isPosix = true): Matcher {
+  try {
+    return new Matcher(source, `${flags}u`, isPosix && source.includes('|'));
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    throw new ToolFailure(`invalid or unsupported regular expression: ${error.message.split(': ').at(-1)}`);
   }
 }

@@ -1,10 +1,21 @@
 // Lines and bytes of text.
 
+import { unsupported } from './failure.ts';
+
+/** The most lines, fields or elements that a tool holds in one list. */
+const maxItems = 4_000_000;
+
+/** @throws ToolFailure */
+export function checkItems(count: number, what: string): void {
+  if (count > maxItems) throw unsupported(`holding more than ${maxItems} ${what}`);
+}
+
 import { bytesOfText, textOfBytes, textOfCodes } from '../model/bytes.ts';
 
 /** Lines without their separators. */
 export function splitLines(text: string, separator = '\n'): string[] {
-  const lines = text.split(separator);
+  const lines = text.split(separator, maxItems + 1);
+  checkItems(lines.length, 'lines');
   if (lines.at(-1) === '') lines.pop();
   return lines;
 }

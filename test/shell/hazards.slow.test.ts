@@ -59,7 +59,6 @@ test.each([
   ['f() { f | f & }; f; wait', 'line 2: stopped: 4000 processes are running at the same time'],
   ['x=text; while :; do x=$x$x; done', 'line 2: stopped: x grows beyond 64 MiB'],
   ['echo {1..1000000000}', 'line 2: brace expansion: failed to allocate memory for 1000000000 elements'],
-  [`[[ ${'a'.repeat(60)} =~ ^(a+)+b$ ]]`, 'line 2: stopped: this command does not finish'],
 ])('a script with %s', (script, complaint) => {
   const { said, status } = run('hazard.sh', `# What comes first.\n${script}\n`);
   expect(said).toBe(`hazard.sh: ${complaint}\n`);

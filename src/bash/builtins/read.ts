@@ -3,6 +3,7 @@
 import type { Fiber } from '../../engine/fiber.ts';
 import { separators } from '../expand.ts';
 import { startShell } from '../lifecycle.ts';
+import { checkSize } from '../memory.ts';
 import { type Process, signals, until } from '../processes.ts';
 import { inputOf } from '../redirect.ts';
 import type { Shell } from '../shell.ts';
@@ -10,7 +11,7 @@ import { parseShortOptions, type ShortOptions } from '../short-options.ts';
 import { runWords } from '../simple-command.ts';
 import { Descriptors, type Input } from '../streams.ts';
 import { setVariable } from '../variable-access.ts';
-import { ShellArray } from '../variables.ts';
+import { ShellArray, sizeOfText } from '../variables.ts';
 
 export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> {
   const options = parseShortOptions(args, 'adinNptu', 'ers');
@@ -72,6 +73,7 @@ function* assignLine(
   }
   const isComplete = limit === undefined ? text.endsWith(delimiter) : text !== '';
   const line = text.endsWith(delimiter) && !values.has('N') ? text.slice(0, -1) : text;
+  shell.produce(line);
   const list = values.get('a');
   const ifs = separators(shell);
   if (list !== undefined) {
@@ -100,7 +102,7 @@ function splitFields(line: string, ifs: string, limit: number, isRaw: boolean): 
   const blank = blanks === '' ? '(?!)' : `[${set(blanks)}]`;
   const other = others === '' ? '(?!)' : `[${set(others)}]`;
   const separator = new RegExp(`^(?:${blank}*${other}${blank}*|${blank}+)`);
-  const end = new RegExp(`${blank}+$`);
+  const end = new RegExp(`(?<!${blank})${blank}+$`);
   let rest = line.replace(new RegExp(`^${blank}+`), '').replace(end, '');
   const fields: string[] = [];
   while (rest !== '' && fields.length < limit - 1) {
@@ -125,9 +127,13 @@ export function* mapFile(shell: Shell, args: readonly string[]): Fiber<number> {
   const skipped = Number(values.get('s') ?? 0);
   const limit = Number(values.get('n') || 0) || Number.POSITIVE_INFINITY;
   const lines: string[] = [];
+  let size = 0;
   for (let count = 0; lines.length < limit; count++) {
     const line = yield* input.line(delimiter);
     if (line === '') break;
+    size += sizeOfText(line);
+    checkSize(size);
+    shell.produce(line);
     if (count >= skipped) lines.push(letters.has('t') && line.endsWith(delimiter) ? line.slice(0, -1) : line);
   }
   shell.variables.findOrCreate(rest[0] ?? 'MAPFILE').value = ShellArray.list(lines);

@@ -85,6 +85,7 @@ function extract(call: ToolCall, name: string, node: Node): void {
   if (parts.length === 0) return;
   const path = absolute(parts.join('/'), baseOf(call));
   files.makeFolder(node.kind === 'folder' ? path : directoryName(path), true);
+  files.reserve(node.kind === 'file' ? node.loadedLength : 0);
   if (node.kind !== 'folder') files.put(path, node);
 }
 

@@ -1,6 +1,7 @@
 // Reads a stream line by line.
 
 import type { Fiber } from '../../engine/fiber.ts';
+import type { Matcher } from '../../text/matcher/matcher.ts';
 import type { Input } from '../streams.ts';
 
 /** Reads lines as they arrive. Like a buffered C stream, it takes all that is available from its input. */
@@ -16,8 +17,8 @@ export class LineReader {
     this.#input = input;
   }
 
-  /** The next line without its separator; undefined at the end. A RegExp must be global and must not match the empty string. */
-  *next(separator: string | RegExp = '\n'): Fiber<string | undefined> {
+  /** The next line without its separator; undefined at the end. An expression must not match the empty string. */
+  *next(separator: string | Matcher = '\n'): Fiber<string | undefined> {
     let found = this.#find(separator);
     while (found === undefined && (yield* this.#fill())) found = this.#find(separator);
     if (this.#at === this.#buffer.length) return undefined;
@@ -33,15 +34,15 @@ export class LineReader {
     return this.#at < this.#buffer.length || (yield* this.#fill());
   }
 
-  #find(separator: string | RegExp): readonly [index: number, text: string] | undefined {
+  #find(separator: string | Matcher): readonly [index: number, text: string] | undefined {
     if (typeof separator === 'string') {
       const index = this.#buffer.indexOf(separator, this.#at);
       return index < 0 ? undefined : [index, separator];
     }
-    separator.lastIndex = this.#at;
-    const match = separator.exec(this.#buffer);
+    const match = separator.find(this.#buffer, this.#at);
     // A match at the end of the buffer may continue in the next chunk.
-    if (match === null || (separator.lastIndex === this.#buffer.length && !this.#hasEnded)) return undefined;
+    if (match === undefined || (match.index + match[0].length === this.#buffer.length && !this.#hasEnded))
+      return undefined;
     return [match.index, match[0]];
   }
 

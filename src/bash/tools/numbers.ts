@@ -1,7 +1,7 @@
 // `seq` and `expr`.
 
 import { ToolFailure } from '../../text/failure.ts';
-import { posixSource, Regex } from '../../text/regex.ts';
+import { compileRegex, posixSource } from '../../text/regex.ts';
 import { sequenceOf, withNegativeOperands } from '../../text/sequence.ts';
 import { compare } from '../../text/text.ts';
 import { instantTool, tool } from './tool.ts';
@@ -44,7 +44,7 @@ function isNull(text: string): boolean {
 
 function matchAtStart(text: string, pattern: string): string {
   const source = posixSource(pattern, { extended: false, tool: 'grep' });
-  const match = new Regex(`^(?:${source})`).find(text);
+  const match = compileRegex(`^(?:${source})`).find(text);
   return /\((?!\?)/.test(source) ? (match?.[1] ?? '') : String([...(match?.[0] ?? '')].length);
 }
 

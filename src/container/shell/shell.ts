@@ -188,7 +188,7 @@ function readVariables(system: System, shell: Shell, names: readonly string[]): 
 }
 
 function substitute(system: System, shell: Shell, item: Extract<Continuation, { kind: 'substitute' }>): void {
-  const outputs = item.pipe === undefined ? [] : [...item.outputs, item.pipe.text.replace(/\n+$/, '')];
+  const outputs = item.pipe === undefined ? [] : [...item.outputs, item.pipe.text.replace(/(?<!\n)\n+$/, '')];
   const [command, ...remaining] = item.remaining;
   if (command === undefined) {
     shell.outputs = outputs;

@@ -1,6 +1,7 @@
 // Words in a Dockerfile: splitting, quotes, escapes and variable substitution.
 
 import { ParseFailure } from '../../model/failure.ts';
+import { Matcher } from '../../text/matcher/matcher.ts';
 
 /** Splits at white space outside quotes. Quotes and escapes stay in the words. */
 export function splitWords(text: string, escapeCharacter: string): readonly string[] {
@@ -111,9 +112,9 @@ class Expansion {
 
   #modify(name: string, value: string | undefined, modifier: string): string {
     if (modifier.startsWith('/')) {
-      const pattern = new RegExp(globSource(this.readUntil('/'), '.*'), modifier === '//' ? 'g' : '');
+      const pattern = new Matcher(globSource(this.readUntil('/'), '.*'));
       const replacement = this.readUntil('}');
-      return (value ?? '').replace(pattern, () => replacement);
+      return pattern.replace(value ?? '', modifier === '//', () => replacement);
     }
     if (!/^(:?[-+?]|##?|%%?)$/.test(modifier)) {
       throw new ParseFailure(`unsupported modifier (${modifier}) in substitution`);
@@ -133,11 +134,13 @@ class Expansion {
         );
       case '#':
       case '##':
-        return text.replace(new RegExp(`^${globSource(word, modifier === '#' ? '.*?' : '.*')}`), '');
+        return text.slice(
+          new Matcher(`^${globSource(word, modifier === '#' ? '.*?' : '.*')}`).find(text)?.[0].length,
+        );
       default:
-        return text.replace(
-          new RegExp(`^(${modifier === '%' ? '.*' : '.*?'})${globSource(word, '.*')}$`),
-          '$1',
+        return (
+          new Matcher(`^(${modifier === '%' ? '.*' : '.*?'})${globSource(word, '.*')}$`).find(text)?.[1] ??
+          text
         );
     }
   }

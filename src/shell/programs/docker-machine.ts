@@ -11,6 +11,7 @@ import { fromJson } from '../../docker/template/value.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { namesOf } from '../../lab/cluster.ts';
 import type { Session } from '../../session/session.ts';
+import { Matcher } from '../../text/matcher/matcher.ts';
 import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
 import type { MachineFiles } from '../machine-files.ts';
 import type { ProgramContext } from '../program-context.ts';
@@ -373,9 +374,9 @@ function render(template: string, data: unknown): string {
   return execute(parseTemplate(template, isFunction), fromJson(data));
 }
 
-function regExpOf(pattern: string): RegExp {
+function regExpOf(pattern: string): Matcher {
   try {
-    return new RegExp(pattern);
+    return new Matcher(pattern);
   } catch {
     throw new MachineError(`docker-machine: the filter name=${pattern} is not a regular expression`);
   }

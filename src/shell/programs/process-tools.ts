@@ -5,6 +5,7 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { attempt, ParseFailure } from '../../model/failure.ts';
 import { isSignal, parseSignal } from '../../model/signal.ts';
 import { ToolFailure } from '../../text/failure.ts';
+import { Matcher } from '../../text/matcher/matcher.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import { daemonPid, signalDaemon } from './daemon.ts';
 
@@ -37,7 +38,7 @@ function withLongSignal(args: readonly string[]): readonly string[] {
 /** Whether a pattern of `pgrep` matches dockerd. */
 function matches({ options, operands: [pattern = ''] }: ToolCall): boolean {
   const source = options.has('x') ? `^(?:${pattern})$` : pattern;
-  const expression = attempt(SyntaxError, () => new RegExp(source));
+  const expression = attempt(SyntaxError, () => new Matcher(source));
   if (expression === undefined) throw new ToolFailure(`invalid regular expression '${pattern}'`);
   return expression.test(options.has('f') ? commandLine : 'dockerd');
 }

@@ -2,7 +2,7 @@
 
 import type { Fiber } from '../../../engine/fiber.ts';
 import { ToolFailure } from '../../../text/failure.ts';
-import type { Regex } from '../../../text/regex.ts';
+import type { Matcher } from '../../../text/matcher/matcher.ts';
 import type { ToolCall } from '../tool.ts';
 import { arithmetic, positionOf, substitute, type ValueFunction, valueFunctions } from './functions.ts';
 import { type AwkArray, fromInput, isTrue, Memory, toNumber, unset, type Value } from './memory.ts';
@@ -98,7 +98,7 @@ export abstract class Evaluator {
       .join(this.memory.setting('SUBSEP'));
   }
 
-  *#regex(node: Expression | undefined): Fiber<Regex> {
+  *#regex(node: Expression | undefined): Fiber<Matcher> {
     return this.memory.regex(node?.kind === 'regex' ? node.pattern : yield* this.text(node));
   }
 
@@ -112,8 +112,8 @@ export abstract class Evaluator {
       return { get: () => memory.field(index), set: (value) => memory.setField(index, value) };
     }
     const [array, key] = [memory.array(target.name), yield* this.key(target.keys)];
-    if (!array.has(key)) array.set(key, unset);
-    return { get: () => array.get(key) ?? unset, set: (value) => array.set(key, value) };
+    if (!array.has(key)) memory.store(array, key, unset);
+    return { get: () => array.get(key) ?? unset, set: (value) => memory.store(array, key, value) };
   }
 
   *#binary({ operator, left, right }: ExpressionOf<'binary'>): Fiber<Value> {

@@ -10,7 +10,7 @@ import {
   replaceConversions,
   squareRoot,
 } from '../../../text/format.ts';
-import type { Regex } from '../../../text/regex.ts';
+import type { Matcher } from '../../../text/matcher/matcher.ts';
 import type { ToolCall } from '../tool.ts';
 import { type Memory, toNumber, type Value } from './memory.ts';
 
@@ -52,7 +52,7 @@ export function sprintf(memory: Memory, [format = '', ...values]: readonly Value
  */
 export function substitute(
   text: string,
-  regex: Regex,
+  regex: Matcher,
   replacement: string,
   which: number | 'all',
   hasGroups: boolean,

@@ -2,8 +2,11 @@
 
 import { ToolFailure } from '../../../text/failure.ts';
 import { formatOne } from '../../../text/format.ts';
-import { posixSource, Regex } from '../../../text/regex.ts';
-import { compare } from '../../../text/text.ts';
+import type { Matcher } from '../../../text/matcher/matcher.ts';
+import { compileRegex, posixSource } from '../../../text/regex.ts';
+import { checkItems, compare } from '../../../text/text.ts';
+import { checkSize } from '../../memory.ts';
+import { sizeOfText } from '../../variables.ts';
 
 /** Input that looks like a number. It is compared as one, and printed as it was read. */
 interface NumericString {
@@ -38,6 +41,15 @@ export function isTrue(value: Value): boolean {
   return typeof value === 'string' ? value !== '' : toNumber(value) !== 0;
 }
 
+const measureEvery = 32 * 2 ** 20;
+
+function sizeOfElement(key: string, value: Value): number {
+  return (
+    sizeOfText(key) +
+    (typeof value === 'number' ? 0 : (typeof value === 'string' ? value : value.text).length)
+  );
+}
+
 const defaults = {
   FS: ' ',
   OFS: ' ',
@@ -58,7 +70,9 @@ export class Memory {
   readonly #globals = new Map<string, Variable>(
     Object.entries(defaults).map(([name, value]) => [name, { value }]),
   );
-  readonly #regexes = new Map<string, Regex>();
+  readonly #regexes = new Map<string, Matcher>();
+  /** Since the arrays were last measured. */
+  #stored = 0;
   /** The record, then its fields. */
   #fields: Value[] = [''];
 
@@ -91,6 +105,19 @@ export class Memory {
     return arrayOf(this.variable(name));
   }
 
+  /** Sets an element. All arrays are measured now and then. @throws LimitExceeded */
+  store(array: AwkArray, key: string, value: Value): void {
+    array.set(key, value);
+    this.#stored += sizeOfElement(key, value);
+    if (this.#stored < measureEvery) return;
+    this.#stored = 0;
+    const variables = [...this.#globals.values(), ...this.locals.values()];
+    let size = 0;
+    for (const each of new Set([array, ...variables.map((variable) => variable.array)]))
+      for (const element of each ?? []) size += sizeOfElement(...element);
+    checkSize(size);
+  }
+
   /** @param format the variable that formats numbers with a fraction */
   text(value: Value, format: 'CONVFMT' | 'OFMT' = 'CONVFMT'): string {
     if (typeof value !== 'number') return typeof value === 'string' ? value : value.text;
@@ -112,11 +139,11 @@ export class Memory {
     return isTrue(this.get('IGNORECASE'));
   }
 
-  regex(pattern: string): Regex {
+  regex(pattern: string): Matcher {
     const flags = this.#ignoresCase ? 'si' : 's';
     const key = `${flags}/${pattern}`;
     const regex =
-      this.#regexes.get(key) ?? new Regex(posixSource(pattern, { extended: true, tool: 'awk' }), flags);
+      this.#regexes.get(key) ?? compileRegex(posixSource(pattern, { extended: true, tool: 'awk' }), flags);
     this.#regexes.set(key, regex);
     return regex;
   }
@@ -139,7 +166,7 @@ export class Memory {
     this.#fields = [record, ...lines.flatMap((line) => this.split(line, this.setting('FS')))].map(fromInput);
   }
 
-  split(text: string, separator: string | Regex): readonly string[] {
+  split(text: string, separator: string | Matcher): readonly string[] {
     if (text === '') return [];
     if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? [];
     if (separator === '') return [...text];
@@ -155,6 +182,7 @@ export class Memory {
   }
 
   #rebuild(count: number): void {
+    checkItems(count, 'fields');
     const fields = Array.from({ length: count }, (_, i) => this.field(i + 1));
     this.#fields = [fromInput(fields.map((field) => this.text(field)).join(this.setting('OFS'))), ...fields];
   }

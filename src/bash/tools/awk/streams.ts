@@ -2,6 +2,7 @@
 
 import type { Fiber } from '../../../engine/fiber.ts';
 import { ToolFailure, unsupported } from '../../../text/failure.ts';
+import { Matcher } from '../../../text/matcher/matcher.ts';
 import { FileSystemError } from '../../files.ts';
 import { startShell } from '../../lifecycle.ts';
 import { type Process, until } from '../../processes.ts';
@@ -12,6 +13,8 @@ import { LineReader } from '../line-reader.ts';
 import type { ToolCall } from '../tool.ts';
 import { fromInput, type Memory, toNumber } from './memory.ts';
 import { unescaped } from './parse-expression.ts';
+
+const blankLines = new Matcher('\n\n+');
 
 /** Assigns `name=value` from the command line. @returns false if the text is no assignment */
 export function assignArgument(memory: Memory, text: string): boolean {
@@ -74,14 +77,12 @@ export class Streams {
     const memory = this.#memory;
     const separator = memory.setting('RS');
     if (separator === '') {
-      const paragraph = (yield* reader.next(/\n\n+/g))?.replace(/^\n|\n$/g, '');
+      const paragraph = (yield* reader.next(blankLines))?.replace(/^\n|\n$/g, '');
       return paragraph === '' ? yield* this.read(reader) : paragraph;
     }
     if (separator.length > 1 && memory.regex(separator).test(''))
       throw unsupported('an RS that matches the empty string');
-    const record = yield* reader.next(
-      separator.length === 1 ? separator : new RegExp(memory.regex(separator).source, 'gsu'),
-    );
+    const record = yield* reader.next(separator.length === 1 ? separator : memory.regex(separator));
     memory.set('RT', reader.terminator);
     return record;
   }

@@ -1,5 +1,6 @@
 // The operators of jq, and reading and changing values by path.
 
+import { checkItems } from '../../../text/text.ts';
 import {
   compareJson,
   describe,
@@ -44,7 +45,10 @@ export function applyOperator(operator: string, a: Json, b: Json): Json {
   if (operator === '+') {
     if (a === null || b === null) return a ?? b;
     if (typeof a === 'string' && typeof b === 'string') return a + b;
-    if (isArray(a) && isArray(b)) return [...a, ...b];
+    if (isArray(a) && isArray(b)) {
+      checkItems(a.length + b.length, 'elements');
+      return [...a, ...b];
+    }
     if (isObject(a) && isObject(b)) return new Map([...a, ...b]);
   }
   if (operator === '-' && isArray(a) && isArray(b)) {

@@ -12,8 +12,9 @@ import {
   weekday,
 } from '../../../text/calendar.ts';
 import { ToolFailure, unsupported } from '../../../text/failure.ts';
+import type { Match, Matcher } from '../../../text/matcher/matcher.ts';
 import { perlSource } from '../../../text/perl-regex.ts';
-import { literalSource, Regex } from '../../../text/regex.ts';
+import { compileRegex, literalSource } from '../../../text/regex.ts';
 import { fromBytes, toBytes } from '../../../text/text.ts';
 import { describe, isArray, isObject, JqError, type Json, parseOne, stringify, toText } from './json.ts';
 import { asArray, asNumber, asString, fromValueFunctions } from './natives.ts';
@@ -40,14 +41,14 @@ function replaceEach(text: string, replacements: Readonly<Record<string, string>
 function compile(
   pattern: string,
   flags: string,
-): { readonly regex: Regex; readonly groups: readonly (string | undefined)[] } {
+): { readonly regex: Matcher; readonly groups: readonly (string | undefined)[] } {
   try {
     const {
       source,
       groups,
       flags: used,
     } = perlSource(pattern, flags.replace(/[gns]/g, '').replace('p', 's'));
-    return { regex: new Regex(source, `${used}d`, false), groups };
+    return { regex: compileRegex(source, `${used}d`, false), groups };
   } catch (error) {
     throw error instanceof ToolFailure ? new JqError(`${pattern}: ${error.message}`) : error;
   }
@@ -59,7 +60,7 @@ function matches(input: Json, pattern: Json, givenFlags: Json): Json {
   const flags = asString(givenFlags ?? '');
   if (/[^ginpsx]/.test(flags)) throw new JqError(`${flags} is not a valid modifier string`);
   const { regex, groups } = compile(asString(pattern), flags);
-  const span = (match: RegExpExecArray, group: number): [string, Json][] => {
+  const span = (match: Match, group: number): [string, Json][] => {
     const [start] = match.indices?.[group] ?? [];
     return [
       ['offset', start === undefined ? -1 : [...input.slice(0, start)].length],
@@ -128,7 +129,7 @@ function parseTime(input: Json, format: Json): Json {
       if (pattern === undefined) throw unsupported(`time format '${part}'`);
       return pattern;
     });
-  const found = new Regex(`^${source}$`, '', false).find(asString(input))?.groups;
+  const found = compileRegex(`^${source}$`, '', false).find(asString(input))?.groups;
   if (found === undefined) throw new JqError(`date "${input}" does not match format "${format}"`);
   const { Y = 1900, b, m = 1, d = 1, H = 0, M = 0, S = 0 } = found;
   const month = b === undefined ? m : monthNames.findIndex((name) => name.startsWith(b)) + 1;

@@ -1,7 +1,8 @@
 // Parses a sed script into a flat list of commands.
 
 import { ToolFailure, unsupported } from '../../../text/failure.ts';
-import { posixSource, Regex, takeCharacterEscape } from '../../../text/regex.ts';
+import type { Matcher } from '../../../text/matcher/matcher.ts';
+import { compileRegex, posixSource, takeCharacterEscape } from '../../../text/regex.ts';
 import { Scanner } from '../../../text/text.ts';
 
 export type Address =
@@ -9,13 +10,13 @@ export type Address =
   | { readonly kind: 'step'; readonly number: number; readonly step: number }
   | { readonly kind: 'last' }
   /** Without a regex it means the one that was used last. */
-  | { readonly kind: 'match'; readonly regex: Regex | undefined };
+  | { readonly kind: 'match'; readonly regex: Matcher | undefined };
 
 /** Literal text, the number of a group, or a case conversion such as `\U`. */
 export type ReplacementPart = string | number | { readonly conversion: string };
 
 export interface Substitution {
-  readonly regex: Regex | undefined;
+  readonly regex: Matcher | undefined;
   readonly replacement: readonly ReplacementPart[];
   /** The first match to replace, from 1. */
   readonly occurrence: number;
@@ -139,10 +140,10 @@ class Parser extends Scanner {
     }
   }
 
-  #regex(pattern: string, flags: string): Regex | undefined {
+  #regex(pattern: string, flags: string): Matcher | undefined {
     if (pattern === '') return undefined;
     const source = posixSource(pattern, { extended: this.#extended, tool: 'sed' });
-    return new Regex(source, `${/i/i.test(flags) ? 'i' : ''}${/m/i.test(flags) ? 'm' : 's'}`);
+    return compileRegex(source, `${/i/i.test(flags) ? 'i' : ''}${/m/i.test(flags) ? 'm' : 's'}`);
   }
 
   #substitution(): Pick<Command, 'argument' | 'substitution'> {
@@ -152,7 +153,7 @@ class Parser extends Scanner {
     const flags = this.take(/[gpiImMe\d ]*/y) ?? '';
     if (flags.includes('e')) throw unsupported("flag 'e'");
     const regex = this.#regex(pattern, flags);
-    const groups = regex?.source.match(/\((?!\?)/g)?.length ?? (regex === undefined ? 9 : 0);
+    const groups = regex?.groupCount ?? 9;
     const invalid = replacement.find((part) => typeof part === 'number' && part > groups);
     if (invalid !== undefined) throw new ToolFailure(`invalid reference \\${invalid} on \`s' command's RHS`);
     const occurrence = Number(/\d+/.exec(flags)?.[0] ?? 1);

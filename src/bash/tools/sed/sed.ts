@@ -2,8 +2,9 @@
 
 import type { Fiber } from '../../../engine/fiber.ts';
 import { ToolFailure } from '../../../text/failure.ts';
+import type { Match, Matcher } from '../../../text/matcher/matcher.ts';
 import { baseName } from '../../../text/path.ts';
-import type { Regex } from '../../../text/regex.ts';
+import { checkItems } from '../../../text/text.ts';
 import { openOutput } from '../../redirect.ts';
 import { Capture, type Input, type Output } from '../../streams.ts';
 import { LineReader } from '../line-reader.ts';
@@ -71,7 +72,7 @@ class Editor {
   #hasReplaced = false;
   /** The last line printed had no newline in the input. It gets one only if more output follows. */
   #owesNewline = false;
-  #lastRegex: Regex | undefined;
+  #lastRegex: Matcher | undefined;
 
   constructor(call: ToolCall, script: string) {
     this.#call = call;
@@ -218,6 +219,7 @@ class Editor {
     let [result, copied, count] = ['', 0, 0];
     for (const match of this.#use(regex).findAll(this.#pattern)) {
       count += 1;
+      checkItems(count, 'matches');
       if (count < occurrence) continue;
       result += this.#pattern.slice(copied, match.index) + expand(replacement, match);
       copied = match.index + match[0].length;
@@ -230,7 +232,7 @@ class Editor {
     this.#files.get(argument)?.print(this.#pattern + this.#separator);
   }
 
-  #use(regex: Regex | undefined): Regex {
+  #use(regex: Matcher | undefined): Matcher {
     this.#lastRegex = regex ?? this.#lastRegex;
     if (this.#lastRegex === undefined) throw new ToolFailure('no previous regular expression');
     return this.#lastRegex;
@@ -275,7 +277,7 @@ class Editor {
   }
 }
 
-function expand(replacement: readonly ReplacementPart[], match: RegExpExecArray): string {
+function expand(replacement: readonly ReplacementPart[], match: Match): string {
   const convert = (text: string, how: string): string =>
     /u/i.test(how) ? text.toUpperCase() : /l/i.test(how) ? text.toLowerCase() : text;
   let [result, lasting, once] = ['', '', ''];
