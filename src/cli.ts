@@ -27,6 +27,7 @@ import {
   warnAboutIgnored,
 } from './cli/options.ts';
 import type { PlayFlags } from './cli/play.ts';
+import { addProgramOptions, programOf } from './cli/program-options.ts';
 import type { RunFlags } from './cli/run-flags.ts';
 import type { ServeFlags } from './cli/serve.ts';
 import type { ToleranceFlags } from './cli/tolerance.ts';
@@ -125,11 +126,17 @@ const campaign = program
   .argument('<file>', 'the script, scenario, plan or saved session that each run executes')
   .addOption(propertyOption())
   .addOption(strictOption())
-  .action(async (file: string, flags: CampaignFlags) => {
+  .action(async (file: string, flags: CampaignFlags, command: Command) => {
+    const given = programOf(command, args);
+    if (given !== undefined) {
+      const { programCampaign } = await import('./cli/program-campaign.ts');
+      return await judged(() => programCampaign(given.setup, given.command, given.flags));
+    }
     const { campaignCommand } = await import('./cli/campaign.ts');
     await judged(() => campaignCommand(file, flags));
   });
 addSweepOptions(addReportOptions(addFaultOptions(addSeedOptions(campaign)), campaignJson));
+addProgramOptions(campaign);
 addCampaignMerge(campaign, '--strict');
 
 const selfTest = program

@@ -17,7 +17,7 @@ import type { ClusterRequest } from './lab/cluster.ts';
 import { parseProperty } from './properties/conditions/parse.ts';
 import { propertyFailureText } from './properties/failure.ts';
 import type { ServedSwarm } from './run/client.ts';
-import { maxSpeed } from './serve/pacer.ts';
+import { checkSpeed } from './run/client.ts';
 import { SwarmServer } from './serve/swarm-server.ts';
 import { giveVerdicts, type Verdict } from './serve/verdicts.ts';
 import { openSession } from './session/saved-session.ts';
@@ -61,10 +61,7 @@ export interface Swarm extends ServedSwarm, AsyncDisposable {
 const checkSettings = options<Settings>({
   seed: checkSeed,
   fresh: boolean,
-  speed: (what, value) => {
-    if (value === 'max' || (typeof value === 'number' && value >= 0 && value <= maxSpeed)) return;
-    throw new ScenarioFailure(`${what} must be a number from 0 to ${maxSpeed}, or 'max'`);
-  },
+  speed: checkSpeed,
   backToBack: boolean,
   properties: list(text),
   state: text,

@@ -3,23 +3,24 @@
 
 import fc from 'fast-check';
 import { boolean, isRecord, options } from './base/validate.ts';
+import { count } from './base/wording.ts';
 import type { FaultOptions } from './campaign/fault-options.ts';
+import { countsText, summaryLines } from './client/search-text.ts';
 import type { FaultKind } from './faults/kinds.ts';
 import { parseProperty } from './properties/conditions/parse.ts';
-import type { Client } from './run/client.ts';
 import { type FaultCounts, faultCountsText, noFaults } from './run/fault-counts.ts';
 import { evidenceText } from './sweep/evidence-text.ts';
-import { type Judgement, judge, type Verdict } from './sweep/judge.ts';
+import { type Gap, type Judgement, judge, type Verdict } from './sweep/judge.ts';
 import { type Outcome, outcomeOf } from './sweep/outcome.ts';
 import { customProperty, type LabProperty } from './testing/custom-property.ts';
 import { hasGeneratedFaults, type TestPlan } from './testing/generators.ts';
-import { testPlan, type WithClient } from './testing/plan-test.ts';
+import { testEveryRequest, testPlan } from './testing/plan-test.ts';
 
 export type { FaultOptions } from './campaign/fault-options.ts';
 export type { FaultKind, FaultName } from './faults/kinds.ts';
 export type { ClusterRequest } from './lab/cluster.ts';
 export type { Lab } from './lab/lab.ts';
-export type { Client, ClientRequest, ServedSwarm } from './run/client.ts';
+export type { Client, ClientOptions, ClientRequest, Program, ServedSwarm } from './run/client.ts';
 export type { FaultCounts } from './run/fault-counts.ts';
 export type { Plan, PlanLine } from './session/plan/plan.ts';
 export type { LabProperty } from './testing/custom-property.ts';
@@ -61,6 +62,12 @@ export interface PlanPredicate {
    * `sometimes` property needs only one plan that satisfies it. Called directly, the predicate sees one plan at a time.
    */
   assert(plans: fc.Arbitrary<TestPlan>, parameters?: fc.Parameters<[TestPlan]>): Promise<void>;
+  /**
+   * Takes one plan with a client or a program, and runs it once for each fault at each of its requests. It rejects
+   * with a report of each way in which a run has failed.
+   * @param parameters `seed` picks the plan. Default: 1
+   */
+  assertEveryRequest(plans: fc.Arbitrary<TestPlan>, parameters?: { readonly seed?: number }): Promise<void>;
 }
 
 export interface HoldsOptions {
@@ -88,8 +95,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   const outcomes: Outcome[] = [];
   let isUnderFaults = false;
   const run = async (plan: TestPlan): Promise<Outcome> => {
-    const withClient = plan.client && (await serving(plan.client));
-    const { checked, report, cause } = await testPlan(plan, expectations, withClient);
+    const { checked, report, cause } = await testPlan(plan, expectations);
     const outcome = outcomeOf(String(outcomes.length + 1), checked);
     outcomes.push(outcome);
     isUnderFaults ||= hasGeneratedFaults(plan);
@@ -112,12 +118,30 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
     await fc.assert(property, parameters);
     requireEvidence(judgeRuns(own, hasFaults));
   };
+  /** What the latest search has left out. */
+  let notTested: readonly Gap[] = [];
+  const assertEveryRequest: PlanPredicate['assertEveryRequest'] = async (plans, { seed = 1 } = {}) => {
+    for (const plan of fc.sample(plans, { seed, numRuns: 1 })) {
+      const { result, findings } = await testEveryRequest(plan, expectations);
+      for (const outcome of result.outcomes) outcomes.push({ ...outcome, run: String(outcomes.length + 1) });
+      isUnderFaults = true;
+      notTested = [...result.problems, ...result.notes];
+      const [first] = findings;
+      if (first === undefined) return requireEvidence(result);
+      const summary = [
+        `${count(result.outcomes.length, 'run')}: ${countsText(result)}`,
+        ...summaryLines(result),
+      ];
+      const report = [...findings.map((each) => each.report), summary.join('\n')].join('\n\n');
+      throw new Error(report, first.cause === undefined ? {} : { cause: first.cause });
+    }
+  };
   const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '' } as const;
-  return Object.defineProperties(Object.assign(predicate, figures, { assert }), {
+  return Object.defineProperties(Object.assign(predicate, figures, { assert, assertEveryRequest }), {
     runs: { get: () => outcomes.length },
     faults: { get: () => judgeAll().faults },
     verdict: { get: () => judgeAll().verdict },
-    summary: { get: () => summaryText(judgeAll()) },
+    summary: { get: () => summaryText(judgeAll(), notTested) },
   });
 }
 
@@ -125,18 +149,12 @@ function judgeRuns(outcomes: readonly Outcome[], isUnderFaults: boolean): Judgem
   return judge({ runs: outcomes.map(({ run }) => run), isUnderFaults }, outcomes);
 }
 
-function summaryText({ faults, properties, problems, notes }: Judgement): string {
+function summaryText({ faults, properties, problems, notes }: Judgement, more: readonly Gap[]): string {
   return [
     `Faults injected: ${faultCountsText(faults)}`,
     ...properties.map((each) => evidenceText(each, 'run')),
-    ...[...problems, ...notes].map(({ message }) => message),
+    ...new Set([...problems, ...notes, ...more].map(({ message }) => message)),
   ].join('\n');
-}
-
-/** Only a test with a client loads the HTTP server. */
-async function serving(client: Client): Promise<WithClient> {
-  const { clientWorkload } = await import('./serve/client-workload.ts');
-  return (setup) => clientWorkload(setup, client);
 }
 
 function isOptions(given: LabProperty | HoldsOptions): given is HoldsOptions {

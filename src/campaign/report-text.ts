@@ -25,7 +25,7 @@ export function planReport(failure: PropertyFailure, plan: Plan, session: Sessio
 /** The report of a workload under a fault schedule. */
 export function scheduleReport(counterexample: Counterexample, replay: string): string {
   const { failure, checked, beforeRepair } = counterexample;
-  const { session, requests } = checked.run;
+  const { session, requests, output } = checked.run;
   const { isDuringWorkload, beganAt = 0 } = session.faults;
   const lines = faultLinesOf(counterexample);
   const marker = requests === undefined ? '`lab faults begin`' : 'the start of the client';
@@ -36,7 +36,8 @@ export function scheduleReport(counterexample: Counterexample, replay: string): 
       : section(`The faults, ${start} (${formatTime(beganAt)})`, lines.join('\n'));
   const sent =
     requests === undefined ? [] : [section("The client's requests", requests.join('\n') || 'none')];
-  return report(failure, [cause, ...sent].join('\n\n'), session, replay, beforeRepair);
+  const printed = output === undefined ? [] : [section('The end of its output', output.join('\n') || 'none')];
+  return report(failure, [cause, ...sent, ...printed].join('\n\n'), session, replay, beforeRepair);
 }
 
 /** The schedule as `lab` lines, as far as its run has come. */

@@ -55,7 +55,7 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
 }
 
 /** @throws ScenarioFailure for an unknown kind or a malformed duration */
-function faultOptionsOf(flags: FaultFlags): FaultOptions {
+export function faultOptionsOf(flags: FaultFlags): FaultOptions {
   const { faultKinds: kinds, faultDuration: duration, concurrent, rounds, targets, spare, by } = flags;
   if (duration !== undefined) parseDurationRange('--fault-duration', duration);
   return {

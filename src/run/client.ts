@@ -1,7 +1,54 @@
 // A served swarm as a test sees it, and a client: the user's function that talks to it (docs/guides/test-double.md).
 
+import { ScenarioFailure } from '../base/failure.ts';
+import { type Check, duration } from '../base/validate.ts';
+import { hour, millisecond, second } from '../model/duration.ts';
+
 /** A client as a workload. It is called once per run, each time with a new swarm, and fails by throwing. */
 export type Client = (swarm: ServedSwarm) => Promise<unknown>;
+
+/** A program of the host as a workload. It is started once per run, with `DOCKER_HOST` set to that run's swarm. */
+export interface Program {
+  /** The file and its arguments. No shell reads them. */
+  readonly command: readonly string[];
+  /** The machine of `DOCKER_HOST`. Default: the first one. */
+  readonly machine?: string;
+  /** Conditions that must be true whenever it exits with 0. */
+  readonly onSuccess?: readonly string[];
+  /** The exit codes with which it may report a failure after a fault. Default: none. */
+  readonly allowExit?: readonly number[] | 'any';
+  /** For a program that keeps running: for how long in real time, such as `20s`, and again after the last fault. */
+  readonly duration?: string;
+  /** With `duration`: starts it again 5 virtual seconds after each exit, as Swarm would. Default: false. */
+  readonly restart?: boolean;
+}
+
+/** How a client or a program is served. */
+export interface ClientOptions {
+  /** Virtual seconds per real second. Default: 1 for a program, and 0 for a function, which holds time. */
+  readonly speed?: number | 'max';
+  /** The real time that it may take in one run. Default: `1m` for a function; `2m` after the last fault for a program. */
+  readonly timeout?: string;
+  /** In held time, a request does not wait for the leader's follow-up writes. Default: false. */
+  readonly backToBack?: boolean;
+}
+
+export const maxSpeed = hour / second;
+
+export const checkSpeed: Check = (what, value) => {
+  if (value === 'max' || (typeof value === 'number' && value >= 0 && value <= maxSpeed)) return;
+  throw new ScenarioFailure(`${what} must be a number from 0 to ${maxSpeed}, or 'max'`);
+};
+
+/**
+ * @returns milliseconds
+ * @throws ScenarioFailure unless the value is a duration of up to a day
+ */
+export function realTime(what: string, value: unknown): number {
+  const time = duration(what, value);
+  if (time > 0 && time <= 24 * hour) return time / millisecond;
+  throw new ScenarioFailure(`${what} must be more than 0s and at most 24h, not ${String(value)}`);
+}
 
 /** Its functions need no `this`, so `swarm.sleep` can be passed to a tool. */
 export interface ServedSwarm {

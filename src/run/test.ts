@@ -46,6 +46,8 @@ export interface TestRun {
   readonly requests: readonly string[] | undefined;
   /** As in `Execution`. */
   readonly output: readonly string[] | undefined;
+  /** As in `Execution`. */
+  readonly remarks: readonly string[];
   /** When the workload ended, in microseconds. */
   readonly workloadEnd: number;
   /** Whether a violation has ended the run before the workload's last line. */
@@ -99,6 +101,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     location: failure?.location ?? execution.location(),
     requests: execution.requests?.(),
     output: execution.output?.(),
+    remarks: execution.remarks?.() ?? [],
     workloadEnd: workloadEnd ?? now(),
     wasCutShort,
     plan: () => session.history?.plan(session.beginning, planEnd ?? now()),

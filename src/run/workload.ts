@@ -57,6 +57,8 @@ export interface Execution {
   requests?(): readonly string[];
   /** The last lines that a program of the host has printed. */
   output?(): readonly string[] | undefined;
+  /** What was not held against a program, such as an exit code that the user allows. */
+  remarks?(): readonly string[];
 }
 
 export interface WorkloadFailure {
@@ -70,6 +72,8 @@ export interface WorkloadFailure {
   readonly wasStopped?: true;
   /** The workload has run to its last line, so its properties still get their verdicts. */
   readonly isComplete?: true;
+  /** A limit in real time has ended it, so another try would take as long. */
+  readonly hasTimedOut?: true;
   /** What a client has thrown. */
   readonly cause?: unknown;
 }

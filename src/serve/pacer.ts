@@ -6,15 +6,13 @@ import type { FiberEnd, FiberHandle } from '../base/fibers.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import type { Calendar } from '../engine/view.ts';
-import { hour, second } from '../model/duration.ts';
+import { maxSpeed } from '../run/client.ts';
 import type { Session } from '../session/session.ts';
 import { isSimulatorError } from '../session/simulator-error.ts';
 import { WallCalendar } from './clock.ts';
 
 /** Virtual seconds per real second. `max` is as fast as possible, up to an hour per second. */
 export type Speed = number | 'max';
-
-export const maxSpeed = hour / second;
 
 /** How long the simulation may run before it yields to the event loop, in wall-clock milliseconds. */
 const timeSlice = 10;

@@ -17,7 +17,7 @@ interface Row {
 }
 
 /**
- * One line for each request, or for several in a row that differ only in their time.
+ * One line for each request, or for several in a row that differ only in their time. Successful pings are left out.
  * @param requests the latest ones
  */
 export function requestLines(requests: readonly ClientRequest[], faults: FaultInjector): readonly string[] {
@@ -33,6 +33,7 @@ export function requestLines(requests: readonly ClientRequest[], faults: FaultIn
   };
   for (const [i, { at, machine, method, path, status = 'no response', message }] of requests.entries()) {
     addSteps(forgotten + i);
+    if (status === 200 && path.endsWith('/_ping')) continue;
     const text = `${machine}  ${method} ${readable(path)}  ${status}${message === undefined ? '' : ` ${message}`}`;
     const last = rows.at(-1);
     if (last?.text === text) last.count += 1;

@@ -4,7 +4,16 @@ import fc from 'fast-check';
 import { ScenarioFailure } from '../base/failure.ts';
 import { optionOrAlias } from '../base/option-alias.ts';
 import { quoted } from '../base/shell-words.ts';
-import { callback, seed as checkSeed, isRecord, list, options, type Seed, text } from '../base/validate.ts';
+import {
+  boolean,
+  callback,
+  seed as checkSeed,
+  isRecord,
+  list,
+  options,
+  type Seed,
+  text,
+} from '../base/validate.ts';
 import {
   checkFaultOptions,
   choices,
@@ -24,9 +33,10 @@ import {
 } from '../campaign/fault-rounds.ts';
 import { checkTargets, maxPicksOf } from '../campaign/fault-targets.ts';
 import { isRepairLine } from '../campaign/shrink-passes.ts';
+import { checkProgram } from '../client/options.ts';
 import { type ClusterRequest, clusterShape } from '../lab/cluster.ts';
 import { sizeLimits } from '../model/limits.ts';
-import type { Client } from '../run/client.ts';
+import { type Client, type ClientOptions, checkSpeed, type Program, realTime } from '../run/client.ts';
 import { initialLayout } from '../session/faults/layout.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
@@ -43,7 +53,7 @@ export interface ClusterOptions {
   readonly cluster?: ClusterRequest;
 }
 
-export interface PlanOptions extends ClusterOptions {
+export interface PlanOptions extends ClusterOptions, ClientOptions {
   /** Command lines that run before the first fault, one after the other. They can read the files of the current folder. */
   readonly setup?: readonly string[];
   /** @deprecated Use `setup`. */
@@ -55,6 +65,8 @@ export interface PlanOptions extends ClusterOptions {
   readonly file?: string;
   /** A function that talks to the swarm through the Docker Engine API, after the setup. Faults begin when it starts. */
   readonly client?: Client;
+  /** A program of this computer, in place of `client`. */
+  readonly program?: Program;
   /** The one run of a client to generate, as its report gives it. */
   readonly replay?: Replay;
   readonly faults?: FaultOptions;
@@ -72,11 +84,12 @@ export interface Replay {
 }
 
 /** A plan, which may have faults that run beside its lines or its file, and that only `holds` injects. */
-export interface TestPlan extends Plan {
+export interface TestPlan extends Plan, ClientOptions {
   /** A workload that runs in place of the lines. */
   readonly file?: string;
   /** It runs after the lines or the file. */
   readonly client?: Client;
+  readonly program?: Program;
   readonly faults?: { readonly options: FaultOptions; readonly rounds: readonly Round[] };
   /** A fault schedule, in place of `faults`. */
   readonly schedule?: string;
@@ -152,13 +165,14 @@ const stackFile = /\.ya?ml$/i;
 export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
   checkPlanOptions('plans', given);
   const faultOptions = optionOrAlias('plans', given, 'faults', 'trouble') ?? {};
-  const { file: path, client, replay } = given;
+  const { file: path, replay } = given;
+  const client = clientOf(given);
   const file = path === undefined || stackFile.test(path) ? undefined : path;
   const ownLines = optionOrAlias('plans', given, 'setup', 'begin') ?? [];
   if (file !== undefined && ownLines.length > 0)
     throw new ScenarioFailure(`plans: ${file} takes the place of \`setup\`: move those lines into it`);
   const setup = [...ownLines, ...(path === undefined || path === file ? [] : deployLines(path))];
-  const workload = { ...(file !== undefined && { file }), ...(client !== undefined && { client }) };
+  const workload = { ...(file !== undefined && { file }), ...client };
   if (replay !== undefined) return replayOf(replay, given, setup).map((plan) => ({ ...plan, ...workload }));
   const { managers, workers } = sizesOf(given);
   const machines =
@@ -193,11 +207,31 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
   );
 }
 
+/** The members of a plan that are about its client or program; undefined if it has neither. */
+function clientOf(given: PlanOptions): Partial<TestPlan> | undefined {
+  const { client, program, speed, timeout, backToBack } = given;
+  const settings = {
+    ...(speed !== undefined && { speed }),
+    ...(timeout !== undefined && { timeout }),
+    ...(backToBack !== undefined && { backToBack }),
+  };
+  if (client !== undefined && program !== undefined)
+    throw new ScenarioFailure('plans: `program` takes the place of `client`: remove one of them');
+  if (client !== undefined) return { client, ...settings };
+  if (program !== undefined) {
+    checkProgram(program, settings, (key) => `\`${key}\``);
+    return { program, ...settings };
+  }
+  const [unused] = Object.keys(settings);
+  if (unused === undefined) return undefined;
+  throw new ScenarioFailure(`plans.${unused} needs \`client\` or \`program\`: add one, or remove it`);
+}
+
 function replayOf(replay: Replay, given: PlanOptions, setup: readonly string[]): fc.Arbitrary<TestPlan> {
   const { seed, managers, workers, faults: schedule } = replay;
-  if (given.client === undefined)
+  if ((given.client ?? given.program) === undefined)
     throw new ScenarioFailure(
-      'plans.replay needs `client`: replay other plans with the command in their report',
+      'plans.replay needs `client` or `program`: replay other plans with the command in their report',
     );
   checkSeed('plans.replay.seed', seed);
   text('plans.replay.faults', schedule);
@@ -279,6 +313,17 @@ const checkPlanOptions = options<PlanOptions>({
   cluster: anObject,
   file: text,
   client: callback,
+  program: options<Program>({
+    command: list(text),
+    machine: text,
+    onSuccess: list(text),
+    allowExit: (what, value) => void (value === 'any' || list(wholeNumber(0))(what, value)),
+    duration: text,
+    restart: boolean,
+  }),
+  speed: checkSpeed,
+  timeout: realTime,
+  backToBack: boolean,
   replay: options<Replay>({
     seed: checkSeed,
     managers: wholeNumber(1),

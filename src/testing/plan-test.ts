@@ -1,15 +1,19 @@
 // Runs one plan of `swarmlab/testing`, and words its failure.
 
+import { ScenarioFailure } from '../base/failure.ts';
 import { defaultProperty } from '../campaign/baseline.ts';
 import { type Counterexample, counterexampleOf } from '../campaign/counterexample.ts';
 import { runUnderFaults } from '../campaign/random-run.ts';
 import { customNote, reportOf, saveReplay } from '../campaign/report.ts';
 import { scheduleReport } from '../campaign/report-text.ts';
+import { type ClientTest, runClientUnderFaults } from '../client/random-run.ts';
+import { ClientSearch, type SearchResult } from '../client/search.ts';
+import { findingText } from '../client/search-text.ts';
 import { readFolder } from '../io/folder.ts';
 import { type PropertyFailure, verdictText } from '../properties/failure.ts';
 import { statesProperty } from '../properties/lines.ts';
 import type { CustomProperty } from '../properties/properties.ts';
-import { type CheckedRun, checkSubject, checkTest } from '../run/check-test.ts';
+import { type CheckedRun, checkSubject, checkTest, type Subject } from '../run/check-test.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
 import { planWorkload } from '../run/plan-workload.ts';
@@ -23,6 +27,7 @@ import { quotedForTerminal, withInput } from '../session/plan/input.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { planText } from '../session/plan/read.ts';
 import { withProperties } from '../session/plan/with-properties.ts';
+import { Sweep } from '../sweep/sweep.ts';
 import type { TestPlan } from './generators.ts';
 
 export interface Expectations {
@@ -39,21 +44,14 @@ export interface PlanVerdict {
   readonly cause?: unknown;
 }
 
-/** Makes a workload go on with a client. */
-export type WithClient = (setup: Workload) => Workload;
-
 type Description = Omit<PlanVerdict, 'checked'>;
 
-export async function testPlan(
-  plan: TestPlan,
-  given: Expectations,
-  withClient?: WithClient,
-): Promise<PlanVerdict> {
-  const files = plan.file === undefined ? new WorkloadFiles(readFolder('.')) : filesBeside(plan.file);
-  const expectations = hasProperty(plan, given) ? given : { ...given, lines: [defaultProperty] };
-  const { test, checked, describe } = await ((plan.faults ?? withClient) === undefined
+export async function testPlan(plan: TestPlan, given: Expectations): Promise<PlanVerdict> {
+  const files = filesOf(plan);
+  const expectations = withDefault(plan, given);
+  const { test, checked, describe } = await (plan.faults === undefined && !hasClient(plan)
     ? runLines(plan, files, expectations)
-    : runBeside(plan, files, expectations, withClient));
+    : runBeside(plan, files, expectations));
   const { broken, failed } = checked;
   const command = await firstUnexplained(test, failed);
   if (command !== undefined)
@@ -61,6 +59,45 @@ export async function testPlan(
   if (broken === undefined) return { checked, report: undefined };
   const { report = verdictText(broken), cause } = await describe(broken);
   return { checked, report, cause };
+}
+
+/**
+ * Runs the client of a plan once for each fault at each of its requests.
+ * @returns the result, and the report of each way in which it has failed
+ */
+export async function testEveryRequest(
+  plan: TestPlan,
+  given: Expectations,
+): Promise<{ readonly result: SearchResult; readonly findings: readonly Description[] }> {
+  if (!hasClient(plan) || plan.schedule !== undefined)
+    throw new ScenarioFailure(
+      'assertEveryRequest needs plans with `client` or `program`, and without `replay`',
+    );
+  const subject = await subjectOf(plan, filesOf(plan), withDefault(plan, given));
+  const search = await ClientSearch.atEveryRequest(clientTestOf(plan, subject));
+  const result = search.result(await new Sweep(search).runAll());
+  const findings: Description[] = [];
+  for (const finding of result.findings) {
+    const replay = replayText(plan, finding.outcome.schedule, await search.isFlaky(finding));
+    findings.push({ report: findingText(finding, replay), cause: finding.checked.run.failure?.cause });
+  }
+  return { result, findings };
+}
+
+function filesOf({ file }: TestPlan): WorkloadFiles {
+  return file === undefined ? new WorkloadFiles(readFolder('.')) : filesBeside(file);
+}
+
+function hasClient({ client, program }: TestPlan): boolean {
+  return (client ?? program) !== undefined;
+}
+
+function clientTestOf({ seed, faults, program, speed }: TestPlan, subject: Subject): ClientTest {
+  return { subject, seed, faults: faults?.options ?? {}, isPaced: program !== undefined || Boolean(speed) };
+}
+
+function withDefault(plan: TestPlan, given: Expectations): Expectations {
+  return hasProperty(plan, given) ? given : { ...given, lines: [defaultProperty] };
 }
 
 function hasProperty({ file, lines }: TestPlan, given: Expectations): boolean {
@@ -99,31 +136,57 @@ async function runLines(
 /** The most runs that shrink one schedule. A limit in time would make the report depend on the computer. */
 const maxShrinkRuns = 300;
 
-/** A plan or file whose faults run beside it. */
-async function runBeside(
-  { file, faults, client: _, schedule: given, ...plan }: TestPlan,
+/** The same in paced time, where a run takes real seconds. */
+const maxPacedShrinkRuns = 6;
+
+async function subjectOf(
+  plan: TestPlan,
   files: WorkloadFiles,
   { lines, custom, invariants }: Expectations,
-  withClient: WithClient | undefined,
-): Promise<PlanRun> {
-  const { seed, cluster } = plan;
-  const spec = file === undefined ? undefined : readWorkload(file);
+): Promise<Subject> {
+  const spec = plan.file === undefined ? undefined : readWorkload(plan.file);
   const setup =
     spec === undefined
       ? planWorkload(plan, files.fill)
-      : workloadOf(spec.kind === 'script' ? { ...spec, cluster } : spec, files);
-  const workload = withClient?.(setup) ?? setup;
-  const subject = { workload, properties: [...lines, ...custom], invariants };
-  const checked = await (given === undefined
-    ? runUnderFaults(subject, seed, faults?.options ?? {}, faults?.rounds)
-    : checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', given)) }));
+      : workloadOf(spec.kind === 'script' ? { ...spec, cluster: plan.cluster } : spec, files);
+  const workload = await withClient(setup, plan);
+  return { workload, properties: [...lines, ...custom], invariants };
+}
+
+/** Only a test with a client loads the HTTP server. */
+async function withClient(setup: Workload, plan: TestPlan): Promise<Workload> {
+  const { client, program } = plan;
+  if (program !== undefined)
+    return (await import('../client/program.ts')).programWorkload(setup, program, plan);
+  if (client === undefined) return setup;
+  return (await import('../serve/client-workload.ts')).clientWorkload(setup, client, plan);
+}
+
+/** A plan or file whose faults run beside it. */
+async function runBeside(
+  whole: TestPlan,
+  files: WorkloadFiles,
+  expectations: Expectations,
+): Promise<PlanRun> {
+  const { file, faults, schedule: given, ...plan } = whole;
+  const { lines, custom, invariants } = expectations;
+  const { seed, cluster } = plan;
+  const spec = file === undefined ? undefined : readWorkload(file);
+  const subject = await subjectOf(whole, files, expectations);
+  const { workload } = subject;
+  const clientTest = clientTestOf(whole, subject);
+  const checked = await (given !== undefined
+    ? checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', given)) })
+    : hasClient(whole)
+      ? runClientUnderFaults(clientTest, faults?.rounds)
+      : runUnderFaults(subject, seed, faults?.options ?? {}, faults?.rounds));
   const describe = async (failure: PropertyFailure): Promise<Description> => {
-    // A schedule that was given is not shrunk.
-    let runs = given === undefined ? 0 : maxShrinkRuns;
     const { schedule } = checked.run.session.faults;
-    const found = await counterexampleOf(subject, { seed, schedule, failure }, () => runs++ < maxShrinkRuns);
-    if (withClient !== undefined)
-      return describeClient(plan, found ?? { schedule, failure, checked }, !found);
+    if (checked.run.failure?.hasTimedOut) return describeClient(plan, { schedule, failure, checked }, false);
+    // A schedule that was given is not shrunk.
+    let runs = given !== undefined ? 0 : clientTest.isPaced ? maxPacedShrinkRuns : maxShrinkRuns;
+    const found = await counterexampleOf(subject, { seed, schedule, failure }, () => runs-- > 0);
+    if (hasClient(whole)) return describeClient(plan, found ?? { schedule, failure, checked }, !found);
     if (found === undefined) return { report: undefined };
     const saved =
       file === undefined
@@ -138,11 +201,18 @@ async function runBeside(
   return { test: { workload, seed, faults: fromSchedule(emptySchedule) }, checked, describe };
 }
 
+function describeClient(plan: Plan, found: Counterexample, isFlaky: boolean): Description {
+  const replay = replayText(plan, scheduleText(found.schedule), isFlaky);
+  return { report: scheduleReport(found, replay), cause: found.checked.run.failure?.cause };
+}
+
 /** @param isFlaky whether the same seed and schedule gave another result the second time */
-function describeClient({ seed, cluster }: Plan, found: Counterexample, isFlaky: boolean): Description {
-  const { managers, workers = 0 } = cluster;
-  const faults = scheduleText(found.schedule);
-  const replay = [
+function replayText(
+  { seed, cluster: { managers, workers = 0 } }: Plan,
+  faults: string,
+  isFlaky: boolean,
+): string {
+  return [
     ...(isFlaky
       ? [
           '// This did not fail again, so its faults are not shrunk. Does the client use real timers, random numbers,',
@@ -151,8 +221,7 @@ function describeClient({ seed, cluster }: Plan, found: Counterexample, isFlaky:
       : []),
     '// Add this to the options of plans():',
     `replay: { seed: '${seed}', managers: ${managers}, workers: ${workers}, faults: '${faults}' },`,
-  ];
-  return { report: scheduleReport(found, replay.join('\n')), cause: found.checked.run.failure?.cause };
+  ].join('\n');
 }
 
 /** The plan first writes the files that it has read, so that it can be replayed in any folder. */

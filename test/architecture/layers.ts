@@ -38,6 +38,7 @@ export const layers: readonly string[] = [
   'report',
   'lessons',
   'serve',
+  'client',
   'web',
   'index',
   'server',

@@ -26,6 +26,7 @@ test('the command line is read without the lab', () => {
     'src/cli.ts',
     'src/cli/flag-values.ts',
     'src/cli/options.ts',
+    'src/cli/program-options.ts',
   ]);
 });
 

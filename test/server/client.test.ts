@@ -38,7 +38,9 @@ test('a violation ends the pending calls of the client, and its report replays i
   expect(report).toMatch(
     /from the start of the client .*:\n\n {4}lab crash worker1\n\nThe client's requests/,
   );
-  expect(report).toMatch(/manager1 {2}GET \/events {2}200\n.*manager1 {2}GET \/services {2}no response\n/);
+  expect(report).toMatch(
+    /manager1 {2}GET \/events {2}200\n.*lab crash worker1\n.*GET \/services {2}no response\n/,
+  );
   const [, seed = '', faults = ''] =
     /replay: \{ seed: '(\d+)', managers: 1, workers: 1, faults: '(.*)' \},$/.exec(report) ?? [];
   const replay = { seed, managers: 1, workers: 1, faults };

@@ -28,8 +28,8 @@ export interface SeenRequest extends Pick<Request, 'method' | 'target'> {
 export interface RequestHooks {
   /** Resumes the fibers that wait for a request, at once. */
   readonly wake: () => void;
-  /** Gets a fault that has hit a request, as a comment of a script. */
-  readonly onFault: (comment: string) => void;
+  /** Gets a fault that has hit a request as a comment of a script, and the number of the requests before it. */
+  readonly onFault: (comment: string, requests: number) => void;
 }
 
 export class ClientRequests {
@@ -126,14 +126,14 @@ export class ClientRequests {
   }
 
   /** The fault exposes the properties of the service that the request changes, and else those of its machine. */
-  #record(fault: RequestFault, { machine, method, target }: SeenRequest, text: string): void {
+  #record(fault: RequestFault, { machine, method, target, number }: SeenRequest, text: string): void {
     const { swarm, properties } = this.#session;
     const [, key] = /^\/services\/([^/]+)/.exec(method === 'GET' ? '' : plainPath(target)) ?? [];
     const service = key && (swarm.state()?.get('service', key)?.spec.name ?? key);
     const hosts = service === undefined ? [machine] : swarm.world.hostNames();
     properties.exposures.beforeFault()({ hosts, service, reach: [machine], endsStartup: false });
     this.injected.push(fault);
-    this.#hooks.onFault(`# ${text}`);
+    this.#hooks.onFault(`# ${text}`, fault.kind === 'conflict' ? number - 1 : number);
   }
 }
 

@@ -218,7 +218,10 @@ export class FaultInjector {
       this.#runner?.cancel();
       this.#runner = this.#session.fibers.start(this.#fibers.asFiber());
     };
-    return new ClientRequests(this.#session, { wake, onFault: (comment) => this.#addStep(comment, false) });
+    return new ClientRequests(this.#session, {
+      wake,
+      onFault: (comment, requests) => this.#addStep(comment, false, requests),
+    });
   }
 
   /** Begins the faults if the workload has not, and runs until they are over or a property is violated. */
@@ -370,8 +373,7 @@ export class FaultInjector {
     this.#addStep(line, isRepair);
   }
 
-  #addStep(line: string, isRepair: boolean): void {
-    const { length: requests } = this.requests.seen;
+  #addStep(line: string, isRepair: boolean, requests = this.requests.seen.length): void {
     this.steps.push({ at: this.elapsed, line, ...(requests > 0 && { requests }) });
     this.onLine(line, isRepair);
   }
