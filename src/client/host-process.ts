@@ -12,10 +12,16 @@ export type ExitStatus = number | NodeJS.Signals;
 const isWindows = process.platform === 'win32';
 
 /**
- * Kills a session as soon as its input closes, which the system also does when swarmlab is killed. Tools such as
- * `timeout` leave the process group, but stay in the session.
+ * Kills the processes of a session and their descendants as soon as its input closes, which the system also does when
+ * swarmlab is killed. Tools such as `timeout` leave the process group, and `setsid` leaves the session. A process is
+ * stopped first, so that its children are still known as its own. The pgrep of macOS has no -s.
  */
-const reaper = 'read -r _; kill -s KILL -- "-$1"; pkill -KILL -s "$1"';
+const reaper = `
+  end() { kill -s STOP "$1" || return; for child in $(pgrep -P "$1"); do end "$child"; done; kill -s KILL "$1"; }
+  read -r _
+  kill -s STOP -- "-$1"
+  for pid in $(pgrep -s "$1" || pgrep -g "$1"); do end "$pid"; done
+  kill -s KILL -- "-$1"`;
 
 /** How long output is still read after the end, in milliseconds. A process that has left the session may keep the pipes open. */
 const drainTime = 500;
@@ -26,6 +32,7 @@ export class HostProcess {
   /** Resolves as soon as the first process has ended. */
   readonly exited: Promise<unknown>;
   readonly #child: ChildProcess;
+  readonly #reaper: ChildProcess | undefined;
 
   /** @param onOutput gets standard output and standard error */
   constructor(
@@ -35,6 +42,11 @@ export class HostProcess {
   ) {
     const child = spawn(file, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: !isWindows });
     this.#child = child;
+    if (!isWindows && child.pid !== undefined)
+      this.#reaper = spawn('/bin/sh', ['-c', reaper, 'swarmlab', String(child.pid)], {
+        stdio: ['pipe', 'ignore', 'ignore'],
+        detached: true,
+      });
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', onOutput);
     this.exited = new Promise((resolve) => child.on('exit', resolve).on('error', resolve));
     this.ended = this.#watch(file);
@@ -48,25 +60,20 @@ export class HostProcess {
 
   kill(): void {
     const { pid, exitCode } = this.#child;
-    if (!isWindows) this.#child.kill('SIGKILL');
+    if (!isWindows) this.#reaper?.stdin?.destroy();
     else if (exitCode === null) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
   }
 
   async #watch(file: string): Promise<ExitStatus> {
     const child = this.#child;
     const closed = new Promise((resolve) => child.on('close', resolve));
-    const guard =
-      isWindows || child.pid === undefined
-        ? undefined
-        : spawn('/bin/sh', ['-c', reaper, 'swarmlab', String(child.pid)], {
-            stdio: ['pipe', 'ignore', 'ignore'],
-            detached: true,
-          });
-    const reaped = guard && once(guard, 'exit');
+    // Also if the reaper has been killed, or could not be started.
+    const killFirst = (): boolean => child.kill('SIGKILL');
+    const reaped = this.#reaper && once(this.#reaper, 'exit').then(killFirst, killFirst);
     await once(child, 'exit').catch((error: NodeJS.ErrnoException) => {
       throw new ScenarioFailure(`${file} cannot be started: ${startProblem(file, error)}`);
     });
-    guard?.stdin.destroy();
+    this.#reaper?.stdin?.destroy();
     await reaped;
     await Promise.race([closed, setTimeout(drainTime, undefined, { ref: false })]);
     for (const stream of [child.stdout, child.stderr]) stream?.destroy();

@@ -8,7 +8,7 @@ import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import { formatTime } from '../base/time.ts';
-import { second } from '../model/duration.ts';
+import { minute, second } from '../model/duration.ts';
 import { type ClientOptions, type Program, realTime, type ServedSwarm } from '../run/client.ts';
 import type { Workload, WorkloadFailure } from '../run/workload.ts';
 import { type ClientRun, servedWorkload } from '../serve/client-workload.ts';
@@ -21,8 +21,10 @@ const defaultTimeout = '2m';
 /** The defaults of a service's restart policy, in virtual time, and of its stop grace period, in real milliseconds. */
 const restartDelay = 5 * second;
 const stopGracePeriod = 10_000;
-/** A restarted program gets its whole duration again. Once the faults are over, only this often: it may never stay up. */
+/** A restarted program gets its whole duration again. After exits that no fault explains, only this often: it may never stay up. */
 const maxLateRestarts = 3;
+/** A fault is over only when the swarm has a leader again, or this much virtual time has passed without one. */
+const maxElectionTime = 3 * minute;
 /** Real milliseconds: how often the limits are checked. */
 const tick = 10;
 /** A program that keeps running is stopped in a pause of this many real milliseconds, if one comes soon enough. */
@@ -54,8 +56,10 @@ class ProgramRun implements ClientRun {
   #running: Promise<unknown> = Promise.resolve();
   #isStopped = false;
   #hasSucceeded = false;
-  /** The number of steps that the injector had made at the last look, and the real time at which it was last busy. */
-  #faults = { steps: 0, busyAt: performance.now() };
+  /** The number of steps that the injector had made when it was last busy, and the virtual time. */
+  #injector = { steps: 0, busyAt: Number.NEGATIVE_INFINITY };
+  /** The real time from which the limits count. */
+  #calmSince = performance.now();
 
   constructor(program: Program, timeout: string, session: Session, signal: AbortSignal | undefined) {
     this.#program = program;
@@ -144,14 +148,14 @@ class ProgramRun implements ClientRun {
       const status = await this.#runOnce(env, isOver, stopGracePeriod);
       if (status === undefined) break;
       failure ??= this.#failureOf(status);
-      if (failure !== undefined) this.#outputAtFailure ??= this.#output;
       // Without a fault to explain it, it would only fail again.
       if (this.#program.restart !== true || !faults.hasInjected) return failure;
       this.#output += `\n[${formatTime(swarm.world.now)}: ${exitText(status)}, and is restarted]\n`;
+      if (failure !== undefined) this.#outputAtFailure ??= this.#output;
       const due = swarm.world.now + restartDelay;
+      if (!this.#isUnderFault()) lateRestarts += 1;
       await this.#waitUntil(() => swarm.world.now >= due);
-      if (!faults.isBusy) lateRestarts += 1;
-      if (lateRestarts <= maxLateRestarts) this.#faults.busyAt = performance.now();
+      if (lateRestarts <= maxLateRestarts) this.#calmSince = performance.now();
       if (this.#mustStop || isOver()) break;
     }
     return failure && { ...failure, isComplete: true };
@@ -198,10 +202,17 @@ class ProgramRun implements ClientRun {
 
   /** The real milliseconds since the start, or since the last fault was over. */
   #calmFor(): number {
-    const { steps, isBusy } = this.#session.faults;
-    const now = performance.now();
-    if (isBusy || steps.length > this.#faults.steps) this.#faults = { steps: steps.length, busyAt: now };
-    return now - this.#faults.busyAt;
+    if (this.#isUnderFault()) this.#calmSince = performance.now();
+    return performance.now() - this.#calmSince;
+  }
+
+  /** Also true if a fault has come and gone since the last call. */
+  #isUnderFault(): boolean {
+    const { faults, swarm } = this.#session;
+    const { now } = swarm.world;
+    const isBusy = faults.isBusy || faults.steps.length > this.#injector.steps;
+    if (isBusy) this.#injector = { steps: faults.steps.length, busyAt: now };
+    return isBusy || (swarm.leader() === undefined && now - this.#injector.busyAt < maxElectionTime);
   }
 
   /** @returns undefined if the user allows that end */

@@ -1,17 +1,21 @@
-// Start-up time: a large static import slows down every command.
+// What each command loads. A large static import slows it down, and code that it cannot load it cannot run.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { staticImportsOf } from './source.ts';
+import { importsOf, readSources, staticImportsOf } from './source.ts';
 
 /** The files and packages that the static imports of `path` load, itself included; types load nothing. */
-function loadedBy(path: string, loaded = new Set<string>()): Set<string> {
+function loadedBy(path: string, specifiersOf = staticImportsOf, loaded = new Set<string>()): Set<string> {
   if (loaded.has(path)) return loaded;
   loaded.add(path);
-  if (!existsSync(path) || !path.endsWith('.ts')) return loaded;
-  for (const specifier of staticImportsOf(readFileSync(path, 'utf8'))) {
-    loadedBy(specifier.startsWith('.') ? posix.join(posix.dirname(path), specifier) : specifier, loaded);
+  if (!existsSync(path) || !/\.tsx?$/.test(path)) return loaded;
+  for (const specifier of specifiersOf(readFileSync(path, 'utf8'))) {
+    loadedBy(
+      specifier.startsWith('.') ? posix.join(posix.dirname(path), specifier) : specifier,
+      specifiersOf,
+      loaded,
+    );
   }
   return loaded;
 }
@@ -39,4 +43,16 @@ test('a scenario runs without bash, the server and the loader of TypeScript', ()
   const loaded = [...loadedBy('src/cli/run.ts')];
   expect(loaded).toContain('src/sim/world.ts');
   expect(loaded.filter((name) => /^(?:just-bash|tsx|src\/(?:serve|shell|bash)\/)/.test(name))).toEqual([]);
+});
+
+test("a queue, the server and the page cannot load the code that starts a user's program", () => {
+  const all = (text: string): string[] => importsOf(text).map(({ specifier }) => specifier);
+  const starter = 'src/client/host-process.ts';
+  expect(loadedBy('src/cli/program-campaign.ts', all)).toContain(starter);
+  const loaded = new Set<string>();
+  const entries = ['src/server.ts', 'src/cli/serve.ts', 'src/cli/play.ts'];
+  for (const path of [...entries, ...['src/jobs', 'src/web'].flatMap(readSources).map((each) => each.path)])
+    loadedBy(path, all, loaded);
+  expect(entries.filter((path) => !existsSync(path))).toEqual([]);
+  expect(loaded).not.toContain(starter);
 });

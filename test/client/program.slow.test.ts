@@ -11,6 +11,7 @@ import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { type ProgramFlags, programCampaign } from '../../src/cli/program-campaign.ts';
 import { cli } from '../built.ts';
 import { captured } from '../cli/captured.ts';
+import { isInstalled } from '../installed.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-program-'));
 const setup = join(folder, 'setup.sh');
@@ -18,6 +19,7 @@ writeFileSync(
   setup,
   'lab cluster --managers 3 --workers 0\ndocker service create --name web --replicas 3 nginx\n',
 );
+const hasPgrep = isInstalled('procps', spawnSync('pgrep', ['-P', '1']).error === undefined);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 afterEach(() => void vi.unstubAllEnvs());
 
@@ -99,11 +101,32 @@ test('the search prints a line of JSON for each run', async () => {
   expect(code).toBe(1);
 }, 30_000);
 
+test.each([
+  ['crash manager1 at 0s for 1s', /wins the election of term [3-9]/],
+  ['crash manager1 at 0s; crash manager2 at 0s', /violated at 0[3-9]:/],
+])(
+  'after "%s" the limits wait for a leader, but not forever',
+  async (faults, text) => {
+    const { out } = await campaign(node('setInterval(() => {}, 1000)'), {
+      faults,
+      timeout: '1ms',
+      speed: 100,
+    });
+    expect(out).toContain('it is still running 1ms after the last fault');
+    expect(out).toMatch(text);
+  },
+  30_000,
+);
+
 const daemon = node("await get('/services'); console.log('up'); setInterval(() => {}, 1000)");
 
 test.each<[Partial<ProgramFlags>, number, RegExp]>([
   [{}, 1, /it exits with 3 although it should keep running/],
-  [{ restart: true }, 1, /it exits with 3 although.*no response\n.*\n.*GET \/services {2}200/s],
+  [
+    { restart: true },
+    1,
+    /it exits with 3 although.*no response\n.*\n.*GET \/services {2}200.*\[00:.*: it exits with 3, and is restarted/s,
+  ],
   [{ restart: true, allowExit: [3] }, 0, /1 passed/],
 ])(
   'a program that keeps running crashes, with %j',
@@ -115,14 +138,17 @@ test.each<[Partial<ProgramFlags>, number, RegExp]>([
   30_000,
 );
 
-/** A program that starts a process, which holds a connection to this test for as long as it lives. */
-async function withChild(rest: string) {
+/**
+ * A program that starts a process, which holds a connection to this test for as long as it lives.
+ * @param detached whether that process has a session of its own
+ */
+async function withChild(rest: string, detached = false) {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();
   const port = typeof address === 'object' && address?.port;
   const child = `process.on('SIGTERM', () => {}); require('net').connect(${port}, '127.0.0.1', () => console.log())`;
-  const start = `await require('events').once(require('child_process').spawn(process.execPath, ['-e', ${JSON.stringify(child)}]).stdout, 'data');`;
+  const start = `await require('events').once(require('child_process').spawn(process.execPath, ['-e', ${JSON.stringify(child)}], { detached: ${detached} }).stdout, 'data');`;
   const started = new Promise<Socket>((resolve) => server.once('connection', resolve));
   const ended = started.then(
     (socket) =>
@@ -156,14 +182,40 @@ test.each<[string, string, Partial<ProgramFlags>, string]>([
   30_000,
 );
 
-test.each(['SIGINT', 'SIGKILL'] as const)(
+test.skipIf(!hasPgrep)(
+  'a process in a session of its own is ended with its parent',
+  async () => {
+    const { command, ended } = await withChild("await get('/info')", true);
+    const flags = { faults: 'crash manager2 after request 1', property: ['web.running = 3'] };
+    expect((await campaign(command, flags)).out).toContain('violated');
+    await ended;
+  },
+  30_000,
+);
+
+test.skipIf(!hasPgrep)(
+  'a process in a group of its own is ended after its parent',
+  async () => {
+    const { command, ended } = await withChild("require('fs').writeSync(1, '\\n')");
+    const script = 'read -r _ < <(set -m; "$@" &)';
+    expect((await campaign(['bash', '-c', script, 'bash', ...command], { faults: 'none' })).out).toContain(
+      '1 passed',
+    );
+    await ended;
+  },
+  30_000,
+);
+
+test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
   'its processes are ended when swarmlab gets %s',
   async (signal) => {
-    const { command, started, ended } = await withChild('');
+    const { command, started, ended } = await withChild('', hasPgrep);
     const child = spawn(process.execPath, [cli, 'campaign', setup, '--', ...command], { stdio: 'ignore' });
     await started;
     child.kill(signal);
-    expect(await once(child, 'exit')).toEqual(signal === 'SIGINT' ? [1, null] : [null, signal]);
+    expect(await once(child, 'exit')).toEqual(
+      ['SIGINT', 'SIGTERM'].includes(signal) ? [1, null] : [null, signal],
+    );
     await ended;
   },
   30_000,
