@@ -2,13 +2,26 @@
 // packages that come in many are part of the chunks, with their licenses beside them. The types come from
 // `bundling/declarations.ts`.
 
-import { defineConfig } from 'vite';
+import { readFileSync } from 'node:fs';
+import { defineConfig, type Plugin } from 'vite';
 import { justBashParser } from './bundling/just-bash-parser.ts';
 import { licenses } from './bundling/licenses.ts';
 import manifest from './package.json' with { type: 'json' };
+import { runnerFiles } from './src/export/runner.ts';
+
+/** `src/export/runner.ts` reads these files beside itself. */
+const exportRunner: Plugin = {
+  name: 'export-runner',
+  generateBundle() {
+    for (const fileName of runnerFiles) {
+      const source = readFileSync(new URL(`./src/export/${fileName}`, import.meta.url), 'utf8');
+      this.emitFile({ type: 'asset', fileName, source });
+    }
+  },
+};
 
 export default defineConfig({
-  plugins: [justBashParser(), licenses().build],
+  plugins: [justBashParser(), licenses().build, exportRunner],
   // Everything is bundled that a user does not install. Of the peers, just-bash is there for its commands only.
   ssr: {
     noExternal: true,
@@ -18,6 +31,7 @@ export default defineConfig({
   },
   build: {
     ssr: true,
+    ssrEmitAssets: true,
     target: 'node20',
     rolldownOptions: {
       input: {

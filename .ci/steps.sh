@@ -42,7 +42,7 @@ step_programs() {
   command -v column >/dev/null || missing+=(bsdextrautils)
   command -v envsubst >/dev/null || missing+=(gettext-base)
   [ -x "$CHROMIUM" ] || missing+=(chromium-headless-shell)
-  for program in redis-server jq gawk; do
+  for program in redis-server jq gawk shellcheck; do
     command -v "$program" >/dev/null || missing+=("$program")
   done
   if ((${#missing[@]} == 0)); then return; fi

@@ -90,10 +90,11 @@ const run = program
   .addOption(
     new Option('--seeds <range>', 'run many seeds, such as 1..200 or 3,7,11, and report those that fail')
       .argParser(seedList)
-      .conflicts(['seed', 'trace', 'explain', 'plan']),
+      .conflicts(['seed', 'trace', 'explain', 'plan', 'export']),
   )
   .option('--trace <file>', 'write every event as a line of JSON')
   .option('--plan <file>', 'record the run as a plan, or as a script if the name ends in .sh')
+  .option('--export <file>', 'write the test as a bash script that confirms its verdicts on a real swarm')
   .option(
     '--faults <schedule>',
     'inject faults as a campaign does, such as "crash worker1 at 10s for 2m; pause leader for 30s", or none',

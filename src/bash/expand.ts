@@ -108,7 +108,10 @@ function* expandPart(shell: Shell, part: Part, isQuoted: boolean): Fiber<readonl
 }
 
 function isList(part: Part): boolean {
-  return part.type === 'ParameterExpansion' && /^@$|\[@\]$/.test(part.parameter);
+  if (part.type !== 'ParameterExpansion') return false;
+  const { parameter, operation } = part;
+  if (operation?.type === 'ArrayKeys' || operation?.type === 'VarNamePrefix') return !operation.star;
+  return /^@$|\[@\]$/.test(parameter);
 }
 
 function homeOf(shell: Shell, { user }: PartOf<'TildeExpansion'>): string {

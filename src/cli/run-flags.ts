@@ -12,6 +12,8 @@ export interface RunFlags extends Omit<ReplayFlags, 'seed'> {
   readonly explain?: string;
   /** The file to write the plan of the run to. Not with `seeds`. */
   readonly plan?: string;
+  /** The file to write the test to, as a script for a real swarm. Not with `seeds`. */
+  readonly export?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }

@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { asUsageError, UsageError } from '../base/failure.ts';
+import type { Exportable } from '../export/workloads.ts';
 import { fileKindOf } from '../io/file-kind.ts';
 import { clusterShape } from '../lab/cluster.ts';
 import { scenariosIn } from '../run/scenario-file.ts';
@@ -21,6 +22,8 @@ export interface Program {
   readonly seed?: string;
   /** @throws ScenarioFailure if a scenario is malformed */
   test(): Pick<Test, 'workload' | 'properties'>;
+  /** Set if `--export` can write it. */
+  readonly source?: Exportable;
   /** Adapts the record of a run for `--plan`. */
   readonly recorded?: (plan: Plan) => Plan;
 }
@@ -41,8 +44,15 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
     if (file === undefined || isStackFile(file)) {
       if (cluster !== undefined) throw new UsageError(onlyScripts);
       const { Deployments } = await import('../stack-check/workload.ts');
-      const workload = new Deployments(readStackSpec(file, flags)).workload(properties);
-      return [{ name, test: () => ({ workload }) }];
+      const spec = readStackSpec(file, flags);
+      const workload = new Deployments(spec).workload(properties);
+      return [
+        {
+          name,
+          test: () => ({ workload }),
+          ...(spec.file && { source: { kind: 'stack', file: spec.file } }),
+        },
+      ];
     }
     asUsageError(() => rejectStackOptions(flags));
   }
@@ -73,6 +83,7 @@ async function commandsIn(
   return {
     name: basename(file),
     test: () => ({ workload, properties }),
+    ...(spec.kind === 'script' && { source: spec }),
     ...(spec.kind === 'plan' && {
       seed: spec.plan.seed,
       ...(faults === undefined && { recorded: (plan) => withEndOf(spec.plan, plan) }),

@@ -46,16 +46,20 @@ export function runCommand(path: string | undefined, flags: RunFlags): Promise<n
         `--plan: ${file} has ${programs.length} scenarios, but a plan records one: use a file that exports only one`,
       );
     if (seeds !== undefined) return await runSeeds(file, programs, seeds, flags).catch(naming);
-    return await withTrace(trace, async (options) => {
-      let exitCode: number = exitCodes.passed;
-      for (const [i, program] of programs.entries()) {
-        if (i > 0 && !json && !quiet) print('');
-        const seed = flags.seed ?? program.seed ?? '1';
-        const code = await runOnce({ file, program, seed, name: seed }, flags, options).catch(naming);
-        exitCode ||= code;
-      }
-      return exitCode;
-    });
+    const runAll = (): Promise<number> =>
+      withTrace(trace, async (options) => {
+        let exitCode: number = exitCodes.passed;
+        for (const [i, program] of programs.entries()) {
+          if (i > 0 && !json && !quiet) print('');
+          const seed = flags.seed ?? program.seed ?? '1';
+          const code = await runOnce({ file, program, seed, name: seed }, flags, options).catch(naming);
+          exitCode ||= code;
+        }
+        return exitCode;
+      });
+    if (flags.export === undefined) return await runAll();
+    const { withExport } = await import('./run-export.ts');
+    return await withExport({ file, out: flags.export }, programs[0], flags, runAll);
   });
 }
 

@@ -35,6 +35,7 @@ export const layers: readonly string[] = [
   'campaign',
   'stack-check',
   'tolerance',
+  'export',
   'report',
   'lessons',
   'serve',

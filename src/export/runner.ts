@@ -1,0 +1,21 @@
+// The part that all exported scripts share. It is written in bash, and the build copies its files.
+
+import { readFileSync } from 'node:fs';
+
+/** Relative to this module, and to the bundle. */
+export const runnerFiles = [
+  'state',
+  'checks',
+  'probes',
+  'reports',
+  'properties',
+  'faults',
+  'workload',
+  'main',
+].map((name) => `runner/${name}.sh`);
+
+export function runnerText(): string {
+  return runnerFiles
+    .map((file) => readFileSync(new URL(file, import.meta.url), 'utf8').replaceAll('\r\n', '\n'))
+    .join('\n');
+}

@@ -1,0 +1,145 @@
+// Generated tests: a layout, one property and a fault schedule, from a number. README.md has the rule by which 30 are drawn.
+
+import { type ExportedTest, exportTest } from '../../../../src/export/script.ts';
+import { scriptWorkload } from '../../../../src/run/script-workload.ts';
+import { parseSchedule } from '../../../../src/session/faults/schedule.ts';
+import { Dice } from '../generator/dice.ts';
+
+export const patterns = ['machine', 'zone', 'reboot', 'sequence', 'update'] as const;
+export type Pattern = (typeof patterns)[number];
+
+export interface GeneratedTest {
+  readonly name: string;
+  readonly pattern: Pattern;
+  readonly managers: number;
+  readonly workers: number;
+  /** As `MACHINE:zone=a`. */
+  readonly labels: readonly string[];
+  readonly script: string;
+  readonly faults: string;
+}
+
+export const images = ['web:1', 'web:2', 'db:1'];
+const zones = ['a', 'b', 'c'];
+
+export function generateTest(number: number): GeneratedTest {
+  const dice = new Dice(`verdict ${number}`);
+  const pattern = patterns[number % patterns.length] ?? 'machine';
+  const [managers, workers] = [dice.pick([1, 3, 3, 3]), dice.between(2, 3)];
+  const names = (role: string, length: number) => Array.from({ length }, (_, i) => `${role}${i + 1}`);
+  const machines = [...names('manager', managers), ...names('worker', workers)];
+  const labels = machines.map((name, i) => `${name}:zone=${zones[i % zones.length]}`);
+  const replicas = dice.between(2, 4);
+  const maybe = (percent: number, flags: string): string => (dice.chance(percent) ? ` ${flags}` : '');
+  const web = [
+    maybe(40, '--placement-pref spread=node.labels.zone'),
+    maybe(30, '--constraint node.role==worker'),
+    maybe(25, `--replicas-max-per-node ${replicas > workers ? 2 : 1}`),
+    maybe(40, '--update-order start-first'),
+    ` --update-delay ${dice.pick([2, 5, 8])}s`,
+  ];
+  const db = [
+    maybe(40, `--constraint node.labels.zone==${dice.pick(zones)}`),
+    maybe(25, '--restart-condition on-failure'),
+    maybe(30, '--restart-delay 15s'),
+  ];
+  const within = `within ${dice.pick([10, 20, 30, 45, 60])}s`;
+  const ofWeb = [`web.running >= ${replicas} ${within}`, `web.running >= ${replicas - 1} ${within}`];
+  const others = [`db.running >= 1 ${within}`, `converged web ${within}`, `has quorum ${within}`];
+  const property = dice.pick(
+    pattern === 'update' ? [...ofWeb, `eventually all converged ${within}`] : [...ofWeb, ...others],
+  );
+  const script = [
+    'set -e',
+    `lab cluster --managers ${managers} --workers ${workers} ${labels.map((label) => `--label ${label}`).join(' ')}`,
+    `docker service create -d --name web --replicas ${replicas}${web.join('')} web:1`,
+    'lab wait converged web',
+    `docker service create -d --name db${db.join('')} db:1`,
+    'lab wait converged db',
+    'lab wait 5s',
+    `lab property '${property}'`,
+    ...(pattern === 'update' ? ['docker service update -d --image web:2 web', 'lab faults begin'] : []),
+    '',
+  ].join('\n');
+  return {
+    name: `${pattern}-${number}`,
+    pattern,
+    managers,
+    workers,
+    labels,
+    script,
+    faults: faultsOf(pattern, machines, dice),
+  };
+}
+
+function faultsOf(pattern: Pattern, machines: readonly string[], dice: Dice): string {
+  const first = dice.pick(machines);
+  const second = dice.pick(machines.filter((name) => name !== first));
+  const orderly = dice.pick(['reboot', 'reboot', 'daemon-restart']);
+  switch (pattern) {
+    case 'machine':
+      return `${dice.pick(['crash', 'crash', 'isolate', 'pause', 'drain'])} ${first} at 1s for ${dice.pick([30, 80])}s`;
+    case 'zone':
+      return `${dice.pick(['crash', 'partition'])} zone=${dice.pick(zones)} at 1s for 80s`;
+    case 'reboot':
+      return `reboot ${first} at 1s`;
+    case 'sequence':
+      return dice.chance(50)
+        ? `${orderly} ${first} at 1s; ${orderly} ${second} at ${dice.pick([20, 50])}s`
+        : `crash ${first} at 1s for 30s; crash ${second} at ${dice.pick([20, 50])}s for 30s`;
+    case 'update':
+      return dice.chance(50)
+        ? `${orderly} ${first} at ${dice.between(1, 8)}s`
+        : `crash ${first} at ${dice.between(1, 8)}s for 60s`;
+  }
+}
+
+export function exportGenerated(
+  { name, script: text, faults }: GeneratedTest,
+  seed = '1',
+): Promise<ExportedTest> {
+  const workload = scriptWorkload({ file: `${name}.sh`, text }, () => {});
+  const schedule = parseSchedule('faults', faults);
+  return exportTest({
+    name,
+    source: { kind: 'script', text },
+    test: { workload, seed },
+    schedule,
+    skipsRepair: false,
+  });
+}
+
+/** Three passes and three counterexamples of each pattern. A pass counts only if its fault caused an outage. */
+export async function drawTests(): Promise<readonly (readonly [GeneratedTest, ExportedTest])[]> {
+  const drawn: (readonly [GeneratedTest, ExportedTest])[] = [];
+  const counts = new Map<string, number>();
+  for (let number = 1; drawn.length < 6 * patterns.length; number += 1) {
+    const test = generateTest(number);
+    const countOf = (verdict: string): number => counts.get(`${test.pattern} ${verdict}`) ?? 0;
+    if (countOf('held') + countOf('violated') === 6) continue;
+    const exported = await exportGenerated(test).catch(() => undefined);
+    const [property] = exported?.outcome.properties ?? [];
+    if (exported?.outcome.workload.verdict !== 'held' || property === undefined) continue;
+    const isTelling = property.verdict === 'held' ? property.recovery > 0 : property.verdict === 'violated';
+    if (!isTelling || property.exposure !== 'exposed' || countOf(property.verdict) === 3) continue;
+    counts.set(`${test.pattern} ${property.verdict}`, countOf(property.verdict) + 1);
+    drawn.push([test, exported]);
+  }
+  return drawn;
+}
+
+/** The script for rig/run: it forms the swarm and runs the exported test. */
+export function rigScript({ name, managers, workers, labels }: GeneratedTest): string {
+  return [
+    `lab cluster --managers ${managers} --workers ${workers}`,
+    ...images.map((image) => `lab image ${image}`),
+    ...labels.map(
+      (label) => `docker node update --label-add ${label.split(':').reverse().join(' ')} >/dev/null`,
+    ),
+    'echo "load before: $(cat /proc/loadavg)"',
+    `bash /lab/${name}.export.sh /rig/swarm.bash --yes`,
+    'echo "exit code: $?"',
+    'echo "load after: $(cat /proc/loadavg)"',
+    '',
+  ].join('\n');
+}
