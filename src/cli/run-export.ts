@@ -10,6 +10,8 @@ import { parseSchedule } from '../session/faults/schedule.ts';
 import type { RunFlags } from './run-flags.ts';
 import type { Program } from './run-programs.ts';
 
+const otherSeeds = 9;
+
 /**
  * Makes the script before `run`, so that a refusal comes at once, and writes it afterwards.
  * @returns the exit code of `run`
@@ -27,14 +29,22 @@ export async function withExport(
     throw new UsageError(`--export ${out} would overwrite the file that it exports: give another name`);
   const { name, source } = program;
   const schedule = faults === undefined ? undefined : parseSchedule('--faults', faults);
-  const request = { name, source, test: { ...program.test(), seed }, schedule, skipsRepair: !repair };
-  const { text, notes } = await exportTest(request).catch((error: unknown) => {
+  const request = {
+    name,
+    source,
+    test: { ...program.test(), seed },
+    schedule,
+    skipsRepair: !repair,
+    otherSeeds,
+  };
+  const { text, notes, doubts } = await exportTest(request).catch((error: unknown) => {
     throw error instanceof ScenarioFailure ? new UsageError(`--export: ${file}: ${error.message}`) : error;
   });
   const exitCode = await run();
   writeFileSync(out, text, { mode: 0o755 });
   printError(`\nWrote ${out}. Not carried over:`);
   for (const note of notes) printError(`  - ${note}`);
+  for (const doubt of doubts) printError(`warning: ${doubt}`);
   printError(`To see what it would do to your swarm: bash ${quoted(out)} SWARM_FILE`);
   return exitCode;
 }

@@ -63,7 +63,12 @@ function watchedSource(schedule: FaultSchedule, placements: Map<number, Placemen
   };
 }
 
-export function placementIn({ swarm }: Session): Placement {
+/** At the end of the run, if that came before the fault. */
+export function placementAt({ checked, placements }: Prediction, start: number): Placement {
+  return placements.get(start) ?? placementIn(checked.run.session);
+}
+
+function placementIn({ swarm }: Session): Placement {
   const tracker = ContainerTracker.of(swarm);
   const servicesOn = (name: string) => tracker.on(name).map(({ task }) => task.serviceAnnotations.name);
   return {

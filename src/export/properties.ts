@@ -40,14 +40,15 @@ export function whyUnmeasured({ condition, verdict }: PredictedProperty): string
   return verdict === 'not tested' ? 'this run has not tested it in swarmlab either' : undefined;
 }
 
-export function propertyLine(property: PredictedProperty): string {
+/** @param doubt how often other seeds give the opposite verdict */
+export function propertyLine(property: PredictedProperty, doubt: string | undefined): string {
   const { text, operator, within, condition } = property;
   const reason = whyUnmeasured(property);
   return reason === undefined
     ? declaration(
         'property',
         text,
-        predictionText(property),
+        predictionText(property) + (doubt === undefined ? '' : `; ${doubt}`),
         operator,
         secondsWord(within),
         ...(conditionWords(condition) ?? []),

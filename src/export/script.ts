@@ -1,20 +1,22 @@
 // Writes a test as one bash script for a real swarm: its declarations, its workload, and the runner.
 
 import { ScenarioFailure } from '../base/failure.ts';
+import { bootTime } from '../cluster/shutdown.ts';
+import type { FaultKind } from '../faults/kinds.ts';
 import { minute, second } from '../model/duration.ts';
 import { parseProperty } from '../properties/conditions/parse.ts';
 import type { CheckedRun } from '../run/check-test.ts';
-import type { Test } from '../run/test.ts';
-import { emptySchedule, type FaultSchedule } from '../session/faults/schedule.ts';
+import { emptySchedule, type FaultSchedule, timeText } from '../session/faults/schedule.ts';
 import { type Outcome, outcomeOf } from '../sweep/outcome.ts';
 import { kindLine, neededFor } from './fault-functions.ts';
 import { headerOf } from './header.ts';
 import { type LabStep, labStep, noHandOver } from './lab-steps.ts';
 import { machineLines, sizeNotes } from './machines.ts';
-import { type Prediction, placementIn, predict } from './prediction.ts';
+import { doubtAbout, type Variation, verdictsOfOtherSeeds } from './other-seeds.ts';
+import { type Prediction, placementAt, predict } from './prediction.ts';
 import { focusOf, type PredictedProperty, propertiesOf, propertyLine, whyUnmeasured } from './properties.ts';
 import { runnerText } from './runner.ts';
-import { type Focus, faultLines } from './targets.ts';
+import { type Focus, faultLines, hitsOf } from './targets.ts';
 import { conditionWords, declaration, secondsWord } from './words.ts';
 import {
   type Exportable,
@@ -24,25 +26,27 @@ import {
   stackWorkload,
 } from './workloads.ts';
 
-export interface ExportRequest {
+export interface ExportRequest extends Variation {
   /** The name of the user's file. */
   readonly name: string;
   readonly source: Exportable;
-  readonly test: Omit<Test, 'faults'>;
-  readonly schedule: FaultSchedule | undefined;
-  readonly skipsRepair: boolean;
 }
 
 export interface ExportedTest {
   readonly text: string;
   /** What is not carried over. The top of the script says the same. */
   readonly notes: readonly string[];
+  /** The predictions that depend on the seed, one sentence each. */
+  readonly doubts: readonly string[];
   /** What the script gives as swarmlab's prediction. */
   readonly outcome: Outcome;
 }
 
 /** A real swarm may be this much later with a violation than the simulated one. */
 const lateness = 30 * second;
+
+const restartingKinds: readonly FaultKind[] = ['reboot', 'daemon-restart', 'restart'];
+const startTimeNote = `swarmlab's machines reboot in ${timeText(bootTime)} and its engines start at once: the real ones take their own time`;
 
 /** @throws ScenarioFailure if the test cannot be carried over */
 export async function exportTest(request: ExportRequest): Promise<ExportedTest> {
@@ -78,6 +82,7 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
       return reason === undefined ? [] : `the property "${property.text}" will be "not tested": ${reason}`;
     }),
     ...(schedule.leaders ?? []).map(({ manager }) => `"lead ${manager}" is left out: ${noHandOver}`),
+    ...(kinds.some((kind) => restartingKinds.includes(kind)) ? [startTimeNote] : []),
     ...sizeNotes(machines),
   ];
   const services =
@@ -85,6 +90,10 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
       .state()
       ?.list('service')
       .map(({ spec }) => spec.name) ?? [];
+  const focus = focusOf(properties, services);
+  const others = await verdictsOfOtherSeeds(request, prediction, (each) =>
+    hitsOf(schedule.faults, (start) => placementAt(each, start), focus),
+  );
   const given = (test.properties ?? []).flatMap((each) =>
     typeof each === 'string' ? String(texts.indexOf(parseProperty(each).text)) : [],
   );
@@ -95,7 +104,7 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
       services,
     ),
     '',
-    ...scheduleLines(schedule, prediction, focusOf(properties, services)),
+    ...scheduleLines(schedule, prediction, focus),
     ...(skipsRepair ? ['no_repair'] : []),
     '',
     '# kind KIND INJECTION REPAIR: the functions of each kind of fault.',
@@ -103,7 +112,7 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
     declaration('needs', ...needed),
     '',
     '# property TEXT PREDICTION OPERATOR LIMIT CONDITION...',
-    ...properties.map(propertyLine),
+    ...properties.map((property) => propertyLine(property, doubtAbout(property, others))),
     ...(given.length > 0 ? [declaration('stated_from_the_start', ...given)] : []),
     declaration('expect_workload', outcome.workload.verdict, secondsWord(2 * workloadEnd + 15 * minute)),
     '',
@@ -129,7 +138,13 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
     runnerText(),
     'main "$@"\n',
   ].join('\n');
-  return { text, notes, outcome };
+  const doubts = properties.flatMap((property) => {
+    const doubt = doubtAbout(property, others);
+    return doubt === undefined
+      ? []
+      : `"${property.text}" is ${doubt}, so a real swarm may give either verdict`;
+  });
+  return { text, notes, doubts, outcome };
 }
 
 function sendsRequests(properties: readonly PredictedProperty[], steps: readonly LabStep[]): boolean {
@@ -141,17 +156,16 @@ function sendsRequests(properties: readonly PredictedProperty[], steps: readonly
 
 function scheduleLines(
   { faults, until = 0 }: FaultSchedule,
-  { checked, placements }: Prediction,
+  prediction: Prediction,
   focus: Focus,
 ): readonly string[] {
-  const last = placementIn(checked.run.session);
-  const first = placements.get(Math.min(...faults.map(({ start }) => start)));
+  const first = placementAt(prediction, Math.min(...faults.map(({ start }) => start)));
   return [
     '# target NAME TRAIT...: how to find the real machine. The most important trait comes first.',
     '# fault KIND TARGETS START DURATION FACT...: the facts say what the fault hit in swarmlab.',
-    declaration('leads', first?.leader ?? last.machines[0]?.name ?? ''),
-    ...faultLines(faults, (start) => placements.get(start) ?? last, focus),
-    declaration('watch_for', secondsWord(Math.max(until, horizonOf(checked)))),
+    declaration('leads', first.leader ?? first.machines[0]?.name ?? ''),
+    ...faultLines(faults, (start) => placementAt(prediction, start), focus),
+    declaration('watch_for', secondsWord(Math.max(until, horizonOf(prediction.checked)))),
   ];
 }
 

@@ -51,6 +51,13 @@ export function faultLines(
     });
 }
 
+/** Equal for two runs whose faults hit as many managers, leaders and containers. */
+export function hitsOf(...args: Parameters<typeof faultLines>): string {
+  return faultLines(...args)
+    .filter((line) => line.startsWith('fault '))
+    .join('\n');
+}
+
 /** A kill may name only a machine, or only a service or task. */
 function killed(
   { targets, service: given = '' }: TargetedFault,

@@ -6,6 +6,7 @@ import { runOrchestration } from './orchestration/run.ts';
 import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
 import { returnNames, runRealSwarm, scriptNames } from './real-swarm/run.ts';
+import { runVerdicts, verdictNames } from './real-swarm/verdicts/recordings.ts';
 import { pageNames } from './rules/pages.ts';
 import { runRules } from './rules/run.ts';
 
@@ -23,6 +24,7 @@ const SUITES = new Map<string, Suite>([
   ['docker', { parts: dockerParts(), run: runDocker }],
   ['real-swarm', { parts: scriptNames, run: runRealSwarm }],
   ['returns', { parts: returnNames, run: runRealSwarm }],
+  ['verdicts', { parts: verdictNames, run: runVerdicts }],
   ['rules', { parts: pageNames, run: runRules }],
 ]);
 

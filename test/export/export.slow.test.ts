@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { generateTest } from '../conformance/real-swarm/verdicts/draw.ts';
 import { isInstalled } from '../installed.ts';
 import { Folder } from './harness.ts';
 
@@ -91,6 +92,24 @@ lab property 'web keeps its data'`;
     expect(top).toContain(part);
   }
 });
+
+// Real engines violated the first (update-24 in the conformance suite), and confirmed the second.
+test.each([
+  [
+    24,
+    /within 10s" is violated with [1-8] of \d other seeds/,
+    /'held, outage [\d.]+ s; violated with [1-8] of/,
+  ],
+  [12, /^(?!.*other seeds)/s, /'violated, outage over 10.0 s' always/],
+])(
+  'says whether other seeds with such targets give another verdict: test %i',
+  async (number, warning, prediction) => {
+    const { script: text, faults } = generateTest(number);
+    const { err, script } = await new Folder().export('a.sh', text, { faults });
+    expect(err).toMatch(warning);
+    expect(script).toMatch(prediction);
+  },
+);
 
 test('leaves the values of variables out of the script', async () => {
   const folder = new Folder();

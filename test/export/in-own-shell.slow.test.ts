@@ -21,6 +21,24 @@ describe('for generated tests, the verdicts equal those of the original run', ()
   });
 });
 
+test.each([
+  ['kill db on leader', /fault: kill manager1 db\.1\./],
+  [
+    'lead manager2 at 0s; daemon-restart manager2 at 20s',
+    /target: (\w+) \(1 manager, the leader.*restart_docker \1/s,
+  ],
+  ['pause leader for 5s; registry at 1s for 2s', /repair: registry_up\n.*repair: resume manager1/s],
+  ['partition leader for 5s', /fault: block manager3 manager1.*repair: unblock manager3 manager1/s],
+])('plays %s', async (faults, played) => {
+  const folder = new Folder();
+  const managers = 'lab cluster --managers 3 --workers 0\n';
+  const text = `${managers}docker service create -q --name db --constraint node.hostname==manager$((0 + 1)) postgres\n`;
+  await folder.export('a.sh', text, { faults });
+  const { exitCode, output } = await folder.simulate(managers + confirm);
+  expect(output).toMatch(played);
+  expect(exitCode).toBe(0);
+});
+
 test('measures requests, the quorum and convergence of a stack, on machines with other names', async () => {
   const folder = new Folder();
   folder.write('swarmlab.yml', 'managers: 1\nworkers: 1\n');
@@ -111,9 +129,13 @@ test('does not pass what it has not measured', async () => {
 });
 
 describe('safety', () => {
+  let script: string | undefined;
+
   async function exported(): Promise<Folder> {
     const folder = new Folder();
-    await folder.export('a.sh', db, { faults: 'crash workers for 10m', property: [limit] });
+    script ??= (await folder.export('a.sh', db, { faults: 'crash workers for 10m', property: [limit] }))
+      .script;
+    folder.write('out.sh', script ?? '');
     return folder;
   }
 

@@ -145,7 +145,7 @@ finish() {
 }
 
 main() {
-  local is_confirmed='' allows_services='' usage="Usage: $0 SWARM_FILE [--yes] [--allow-other-services]" services
+  local is_confirmed='' allows_services='' usage="Usage: $0 SWARM_FILE [--yes] [--allow-other-services]" services program
   set -fu
   if [[ ${1-} == --as ]]; then stand_in "${@:2}"; fi
   while (($# > 0)); do
@@ -159,6 +159,9 @@ main() {
     shift
   done
   [[ -n $swarm_file ]] || refuse "$usage"
+  for program in docker timeout realpath; do
+    command -v "$program" >/dev/null || refuse "$program is not installed: the script needs the docker client and GNU coreutils."
+  done
   unset DOCKER_HOST DOCKER_CONTEXT
   the_test
   read_swarm_file

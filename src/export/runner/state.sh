@@ -3,6 +3,8 @@
 # One loop owns all state. Probes, faults and the workload are background jobs, which report to it by
 # appending lines `TIME WHAT ...` to a log. Times are in milliseconds, by this computer's clock.
 
+if [[ -z ${EPOCHREALTIME-} ]]; then echo "This script needs bash 5 or later." >&2; exit 2; fi
+
 # What a property depends on is probed at the short interval, and everything else at the long one.
 readonly short_interval=1100 long_interval=3300
 readonly quiet_period=30000 longest_unrest=300000

@@ -106,6 +106,7 @@ export function exportGenerated(
     test: { workload, seed },
     schedule,
     skipsRepair: false,
+    otherSeeds: 0,
   });
 }
 

@@ -1,6 +1,8 @@
 // Reads what the exported tests printed on the rig, sums it up, and compares it with today's simulator.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { second } from '../../../../src/model/duration.ts';
+import { parseSchedule, scheduleText } from '../../../../src/session/faults/schedule.ts';
 import { exportGenerated, generateTest } from './draw.ts';
 
 interface Result {
@@ -10,30 +12,39 @@ interface Result {
 }
 
 interface Recording {
+  /** Such as `zone-41.2`. */
   readonly name: string;
   /** When the recording was made. */
   readonly predicted: Result;
   readonly real: Result;
+  /** The machines that each fault hit. */
+  readonly targets: readonly (readonly string[])[];
 }
 
 const here = new URL('./', import.meta.url);
 const seeds = Array.from({ length: 20 }, (_, i) => String(i + 1));
 
-export const verdictNames = readdirSync(here).flatMap((file) => /^(.*)\.1\.txt$/.exec(file)?.[1] ?? []);
+/** Only their verdicts are compared. */
+const slowRecordings: ReadonlyMap<string, string> = new Map([
+  ['sequence-3.1', 'an engine took 10 s to restart, at a load average of 20'],
+]);
+
+export const verdictNames = readdirSync(here).flatMap((file) => /^(.*\.\d+)\.txt$/.exec(file)?.[1] ?? []);
 
 function read(name: string): Recording {
-  const text = readFileSync(new URL(`${name}.1.txt`, here), 'utf8');
+  const text = readFileSync(new URL(`${name}.txt`, here), 'utf8');
   const result = (label: string): Result => {
     const line = new RegExp(`^ {2}${label}: +(.*)`, 'm').exec(text)?.[1] ?? 'not tested';
     const outage = /outage ([\d.]+) s/.exec(line)?.[1];
     return { verdict: line.replace(/,.*/, ''), ...(outage !== undefined && { outage: Number(outage) }) };
   };
-  return { name, predicted: result('swarmlab'), real: result('this swarm') };
+  const targets = Array.from(text.matchAll(/ s {2}target: (.*?) \(/g), ([, hosts = '']) => hosts.split(' '));
+  return { name, predicted: result('swarmlab'), real: result('this swarm'), targets };
 }
 
 /** The figure at first sight, by the rule of README.md. */
 export function summary(): readonly string[] {
-  const all = verdictNames.map(read);
+  const all = verdictNames.filter((name) => name.endsWith('.1')).map(read);
   const others = all.filter(({ predicted, real }) => predicted.verdict !== real.verdict);
   const falsePasses = others.filter(
     ({ predicted, real }) => predicted.verdict === 'held' && real.verdict === 'violated',
@@ -58,25 +69,42 @@ export function summary(): readonly string[] {
   ];
 }
 
-/** The suite `verdicts`. A real run is one outcome of several, so it agrees if one of 20 seeds has its verdict. */
+/** The suite `verdicts`. README.md says when a recording agrees. */
 export async function runVerdicts(print: (line: string) => void, names: readonly string[]): Promise<boolean> {
   let failed = 0;
-  for (const { name, real } of names.map(read)) {
-    // A script says "not tested" if the property held although its faults hit other containers.
-    const wanted = real.verdict === 'not tested' ? 'held' : real.verdict;
-    if (await someSeedGives(name, wanted)) continue;
+  for (const recording of names.map(read)) {
+    if (await someSeedGives(recording)) continue;
     failed += 1;
-    print(`verdicts: ${name} was ${wanted} on real engines, and is with none of ${seeds.length} seeds`);
+    const { name, real } = recording;
+    print(
+      `verdicts: none of ${seeds.length} seeds is like ${name}: ${real.verdict}, outage ${real.outage} s`,
+    );
   }
   print(`verdicts: ${names.length - failed} passed, ${failed} failed`);
   return failed === 0 && names.length > 0;
 }
 
-async function someSeedGives(name: string, verdict: string): Promise<boolean> {
-  const test = generateTest(Number(name.split('-')[1]));
+async function someSeedGives({ name, real, targets }: Recording): Promise<boolean> {
+  const test = generateTest(Number(/\d+/.exec(name)?.[0]));
+  const planned = parseSchedule(name, test.faults).faults;
+  const faults = scheduleText({
+    faults: planned.map((fault, i) => ({ ...fault, targets: targets[i] ?? [] })),
+  });
+  // A script says "not tested" if the property held although its faults hit other containers.
+  const verdict = real.verdict === 'not tested' ? 'held' : real.verdict;
+  const outage = slowRecordings.has(name) ? undefined : real.outage;
+  // The simulator stops following an outage at its limit.
+  const script = outage === undefined ? test.script : test.script.replace(/within \d+s/, 'within 3m');
+  const limit = Number(/within (\d+)s/.exec(test.script)?.[1]);
   for (const seed of seeds) {
-    const { outcome } = await exportGenerated(test, seed);
-    if (outcome.properties[0]?.verdict === verdict) return true;
+    const [ours] = (await exportGenerated({ ...test, script, faults }, seed)).outcome.properties;
+    if (outage === undefined) {
+      if (ours?.verdict === verdict) return true;
+    } else if (ours?.verdict === 'held') {
+      const recovery = ours.recovery / second;
+      const isClose = Math.abs(recovery - outage) <= Math.max(6, outage / 3);
+      if (isClose && (recovery > limit ? 'violated' : 'held') === verdict) return true;
+    }
   }
   return false;
 }
