@@ -123,22 +123,23 @@ const campaignJson = 'print one line of JSON per seed and a summary, without shr
 
 const campaign = program
   .command('campaign')
-  .description('run a script or scenario under random faults, and shrink those that break it')
-  .argument('<file>', 'the script, scenario, plan or saved session that each run executes')
+  .description('run a script, scenario or stack under many faults, and shrink those that break it')
+  .argument('[file]', 'the script, scenario, plan, saved session or stack file that each run executes')
   .addOption(propertyOption())
   .addOption(strictOption())
-  .action(async (file: string, flags: CampaignFlags, command: Command) => {
+  .action(async (file: string | undefined, flags: CampaignFlags, command: Command) => {
     const given = programOf(command, args);
     if (given !== undefined) {
       const { programCampaign } = await import('./cli/program-campaign.ts');
       return await judged(() => programCampaign(given.setup, given.command, given.flags));
     }
+    if ((file ?? flags.swarm) === undefined) command.error('error: give a file, or --swarm');
     const { campaignCommand } = await import('./cli/campaign.ts');
     await judged(() => campaignCommand(file, flags));
   });
 addSweepOptions(addReportOptions(addFaultOptions(addSeedOptions(campaign)), campaignJson));
-addProgramOptions(campaign);
-addCampaignMerge(campaign, '--strict');
+addProgramOptions(addStackOptions(campaign));
+addCampaignMerge(campaign, '--strict', '--regressions');
 
 const selfTest = program
   .command('self-test')
@@ -220,7 +221,7 @@ addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
     await judged(() => checkCommand(file, flags));
   },
 );
-addCampaignMerge(check);
+addCampaignMerge(check, '--regressions');
 
 const tolerance = program
   .command('tolerance')
@@ -234,7 +235,14 @@ const tolerance = program
   .option('--up-to <number>', 'the size of the largest sets (default: 3)', wholeNumber(1, 100))
   .option('--by <label>', 'fail all machines with one value of a label together, such as zone')
   .addOption(spareOption())
-  .option('--fault <kind>', 'the fault, which is never repaired: crash, isolate or drain (default: crash)')
+  .option(
+    '--fault <kind>',
+    'the fault, such as crash, isolate, drain, reboot or daemon-restart (default: crash)',
+  )
+  .option(
+    '--in-turn',
+    'fail the members of a set one after the other, in every order, each back before the next',
+  )
   .option('--seeds <range>', 'the seeds with which each set is tried (default: 1..5)', seedList)
   .option(
     '--moment-seeds <number>',

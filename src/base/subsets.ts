@@ -18,6 +18,25 @@ export function countSets(poolSize: number, size: number): number {
   return Math.round(count);
 }
 
-export function isProperSubset<T>(one: readonly T[], other: readonly T[]): boolean {
-  return one.length < other.length && one.every((member) => other.includes(member));
+/** Every order of every set of `size` members, in the order of the pool. */
+export function* sequencesOf<T>(pool: readonly T[], size: number): Generator<readonly T[]> {
+  if (size === 0) yield [];
+  else
+    for (const first of pool)
+      for (const others of sequencesOf(
+        pool.filter((each) => each !== first),
+        size - 1,
+      ))
+        yield [first, ...others];
+}
+
+/** How many sequences `sequencesOf` gives. */
+export function countSequences(poolSize: number, size: number): number {
+  return size === 0 ? 1 : poolSize * countSequences(Math.max(0, poolSize - 1), size - 1);
+}
+
+/** Whether `other` has more members than `one`, and has those in the same order. For sorted sets, a subset. */
+export function isProperSubsequence<T>(one: readonly T[], other: readonly T[]): boolean {
+  const positions = one.map((member) => other.indexOf(member));
+  return one.length < other.length && positions.every((position, i) => position > (positions[i - 1] ?? -1));
 }

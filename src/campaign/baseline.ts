@@ -10,8 +10,10 @@ import { fromSchedule } from '../session/faults/injector.ts';
 import { groupsBy, type Layout, layoutOf } from '../session/faults/layout.ts';
 import { emptySchedule } from '../session/faults/schedule.ts';
 import type { FaultOptions } from './fault-options.ts';
+import { kindsOf } from './fault-rounds.ts';
 import { checkTargets } from './fault-targets.ts';
 import type { Inventory } from './gaps.ts';
+import { machineClasses } from './machine-classes.ts';
 
 /** The property of a test that has no other. */
 export const defaultProperty = 'all converged';
@@ -29,7 +31,8 @@ export async function runBaseline(
 ): Promise<Baseline> {
   const test = { workload, seed: '1', faults: fromSchedule(emptySchedule) };
   const { run, broken, failed } = await checkTest(test, { sharesSometimes: true });
-  const { session, failure, location } = run;
+  const { session, failure, location, error } = run;
+  if (error instanceof ScenarioFailure) throw error;
   // A property or assertion that is violated even without faults is a finding. Anything else is an error in the file.
   const fixFirst = (what: string): ScenarioFailure =>
     new ScenarioFailure(`${location ?? 'it'} fails even without faults, so fix that first: ${what}`);
@@ -44,7 +47,11 @@ export async function runBaseline(
   const hasProperty = properties.length > 0 || session.properties.results.length > 0;
   return {
     properties: hasProperty ? properties : [defaultProperty],
-    inventory: inventoryOf(layout, faults.by),
+    inventory: {
+      ...inventoryOf(layout, faults.by),
+      classes: machineClasses(session.swarm),
+      kinds: [...new Set(kindsOf(faults))],
+    },
   };
 }
 

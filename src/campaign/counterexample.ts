@@ -44,6 +44,15 @@ export async function counterexampleOf(
   found: FailedRun,
   mayContinue: () => Promise<boolean> | boolean,
 ): Promise<Counterexample | undefined> {
+  return (await shrinkingSteps(subject, found, mayContinue))?.[0];
+}
+
+/** As `counterexampleOf`, followed by the larger ones that it was shrunk from. */
+export async function shrinkingSteps(
+  subject: Subject,
+  found: FailedRun,
+  mayContinue: () => Promise<boolean> | boolean,
+): Promise<readonly [Counterexample, ...Counterexample[]] | undefined> {
   const attempt = async (schedule: FaultSchedule, limit = {}): Promise<Counterexample | undefined> => {
     let last: SwarmWorld | undefined;
     const onSession = (session: Session): void => {
@@ -61,17 +70,21 @@ export async function counterexampleOf(
     const since = outageOf(run.session, broken) ?? Number.POSITIVE_INFINITY;
     return { schedule, failure: broken, checked, ...(last && last.now >= since && { beforeRepair: last }) };
   };
-  let smallest = await attempt(found.schedule);
-  if (smallest === undefined) return undefined;
-  // Under another schedule, a script may wait for a day.
-  const limit = { maxEvents: 4 * smallest.checked.run.session.swarm.world.handled + 100_000 };
+  const first = await attempt(found.schedule);
+  if (first === undefined) return undefined;
+  const steps: [Counterexample, ...Counterexample[]] = [first];
   const fails = async (schedule: FaultSchedule): Promise<boolean> => {
-    const next = await attempt(schedule, limit);
-    smallest = next ?? smallest;
+    const next = await attempt(schedule, eventLimitOf(first.checked));
+    if (next !== undefined) steps.unshift(next);
     return next !== undefined;
   };
   await shrinkSchedule(found.schedule, fails, mayContinue);
-  return smallest;
+  return steps;
+}
+
+/** Under another schedule, a script may wait for a day. */
+export function eventLimitOf({ run }: CheckedRun): { readonly maxEvents: number } {
+  return { maxEvents: 4 * run.session.swarm.world.handled + 100_000 };
 }
 
 /** When the property's current outage began; undefined if it has none. */

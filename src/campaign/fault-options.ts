@@ -8,8 +8,8 @@ import { parseFaultKind, parseTime } from '../session/faults/schedule.ts';
 
 export interface FaultOptions {
   /**
-   * Fault kinds to inject. Default: `crash`, `restart`, `isolate`, `pause`, `clock`, `drain`, `partition` and
-   * `one-way`.
+   * Fault kinds to inject. Default: `crash`, `restart`, `isolate`, `pause`, `clock`, `drain`, `partition`,
+   * `one-way`, `reboot` and `daemon-restart`.
    */
   readonly kinds?: readonly FaultName[];
   /**

@@ -23,6 +23,9 @@ export interface FaultPick {
   readonly index: number;
   /** Seconds until the next fault of the round, from 0 to `maxGap`. */
   readonly gap: number;
+  /** These two take the place of `aim` and `index` in a round that is not random (strata.ts). */
+  readonly machines?: () => readonly string[];
+  readonly service?: string;
 }
 
 export interface Round {

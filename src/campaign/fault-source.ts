@@ -4,16 +4,15 @@
 import type { Swarm } from '../cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../engine/fiber.ts';
 import { minute, second } from '../model/duration.ts';
-import { TaskState } from '../model/state.ts';
-import type { FaultSource } from '../session/faults/injector.ts';
+import type { FaultSource, PlannedFault } from '../session/faults/injector.ts';
 import { layoutOf } from '../session/faults/layout.ts';
 import type { Session } from '../session/session.ts';
 import type { FaultOptions } from './fault-options.ts';
-import { type FaultWindow, type Round, startOf, timingOf } from './fault-rounds.ts';
-import { maxPicksOf, RoundTargets, reachOf } from './fault-targets.ts';
+import { type FaultPick, type FaultWindow, type Round, startOf, timingOf } from './fault-rounds.ts';
+import { maxFaultsOf, RoundTargets, reachOf, servicesUnderTest, taskCounts } from './fault-targets.ts';
 
 /** Gives the rounds for a swarm in which one round may have this many faults. */
-export type Rounds = (maxPicks: number) => readonly Round[];
+export type Rounds = (maxPicks: number, session: Session) => readonly Round[];
 
 /** Faults that begin when the workload has ended come just after its last command. */
 export const afterWorkload: FaultWindow = { length: 0, commands: [] };
@@ -21,8 +20,10 @@ export const afterWorkload: FaultWindow = { length: 0, commands: [] };
 export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultWindow): FaultSource {
   return function* (injector, session) {
     const { swarm } = session;
-    const maxPicks = maxPicksOf(swarm.machines.length, options);
-    const inOrder = rounds(maxPicks).toSorted((one, other) => startOf(one, window) - startOf(other, window));
+    const maxPicks = maxFaultsOf(swarm.machines.length, options);
+    const inOrder = rounds(maxPicks, session).toSorted(
+      (one, other) => startOf(one, window) - startOf(other, window),
+    );
     let earliest = 0;
     for (const [i, round] of inOrder.entries()) {
       const picks = round.picks.slice(0, maxPicks);
@@ -34,10 +35,9 @@ export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultW
       const targets = new RoundTargets(options);
       const hits = yield* injector.play(
         picks.map((pick, j) => ({
-          kind: pick.kind,
+          ...aimed(pick, targets, session),
           start: begin + (starts[j] ?? 0),
           duration: length - (starts[j] ?? 0),
-          targets: () => targets.pick(pick, layoutOf(swarm), serviceHostsOf(session)),
           reach: () => reachOf(layoutOf(swarm), options),
         })),
       );
@@ -48,16 +48,20 @@ export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultW
   };
 }
 
-/** The machines with a running task of a service that a property names; of any service if none does. */
-function serviceHostsOf({ swarm, properties }: Session): ReadonlySet<string> {
-  const state = swarm.state();
-  const services = state?.list('service') ?? [];
-  const named = services.filter(({ spec }) =>
-    properties.results.some(({ service }) => service === spec.name),
-  );
-  const tasks = (named.length > 0 ? named : services).flatMap(({ id }) => state?.tasksOfService(id) ?? []);
-  const running = tasks.filter(({ status }) => status.state === TaskState.Running);
-  return new Set(running.flatMap(({ nodeId }) => state?.get('node', nodeId)?.description?.hostname ?? []));
+function aimed(
+  pick: FaultPick,
+  round: RoundTargets,
+  session: Session,
+): Pick<PlannedFault, 'kind' | 'targets' | 'service'> {
+  const { kind, index, machines } = pick;
+  const services = servicesUnderTest(session);
+  const service = kind === 'kill' ? (pick.service ?? services[index % services.length]) : undefined;
+  const random = (): readonly string[] => {
+    const hosts = taskCounts(session, service === undefined ? servicesUnderTest(session) : [service]);
+    const aim = service === undefined ? pick.aim : 'service';
+    return round.pick({ ...pick, aim }, layoutOf(session.swarm), new Set(hosts.keys()));
+  };
+  return { kind, targets: machines ?? random, ...(service !== undefined && { service }) };
 }
 
 /** A service that cannot converge delays the next round by this much. */

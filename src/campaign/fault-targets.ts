@@ -1,7 +1,10 @@
 // Gives the faults of one round their machines, within the limits of the options.
 
+import { compareStrings } from '../base/wording.ts';
+import { registryHost } from '../cluster/shape.ts';
 import { faultKindRecords } from '../faults/kinds.ts';
 import { lookupLabel } from '../model/labels.ts';
+import { TaskState } from '../model/state.ts';
 import {
   groupsBy,
   type Layout,
@@ -9,6 +12,7 @@ import {
   requireLabel,
   selectMachines,
 } from '../session/faults/layout.ts';
+import type { Session } from '../session/session.ts';
 import { concurrentOf, type FaultOptions } from './fault-options.ts';
 import type { FaultPick } from './fault-rounds.ts';
 
@@ -19,10 +23,15 @@ export function minorityOf(count: number): number {
   return Math.floor((count - 1) / 2);
 }
 
-/** The most faults in one round. */
-export function maxPicksOf(machines: number, options: FaultOptions): number {
+/** The most machines, or values of `by`, that one round hits. */
+function maxPicksOf(machines: number, options: FaultOptions): number {
   const usual = options.by === undefined ? Math.min(minorityOf(machines), defaultMaxMachines) : 1;
   return Math.max(1, Math.min(concurrentOf(options) ?? usual, machines));
+}
+
+/** The most faults in one round, given that the registry is none of its machines. */
+export function maxFaultsOf(machines: number, options: FaultOptions): number {
+  return maxPicksOf(machines, options) + Number(options.kinds?.includes('registry') === true);
 }
 
 /** @throws ScenarioFailure if the options name a machine or label that the swarm does not have */
@@ -52,10 +61,79 @@ export function reachOf(layout: Layout, options: FaultOptions): readonly string[
     : allowedMachines(layout, options).map(({ name }) => name);
 }
 
+/** The services that a property names; all if none does. */
+export function servicesUnderTest({ swarm, properties }: Session): readonly string[] {
+  const names =
+    swarm
+      .state()
+      ?.list('service')
+      .map(({ spec }) => spec.name)
+      .sort(compareStrings) ?? [];
+  const named = names.filter((name) => properties.results.some(({ service }) => service === name));
+  return named.length > 0 ? named : names;
+}
+
+/** How many tasks of these services the managers know to run on each machine that has one. */
+export function taskCounts({ swarm }: Session, services: readonly string[]): ReadonlyMap<string, number> {
+  const state = swarm.state();
+  const counts = new Map<string, number>();
+  for (const name of services)
+    for (const { status, nodeId } of state?.tasksOfService(state.findByName('service', name)?.id ?? '') ??
+      []) {
+      const host = state?.get('node', nodeId)?.description?.hostname;
+      if (status.state === TaskState.Running && host !== undefined)
+        counts.set(host, (counts.get(host) ?? 0) + 1);
+    }
+  return counts;
+}
+
+/** What the first fault of a round may hit: single machines, and zones or the values of `by`. */
+export function firstTargets(
+  layout: Layout,
+  options: FaultOptions,
+): { readonly singles: readonly string[]; readonly groups: readonly (readonly string[])[] } {
+  const names = (machines: readonly Machine[]): readonly string[] => machines.map(({ name }) => name);
+  const free = allowedMachines(layout, options).filter(({ isAlive }) => isAlive);
+  if (options.by !== undefined)
+    return { singles: [], groups: [...groupsBy(free, options.by).values()].map(names) };
+  const spare = spareManagers(layout, options, new Set());
+  return {
+    singles: names(free.filter((machine) => spare > 0 || !isManager(machine))),
+    groups: losableDomains(layout, free, options)
+      .filter(({ length }) => length > 1)
+      .map(names),
+  };
+}
+
+/** The machines of each zone or rack that has no more than the swarm may lose. */
+function losableDomains(
+  layout: Layout,
+  free: readonly Machine[],
+  options: FaultOptions,
+): readonly (readonly Machine[])[] {
+  const most = concurrentOf(options) ?? minorityOf(layout.machines.length);
+  const spare = spareManagers(layout, options, new Set());
+  return layout.domains
+    .flatMap((key) => [...groupsBy(free, key).values()])
+    .filter((group) => group.length <= most && group.filter(isManager).length <= spare);
+}
+
+/** How many more managers a round may hit. By default the swarm keeps its quorum. */
+function spareManagers({ machines }: Layout, options: FaultOptions, hit: ReadonlySet<string>): number {
+  if (concurrentOf(options) !== undefined) return Number.POSITIVE_INFINITY;
+  const managers = machines.filter(isManager);
+  const lost = managers.filter(({ name, isAlive }) => !isAlive || hit.has(name)).length;
+  // One or two managers have no minority. They are hit if the user names them, or if there is nothing else.
+  const isOnlyChoice =
+    options.targets !== undefined || machines.every((each) => isManager(each) || !each.isAlive);
+  return Math.max(minorityOf(managers.length) - lost, isOnlyChoice && hit.size === 0 ? 1 : 0);
+}
+
 /** A round hits a machine at most once. */
 export class RoundTargets {
   readonly #options: FaultOptions;
   readonly #hit = new Set<string>();
+  #picks = 0;
 
   constructor(options: FaultOptions) {
     this.#options = options;
@@ -68,7 +146,9 @@ export class RoundTargets {
    */
   pick(pick: FaultPick, layout: Layout, serviceHosts: ReadonlySet<string>): readonly string[] {
     const { by } = this.#options;
+    if (pick.kind === 'registry') return [registryHost];
     checkTargets(layout, this.#options);
+    if (by !== undefined && this.#picks++ >= maxPicksOf(layout.machines.length, this.#options)) return [];
     const free = allowedMachines(layout, this.#options).filter(
       ({ name, isAlive }) => isAlive && !this.#hit.has(name),
     );
@@ -80,20 +160,13 @@ export class RoundTargets {
     return chosen.map(({ name }) => name);
   }
 
-  /** All machines of a zone or rack, if they are no more than the swarm may lose. */
   #domain(
     { aim, index }: FaultPick,
     layout: Layout,
     free: readonly Machine[],
   ): readonly Machine[] | undefined {
     if (aim !== 'domain' || this.#hit.size > 0) return undefined;
-    const most = concurrentOf(this.#options) ?? minorityOf(layout.machines.length);
-    const groups = layout.domains.flatMap((key) => [...groupsBy(free, key).values()]);
-    const spare = this.#spareManagers(layout);
-    return nth(
-      groups.filter((group) => group.length <= most && group.filter(isManager).length <= spare),
-      index,
-    );
+    return nth(losableDomains(layout, free, this.#options), index);
   }
 
   #machines(
@@ -112,7 +185,7 @@ export class RoundTargets {
       (aim === 'leader' && name === layout.leader) ||
       (aim === 'service' && serviceHosts.has(name));
     const chosen: Machine[] = [];
-    let spare = this.#spareManagers(layout);
+    let spare = spareManagers(layout, this.#options, this.#hit);
     while (chosen.length < size) {
       const left = free.filter((machine) => !chosen.includes(machine) && (spare > 0 || !isManager(machine)));
       const machine = nth(left.filter(fits), index) ?? nth(left, index);
@@ -121,17 +194,6 @@ export class RoundTargets {
       if (isManager(machine)) spare -= 1;
     }
     return chosen;
-  }
-
-  /** How many more managers the round may hit. By default the swarm keeps its quorum. */
-  #spareManagers({ machines }: Layout): number {
-    if (concurrentOf(this.#options) !== undefined) return Number.POSITIVE_INFINITY;
-    const managers = machines.filter(isManager);
-    const lost = managers.filter(({ name, isAlive }) => !isAlive || this.#hit.has(name)).length;
-    // One or two managers have no minority. They are hit if the user names them, or if there is nothing else.
-    const isOnlyChoice =
-      this.#options.targets !== undefined || machines.every((each) => isManager(each) || !each.isAlive);
-    return Math.max(minorityOf(managers.length) - lost, isOnlyChoice && this.#hit.size === 0 ? 1 : 0);
   }
 }
 

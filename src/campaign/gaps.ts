@@ -1,21 +1,30 @@
 // What the faults of a campaign have left out, and so what it could not have found.
 
 import { count, listOf } from '../base/wording.ts';
+import { type FaultKind, type FaultName, faultKinds, usualName } from '../faults/kinds.ts';
 import { limitsOutages } from '../properties/result.ts';
+import { reactionTime } from '../session/faults/injector.ts';
 import { endOf, type FaultSchedule, type ScheduledFault } from '../session/faults/schedule.ts';
 import { rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
+import { type CoverageTable, coverageTable } from './coverage-table.ts';
 
 /** The machines of the swarm, and those of each zone or rack by its label, such as `zone=a`. */
 export interface Inventory {
   readonly machines: readonly string[];
   readonly managers: readonly string[];
   readonly domains: readonly (readonly [label: string, machines: readonly string[]])[];
+  /** The machines that cannot be told apart, and the kinds of fault to inject. Absent in earlier results. */
+  readonly classes?: readonly (readonly string[])[];
+  readonly kinds?: readonly FaultKind[];
 }
 
 /** What the faults of a campaign have left out. Part of the JSON summary. */
 export interface Gaps {
   readonly neverHit: readonly string[];
+  /** The machines that faults hit, but that no crash kept off for longer than every limit. */
+  readonly neverLostForLong: readonly string[];
+  readonly kindsNotTried: readonly FaultName[];
   /** Zones and racks that never failed as a whole. */
   readonly neverLost: readonly string[];
   /** The properties whose limit is at least as long as the longest fault. */
@@ -28,14 +37,21 @@ export interface Gaps {
   readonly mostAtOnce: number;
   /** Whether faults ever hit so many managers that the others were no majority, or cost the quorum in another way. */
   readonly hitQuorum: boolean;
+  readonly table: CoverageTable;
 }
 
 export function gapsOf(
-  { machines, managers, domains }: Inventory,
+  inventory: Inventory,
   schedules: readonly FaultSchedule[],
   properties: readonly PropertyEvidence[],
 ): Gaps {
   const faults = schedules.flatMap((schedule) => schedule.faults);
+  const { machines, managers, domains, kinds = [] } = inventory;
+  const limit = Math.max(reactionTime, ...properties.filter(limitsOutages).map(({ within }) => within));
+  const isLongLoss = ({ kind, duration }: ScheduledFault): boolean =>
+    kind === 'crash' && (duration === undefined || duration > limit);
+  const lostForLong = new Set(faults.filter(isLongLoss).flatMap(({ targets }) => targets));
+  const tried = new Set(faults.map(({ kind }) => kind));
   const hit = new Set(faults.flatMap(({ targets }) => targets));
   const together = schedules.flatMap(hitTogether);
   const longestFault = faults.reduce((longest, { duration = 0 }) => Math.max(longest, duration), 0);
@@ -43,6 +59,8 @@ export function gapsOf(
     properties.filter(test).map(({ property }) => property);
   return {
     neverHit: machines.filter((name) => !hit.has(name)),
+    neverLostForLong: machines.filter((name) => hit.has(name) && !lostForLong.has(name)),
+    kindsNotTried: faultKinds.filter((kind) => !tried.has(kind)).map(usualName),
     neverLost: domains.flatMap(([label, members]) =>
       together.some((down) => members.every((name) => down.has(name))) ? [] : label,
     ),
@@ -59,6 +77,12 @@ export function gapsOf(
         ({ property, verdict }) =>
           verdict === 'violated' && /\bhas quorum\b|\bcommands are taken\b/.test(property),
       ) || together.some((down) => 2 * managers.filter((name) => down.has(name)).length >= managers.length),
+    table: coverageTable(
+      inventory,
+      faultKinds.filter((kind) => tried.has(kind) || kinds.includes(kind)),
+      faults,
+      isLongLoss,
+    ),
   };
 }
 
@@ -78,13 +102,28 @@ const maxListed = 12;
 
 /** One line for each thing that the campaign could not have found, with the option that adds it. */
 export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[] {
-  const { neverHit, neverLost, notOutlasted, longestFault, mostAtOnce, hitQuorum } = gaps;
+  const {
+    neverHit,
+    neverLostForLong,
+    kindsNotTried,
+    neverLost,
+    notOutlasted,
+    longestFault,
+    mostAtOnce,
+    hitQuorum,
+  } = gaps;
   const more = [
     ...(mostAtOnce < machines.length ? [`more than ${count(mostAtOnce, 'machine')} at once`] : []),
     ...(hitQuorum ? [] : ['the loss of a majority of the managers']),
   ];
   return [
     ...(neverHit.length > 0 ? [`no fault hit ${listOf(neverHit, maxListed)} (--targets)`] : []),
+    ...(neverLostForLong.length > 0
+      ? [`the long loss of ${listOf(neverLostForLong, maxListed)} (--seeds, --fault-duration)`]
+      : []),
+    ...(kindsNotTried.length > 0
+      ? [`faults of the kinds ${listOf(kindsNotTried, faultKinds.length)} (--fault-kinds, --seeds)`]
+      : []),
     ...(neverLost.length > 0
       ? [`the loss of all machines with ${neverLost.slice(0, maxListed).join(' or ')} (--by)`]
       : []),

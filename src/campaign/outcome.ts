@@ -20,12 +20,15 @@ export interface SeedOutcome extends Outcome {
   readonly exemptions?: readonly string[];
   /** The ID of the campaign. The command adds it when it prints the line. */
   readonly campaign?: string;
-  /** The faults that hit a user's workload, as `swarmlab run --faults` takes them. */
-  readonly schedule?: string;
   /** Only for a seed that failed: its first failure. */
   readonly broken?: PropertyFailure;
   /** Only for a seed that failed: the record of its run, unless its world was saved without commands. */
   readonly plan?: Plan;
+}
+
+/** Whether it is the run of a saved counterexample, which has the seed with which that was found. */
+export function isSaved({ run, seed }: SeedOutcome): boolean {
+  return run !== seed;
 }
 
 export function seedOutcome(seed: string, checked: CheckedRun): SeedOutcome {

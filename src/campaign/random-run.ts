@@ -7,6 +7,7 @@ import { isMutation } from '../session/plan/changes.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { type FaultWindow, type Round, randomRounds } from './fault-rounds.ts';
 import { afterWorkload, fromRounds, type Rounds } from './fault-source.ts';
+import { stratified } from './strata.ts';
 
 /**
  * A workload that calls `lab faults begin` first runs without faults. That shows how long it takes and when its
@@ -19,7 +20,8 @@ export async function runUnderFaults(
   options: FaultOptions,
   given?: readonly Round[],
 ): Promise<CheckedRun> {
-  const rounds: Rounds = (maxPicks) => given ?? randomRounds(seed, options, maxPicks);
+  const rounds: Rounds = (maxPicks, session) =>
+    given ?? stratified(seed, randomRounds(seed, options, maxPicks), session, options);
   const unlessEarly: FaultSource = function* (injector, session) {
     if (!injector.isDuringWorkload) yield* fromRounds(rounds, options, afterWorkload)(injector, session);
   };

@@ -1,6 +1,7 @@
 // The keys of a campaign's summary line from which `merge` makes its report.
 
 import { isRecord } from '../base/validate.ts';
+import type { StackOptions } from '../stack-check/files.ts';
 import { isShardRecord, type ShardRecord } from '../sweep/shard.ts';
 import type { Inventory } from './gaps.ts';
 
@@ -17,6 +18,13 @@ export interface TestRecord {
   /** Both only with a file: its hash, and its swarm. */
   readonly source?: string;
   readonly inventory?: Inventory;
+  /** Only for a stack file or a real swarm: its flags. `file` is the swarm's if there is no stack file. */
+  readonly stack?: StackOptions;
+}
+
+/** The file that the command line has named. Undefined for the services of a real swarm. */
+export function namedFile({ file, test }: Pick<RunRecord, 'file' | 'test'>): string | undefined {
+  return file === test?.stack?.swarm ? undefined : file;
 }
 
 export function isRunRecord(data: unknown): data is RunRecord {

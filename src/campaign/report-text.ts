@@ -23,7 +23,11 @@ export function planReport(failure: PropertyFailure, plan: Plan, session: Sessio
 }
 
 /** The report of a workload under a fault schedule. */
-export function scheduleReport(counterexample: Counterexample, replay: string): string {
+export function scheduleReport(
+  counterexample: Counterexample,
+  replay: string,
+  reliability: readonly string[] = [],
+): string {
   const { failure, checked, beforeRepair } = counterexample;
   const { session, requests, output } = checked.run;
   const { isDuringWorkload, beganAt = 0 } = session.faults;
@@ -37,7 +41,8 @@ export function scheduleReport(counterexample: Counterexample, replay: string): 
   const sent =
     requests === undefined ? [] : [section("The client's requests", requests.join('\n') || 'none')];
   const printed = output === undefined ? [] : [section('The end of its output', output.join('\n') || 'none')];
-  return report(failure, [cause, ...sent, ...printed].join('\n\n'), session, replay, beforeRepair);
+  const tried = reliability.length > 0 ? [reliability.join('\n')] : [];
+  return report(failure, [cause, ...tried, ...sent, ...printed].join('\n\n'), session, replay, beforeRepair);
 }
 
 /** The schedule as `lab` lines, as far as its run has come. */

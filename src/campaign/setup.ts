@@ -3,12 +3,12 @@
 import { createHash } from 'node:crypto';
 import { inFile } from '../base/failure.ts';
 import { release } from '../base/release.ts';
-
-import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
+import type { StackOptions } from '../stack-check/files.ts';
 import { runBaseline } from './baseline.ts';
 import type { Inventory } from './gaps.ts';
-import type { CampaignSpec } from './spec.ts';
+import { openSource, readSource, type SourceSpec } from './source.ts';
+import type { CampaignOptions, CampaignSpec } from './spec.ts';
 
 export interface PreparedCampaign {
   readonly spec: CampaignSpec;
@@ -20,31 +20,36 @@ export interface PreparedCampaign {
 }
 
 /**
- * @param file if absent, whole swarms are generated
+ * @param file without it and without `stack.swarm`, whole swarms are generated
  * @throws ScenarioFailure for a file or an option with which the campaign would test nothing
  */
 export async function prepareCampaign(
   file: string | undefined,
-  given: Omit<CampaignSpec, 'workload'>,
+  given: CampaignOptions,
+  stack: StackOptions = {},
 ): Promise<PreparedCampaign> {
-  if (file === undefined)
+  const name = file ?? stack.swarm;
+  if (name === undefined)
     return {
       spec: given,
       files: new WorkloadFiles({ listings: [], texts: [] }),
       id: hashOf([release, given]),
     };
-  const workload = readWorkload(file);
-  const files = filesBeside(file);
-  const baseline = await runBaseline(workloadOf(workload, files, true), given).catch((error: unknown) => {
-    throw inFile(file, error);
+  const { spec: source, files } = readSource(file, stack);
+  // The workload of a stack states the given properties itself.
+  const { workload } = openSource(source, files, true).subject(given.properties);
+  const baseline = await runBaseline(workload, given).catch((error: unknown) => {
+    throw inFile(name, error);
   });
   const options = { ...given, properties: baseline.properties };
-  const id = hashOf([release, options, sourceOf(workload), files.data.texts]);
-  return { spec: { ...options, workload }, files, id, inventory: baseline.inventory };
+  const id = hashOf([release, options, sourceHash(source), files.data.texts]);
+  return { spec: { ...options, ...source }, files, id, inventory: baseline.inventory };
 }
 
-/** A hash of a workload that does not depend on where its file is. */
-export function sourceOf({ file: _, ...content }: WorkloadSpec): string {
+/** A hash of a source that does not depend on where its file is. */
+export function sourceHash({ workload, stack }: SourceSpec): string {
+  if (stack !== undefined) return hashOf(stack);
+  const { file: _, ...content } = workload;
   return hashOf(content);
 }
 

@@ -2,25 +2,36 @@
 // queue all run seeds from this.
 
 import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
-import type { Subject } from '../run/check-test.ts';
-import { type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
+import { checkSubject, type Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { generatePlan } from '../self-test/generate.ts';
 import { generateSelfTest, selfTestProperty } from '../self-test/self-test.ts';
+import { fromSchedule } from '../session/faults/injector.ts';
+import { parseSchedule } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { withProperties } from '../session/plan/with-properties.ts';
+import { readRunName } from '../sweep/run-name.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { readOutcomes } from './json-lines.ts';
 import { outcomeOfGenerated, type SeedOutcome, seedOutcome } from './outcome.ts';
 import { runUnderFaults } from './random-run.ts';
+import { openSource, type SourceSpec } from './source.ts';
 import { runWithVariations } from './vary.ts';
 
-export interface CampaignSpec {
-  /** Absent if whole swarms are generated. */
-  readonly workload?: WorkloadSpec;
+export interface CampaignOptions {
   readonly properties: readonly string[];
   readonly faults: FaultOptions;
   readonly invariants: boolean;
+  /** The names of the runs of saved counterexamples. */
+  readonly saved?: readonly string[];
+}
+
+/** Without a source, whole swarms are generated. */
+export type CampaignSpec = CampaignOptions &
+  (SourceSpec | { readonly workload?: never; readonly stack?: never });
+
+export function hasSource(spec: CampaignSpec): spec is CampaignOptions & SourceSpec {
+  return (spec.workload ?? spec.stack) !== undefined;
 }
 
 export const seedResults: QueueResults<SeedOutcome> = {
@@ -32,22 +43,23 @@ export type SeedRunner = (seed: string) => Promise<SeedOutcome>;
 
 /** @throws ScenarioFailure if a scenario cannot be loaded */
 export function seedRunner(spec: CampaignSpec, files: WorkloadFiles): SeedRunner {
-  const { workload, properties, faults } = spec;
-  if (workload === undefined)
+  const { properties, faults, saved = [] } = spec;
+  if (!hasSource(spec))
     return async (seed) => outcomeOfGenerated(seed, await runWithVariations(generatedPlan(seed, properties)));
-  const subject = subjectOf({ ...spec, workload }, files);
-  return async (seed) => seedOutcome(seed, await runUnderFaults(subject, seed, faults));
+  const subject = subjectOf(spec, files);
+  return async (run) => {
+    if (!saved.includes(run)) return seedOutcome(run, await runUnderFaults(subject, run, faults));
+    const { seed, faults: text } = readRunName(run);
+    const source = fromSchedule(parseSchedule('a saved counterexample', text), { mayMiss: true });
+    return { ...seedOutcome(seed, await checkSubject(subject, { seed, faults: source })), run };
+  };
 }
 
 export function subjectOf(
-  {
-    workload,
-    properties,
-    invariants,
-  }: Pick<Required<CampaignSpec>, 'workload' | 'properties' | 'invariants'>,
+  spec: SourceSpec & Pick<CampaignOptions, 'properties' | 'invariants'>,
   files: WorkloadFiles,
 ): Subject {
-  return { workload: workloadOf(workload, files, true), properties, invariants };
+  return { ...openSource(spec, files, true).subject(spec.properties), invariants: spec.invariants };
 }
 
 /** The plan of a seed in a campaign without a file. */

@@ -8,9 +8,10 @@ import { coveragePoints, coveragePointText } from '../self-test/coverage.ts';
 import { exemptionCountsText } from '../self-test/self-test.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import { type Gap, type Judgement, judge } from '../sweep/judge.ts';
+import { readRunName } from '../sweep/run-name.ts';
 import { compareSeeds, seedsText } from '../sweep/shard.ts';
 import { type Gaps, gapLines, gapsOf } from './gaps.ts';
-import type { SeedOutcome } from './outcome.ts';
+import { isSaved, type SeedOutcome } from './outcome.ts';
 import type { RunRecord } from './record.ts';
 
 export interface CampaignRuns {
@@ -35,9 +36,13 @@ export interface CampaignSummary extends Judgement<SeedOutcome>, Pick<CampaignRu
 }
 
 export function summaryOf({ outcomes: given, problems, run }: CampaignRuns): CampaignSummary {
+  const seeds = given.filter((each) => !isSaved(each));
   const judgement = judge(
     {
-      runs: given.map((each) => each.run).sort(compareSeeds),
+      runs: [
+        ...given.filter(isSaved).map((each) => each.run),
+        ...seeds.map(({ seed }) => seed).sort(compareSeeds),
+      ],
       // Generated swarms also test commands, but a file of the user's proves nothing without a fault.
       isUnderFaults: run?.file !== undefined,
       isPart: run !== undefined && 'shard' in run && run.shard.of > 1,
@@ -78,8 +83,22 @@ function faultLines({ outcomes, faults }: Judgement<SeedOutcome>): readonly stri
     ...(unrecorded > 0 ? [`not recorded for ${count(unrecorded, 'seed')}`] : []),
   ];
   return [
-    `Seeds run: ${seedsText(outcomes.map(({ seed }) => seed))}`,
+    `Seeds run: ${seedsText(outcomes.filter((each) => !isSaved(each)).map(({ seed }) => seed))}`,
+    ...savedLines(outcomes.filter(isSaved)),
     `Faults injected: ${injected.join('; ')}`,
+  ];
+}
+
+function savedLines(outcomes: readonly SeedOutcome[]): readonly string[] {
+  if (outcomes.length === 0) return [];
+  const faultsIn = (text: string): number => parseSchedule('schedule', text).faults.length;
+  const passed = outcomes.filter((each) => each.passed);
+  const stale = passed.filter(
+    ({ run, schedule = 'none' }) => faultsIn(schedule) < faultsIn(readRunName(run).faults),
+  );
+  const remark = stale.length > 0 ? `; in ${stale.length} that passed, a fault no longer takes effect` : '';
+  return [
+    `Saved counterexamples, run first: ${passed.length} passed, ${outcomes.length - passed.length} failed${remark}`,
   ];
 }
 

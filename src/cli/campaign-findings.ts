@@ -2,9 +2,10 @@
 
 import process from 'node:process';
 import { quoted } from '../base/shell-words.ts';
-import { counterexampleOf } from '../campaign/counterexample.ts';
-import { firstFailures, type SeedOutcome } from '../campaign/outcome.ts';
-import type { RunRecord } from '../campaign/record.ts';
+import { shrinkingSteps } from '../campaign/counterexample.ts';
+import { firstFailures, isSaved, type SeedOutcome } from '../campaign/outcome.ts';
+import { namedFile, type RunRecord } from '../campaign/record.ts';
+import { mostReliable } from '../campaign/reliability.ts';
 import { reportOf } from '../campaign/report.ts';
 import { briefReport, scheduleReport } from '../campaign/report-text.ts';
 import { runAndCheck } from '../campaign/run-plan.ts';
@@ -18,17 +19,22 @@ import { noFaults } from '../run/fault-counts.ts';
 import { selfTestName } from '../self-test/self-test.ts';
 import { parseSchedule, scheduleLines, scheduleText } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
+import type { Regression } from './regressions.ts';
 
-/** How long one counterexample is shrunk, milliseconds. */
+/** How long one counterexample is shrunk and tried with other seeds, milliseconds. */
 const shrinkTime = 60_000;
+
+/** Whether there is time left, if this share of it may be used. */
+type MayContinue = (share?: number) => Promise<boolean>;
 
 export class Findings {
   readonly #run: Pick<RunRecord, 'file' | 'test'> | undefined;
   readonly #subject: Subject | undefined;
-  /** The schedules that have been shrunk, by seed. */
+  /** The schedules that have been shrunk, by run. */
   readonly #shrunk = new Map<string, string>();
   /** The same for the plans of generated swarms. */
   readonly #shrunkPlans = new Map<string, Plan>();
+  readonly #reliabilities = new Map<string, readonly string[]>();
   readonly #texts = new Map<string, string | undefined>();
 
   /** @param subject the user's workload; undefined for generated swarms, or if its file is not at hand */
@@ -38,7 +44,7 @@ export class Findings {
   }
 
   /** The command that repeats a seed; undefined for a result of an earlier release. */
-  readonly replayOf = ({ seed, schedule = 'none' }: SeedOutcome): string | undefined => {
+  readonly replayOf = ({ run, seed, schedule = 'none' }: SeedOutcome): string | undefined => {
     const { file, test } = this.#run ?? {};
     if (test === undefined) return undefined;
     if (file === undefined)
@@ -51,23 +57,34 @@ export class Findings {
       ]
         .map(quoted)
         .join(' ');
-    const { properties: property, invariants } = test;
-    return runCommandLine(file, { seed, property, faults: this.#shrunk.get(seed) ?? schedule, invariants });
+    const { properties: property, invariants, stack } = test;
+    const faults = this.#shrunk.get(run) ?? schedule;
+    return runCommandLine(namedFile({ file, test }), { ...stack, seed, property, faults, invariants });
   };
+
+  /** The counterexamples that no saved one stands for. */
+  unsaved(outcomes: readonly SeedOutcome[]): readonly Omit<Regression, 'file'>[] {
+    return firstFailures(outcomes).flatMap((outcome) => {
+      const { run, seed, schedule, broken } = outcome;
+      if (isSaved(outcome) || schedule === undefined || broken?.verdict === 'not tested') return [];
+      return { property: broken?.promise ?? '', seed, faults: this.#shrunk.get(run) ?? schedule };
+    });
+  }
 
   /** The counterexamples as data. They are shrunk only if they have been printed. */
   list(outcomes: readonly SeedOutcome[]): readonly Finding[] {
     return firstFailures(outcomes).flatMap((outcome) => {
-      const { seed, broken: failure } = outcome;
+      const { run, seed, broken: failure } = outcome;
       if (failure === undefined) return [];
       return {
         seed,
         failure,
-        schedule: this.#shrunk.get(seed) ?? outcome.schedule,
-        plan: this.#shrunkPlans.get(seed) ?? outcome.plan,
-        isShrunk: this.#shrunk.has(seed) || this.#shrunkPlans.has(seed),
+        schedule: this.#shrunk.get(run) ?? outcome.schedule,
+        plan: this.#shrunkPlans.get(run) ?? outcome.plan,
+        isShrunk: this.#shrunk.has(run) || this.#shrunkPlans.has(run),
         replay: this.#replayOrHint(outcome),
-        text: this.#texts.get(seed),
+        reliability: this.#reliabilities.get(run) ?? [],
+        text: this.#texts.get(run),
       };
     });
   }
@@ -84,24 +101,26 @@ export class Findings {
     };
     process.once('SIGINT', interrupt);
     for (const outcome of firstFailures(outcomes)) {
-      const { seed, broken } = outcome;
+      const { run, seed, broken } = outcome;
       if (broken === undefined) continue;
       const start = performance.now();
       const progress = new Progress();
-      const mayContinue = async (): Promise<boolean> => {
+      const mayContinue: MayContinue = async (limit = 1) => {
         // Lets the event loop deliver Ctrl-C.
         await new Promise(setImmediate);
         const share = (performance.now() - start) / shrinkTime;
         progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
-        return share < 1 && !isInterrupted;
+        return share < limit && !isInterrupted;
       };
       const text =
         outcome.schedule === undefined
           ? outcome.plan && (await this.#planText({ ...outcome, plan: outcome.plan, broken }, mayContinue))
           : await this.#scheduleText(outcome, broken, mayContinue);
       progress.end();
-      this.#texts.set(seed, text);
-      print(`seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n`);
+      this.#texts.set(run, text);
+      print(
+        `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n`,
+      );
     }
     process.off('SIGINT', interrupt);
   }
@@ -109,16 +128,21 @@ export class Findings {
   async #scheduleText(
     outcome: SeedOutcome,
     failure: PropertyFailure,
-    mayContinue: () => Promise<boolean>,
+    mayContinue: MayContinue,
   ): Promise<string> {
-    const { seed } = outcome;
+    const { run, seed } = outcome;
     const schedule = parseSchedule('schedule', outcome.schedule ?? 'none');
-    const found =
-      this.#subject && (await counterexampleOf(this.#subject, { seed, schedule, failure }, mayContinue));
-    if (found !== undefined) this.#shrunk.set(seed, scheduleText(found.schedule));
-    const replay = this.#replayOrHint(outcome);
-    if (found !== undefined) return scheduleReport(found, replay);
-    return briefReport(failure, scheduleLines(schedule, this.#run?.test?.inventory?.machines ?? []), replay);
+    const subject = this.#subject;
+    const steps =
+      subject && (await shrinkingSteps(subject, { seed, schedule, failure }, () => mayContinue(0.5)));
+    if (subject === undefined || steps === undefined) {
+      const lines = scheduleLines(schedule, this.#run?.test?.inventory?.machines ?? []);
+      return briefReport(failure, lines, this.#replayOrHint(outcome));
+    }
+    const found = await mostReliable(subject, steps, mayContinue);
+    this.#shrunk.set(run, scheduleText(found.schedule));
+    this.#reliabilities.set(run, found.reliability);
+    return scheduleReport(found, this.#replayOrHint(outcome), found.reliability);
   }
 
   async #planText(
@@ -134,7 +158,7 @@ export class Findings {
     const smallest = keepsPlan
       ? outcome
       : await shrink({ faults: noFaults, ...outcome }, runAndCheck, mayContinue);
-    if (!keepsPlan) this.#shrunkPlans.set(outcome.seed, smallest.plan);
+    if (!keepsPlan) this.#shrunkPlans.set(outcome.run, smallest.plan);
     return await reportOf(smallest.plan, broken, 'swarmlab run');
   }
 }

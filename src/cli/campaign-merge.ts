@@ -2,17 +2,18 @@
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { campaignFormat } from '../campaign/json-lines.ts';
-import type { RunRecord } from '../campaign/record.ts';
-import { sourceOf } from '../campaign/setup.ts';
+import { namedFile, type RunRecord } from '../campaign/record.ts';
+import { sourceHash } from '../campaign/setup.ts';
+import { readSource } from '../campaign/source.ts';
 import { subjectOf } from '../campaign/spec.ts';
 import { summaryOf } from '../campaign/summary.ts';
 import { printError } from '../io/output.ts';
 import { checkWritable } from '../io/session-file.ts';
 import { requireOwnScenario } from '../jobs/job.ts';
 import type { Subject } from '../run/check-test.ts';
-import { filesBeside, readWorkload } from '../run/workload-file.ts';
 import { printReport, type ReportFlags } from './campaign-report.ts';
 import { type HtmlFlags, withHtmlFile } from './html-file.ts';
+import { Regressions } from './regressions.ts';
 import { readShards } from './shard-files.ts';
 
 /**
@@ -30,7 +31,10 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
     };
     const hasSchedules = outcomes.some(({ passed, schedule }) => !passed && schedule !== undefined);
     const subject = first && hasSchedules ? subjectIn(first) : undefined;
-    return await printReport(summaryOf({ outcomes, problems, run }), { ...flags, html, subject });
+    const { regressions } = flags;
+    const savesTo =
+      regressions !== undefined && run?.file ? new Regressions(regressions, run.file) : undefined;
+    return await printReport(summaryOf({ outcomes, problems, run }), { ...flags, html, subject, savesTo });
   });
 }
 
@@ -38,11 +42,11 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
 function subjectIn({ file, test }: RunRecord): Subject | undefined {
   if (file === undefined || test === undefined) return undefined;
   try {
-    const workload = readWorkload(file);
-    if (sourceOf(workload) !== test.source)
+    const { spec, files } = readSource(namedFile({ file, test }), test.stack ?? {});
+    if (sourceHash(spec) !== test.source)
       throw new ScenarioFailure(`${file} has changed since the shards ran`);
-    if (workload.kind === 'scenario') requireOwnScenario(workload);
-    return subjectOf({ ...test, workload }, filesBeside(file));
+    if (spec.workload?.kind === 'scenario') requireOwnScenario(spec.workload);
+    return subjectOf({ properties: test.properties, invariants: test.invariants, ...spec }, files);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(`note: counterexamples are not shrunk: ${error.message}`);

@@ -4,8 +4,10 @@ import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { formatTime } from '../base/time.ts';
-import { count } from '../base/wording.ts';
+import { aligned, count } from '../base/wording.ts';
+import { coverageCells } from '../campaign/coverage-table.ts';
 import { junitText } from '../campaign/junit.ts';
+import { isSaved } from '../campaign/outcome.ts';
 import { type CampaignSummary, failureLists, type TitledList } from '../campaign/summary.ts';
 import { painter, print, printError } from '../io/output.ts';
 import type { Subject } from '../run/check-test.ts';
@@ -14,17 +16,22 @@ import { evidenceText } from '../sweep/evidence-text.ts';
 import { strictly } from '../sweep/strict.ts';
 import { Findings } from './campaign-findings.ts';
 import type { HtmlFile } from './html-file.ts';
+import type { Regressions } from './regressions.ts';
 
 export interface ReportFlags {
   readonly strict?: boolean;
   readonly json?: boolean;
   readonly junit?: string;
+  /** The file of saved counterexamples. */
+  readonly regressions?: string;
 }
 
 export interface ReportOptions extends ReportFlags {
   readonly html: HtmlFile | undefined;
   /** The user's workload, with which counterexamples are shrunk. */
   readonly subject: Subject | undefined;
+  /** Where new counterexamples are saved. A shard leaves that to `merge`. */
+  readonly savesTo?: Regressions | undefined;
   /** Wall-clock time, milliseconds. Absent for a merge. */
   readonly wall?: number;
   /** Reports counterexamples as they were found, because the process is to end at once. */
@@ -51,6 +58,8 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
     writeJunit();
     printSummary(summary, lists, wall);
   }
+  const added = options.savesTo?.add(findings.unsaved(outcomes)) ?? 0;
+  if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
   for (const { message } of problems) printError(message);
   await html?.writeCampaign({ ...summary, subject, lists, findings: findings.list(outcomes) });
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
@@ -84,7 +93,7 @@ function printSummary(
   lists: readonly TitledList[],
   wall: number | undefined,
 ): void {
-  const { verdict, counts, outcomes, facts, properties, notTested = [] } = summary;
+  const { verdict, counts, outcomes, facts, properties, gaps, notTested = [] } = summary;
   const { events, time } = totalsOf(summary);
   const painted = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts);
   const speed =
@@ -92,10 +101,13 @@ function printSummary(
       ? []
       : [`${(wall / 1000).toFixed(1)} s`, `${((outcomes.length * 1000) / wall).toFixed(1)} seeds a second`];
   const figures = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
-  print(`${count(outcomes.length, 'seed')}: ${painted} (${figures})`);
+  const saved = outcomes.filter(isSaved).length;
+  const others = saved > 0 ? ` and ${count(saved, 'saved counterexample')}` : '';
+  print(`${count(outcomes.length - saved, 'seed')}${others}: ${painted} (${figures})`);
   for (const line of facts) print(line);
   printList(['Properties', properties.map((each) => evidenceText(each))]);
   for (const list of lists) printList(list);
+  if (gaps !== undefined) printList(['Faults by machine and kind', aligned(coverageCells(gaps.table), 2)]);
   printList(['Not tested', notTested]);
 }
 

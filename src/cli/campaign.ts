@@ -5,17 +5,19 @@ import { asUsageError, UsageError } from '../base/failure.ts';
 import { type FaultOptions, parseDurationRange } from '../campaign/fault-options.ts';
 import { Tally } from '../campaign/progress.ts';
 import type { RunRecord } from '../campaign/record.ts';
-import { type PreparedCampaign, prepareCampaign, sourceOf } from '../campaign/setup.ts';
-import { seedResults, seedRunner, subjectOf } from '../campaign/spec.ts';
+import { type PreparedCampaign, prepareCampaign, sourceHash } from '../campaign/setup.ts';
+import { hasSource, seedResults, seedRunner, subjectOf } from '../campaign/spec.ts';
 import { summaryOf } from '../campaign/summary.ts';
 import { print, printError } from '../io/output.ts';
 import { checkWritable } from '../io/session-file.ts';
 import { checkProperty } from '../properties/conditions/parse.ts';
 import { parseFaultKind } from '../session/faults/schedule.ts';
+import type { StackOptions } from '../stack-check/files.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../sweep/shard.ts';
 import { Sweep } from '../sweep/sweep.ts';
-import { printReport, type ReportFlags } from './campaign-report.ts';
-import { type HtmlFile, type HtmlFlags, withHtmlFile } from './html-file.ts';
+import { printReport, type ReportFlags, type ReportOptions } from './campaign-report.ts';
+import { type HtmlFlags, withHtmlFile } from './html-file.ts';
+import { Regressions } from './regressions.ts';
 import { runSweep, type SweepFlags } from './run-sweep.ts';
 import { createStopControl } from './stop.ts';
 
@@ -24,7 +26,7 @@ interface FaultFlags extends Pick<FaultOptions, 'concurrent' | 'rounds' | 'targe
   readonly faultDuration?: string;
 }
 
-export interface CampaignFlags extends ReportFlags, HtmlFlags, SweepFlags, FaultFlags {
+export interface CampaignFlags extends ReportFlags, HtmlFlags, SweepFlags, FaultFlags, StackOptions {
   readonly property?: readonly string[];
   readonly seeds: readonly string[];
   /** Runs the seeds 1, 2, 3 and so on for this wall-clock time, in milliseconds, instead of `seeds`. */
@@ -33,24 +35,33 @@ export interface CampaignFlags extends ReportFlags, HtmlFlags, SweepFlags, Fault
 }
 
 /**
- * @param file the workload; without one, swarms are generated
+ * @param file the workload or stack file; without it and `--swarm`, swarms are generated
  * @returns the exit code
  */
 export function campaignCommand(file: string | undefined, flags: CampaignFlags): Promise<number> {
-  return withHtmlFile(flags, file === undefined ? ['self-test'] : ['campaign', file], async (html) => {
+  const name = file ?? flags.swarm;
+  return withHtmlFile(flags, name === undefined ? ['self-test'] : ['campaign', name], async (html) => {
     const { property: properties = [], invariants = false, junit } = flags;
     if (junit !== undefined) checkWritable(junit, '--junit');
     const faults = asUsageError(() => faultOptionsOf(flags));
     for (const line of properties) asUsageError(() => checkProperty('--property', line));
-    if (file === undefined && Object.keys(faults).length > 0)
+    if (name === undefined && (Object.keys(faults).length > 0 || flags.regressions !== undefined))
       throw new UsageError(
         'generated swarms bring their own faults: give a file, or remove the fault options',
       );
-    const campaign = await prepareCampaign(file, { properties, faults, invariants });
+    const regressions =
+      name && flags.regressions !== undefined ? new Regressions(flags.regressions, name) : undefined;
+    const saved = regressions?.runs ?? [];
+    const options = { properties, faults, invariants, ...(saved.length > 0 && { saved }) };
+    const campaign = await prepareCampaign(file, options, flags);
     const { workload } = campaign.spec;
     if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
       printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
-    return await runCampaign(campaign, flags, html);
+    return await runCampaign(campaign, flags, {
+      html,
+      name,
+      savesTo: flags.shard === undefined ? regressions : undefined,
+    });
   });
 }
 
@@ -72,14 +83,15 @@ export function faultOptionsOf(flags: FaultFlags): FaultOptions {
 async function runCampaign(
   { spec, files, id: campaign, inventory }: PreparedCampaign,
   flags: CampaignFlags,
-  html: HtmlFile | undefined,
+  { name: file, ...outputs }: { readonly name: string | undefined } & Pick<ReportOptions, 'html' | 'savesTo'>,
 ): Promise<number> {
   const { shard = wholeSweep, for: time, json } = flags;
-  const { workload, properties, invariants } = spec;
+  const { stack, properties, invariants } = spec;
+  const saved = shard.number === 1 ? (spec.saved ?? []) : [];
   const requested = [...new Set(flags.seeds)];
-  const seeds = seedsOfShard(requested, shard);
+  const seeds = [...saved, ...seedsOfShard(requested, shard)];
   const sweep = new Sweep({
-    runs: () => (time === undefined ? seeds : endlessSeeds(shard)),
+    runs: () => (time === undefined ? seeds : endlessSeeds(saved, shard)),
     run: seedRunner(spec, files),
   });
   const { outcomes } = sweep;
@@ -109,8 +121,14 @@ async function runCampaign(
     problems.push(`${name} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
   const run: RunRecord = {
     campaign,
-    ...(workload && { file: workload.file }),
-    test: { properties, invariants, ...(workload && inventory && { source: sourceOf(workload), inventory }) },
+    ...(file !== undefined && { file }),
+    test: {
+      properties,
+      invariants,
+      ...(hasSource(spec) && inventory && { source: sourceHash(spec), inventory }),
+      ...(stack && { stack: stack.options }),
+    },
+    ...(saved.length > 0 && { saved }),
     ...(time === undefined && { requested: seedSetOf(requested) }),
     shard,
     finished: problems.length === 0 && outcomes.length > 0,
@@ -122,13 +140,14 @@ async function runCampaign(
   });
   return await printReport(summary, {
     ...flags,
-    html,
-    subject: workload && subjectOf({ ...spec, workload }, files),
+    ...outputs,
+    subject: hasSource(spec) ? subjectOf(spec, files) : undefined,
     wall: performance.now() - start,
     skipsShrinking: signal === 'SIGTERM',
   });
 }
 
-function* endlessSeeds({ number, of }: Shard): Generator<string> {
+function* endlessSeeds(first: readonly string[], { number, of }: Shard): Generator<string> {
+  yield* first;
   for (let seed = number; ; seed += of) yield String(seed);
 }

@@ -4,7 +4,7 @@ import { isStackFile } from '../stack-check/files.ts';
 import { type CampaignFlags, campaignCommand } from './campaign.ts';
 import { type StackFlags, stackCommand, swarmCommand } from './check-stack.ts';
 
-export interface CheckFlags extends CampaignFlags, StackFlags {}
+export type CheckFlags = CampaignFlags & StackFlags;
 
 /** Whether the command line asks for the check of a stack or swarm, as opposed to a campaign. */
 export function isStackCheck(file: string | undefined, { swarm, composeFile }: StackFlags): boolean {
@@ -20,5 +20,5 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
   if (first === undefined && flags.swarm !== undefined) return await swarmCommand(flags.swarm, flags);
   if (first !== undefined && isStackCheck(file, flags))
     return await stackCommand([first, ...overrides], flags);
-  return await campaignCommand(file, flags);
+  return await campaignCommand(file, { ...flags, swarm: undefined, name: undefined, envFile: undefined });
 }

@@ -96,7 +96,7 @@ export function addFaultOptions(command: Command): Command {
   return command
     .option(
       '--fault-kinds <list>',
-      'the kinds of fault, such as crash,partition (default: crash, restart, isolate, pause, clock, drain, partition and one-way)',
+      'the kinds of fault, such as crash,partition (default: crash, restart, isolate, pause, clock, drain, partition, one-way, reboot and daemon-restart)',
       wordList,
     )
     .option(
@@ -120,6 +120,7 @@ export function addFaultOptions(command: Command): Command {
     )
     .addOption(spareOption())
     .option('--by <label>', 'hit all machines with one value of a label together, such as zone')
+    .option('--regressions <file>', 'run the counterexamples in this file first, and add new ones to it')
     .option('--invariants', "also check the simulator's own invariants");
 }
 

@@ -7,6 +7,7 @@ import { asUsageError, UsageError } from '../base/failure.ts';
 import { quoted } from '../base/shell-words.ts';
 import { count } from '../base/wording.ts';
 import { defaultProperty } from '../campaign/baseline.ts';
+import { openSource, readSource } from '../campaign/source.ts';
 import { checkProgram } from '../client/options.ts';
 import { programWorkload } from '../client/program.ts';
 import { type ClientOutcome, ClientSearch, type SearchResult } from '../client/search.ts';
@@ -20,7 +21,6 @@ import type { Workload } from '../run/workload.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import type { StackOptions } from '../stack-check/files.ts';
 import { Sweep } from '../sweep/sweep.ts';
-import { openSource, readSource } from '../tolerance/source.ts';
 import { type CampaignFlags, faultOptionsOf } from './campaign.ts';
 import { reportingFailure } from './report-failure.ts';
 import { createStopControl, type StopControl } from './stop.ts';
@@ -80,7 +80,9 @@ async function prepare(
     throw new UsageError(
       'the workers of a queue never start a program: use --workers for several runs at once',
     );
-  const unsupported = (['shard', 'for', 'html'] as const).find((key) => given[key] !== undefined);
+  const unsupported = (['shard', 'for', 'html', 'regressions'] as const).find(
+    (key) => given[key] !== undefined,
+  );
   if (unsupported !== undefined)
     throw new UsageError(`--${unsupported} is not available for a program: remove it`);
   asUsageError(() =>

@@ -8,7 +8,7 @@ const section = 'With a command after --, the file is the setup of that program:
 
 export function addProgramOptions(command: Command): void {
   command
-    .usage('[options] <file> [-- command...]')
+    .usage('[options] [file] [-- command...]')
     .allowExcessArguments()
     .optionsGroup(section)
     .option(

@@ -50,14 +50,17 @@ export async function runSweep<O extends Outcome>(
     progress.end();
     printError(text);
   };
-  const work = { runs: sweep.handOut(), jobOf, onOutcome: sweep.add, stop };
   try {
-    if (queue === undefined)
-      await runLocally(work, { run: (name) => sweep.strategy.run(name), workers, timeLeft });
-    else {
-      const { runOnQueue } = await import('../jobs/queue/dispatch.ts');
-      await runOnQueue(queue, { ...work, read, remedy, onMessage });
-    }
+    do {
+      const work = { runs: sweep.handOut(), jobOf, onOutcome: sweep.add, stop };
+      if (queue === undefined)
+        await runLocally(work, { run: (name) => sweep.strategy.run(name), workers, timeLeft });
+      else {
+        const { runOnQueue } = await import('../jobs/queue/dispatch.ts');
+        await runOnQueue(queue, { ...work, read, remedy, onMessage });
+      }
+      await sweep.end();
+    } while (sweep.hasMore && !stop.aborted);
     return undefined;
   } catch (error) {
     if (!(error instanceof ScenarioFailure) || error instanceof UsageError) throw error;

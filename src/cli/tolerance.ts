@@ -109,7 +109,7 @@ async function runSearch(
   const total = Math.ceil(countRuns(plan) / (flags.shard?.of ?? 1));
   let printedAt = 0;
   const onOutcome = (_: Outcome, wall: number) => {
-    const left = Math.max(0, total - strategy.skipped - outcomes.length);
+    const left = Math.max(0, total + strategy.added - strategy.skipped - outcomes.length);
     const text = `${plan.name}: ${outcomes.length} runs done, at most ${left} left`;
     if (!process.stderr.isTTY && wall - printedAt >= progressInterval) {
       printedAt = wall;

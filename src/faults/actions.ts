@@ -74,11 +74,16 @@ export function setRegistryDown(swarm: Swarm, isDown: boolean): boolean {
   return true;
 }
 
-/** Asks the leader to hand its leadership to another manager. That is no fault, but varies who a fault hits. */
-export function handOver(swarm: Swarm, successor: string): boolean {
+/** Whether a running follower could take over from a running leader. */
+export function canHandOver(swarm: Swarm, successor: string): boolean {
   const leader = swarm.leader();
   if (leader === undefined || leader === successor || swarm.managerOf(successor) === undefined) return false;
-  if (!hasDaemon(swarm, leader) || !hasDaemon(swarm, successor)) return false;
-  swarm.postCommand(leader, { kind: 'node.hand-over', successor });
+  return hasDaemon(swarm, leader) && hasDaemon(swarm, successor);
+}
+
+/** Asks the leader to hand its leadership to another manager. That is no fault, but varies who a fault hits. */
+export function handOver(swarm: Swarm, successor: string): boolean {
+  if (!canHandOver(swarm, successor)) return false;
+  swarm.postCommand(swarm.leader() ?? '', { kind: 'node.hand-over', successor });
   return true;
 }

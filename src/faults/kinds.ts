@@ -130,7 +130,7 @@ function orderly(
 ): Pick<FaultKindRecord, 'targets' | 'isDefault' | 'disconnects' | 'injection' | 'isAway'> {
   return {
     targets: 'machine',
-    isDefault: false,
+    isDefault: true,
     disconnects: true,
     injection: {
       line: ({ targets }) => `lab ${command} ${targets.join(' ')}`,

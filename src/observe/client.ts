@@ -44,17 +44,28 @@ export interface Batch {
   readonly open: Map<number, Route>;
 }
 
+/** What a client remembers, as plain data. */
+export interface ClientState {
+  /** Oldest first. */
+  readonly pending: Batch[];
+  /** The stream whose next request is the time to poll. */
+  timer?: number;
+}
+
 const clients = new WeakMap<Swarm, Set<Client>>();
 
 export class Client {
   readonly #swarm: Swarm;
   readonly #onResult: (batch: Batch) => void;
-  /** Oldest first. */
-  readonly #pending: Batch[] = [];
-  #timer: { readonly stream: number; readonly onTime: () => void } | undefined;
+  readonly state: ClientState;
+  #onTime: (() => void) | undefined;
 
-  /** @param onResult called when a batch has ended, in the order of sending. It may not read the swarm. */
-  constructor(swarm: Swarm, onResult: (batch: Batch) => void) {
+  /**
+   * @param onResult called when a batch has ended, in the order of sending. It may not read the swarm.
+   * @param state that of a client in the world of which this one is a copy
+   */
+  constructor(swarm: Swarm, onResult: (batch: Batch) => void, state: ClientState = { pending: [] }) {
+    this.state = state;
     this.#swarm = swarm;
     this.#onResult = onResult;
     if (!swarm.world.hostNames().includes(clientName)) swarm.addClient(clientName);
@@ -76,7 +87,7 @@ export class Client {
         if (kind === 'fault')
           for (const client of open) client.#afterFault(body.kind === 'restart' && body.host);
         else if (body.kind === 'requests.next')
-          for (const client of open) if (client.#timer?.stream === body.stream) client.#timer.onTime();
+          for (const client of open) if (client.state.timer === body.stream) client.#onTime?.();
       },
     });
     return open;
@@ -96,7 +107,12 @@ export class Client {
    * timer of a stream that is stopped after its first request: a journal has no other way to set one.
    */
   poll(interval: number, nextRoutes: () => readonly Route[]): void {
-    const routes = nextRoutes();
+    this.#onTime = () => this.#sendPolled(interval, nextRoutes());
+    // A copy has its timer already.
+    if (this.state.timer === undefined) this.#onTime();
+  }
+
+  #sendPolled(interval: number, routes: readonly Route[]): void {
     const first = routes[0]?.from === clientName ? routes[0] : undefined;
     const more = routes.slice(first === undefined ? 0 : 1);
     const nowhere: Route = {
@@ -105,7 +121,7 @@ export class Client {
     };
     const stream = this.#start(first ?? nowhere, 2, interval);
     this.#inject(clientName, { kind: 'requests.stop', stream });
-    this.#timer = { stream, onTime: () => this.poll(interval, nextRoutes) };
+    this.state.timer = stream;
     const others = more.map((route) => [this.#start(route, 1, interval), route] as const);
     this.#addBatch(first === undefined ? others : [[stream, first], ...others]);
   }
@@ -125,12 +141,12 @@ export class Client {
     const { now: sentAt, struck } = this.#swarm.world;
     const failure: RequestFailure | undefined =
       streams.length === 0 ? { target: undefined, ending: { kind: 'unknown' }, time: 0 } : undefined;
-    this.#pending.push({ sentAt, struck, failure, open: new Map(streams) });
+    this.state.pending.push({ sentAt, struck, failure, open: new Map(streams) });
     this.#report();
   }
 
   #end(stream: number, ending: RequestOutcome, time: number): void {
-    const batch = this.#pending.find(({ open }) => open.has(stream));
+    const batch = this.state.pending.find(({ open }) => open.has(stream));
     if (batch === undefined) return;
     if (isFailedRequest(ending)) batch.failure ??= { target: batch.open.get(stream)?.target, ending, time };
     batch.open.delete(stream);
@@ -140,14 +156,14 @@ export class Client {
   /** A machine that goes down loses its requests and timers, and one that is frozen does not end them. */
   #afterFault(restarted: string | false): void {
     const { world } = this.#swarm;
-    for (const [stream, { from }] of this.#pending.flatMap(({ open }) => [...open]))
+    for (const [stream, { from }] of this.state.pending.flatMap(({ open }) => [...open]))
       if (!world.isUp(from) || world.isPaused(from)) this.#end(stream, { kind: 'closed' }, 0);
-    if (restarted === clientName) this.#timer?.onTime();
+    if (restarted === clientName) this.#onTime?.();
   }
 
   #report(): void {
-    for (let [first] = this.#pending; first?.open.size === 0; [first] = this.#pending) {
-      this.#pending.shift();
+    for (let [first] = this.state.pending; first?.open.size === 0; [first] = this.state.pending) {
+      this.state.pending.shift();
       this.#onResult(first);
     }
   }

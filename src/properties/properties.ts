@@ -4,6 +4,7 @@ import { ScenarioFailure } from '../base/failure.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { minute, second } from '../model/duration.ts';
 import { equalData } from '../model/equal.ts';
+import { copyPlain } from '../sim/copy.ts';
 import {
   type Condition,
   conditionOf,
@@ -12,14 +13,16 @@ import {
   type Property,
   serviceOf,
 } from './conditions/condition.ts';
-import type { Probe } from './conditions/probe.ts';
+import type { Probe, ProbeState } from './conditions/probe.ts';
 import { createProbe } from './conditions/probes.ts';
+import { clientStates, restoreClients, type SavedClients } from './conditions/service-client.ts';
+import type { SubjectsState } from './conditions/subjects.ts';
 import { EndOfRun, endIfTornDown, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
 import { Exposures } from './exposure.ts';
 import { type PropertyFailure, verdictText } from './failure.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
-import { Monitor } from './monitor.ts';
+import { Monitor, type MonitorState } from './monitor.ts';
 import type { PropertyResult } from './result.ts';
 
 /** A property whose condition is a function, as `swarmlab/testing` accepts it. */
@@ -36,6 +39,23 @@ export interface StatedProperty {
   readonly isPersistent: boolean;
   /** Says which of its names has never existed in its world. */
   readonly unknownSubject: () => string | undefined;
+}
+
+/** The properties of a run at one moment, as plain data. */
+export interface SavedProperties {
+  readonly results: readonly PropertyResult[];
+  readonly stated: readonly SavedMonitor[];
+  readonly held: readonly string[];
+  readonly clients: SavedClients;
+  readonly subjects: SubjectsState;
+}
+
+interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
+  readonly property: Property;
+  /** One of `results`. */
+  readonly result: PropertyResult;
+  readonly monitor: MonitorState;
+  readonly probe: ProbeState | undefined;
 }
 
 export interface FinishOptions {
@@ -129,20 +149,67 @@ export class Properties {
     this.#monitor(property, isPersistent, result);
   }
 
-  #monitor(property: Property | CustomProperty, isPersistent: boolean, result: PropertyResult): void {
+  /** @returns undefined after a failure, and for a property whose state is not plain data */
+  save(): SavedProperties | undefined {
+    const { swarm, subjects } = this.#host;
+    const stated = this.#stated.flatMap(
+      ({ property, monitor: { result, state, probe }, statedAt, isPersistent }) =>
+        'condition' in property && property.condition.kind !== 'all settled'
+          ? { property, statedAt, isPersistent, result, monitor: state, probe: probe.state }
+          : [],
+    );
+    if (stated.length < this.#stated.length || this.hasFailed || this.#abandoned.size > 0) return undefined;
+    const results = [...this.#results];
+    return copyPlain({
+      results,
+      stated,
+      held: this.#held,
+      clients: clientStates(swarm),
+      subjects: subjects.state,
+    });
+  }
+
+  /** Continues in a copy of the world in which they were saved. */
+  restore(saved: SavedProperties): void {
+    const { results, stated, held, clients, subjects } = copyPlain(saved);
+    this.#host.subjects.state = subjects;
+    restoreClients(this.#host.swarm, clients);
+    this.#held.push(...held);
+    for (const result of results) this.#results.add(result);
+    for (const each of stated) this.#monitor(each.property, each.isPersistent, each.result, each);
+  }
+
+  #monitor(
+    property: Property | CustomProperty,
+    isPersistent: boolean,
+    result: PropertyResult,
+    saved?: SavedMonitor,
+  ): void {
     const host = this.#host;
     const { swarm, subjects } = host;
     const condition = conditionOf(property);
     const probe =
       'condition' in property
-        ? createProbe(property.condition, host, property.operator)
+        ? createProbe(property.condition, host, property.operator, saved?.probe)
         : property.createProbe(host);
     const subject = subjectOf(condition);
-    const monitor = new Monitor(result, probe, swarm.world, (failure) => this.#fail({ ...failure, subject }));
+    const monitor = new Monitor(
+      result,
+      probe,
+      swarm.world,
+      (failure) => this.#fail({ ...failure, subject }),
+      saved?.monitor,
+    );
     this.#abandoned.delete(property.text);
     const unknownSubject = () => condition && subjects.unknownIn(condition);
-    this.#stated.push({ property, monitor, statedAt: swarm.world.now, isPersistent, unknownSubject });
-    if (property.operator !== 'eventually') monitor.start();
+    this.#stated.push({
+      property,
+      monitor,
+      statedAt: saved?.statedAt ?? swarm.world.now,
+      isPersistent,
+      unknownSubject,
+    });
+    if (saved === undefined && property.operator !== 'eventually') monitor.start();
     if (this.#isWatching) return;
     this.#isWatching = true;
     // A watcher, because a command such as `lab crash` changes the world without resuming any fiber.

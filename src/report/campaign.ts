@@ -1,6 +1,7 @@
 // The HTML report of a campaign.
 
 import { count } from '../base/wording.ts';
+import { type CoverageTable, coverageCells } from '../campaign/coverage-table.ts';
 import { hitTogether } from '../campaign/gaps.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
 import type { CampaignSummary, TitledList } from '../campaign/summary.ts';
@@ -41,6 +42,8 @@ export interface Finding {
   readonly plan: Plan | undefined;
   readonly isShrunk: boolean;
   readonly replay: string;
+  /** As in `ReliableCounterexample`; empty if it was not tried with other seeds. */
+  readonly reliability: readonly string[];
   /** Its report, if that has been printed. */
   readonly text: string | undefined;
 }
@@ -87,6 +90,7 @@ export async function campaignHtml(summary: CampaignReport): Promise<string> {
           ),
           counterexamples,
         ),
+      summary.gaps && coverageSection(summary.gaps.table),
       pairSection(summary),
       recoverySection(summary),
     ],
@@ -108,7 +112,7 @@ function propertyTable({ properties }: CampaignReport): Html {
 }
 
 async function counterexample(finding: Finding, summary: CampaignReport): Promise<Html> {
-  const { seed, schedule, isShrunk, replay, text } = finding;
+  const { seed, schedule, isShrunk, replay, reliability, text } = finding;
   const { chart, failure } = await rerun(runOf(finding, summary), (each) =>
     isSameFailure(each, finding.failure),
   );
@@ -119,6 +123,7 @@ async function counterexample(finding: Finding, summary: CampaignReport): Promis
     chart,
     rows([
       [`Faults, ${shrunk}`, schedule !== undefined && preformatted(schedule.replaceAll('; ', '\n'))],
+      ['Other seeds', reliability.length > 0 && reliability.join(' ')],
       ['Run it again', command(replay)],
     ]),
     text !== undefined && folded('The last events, and why', preformatted(text)),
@@ -131,6 +136,21 @@ function runOf({ seed, schedule, plan, failure }: Finding, { subject }: Campaign
   const invariants = failure.invariant !== undefined;
   return (options) =>
     checkTest({ workload: planWorkload(plan), seed: plan.seed }, { ...options, invariants });
+}
+
+function coverageSection(coverage: CoverageTable): Html {
+  const [[, ...headings] = [], ...body] = coverageCells(coverage);
+  const cell = (text: string): Content => (text === '-' ? html`<strong>none</strong>` : text);
+  return section(
+    'Faults by machine and kind',
+    note('How many faults hit each machine. A long loss is a crash that outlasts every limit.'),
+    plate(
+      table(
+        ['Machines', ...headings],
+        body.map((row) => row.map(cell)),
+      ),
+    ),
+  );
 }
 
 interface PairCount {

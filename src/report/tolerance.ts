@@ -1,6 +1,5 @@
 // The HTML report of a tolerance search.
 
-import { isProperSubset } from '../base/subsets.ts';
 import { count } from '../base/wording.ts';
 import { second } from '../model/duration.ts';
 import type { Subject } from '../run/check-test.ts';
@@ -13,6 +12,7 @@ import type {
   FileTolerance,
   PropertyTolerance,
   SearchScope,
+  SetResult,
   ToleranceReport,
 } from '../tolerance/result.ts';
 import {
@@ -23,7 +23,7 @@ import {
   type FailureGroup,
   failureGroups,
   scopeText,
-  secondsText,
+  slowestText,
   toleratesText,
   unitOf,
 } from '../tolerance/text.ts';
@@ -150,10 +150,12 @@ async function fileSections(
 }
 
 function limitsOf(search: SearchScope): readonly string[] {
-  const { upTo, candidates, fault, seeds, moments } = search;
+  const { upTo, candidates, fault, inTurn, seeds, moments } = search;
   return [
-    ...(upTo < candidates.length ? [`more than ${count(upTo, unitOf(search))} at once (--up-to)`] : []),
-    `other faults than "${fault}" (--fault), and faults that are repaired (swarmlab campaign)`,
+    ...(upTo < candidates.length
+      ? [`more than ${count(upTo, unitOf(search))} ${inTurn ? 'in turn' : 'at once'} (--up-to)`]
+      : []),
+    `other faults than "${fault}" (--fault), and ${inTurn ? 'several at once (without --in-turn)' : 'one after the other (--in-turn)'}`,
     `other placements and message timings than those of ${count(seeds.length, 'seed')} (--seeds)`,
     moments === undefined
       ? 'failures at other moments, such as during an update (`lab faults begin`)'
@@ -178,7 +180,7 @@ function propertyRow(property: PropertyTolerance, search: SearchScope): readonly
     html`<code>${property.property}</code>`,
     [toleratesText(property, search), !complete && ' (incomplete)'],
     groups.length > 1 ? list(groups, maxTimelines) : (groups[0] ?? 'no set that was tried'),
-    slowest === undefined ? noRecovery : `${secondsText(slowest.time)} (${slowest.set.join(', ')})`,
+    slowest === undefined ? noRecovery : slowestText(slowest),
     evidenceText(property),
   ];
 }
@@ -188,27 +190,36 @@ function keyOf(set: FailureSet): string {
 }
 
 function pairs({ sets, counterexamples, minimalFailures }: PropertyTolerance, search: SearchScope): Content {
-  const results = new Map(sets.map((result) => [keyOf(result.set), result]));
+  // A sequence shares its cell with the reverse one.
+  const results = new Map<string, SetResult[]>();
+  for (const result of sets)
+    results.set(keyOf(result.set), [...(results.get(keyOf(result.set)) ?? []), result]);
   const examples = new Map(counterexamples.map((example) => [keyOf(example.set), example]));
   const cellOf = (one: string, other: string): PairCell => {
-    const [result, example] = [results.get(keyOf([one, other])), examples.get(keyOf([one, other]))];
+    const [own = [], example] = [results.get(keyOf([one, other])), examples.get(keyOf([one, other]))];
     if (example !== undefined)
-      return { tone: example.dependsOnPlacement || example.dependsOnMoment ? 'partial' : 'bad' };
-    if (minimalFailures.some((set) => isProperSubset(set, [one, other]))) return { tone: 'implied' };
-    if (result?.verdict !== 'held') return { tone: 'unknown' };
-    const slowest = Math.max(0, ...result.recoveries);
+      return {
+        tone:
+          example.dependsOnPlacement || example.dependsOnLeader || example.dependsOnMoment
+            ? 'partial'
+            : 'bad',
+      };
+    if (minimalFailures.some((set) => set.length < 2 && set.every((name) => name === one || name === other)))
+      return { tone: 'implied' };
+    if (own.length === 0 || own.some(({ verdict }) => verdict !== 'held')) return { tone: 'unknown' };
+    const slowest = Math.max(0, ...own.flatMap((each) => each.recoveries));
     return { tone: 'good', ...(slowest > 0 && { figure: `${Math.ceil(slowest / second)}s` }) };
   };
   const unit = unitOf(search);
   return [
-    html`<h3>Each pair of ${unit}s</h3>`,
+    html`<h3>Each pair of ${unit}s${search.inTurn && ', in either order'}</h3>`,
     pairGrid({
       names: search.candidates,
       noun: `${unit}s`,
       cellOf,
       meanings: {
         good: 'survived',
-        partial: 'breaks it with some placements or at some moments',
+        partial: 'breaks it with some placements, leaders or moments',
         bad: 'breaks it',
         implied: 'skipped: one of the two breaks it alone',
         unknown: 'not tested',

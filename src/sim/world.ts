@@ -97,7 +97,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     return this.#handled;
   }
 
-  /** How many interventions have been applied since the world was created, loaded or forked. */
+  /** How many interventions have been applied since the world was created or loaded. A fork counts on. */
   get struck(): number {
     return this.#faultsApplied;
   }
@@ -311,6 +311,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   fork(): World<T> {
     const fork = World.#fromParts(this.program, copyWorld(this.#parts()));
     fork.#origin = this.#origin;
+    fork.#faultsApplied = this.#faultsApplied;
     return fork;
   }
 

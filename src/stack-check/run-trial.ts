@@ -1,8 +1,10 @@
 // Runs a trial in a copy of a world, under light load.
 
 import { second } from '../model/duration.ts';
+import { quietPeriod } from '../observe/quiescence.ts';
 import type { Property } from '../properties/conditions/condition.ts';
 import type { PropertyFailure } from '../properties/failure.ts';
+import { leadLine } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { Session } from '../session/session.ts';
 import { Terminals } from '../shell/terminals.ts';
@@ -47,12 +49,16 @@ export async function runTrial(
   base: TrialBase,
   properties: readonly Property[] = [],
 ): Promise<{ readonly result: TrialResult; readonly session: Session }> {
-  const { steps, touched, group } = trial;
+  const { steps, touched, group, leader } = trial;
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
   session.copy(base.session);
   const { world } = session.swarm;
   const terminals = new Terminals({ session, print: () => {} });
   const names = session.swarm.machines.map(({ name }) => name);
+  if (leader !== undefined) {
+    terminals.type(leader, leadLine(leader));
+    await terminals.advance(world.now + quietPeriod, () => true);
+  }
   const spared = names.filter((name) => !touched.includes(name));
   const observer = new Observer(session.swarm, base.services, spared.length === 0 ? names : spared);
   const updateTimes = /image|update/.test(group) ? base.services.map(updateTime) : [];

@@ -50,7 +50,7 @@ export async function runTrials(
   const isWanted = (group: TrialGroup): boolean => settings.groups?.has(group) ?? true;
   const trials = [
     ...trialsOf(topology),
-    ...eachSetting(settings.survive, (line) => survivalTrials(line, layoutOf(session.swarm).machines)),
+    ...eachSetting(settings.survive, (line) => survivalTrials(line, layoutOf(session.swarm))),
   ].filter(({ group }) => isWanted(group));
   const properties = eachSetting(settings.properties, (line) => userProperties([line], up));
   const baseline = properties.length > 0 ? [(await runTrial(baselineTrial, base, properties)).result] : [];

@@ -1,17 +1,29 @@
 // Parses `--survive` into additional trials: `any 2 workers`, `any 1 zone`, `rack a`, `worker1 and worker2`, `isolate worker1`,
-// `registry down`.
+// `registry down`. Their sets and leaders are those of a tolerance search.
 
 import { ScenarioFailure } from '../base/failure.ts';
 import { countSets, setsOf } from '../base/subsets.ts';
-import { compareStrings, listOf } from '../base/wording.ts';
-import { groupsBy, type Machine } from '../session/faults/layout.ts';
+import { listOf } from '../base/wording.ts';
+import { groupsBy, type Layout, leadersOf, type Machine } from '../session/faults/layout.ts';
+import { candidatesAmong, leadersFor } from '../sweep/failure-sets.ts';
 import type { Trial } from './trials.ts';
 
 /** More trials than this would take minutes, and are probably a mistake. */
 const maxTrials = 100;
 
 /** @throws ScenarioFailure if the line is invalid */
-export function survivalTrials(line: string, all: readonly Machine[]): readonly Trial[] {
+export function survivalTrials(line: string, layout: Layout): readonly Trial[] {
+  const managers = leadersOf(layout);
+  return trialsIn(line, layout.machines).flatMap((trial) =>
+    (managers.length > 1 ? leadersFor(trial.touched, managers) : [layout.leader]).map((leader) =>
+      leader === undefined || leader === layout.leader
+        ? trial
+        : { ...trial, name: `${trial.name} while ${leader} leads`, leader },
+    ),
+  );
+}
+
+function trialsIn(line: string, all: readonly Machine[]): readonly Trial[] {
   const machines = all.map(({ name }) => name);
   const words = line.trim().split(/\s+/);
   const [first = '', second = '', third = ''] = words;
@@ -72,15 +84,15 @@ function unitsOf(
   all: readonly Machine[],
 ): readonly { readonly name: string; readonly machines: readonly string[] }[] {
   const singular = kind.replace(/s$/, '');
-  if (['machine', 'manager', 'worker'].includes(singular))
-    return all.flatMap(({ name, role }) =>
-      [role, 'machine'].includes(singular) ? { name, machines: [name] } : [],
-    );
+  const isRole = ['machine', 'manager', 'worker'].includes(singular);
   const label = groupsBy(all, kind).size > 0 ? kind : singular;
-  return Array.from(groupsBy(all, label), ([value, members]) => ({
-    name: `${label} ${value}`,
-    machines: members.map(({ name }) => name),
-  })).sort((one, other) => compareStrings(one.name, other.name));
+  const candidates = isRole
+    ? candidatesAmong(all.filter(({ role }) => [role, 'machine'].includes(singular)))
+    : candidatesAmong(all, label);
+  return Array.from(candidates, ([name, machines]) => ({
+    name: isRole ? name : `${label} ${name}`,
+    machines,
+  }));
 }
 
 /** Commands run on a machine that the trial does not affect. */

@@ -15,6 +15,8 @@ export interface Trial {
   readonly steps: readonly (readonly TrialCommand[])[];
   /** The machines that the trial affects. */
   readonly touched: readonly string[];
+  /** The manager that takes over before the trial begins. Default: the leader stays. */
+  readonly leader?: string;
 }
 
 /** A command line, which runs `after` seconds from the start of its step. */

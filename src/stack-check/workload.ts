@@ -30,6 +30,9 @@ interface StackText extends Omit<StackFile, 'env'> {
   readonly env: readonly (readonly [name: string, value: string])[];
 }
 
+/** A campaign has thousands of seeds, and returns to few. */
+const maxKept = 32;
+
 /** Deploys once for each seed. Every run starts in a copy of that world. */
 export class Deployments {
   readonly #spec: StackSpec;
@@ -67,6 +70,7 @@ export class Deployments {
   #deploy(seed: string): Promise<SettledSwarm> {
     const deployed = this.#bySeed.get(seed) ?? deploySpec(this.#spec, seed);
     this.#bySeed.set(seed, deployed);
+    for (const old of [...this.#bySeed.keys()].slice(0, -maxKept)) this.#bySeed.delete(old);
     return deployed;
   }
 }

@@ -112,8 +112,9 @@ function shardsOf(summaries: readonly Summary[], present: ReadonlySet<string>): 
     const shard = { number: i + 1, of };
     const own = summaries.filter((summary) => summary.shard.number === shard.number);
     const state = { shard, hasSummary: own.length > 0 };
+    const saved = own.flatMap((summary) => summary.saved ?? []);
     if (requested !== undefined) {
-      const seeds = seedsOfShard(requested, shard);
+      const seeds = [...saved, ...seedsOfShard(requested, shard)];
       return {
         ...state,
         seeds,
@@ -122,7 +123,7 @@ function shardsOf(summaries: readonly Summary[], present: ReadonlySet<string>): 
     }
     // With `--for` and a queue, the seeds that were still waiting when the time was up leave gaps. So only
     // the number of results counts.
-    const seeds = [...present].filter((seed) => (Number(seed) - 1) % of === i);
+    const seeds = [...present].filter((seed) => (Number(seed) - 1) % of === i || saved.includes(seed));
     const isWhole = own.some((summary) => summary.finished && summary.seeds <= seeds.length);
     return { ...state, seeds, isOpenEnded: !isWhole };
   });

@@ -48,6 +48,8 @@ export interface Outcome extends WithNotSimulated {
   readonly properties: readonly PropertyOutcome[];
   /** The workload's own end: its exit code and its assertions. */
   readonly workload: RunVerdict;
+  /** The faults that hit it, as `swarmlab run --faults` takes them. Absent if its name says so, or it has its own. */
+  readonly schedule?: string;
   /** Absent if they were not recorded. */
   readonly faults?: FaultCounts;
   /** The commands that failed without stopping the workload, by their lines. Absent if none did. */

@@ -20,6 +20,8 @@ export interface ShardRecord {
   /** The seeds of all shards together. Absent with `--for`, which runs the seeds 1, 2, 3 and so on. Empty if the runs are not named by seeds. */
   readonly requested?: SeedSet;
   readonly shard: Shard;
+  /** The runs that it makes besides its seeds. */
+  readonly saved?: readonly string[];
   /** False if the shard was interrupted, or has lost runs. */
   readonly finished: boolean;
 }
@@ -67,7 +69,8 @@ const maxCount = 1_000_000;
 export function isShardRecord(data: unknown): data is ShardRecord {
   if (!isRecord(data) || typeof data.campaign !== 'string' || typeof data.finished !== 'boolean')
     return false;
-  const { shard, requested } = data;
+  const { shard, requested, saved = [] } = data;
+  if (!Array.isArray(saved)) return false;
   if (!isRecord(shard) || !isRange(1, shard.number) || !isRange(shard.number, shard.of)) return false;
   if (Array.isArray(requested)) return requested.every((seed) => typeof seed === 'string');
   return requested === undefined || (isRecord(requested) && isRange(requested.first, requested.last));

@@ -9,6 +9,8 @@ export interface Strategy<O extends Outcome> {
    * @param outcomes those so far, in a list that grows. They may make later runs unnecessary
    */
   runs(outcomes: readonly O[]): Iterable<string>;
+  /** Further runs, which are asked for once all of `runs` have their outcomes. */
+  laterRuns?(outcomes: readonly O[]): Iterable<string>;
   run(name: string): Promise<O>;
 }
 
@@ -21,24 +23,32 @@ export class Sweep<O extends Outcome> {
   /** The runs that have been handed out and not passed on, each with its outcome once that is known. */
   readonly #open = new Map<string, O | undefined>();
   readonly #reruns: Promise<void>[] = [];
-  #isHandedOut = false;
+  /** The lists of runs that have not been handed out to their end. */
+  readonly #phases: ((outcomes: readonly O[]) => Iterable<string>)[];
   #hasLostRuns = false;
 
   constructor(strategy: Strategy<O>) {
     this.strategy = strategy;
+    this.#phases = [strategy.runs, strategy.laterRuns].flatMap((phase) => phase?.bind(strategy) ?? []);
   }
 
   /** Whether every run of the strategy has an outcome. */
   get isFinished(): boolean {
-    return this.#isHandedOut && this.#open.size === 0 && !this.#hasLostRuns;
+    return this.#phases.length === 0 && this.#open.size === 0 && !this.#hasLostRuns;
   }
 
+  /** Whether `handOut` has more runs. Ask after `end`. */
+  get hasMore(): boolean {
+    return this.#phases.length > 0 && !this.#hasLostRuns;
+  }
+
+  /** Hands out the runs that do not wait for outcomes. */
   *handOut(): Generator<string> {
-    for (const name of this.strategy.runs(this.outcomes)) {
+    for (const name of this.#phases[0]?.(this.outcomes) ?? []) {
       this.#open.set(name, undefined);
       yield name;
     }
-    this.#isHandedOut = true;
+    this.#phases.shift();
   }
 
   /** Takes the outcome of a run that was handed out. A run that lacked a file is made again in this process. */
@@ -65,10 +75,11 @@ export class Sweep<O extends Outcome> {
 
   /** Makes the runs in this process, and yields after each. */
   async *steps(): AsyncGenerator<undefined, void, void> {
-    for (const name of this.handOut()) {
-      this.add(await this.strategy.run(name));
-      yield;
-    }
+    while (this.hasMore)
+      for (const name of this.handOut()) {
+        this.add(await this.strategy.run(name));
+        yield;
+      }
   }
 
   /** Makes all runs in this process. */

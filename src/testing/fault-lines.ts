@@ -2,7 +2,7 @@
 
 import type { FaultOptions } from '../campaign/fault-options.ts';
 import { type Round, timingOf } from '../campaign/fault-rounds.ts';
-import { maxPicksOf, minorityOf, RoundTargets } from '../campaign/fault-targets.ts';
+import { maxFaultsOf, minorityOf, RoundTargets } from '../campaign/fault-targets.ts';
 import { injectionLine } from '../faults/inject.ts';
 import { faultKindRecords } from '../faults/kinds.ts';
 import type { ClusterRequest } from '../lab/cluster.ts';
@@ -36,9 +36,10 @@ export function faultLines(
     const tolerated = i <= lastDrain ? 0 : minorityOf(managers.length);
     const awaitsLeader = hit.filter((name) => managers.includes(name)).length > tolerated;
     const drained = faults.filter(isDrain).flatMap(({ targets }) => targets);
+    const restarting = faults.flatMap(({ kind, targets }) => (faultKindRecords[kind].isAway ? targets : []));
     return [
       [...injection, ...(hold === 'outlast' ? ['lab faults outlast'] : sleep(hold))].join('; '),
-      repairLine(cluster, drained, awaitsLeader),
+      repairLine(cluster, drained, restarting, awaitsLeader),
     ];
   });
 }
@@ -49,7 +50,7 @@ interface PlannedRound {
 }
 
 function planRound(round: Round, layout: Layout, options: FaultOptions): PlannedRound {
-  const all = round.picks.slice(0, maxPicksOf(layout.machines.length, options));
+  const all = round.picks.slice(0, maxFaultsOf(layout.machines.length, options));
   // Drains come first: a docker command on a paused machine never ends.
   const picks = [...all.filter(isDrain), ...all.filter((pick) => !isDrain(pick))];
   const { starts, hold } = timingOf({ ...round, picks }, options);
@@ -74,10 +75,16 @@ function sleep(time: number): readonly string[] {
   return time === 0 ? [] : [`sleep ${time / second}`];
 }
 
-function repairLine(cluster: ClusterRequest, drained: readonly string[], awaitsLeader: boolean): string {
+function repairLine(
+  cluster: ClusterRequest,
+  drained: readonly string[],
+  restarting: readonly string[],
+  awaitsLeader: boolean,
+): string {
   const availability = (machine: string) => cluster.nodes?.[machine]?.availability ?? 'active';
   return [
     'lab repair',
+    ...restarting.map((machine) => `lab wait until 'docker --context ${machine} version'`),
     // Managers that return with a higher term first depose the old leader, and docker commands fail until the
     // next election.
     ...(awaitsLeader ? ['sleep 5', 'lab wait leader'] : []),

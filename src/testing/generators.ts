@@ -31,7 +31,7 @@ import {
   maxMoment,
   type Round,
 } from '../campaign/fault-rounds.ts';
-import { checkTargets, maxPicksOf } from '../campaign/fault-targets.ts';
+import { checkTargets, maxFaultsOf } from '../campaign/fault-targets.ts';
 import { isRepairLine } from '../campaign/shrink-passes.ts';
 import { checkProgram } from '../client/options.ts';
 import { type ClusterRequest, clusterShape } from '../lab/cluster.ts';
@@ -155,6 +155,10 @@ export function faults(cluster: ClusterRequest, given: FaultOptions = {}): fc.Ar
     throw new ScenarioFailure(
       'faults: lines are written before a leader is known: for the target "leader", use plans()',
     );
+  if (given.kinds?.includes('kill'))
+    throw new ScenarioFailure(
+      'faults: lines are written before any task runs: for the kind "kill", use plans()',
+    );
   checkTargets(initialLayout(cluster), given);
   return roundsOf(machines.length, given).map((rounds) => faultLines(cluster, rounds, given));
 }
@@ -189,8 +193,9 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
     ),
   });
   // Faults are lines of the plan, unless they depend on what happens in the run.
-  const { targets, spare, by } = faultOptions;
+  const { targets, spare, by, kinds } = faultOptions;
   if (
+    !kinds?.includes('kill') &&
     (file ?? client ?? targets ?? spare ?? by) === undefined &&
     !setup.some((line) => /\blab\s+faults\s+begin\b/.test(line))
   )
@@ -278,7 +283,7 @@ function roundsOf(machines: number, given: FaultOptions): fc.Arbitrary<readonly 
     gap: fc.nat(maxGap),
   });
   const round = fc.record<Round>({
-    picks: oneTo(maxPicksOf(size, given), pick),
+    picks: oneTo(maxFaultsOf(size, given), pick),
     length: fc.nat(maxLength),
     // A bias to small numbers would leave out the middle of a workload.
     moment: fc.noBias(fc.nat(maxMoment)),

@@ -1,12 +1,15 @@
 // The answer of a search. The judge gives the verdict of each set, and the evidence of all sets together. This
 // finds the minimal sets among those verdicts.
 
-import { isProperSubset } from '../base/subsets.ts';
+import { isProperSubsequence } from '../base/subsets.ts';
 import { count } from '../base/wording.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
+import { compareNames } from '../sweep/failure-sets.ts';
 import { type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
 import { type Failure, isFailure, type Outcome } from '../sweep/outcome.ts';
+import { type RunIdentity, readRunName } from '../sweep/run-name.ts';
+import { closerRuns } from './closer-look.ts';
 import {
   compareSets,
   countAllSets,
@@ -14,8 +17,6 @@ import {
   failureIn,
   type PlannedRun,
   type PropertyPlan,
-  type RunIdentity,
-  readRunName,
   runsOf,
   type SearchPlan,
   setsIn,
@@ -48,7 +49,8 @@ export function reportOf(files: readonly FileTolerance[]): ToleranceReport {
 interface SetRuns {
   readonly set: FailureSet;
   readonly runs: readonly (PlannedRun & { readonly outcome: Outcome | undefined })[];
-  readonly judgement: Judgement;
+  /** Those of a closer look at one property. */
+  readonly closer: SetRuns['runs'];
 }
 
 /** @param problems why runs are missing */
@@ -57,23 +59,35 @@ export function answerOf(
   outcomes: readonly Outcome[],
   problems: readonly string[] = [],
 ): FileTolerance {
-  const { name, fault, by, candidates, upTo, seeds, hasDefaultProperties } = plan;
+  const { name, fault, inTurn, by, candidates, upTo, seeds, hasDefaultProperties } = plan;
   const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
-  const texts = plan.properties.map(({ text }) => text);
-  const all = Array.from(setsIn(plan), (set) => {
-    const runs = runsOf(plan, set).map((run) => ({ ...run, outcome: byName.get(run.name) }));
-    return { set, runs, judgement: judgeRuns(runs, texts, true) };
-  });
-  const answers = propertiesOf(plan, outcomes).map((property) => propertyAnswer(plan, property, all));
+  const withOutcome = (run: PlannedRun) => ({ ...run, outcome: byName.get(run.name) });
+  const all = Array.from(setsIn(plan), (set) => ({ set, runs: runsOf(plan, set).map(withOutcome) }));
+  const answers = propertiesOf(plan, outcomes).map((property) =>
+    propertyAnswer(
+      plan,
+      property,
+      all.map(({ set, runs }) => ({
+        set,
+        runs,
+        closer: closerRuns(plan, property, runs, byName).map(withOutcome),
+      })),
+    ),
+  );
   const properties = answers.map(({ answer }) => answer);
   const needed = all.filter(({ set }) => properties.some((each) => !isSkipped(set, each.minimalFailures)));
-  const made = needed.flatMap(({ judgement }) => judgement.outcomes);
+  const closer = answers.flatMap((each) => each.closer);
+  const runs = [...needed.flatMap((each) => each.runs), ...closer.flatMap((each) => each.closer)];
+  const made = judgeRuns(runs, [], true).outcomes;
+  const leaders = seeds[0]?.settled?.leaders ?? [];
   const momentSeeds = seeds.flatMap(({ seed, moments }) => (moments === undefined ? [] : seed));
   return {
     file: name,
     ...worstOf(properties),
     search: {
       fault,
+      ...(inTurn && { inTurn }),
+      ...(leaders.length > 1 && { leaders: leaders.toSorted(compareNames) }),
       ...(by !== undefined && { by }),
       candidates,
       upTo,
@@ -85,6 +99,12 @@ export function answerOf(
       },
       ...(momentSeeds.length > 0 && { moments: { count: countMoments(plan), seeds: momentSeeds } }),
       runs: made.length,
+      ...(closer.length > 0 && {
+        closerLook: {
+          sets: new Set(closer.map(({ set }) => set)).size,
+          seeds: plan.closerSeeds?.length ?? 0,
+        },
+      }),
       hasDefaultProperties,
     },
     properties,
@@ -120,7 +140,7 @@ function tallyFor({ properties, workload }: Judgement, text: string): Tally {
 }
 
 function isSkipped(set: FailureSet, failing: readonly FailureSet[]): boolean {
-  return failing.some((other) => isProperSubset(other, set));
+  return failing.some((other) => isProperSubsequence(other, set));
 }
 
 function worstOf(answers: readonly Answer[]): Answer {
@@ -137,7 +157,12 @@ function propertyAnswer(
   plan: SearchPlan,
   property: PropertyPlan,
   all: readonly SetRuns[],
-): { readonly answer: PropertyTolerance; readonly notes: readonly string[] } {
+): {
+  readonly answer: PropertyTolerance;
+  readonly notes: readonly string[];
+  /** The sets that got a closer look. */
+  readonly closer: readonly SetRuns[];
+} {
   const { text, within, baseline, flags } = property;
   const replayOf = ({ seed, faults }: RunIdentity): string =>
     runCommandLine(plan.file, { ...flags, seed, faults });
@@ -156,38 +181,54 @@ function propertyAnswer(
   };
   const counterexamples: Counterexample[] = [];
   if (baseline !== undefined)
-    counterexamples.push({ ...exampleOf([], baseline), dependsOnPlacement: false, dependsOnMoment: false });
+    counterexamples.push({
+      ...exampleOf([], baseline),
+      dependsOnPlacement: false,
+      dependsOnLeader: false,
+      dependsOnMoment: false,
+    });
   const minimalFailures = counterexamples.map(({ set }) => set);
   const sets: SetResult[] = [];
   const moments: FailingMoment[] = [];
   let tolerates = baseline === undefined ? plan.upTo : -1;
   let complete = baseline?.verdict !== 'not tested';
   const counted: SetRuns['runs'][number][] = [];
-  for (const { set, runs, judgement } of all) {
+  const closer: SetRuns[] = [];
+  for (const each of all) {
+    const { set } = each;
     if (isSkipped(set, minimalFailures)) continue;
+    if (each.closer.length > 0) closer.push(each);
+    const runs = [...each.runs, ...each.closer];
     counted.push(...runs);
     const judged = runs.flatMap(({ outcome, ...run }) =>
-      outcome ? { ...run, ...verdictFor(outcome, text) } : [],
+      outcome ? { ...run, faults: outcome.schedule ?? run.faults, ...verdictFor(outcome, text) } : [],
     );
     const held = judged.flatMap((run) => (run.verdict === 'held' ? run : []));
     const violated = judged.flatMap((run) => (run.verdict === 'violated' ? run : []));
     // A failure that the script's own machine explains must not hide another.
     const first = violated.find(({ ownMachine }) => ownMachine === undefined) ?? violated[0];
     const failingSeeds = [...new Set(violated.map(({ seed }) => seed))];
-    const { verdict } = tallyFor(judgement, text);
+    const { verdict } = tallyFor(judgeRuns(runs, [text], true), text);
     if (verdict !== 'held') tolerates = Math.min(tolerates, set.length - 1);
     if (judged.length < runs.length || verdict === 'not tested') complete = false;
     if (judged.length > 0)
       sets.push({ set, verdict, recoveries: held.map(({ recovery }) => recovery), failingSeeds });
     if (first === undefined) continue;
     const dependsOnMoment = first.moment !== undefined;
-    const comparable = held.filter(({ moment }) => (moment !== undefined) === dependsOnMoment);
+    const dependsOnLeader =
+      first.hitsLeader !== undefined && violated.every(({ hitsLeader }) => hitsLeader === first.hitsLeader);
+    const comparable = held.filter(
+      ({ moment, hitsLeader }) =>
+        (moment !== undefined) === dependsOnMoment && hitsLeader === first.hitsLeader,
+    );
     const dependsOnPlacement = comparable.some(({ seed }) => !failingSeeds.includes(seed));
     minimalFailures.push(set);
-    counterexamples.push({ ...exampleOf(set, first), dependsOnPlacement, dependsOnMoment });
+    counterexamples.push({ ...exampleOf(set, first), dependsOnPlacement, dependsOnLeader, dependsOnMoment });
     for (const run of violated)
-      if (run.moment !== undefined)
-        moments.push({ set, seed: run.seed, ...run.moment, cause: run.cause, replay: replayOf(run) });
+      if (run.moment !== undefined) {
+        const { start, after } = run.moment;
+        moments.push({ set, seed: run.seed, start, after, cause: run.cause, replay: replayOf(run) });
+      }
   }
   const whole = judgeRuns(counted, [text], false);
   const { exposed, assumes } = whole.properties[0] ?? {};
@@ -214,15 +255,20 @@ function propertyAnswer(
   const open = new Set(sets.filter(({ verdict }) => verdict === 'not tested').map(({ set }) => set));
   const untested = untestedNotes(
     text,
-    all.flatMap(({ set, runs }) => (open.has(set) ? runs : [])),
+    all.flatMap((each) => (open.has(each.set) ? [...each.runs, ...each.closer] : [])),
   );
-  return { answer, notes: [...[...lacks, ...whole.notes].map(({ message }) => message), ...untested] };
+  return {
+    answer,
+    closer,
+    notes: [...[...lacks, ...whole.notes].map(({ message }) => message), ...untested],
+  };
 }
 
 function slowestOf(sets: readonly SetResult[]): PropertyTolerance['slowestRecovery'] {
   let slowest: PropertyTolerance['slowestRecovery'];
   for (const { set, recoveries } of sets.filter(({ verdict }) => verdict === 'held'))
-    for (const time of recoveries) if (time > (slowest?.time ?? 0)) slowest = { set, time };
+    for (const time of recoveries)
+      if (time > (slowest?.time ?? 0)) slowest = { set, time, runs: recoveries.length };
   return slowest;
 }
 
@@ -233,6 +279,7 @@ function failedCommandNotes(plan: SearchPlan, outcomes: readonly Outcome[]): rea
     const replay = runCommandLine(plan.file, {
       ...plan.properties.at(-1)?.flags,
       ...readRunName(runs[0]?.run ?? ''),
+      ...(runs[0]?.schedule !== undefined && { faults: runs[0].schedule }),
     });
     return `${command} failed without stopping the workload in ${count(runs.length, 'run')}, such as: ${replay}`;
   });
@@ -242,7 +289,7 @@ function untestedNotes(text: string, runs: SetRuns['runs']): readonly string[] {
   const notes = runs.flatMap(({ outcome, faults, seed }) => {
     const failure = outcome && failureIn(outcome, text);
     if (failure === undefined) return [];
-    return `${JSON.stringify(text)} was not tested with "${faults}" and seed ${seed}: ${sentence(failure.cause)}`;
+    return `${JSON.stringify(text)} was not tested with "${outcome?.schedule ?? faults}" and seed ${seed}: ${sentence(failure.cause)}`;
   });
   return notes
     .slice(0, 1)

@@ -1,8 +1,6 @@
 // The run of a seed without faults. It shows when faults can begin, what can fail, and which properties apply.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { minute, second } from '../model/duration.ts';
-import { Quiescence } from '../observe/quiescence.ts';
 import type { PropertyResult } from '../properties/result.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
@@ -13,39 +11,39 @@ import type { Session } from '../session/session.ts';
 import { type Outcome, outcomeOf } from '../sweep/outcome.ts';
 import { forkOf } from './fork.ts';
 import { type Moment, watchMoments } from './moments.ts';
+import { settle } from './steps.ts';
 
 export interface Baseline {
   readonly checked: CheckedRun;
   readonly outcome: Outcome;
-  /** When a set fails, in microseconds since faults began. */
+  /** The swarm when sets fail first: at `lab faults begin`, or else once it is quiet. */
+  readonly first: Sight;
+  /** The swarm once the workload has ended and it is quiet. */
+  readonly settled: Sight;
+  /** The run at that time; undefined if others have to start from scratch. */
+  readonly fork: Workload | undefined;
+  /** Only with `lab faults begin`: the moments after that line. */
+  readonly moments: readonly Moment[] | undefined;
+}
+
+export interface Sight {
+  /** Microseconds since faults began. */
   readonly start: number;
-  /** The swarm at that time. */
   readonly layout: Layout;
   /** The properties that have ended by then. */
   readonly ended: readonly PropertyResult[];
-  /** The world at that time; undefined if runs have to start from scratch. */
-  readonly fork?: Workload | undefined;
-  /** Only with `lab faults begin`: the moments after that line. */
-  readonly moments?: readonly Moment[];
 }
-
-/** In a swarm that keeps changing, faults begin after it has made no progress for this long. */
-const settlingLimit = 5 * minute;
 
 /** @throws ScenarioFailure if the workload itself fails */
 export async function runBaseline(subject: Subject, seed: string): Promise<Baseline> {
-  let seen: Omit<Baseline, 'checked' | 'outcome'> | undefined;
+  let first: Sight | undefined;
+  let settled: Sight | undefined;
+  let fork: Workload | undefined;
+  let moments: readonly Moment[] | undefined;
   const faults: FaultSource = function* (injector, session) {
-    if (injector.isDuringWorkload) {
-      seen = { ...observe(session), moments: watchMoments(session.swarm) };
-      return;
-    }
-    const quiescence = new Quiescence(session.swarm, session.swarm.world.now);
-    while (!quiescence.isReached() && quiescence.withoutProgressFor < settlingLimit)
-      yield* injector.waitUntil(injector.elapsed + second);
-    // So does the injector before a fault.
-    session.swarm.advance(0);
-    seen = { ...observe(session), fork: forkOf(session) };
+    if (injector.isDuringWorkload) [first, moments] = [observe(session), watchMoments(session.swarm)];
+    yield* settle(session);
+    [settled, fork] = [observe(session), forkOf(session)];
   };
   const checked = await checkSubject(subject, { seed, faults });
   const { session, error } = checked.run;
@@ -56,10 +54,11 @@ export async function runBaseline(subject: Subject, seed: string): Promise<Basel
     );
   const command = await firstUnexplained({ ...subject, seed, faults }, checked.failed);
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
-  return { ...(seen ?? observe(session)), checked, outcome: outcomeOf(seed, checked) };
+  settled ??= observe(session);
+  return { first: first ?? settled, settled, fork, moments, checked, outcome: outcomeOf(seed, checked) };
 }
 
-function observe({ swarm, faults, properties }: Session): Pick<Baseline, 'start' | 'layout' | 'ended'> {
+function observe({ swarm, faults, properties }: Session): Sight {
   const inForce = new Set(properties.inForce.map(({ monitor }) => monitor.result));
   return {
     start: faults.elapsed,

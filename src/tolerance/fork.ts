@@ -1,57 +1,50 @@
-// A copy of a world after its setup, as a workload. A run that starts there is the same, event by event, as one
+// A copy of a run at a quiet moment, as a workload. A run that continues there is the same, event by event, as one
 // that starts from scratch.
 
-import type { Condition } from '../properties/conditions/condition.ts';
-import type { StatedProperty } from '../properties/properties.ts';
 import type { Workload } from '../run/workload.ts';
 import { Session } from '../session/session.ts';
-
-/**
- * The conditions that depend only on the world as it is. The others have a client that sends requests, markers in
- * volumes or a memory, which a copy of the world lacks.
- */
-const stateless: ReadonlySet<Condition['kind']> = new Set([
-  'running',
-  'has quorum',
-  'converged',
-  'all converged',
-  'leader',
-  'managers',
-  'node',
-  'tasks',
-] as const);
-
-export function isStateless({ property }: Pick<StatedProperty, 'property'>): boolean {
-  return 'condition' in property && stateless.has(property.condition.kind);
-}
 
 const empty = { cluster: { managers: 1 }, fresh: true } as const;
 
 /**
- * Call it from a fault source, between two events.
+ * Call it from a fault source, between two events, while no fault waits for its repair.
  * @returns undefined if a copy would behave differently
  */
 export function forkOf(session: Session): Workload | undefined {
-  const { properties, fibers } = session;
-  const { inForce } = properties;
+  const { properties, faults, fibers } = session;
   // Fibers are not copied. One is that of the faults.
-  if (fibers.size > properties.fiberCount + 1 || !inForce.every(startsAlike)) return undefined;
-  const stated = inForce.map(({ property }) => property);
+  const monitors = fibers.size > properties.fiberCount + 1 ? undefined : properties.save();
+  if (monitors === undefined) return undefined;
+  const injector = faults.save();
   const original = new Session({ ...empty, seed: '1' });
   original.copy(session);
   return {
     setup: empty,
     start: (copy) => {
       copy.copy(original);
-      for (const property of stated) copy.properties.add(property);
+      copy.properties.restore(monitors);
+      copy.faults.restore(injector);
       return { run: () => undefined, location: () => undefined };
     },
   };
 }
 
-/** Whether a new monitor of the property would be in the state of this one. */
-function startsAlike(stated: StatedProperty): boolean {
-  const { property, monitor } = stated;
-  if (!isStateless(stated)) return false;
-  return property.operator === 'eventually' || (monitor.hasEvidence && monitor.metSince !== undefined);
+/** The forks that were used last. Sequences come in an order in which those are needed next. */
+export class Forks {
+  readonly #byName = new Map<string, Workload>();
+
+  get(name: string): Workload | undefined {
+    const fork = this.#byName.get(name);
+    if (fork !== undefined) this.set(name, fork);
+    return fork;
+  }
+
+  set(name: string, fork: Workload): void {
+    this.#byName.delete(name);
+    this.#byName.set(name, fork);
+    for (const old of [...this.#byName.keys()].slice(0, -maxForks)) this.#byName.delete(old);
+  }
 }
+
+/** Enough for every seed of a closer look, each with its leaders. */
+const maxForks = 128;

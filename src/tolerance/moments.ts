@@ -10,6 +10,8 @@ export interface Moment {
   readonly start: number;
   /** What has just happened, such as `web.2 starts on worker1`. */
   readonly after: string;
+  /** The machines that have joined since faults began. Absent if none. */
+  readonly added?: readonly string[];
 }
 
 /** @returns the moments from now on, in a list that grows while the world runs */
@@ -17,9 +19,14 @@ export function watchMoments(swarm: Swarm): readonly Moment[] {
   const { world } = swarm;
   const began = world.now;
   const moments: Moment[] = [];
+  const first = new Set(swarm.machines.map(({ name }) => name));
   const add = (after: string): void => {
     const start = world.now - began;
-    if (start > (moments.at(-1)?.start ?? 0)) moments.push({ start, after });
+    const added = swarm.machines.flatMap(({ name }) =>
+      first.has(name) || !isReady(swarm, name) ? [] : name,
+    );
+    if (start > (moments.at(-1)?.start ?? 0))
+      moments.push({ start, after, ...(added.length > 0 && { added }) });
   };
   const services = new Set(
     swarm
@@ -54,6 +61,13 @@ export function watchMoments(swarm: Swarm): readonly Moment[] {
     },
   });
   return moments;
+}
+
+function isReady(swarm: Swarm, machine: string): boolean {
+  const nodes = swarm.state()?.list('node') ?? [];
+  return nodes.some(
+    ({ description, status }) => description?.hostname === machine && status.state === 'ready',
+  );
 }
 
 function changeText(event: StoreEvent | undefined): string {

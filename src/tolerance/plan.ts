@@ -1,34 +1,50 @@
 // What a search is to try, as plain data, and the runs that follow from it.
 
-import { countSets, setsOf } from '../base/subsets.ts';
-import { compareStrings } from '../base/wording.ts';
+import { countSequences, countSets, sequencesOf, setsOf } from '../base/subsets.ts';
 import { kindOf } from '../faults/kinds.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
 import { scheduleText } from '../session/faults/schedule.ts';
+import { compareNames, leadersFor } from '../sweep/failure-sets.ts';
 import { verdictIn } from '../sweep/judge.ts';
 import { type Failure, isFailure, type Outcome, type RunVerdict } from '../sweep/outcome.ts';
+import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import type { Moment } from './moments.ts';
 import type { FailureSet, SearchScope } from './result.ts';
+import { stepsText } from './steps.ts';
 
 export interface SearchPlan
-  extends Pick<SearchScope, 'fault' | 'by' | 'candidates' | 'upTo' | 'hasDefaultProperties'> {
+  extends Pick<SearchScope, 'fault' | 'inTurn' | 'by' | 'candidates' | 'upTo' | 'hasDefaultProperties'> {
   /** For reports. */
   readonly name: string;
   /** For replay commands. Absent for a real swarm without a stack file. */
   readonly file?: string;
   readonly seeds: readonly SeedPlan[];
+  /** The further seeds of a set that comes near a limit. */
+  readonly closerSeeds?: readonly string[];
   readonly properties: readonly PropertyPlan[];
   readonly notes: readonly string[];
 }
 
-export interface SeedPlan {
+export interface SeedPlan extends Machines {
   readonly seed: string;
-  /** When a set fails, in microseconds since faults began. */
+  /** When a set fails while the workload runs, in microseconds since faults began. */
   readonly start: number;
-  /** The machines of each candidate, in their order. */
-  readonly machines: readonly (readonly string[])[];
   /** Absent unless moments are tried with this seed. */
   readonly moments?: readonly Moment[];
+  /** The swarm once it is quiet. Absent in the plans of earlier shards, whose sets all fail at `start`. */
+  readonly settled?: Settled;
+}
+
+interface Machines {
+  /** The machines of each candidate, in their order. */
+  readonly machines: readonly (readonly string[])[];
+}
+
+interface Settled extends Machines {
+  /** The managers to try as the leader, beginning with the one that leads. */
+  readonly leaders: readonly string[];
+  /** Whether sets fail while the workload runs too. */
+  readonly isAfterWindow: boolean;
 }
 
 export interface PropertyPlan {
@@ -55,32 +71,12 @@ export function failureIn(outcome: Outcome, text: string): Failure | undefined {
   return isFailure(verdict) ? { verdict: verdict.verdict, at: verdict.at, cause: verdict.cause } : undefined;
 }
 
-export interface RunIdentity {
-  readonly seed: string;
-  /** A fault schedule. */
-  readonly faults: string;
-}
-
 export interface PlannedRun extends RunIdentity {
   readonly name: string;
   /** Absent for the run in which the set fails as soon as faults begin. */
   readonly moment?: Moment;
-}
-
-/** A seed may contain any character, and a schedule has no `@`. */
-function runName({ seed, faults }: RunIdentity): string {
-  return `${seed} @ ${faults}`;
-}
-
-export function readRunName(name: string): RunIdentity {
-  const at = name.lastIndexOf(' @ ');
-  return { seed: name.slice(0, at), faults: name.slice(at + ' @ '.length) };
-}
-
-/** Puts `worker2` before `worker10`. */
-export function compareNames(one: string, other: string): number {
-  const padded = (name: string): string => name.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
-  return compareStrings(padded(one), padded(other)) || compareStrings(one, other);
+  /** Whether a machine that fails last leads then. Absent unless its set is tried both ways. */
+  readonly hitsLeader?: boolean;
 }
 
 /** The order of `setsIn`. */
@@ -90,32 +86,79 @@ export function compareSets(one: FailureSet, other: FailureSet): number {
 }
 
 /** Smallest first. */
-export function* setsIn({ candidates, upTo }: SearchPlan): Generator<FailureSet> {
-  for (let size = 1; size <= upTo; size++) yield* setsOf(candidates, size);
+export function* setsIn({ candidates, upTo, inTurn }: SearchPlan): Generator<FailureSet> {
+  for (let size = 1; size <= upTo; size++) yield* (inTurn ? sequencesOf : setsOf)(candidates, size);
 }
 
-/** One for each seed, and for a single failure also one for each moment. */
-export function runsOf({ seeds, candidates, fault }: SearchPlan, set: FailureSet): readonly PlannedRun[] {
-  const runOf = ({ seed, machines }: SeedPlan, start: number): PlannedRun => {
-    const targets = set.flatMap((member) => machines[candidates.indexOf(member)] ?? []);
-    const faults = scheduleText(
-      targets.length === 0
-        ? { faults: [], until: start }
-        : { faults: [{ kind: kindOf(fault), targets, start }] },
-    );
-    return { seed, faults, name: runName({ seed, faults }) };
-  };
+/** For each seed: when faults begin, alone at each moment, and in the quiet swarm with each of its leaders. */
+export function runsOf(plan: SearchPlan, set: FailureSet): readonly PlannedRun[] {
+  const { seeds, inTurn } = plan;
+  const timed = seeds.filter(({ settled }) => !inTurn && (settled?.isAfterWindow ?? true));
   return [
-    ...seeds.map((each) => runOf(each, each.start)),
-    ...(set.length > 1 ? [] : seeds).flatMap((each) =>
-      (each.moments ?? []).map((moment) => ({ ...runOf(each, moment.start), moment })),
+    ...timed.map((each) => timedRun(plan, set, each)),
+    ...(set.length > 1 ? [] : timed).flatMap((each) =>
+      (each.moments ?? []).map((moment) => ({ ...timedRun(plan, set, each, moment), moment })),
     ),
+    ...seeds.flatMap((each, i) => settledRuns(plan, set, each, i)),
   ];
 }
 
-export function countAllSets({ candidates, upTo }: Pick<SearchPlan, 'candidates' | 'upTo'>): number {
+function machinesOf({ candidates }: SearchPlan, member: string, { machines }: Machines): readonly string[] {
+  return machines[candidates.indexOf(member)] ?? [];
+}
+
+function timedRun(plan: SearchPlan, set: FailureSet, seedPlan: SeedPlan, moment?: Moment): PlannedRun {
+  const { seed, settled = seedPlan } = seedPlan;
+  const { start } = moment ?? seedPlan;
+  const targets = set.flatMap((member) => [
+    ...machinesOf(plan, member, seedPlan),
+    ...machinesOf(plan, member, settled).filter((name) => moment?.added?.includes(name)),
+  ]);
+  const faults = scheduleText(
+    targets.length === 0
+      ? { faults: [], until: start }
+      : { faults: [{ kind: kindOf(plan.fault), targets, start }] },
+  );
+  return { seed, faults, name: runName({ seed, faults }) };
+}
+
+/** In a sequence, only the last step has its leader chosen. Each earlier one is the last of a shorter sequence. */
+function settledRuns(
+  plan: SearchPlan,
+  set: FailureSet,
+  { seed, settled }: SeedPlan,
+  turn: number,
+): readonly PlannedRun[] {
+  if (settled === undefined) return [];
+  const groups = set.map((member) => machinesOf(plan, member, settled));
+  const failing = (plan.inTurn ? groups : [groups.flat()]).filter(({ length }) => length > 0);
+  const steps = failing.map((targets) =>
+    scheduleText({ faults: [{ kind: kindOf(plan.fault), targets, start: 0, ...plan.inTurn }] }),
+  );
+  const [last = [], earlier] = [failing.at(-1), steps.slice(0, -1)];
+  const isVaried = earlier.length === 0 || last.some((name) => settled.leaders.includes(name));
+  const leaders =
+    isVaried && settled.leaders.length > 1 ? leadersFor(last, settled.leaders, turn) : [undefined];
+  return leaders.map((leader) => {
+    const leadsAlready = leader === undefined || (earlier.length === 0 && leader === settled.leaders[0]);
+    const faults = stepsText([
+      ...earlier,
+      ...(leadsAlready ? [] : [`lead ${leader}`]),
+      steps.at(-1) ?? 'none',
+    ]);
+    const both = leaders.length > 1 && { hitsLeader: last.includes(leader ?? '') };
+    return { seed, faults, name: runName({ seed, faults }), ...both };
+  });
+}
+
+export function countAllSets({
+  candidates,
+  upTo,
+  inTurn,
+}: Pick<SearchPlan, 'candidates' | 'upTo' | 'inTurn'>): number {
   let count = 0;
-  for (let size = 1; size <= upTo; size++) count += countSets(candidates.length, size);
+  for (let size = 1; size <= upTo; size++)
+    count += (inTurn ? countSequences : countSets)(candidates.length, size);
   return count;
 }
 
@@ -123,7 +166,9 @@ export function countMoments({ seeds }: SearchPlan): number {
   return seeds.reduce((count, { moments = [] }) => count + moments.length, 0);
 }
 
-/** How many runs there are if no set is skipped. */
+/** How many runs there are if no set is skipped, and none comes near a limit. */
 export function countRuns(plan: SearchPlan): number {
-  return countAllSets(plan) * plan.seeds.length + countMoments(plan) * plan.candidates.length;
+  let count = 0;
+  for (const set of setsIn(plan)) count += runsOf(plan, set).length;
+  return count;
 }

@@ -4,16 +4,18 @@ import { asUsageError, inFile, ScenarioFailure, UsageError } from '../base/failu
 import { invalidChoice, type Seed } from '../base/validate.ts';
 import { listOf } from '../base/wording.ts';
 import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
-import { type FaultName, isFaultName, kindOf } from '../faults/kinds.ts';
+import { openSource, readSource, type Source, type SourceSpec } from '../campaign/source.ts';
+import { lasts } from '../faults/inject.ts';
+import { type FaultName, faultKindRecords, isFaultName, kindOf } from '../faults/kinds.ts';
 import { checkProperty, parseProperty } from '../properties/conditions/parse.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
-import { groupsBy, type Layout } from '../session/faults/layout.ts';
+import { type Layout, leadersOf } from '../session/faults/layout.ts';
 import { scheduleText } from '../session/faults/schedule.ts';
 import type { StackOptions } from '../stack-check/files.ts';
+import { candidatesAmong, compareNames } from '../sweep/failure-sets.ts';
+import { outcomeOf } from '../sweep/outcome.ts';
 import type { Baseline } from './baseline.ts';
-import { isStateless } from './fork.ts';
 import {
-  compareNames,
   countAllSets,
   countRuns,
   failureIn,
@@ -23,7 +25,6 @@ import {
 } from './plan.ts';
 import { type ToleranceFault, toleranceFaults } from './result.ts';
 import { Runner, type SearchSpec } from './runs.ts';
-import { openSource, readSource, type Source, type SourceSpec } from './source.ts';
 
 export interface ToleranceOptions extends StackOptions {
   /** Default: the file's own; without those, the quorum and one running task of each service. */
@@ -36,6 +37,8 @@ export interface ToleranceOptions extends StackOptions {
   readonly spare?: readonly string[] | undefined;
   /** Default: `crash`. */
   readonly fault?: FaultName | undefined;
+  /** The members of a set fail one after the other, in every order. Default: false. */
+  readonly inTurn?: boolean | undefined;
   /** Each set is tried with each of them. Default: 1 to 5. */
   readonly seeds?: readonly Seed[] | undefined;
   /** With how many of the seeds the moments after `lab faults begin` are tried. Default: 1. */
@@ -47,6 +50,8 @@ export interface ToleranceOptions extends StackOptions {
 export const defaultUpTo = 3;
 const defaultSeeds = ['1', '2', '3', '4', '5'];
 const defaultMaxRuns = 10_000;
+/** How many more seeds a set gets that comes near a limit. */
+const closerSeeds = 30;
 
 export interface PreparedSearch {
   readonly plan: SearchPlan;
@@ -106,40 +111,72 @@ async function planSearch(
   const hasDefaultProperties = given.length === 0 && ownProperties(first).length === 0;
   const added = hasDefaultProperties ? await defaultProperties(source, first, fault) : given;
   if (hasDefaultProperties) runner = new Runner(source.subject(added));
-  const scopeOf = (layouts: readonly Layout[]): Pick<SearchPlan, 'candidates' | 'upTo'> => {
-    const candidates = [...new Set(layouts.flatMap((layout) => [...candidatesIn(layout, options).keys()]))];
+  const duration = first.checked.run.session.faults.outlastingTime;
+  const inTurn = options.inTurn === true && { inTurn: lasts(kindOf(fault)) ? { duration } : {} };
+  const scopeOf = (runs: readonly Baseline[]): Pick<SearchPlan, 'candidates' | 'upTo' | 'inTurn'> => {
+    const layouts = runs.flatMap((each) => (inTurn ? [each.settled] : [each.first, each.settled]));
+    const candidates = [
+      ...new Set(layouts.flatMap(({ layout }) => [...candidatesIn(layout, options).keys()])),
+    ];
     if (candidates.length === 0)
       throw new ScenarioFailure('no machine that could fail is running at its end');
     return {
       candidates: candidates.sort(compareNames),
       upTo: Math.min(options.upTo ?? defaultUpTo, candidates.length),
+      ...inTurn,
     };
   };
-  requireFewRuns(countAllSets(scopeOf([first.layout])) * seeds.length, options, false);
+  requireFewRuns(countAllSets(scopeOf([first])) * seeds.length, options, false);
   const baselines: (Baseline & { readonly seed: string })[] = [];
   for (const seed of seeds) baselines.push({ ...(await runner.baseline(seed)), seed });
-  const scope = scopeOf(baselines.map(({ layout }) => layout));
+  const scope = scopeOf(baselines);
   const own = given.length > 0 ? [] : baselines.flatMap(ownProperties);
-  const hasMoments = baselines.some(({ moments }) => moments !== undefined);
+  const hasWindow = baselines.some(({ moments }) => moments !== undefined);
+  const hasMoments = hasWindow && !inTurn;
   const judged = [...new Set([...added, ...own, ...(hasMoments ? [workloadProperty] : [])])];
+  const pinned = await needsItsLeader(runner, seeds[0] ?? '1', judged);
+  const machinesIn = (layout: Layout): readonly (readonly string[])[] => {
+    const candidates = candidatesIn(layout, options);
+    return scope.candidates.map((name) => candidates.get(name) ?? []);
+  };
+  const numbers = Array.from({ length: seeds.length + closerSeeds }, (_, i) => String(i + 1));
   const plan: SearchPlan = {
     name: '',
     fault,
     ...(by !== undefined && { by }),
     ...scope,
     hasDefaultProperties,
-    seeds: baselines.map(({ seed, start, layout, moments }, i) => ({
+    seeds: baselines.map(({ seed, first: { start, layout }, settled, moments }, i) => ({
       seed,
       start,
-      machines: scope.candidates.map((name) => candidatesIn(layout, options).get(name) ?? []),
-      ...(moments !== undefined && i < momentSeeds && { moments }),
+      machines: machinesIn(layout),
+      ...(moments !== undefined && hasMoments && i < momentSeeds && { moments }),
+      settled: {
+        machines: machinesIn(settled.layout),
+        leaders: pinned === undefined ? leadersOf(settled.layout) : [],
+        isAfterWindow: moments !== undefined,
+      },
     })),
-    properties: judged.map((text) => propertyPlan(text, baselines, added, spec)),
+    closerSeeds: isRecording ? [] : numbers.filter((seed) => !seeds.includes(seed)).slice(0, closerSeeds),
+    properties: judged.map((text) => propertyPlan(text, baselines, added, spec, scope)),
     notes: [
       ...(isRecording ? ['The file is a recording, so it has one placement and one seed.'] : []),
-      ...(hasDefaultProperties && fault === 'isolate'
+      ...(pinned === undefined
+        ? []
+        : [
+            `Who leads was not varied, because a change of leader breaks ${JSON.stringify(pinned)} by itself.`,
+          ]),
+      ...(hasMoments && leadersOf(first.first.layout).length > 1
         ? [
-            'Containers keep running on an isolated machine. For a service without a published port, ask whether it `responds from` another.',
+            `While the workload runs, ${first.first.layout.leader} leads. Other leaders are tried after its end.`,
+          ]
+        : []),
+      ...(hasWindow && inTurn
+        ? ['Sequences begin when the workload has ended, not at `lab faults begin`.']
+        : []),
+      ...(hasDefaultProperties && keepsContainers(fault)
+        ? [
+            `Containers keep running on ${fault === 'isolate' ? 'an isolated machine' : 'a machine with this fault'}. For a service without a published port, ask whether it \`responds from\` another.`,
           ]
         : []),
       ...notesOn(first, judged, options),
@@ -147,6 +184,26 @@ async function planSearch(
   };
   requireFewRuns(countRuns(plan), options, hasMoments);
   return { plan, added, runner, hasMoments };
+}
+
+/** The first property that holds without faults, but not if another manager takes over. */
+async function needsItsLeader(
+  runner: Runner,
+  seed: string,
+  texts: readonly string[],
+): Promise<string | undefined> {
+  const { settled, outcome } = await runner.baseline(seed);
+  const [, other] = leadersOf(settled.layout);
+  if (other === undefined) return undefined;
+  const changed = outcomeOf(seed, await runner.runSteps(seed, [`lead ${other}`]));
+  return texts.find(
+    (text) => failureIn(changed, text) !== undefined && failureIn(outcome, text) === undefined,
+  );
+}
+
+/** Whether a fault hits only the network, which counting containers does not show. */
+function keepsContainers(fault: ToleranceFault): boolean {
+  return faultKindRecords[kindOf(fault)].links !== undefined || fault === 'closed-port';
 }
 
 /** @throws ScenarioFailure for a kind of fault that a search cannot try */
@@ -157,7 +214,7 @@ function toleranceFaultOf(name: string): ToleranceFault {
 }
 
 /** Those that a failure can break. One that is violated in the setup has ended too, but must be reported. */
-function ownProperties({ checked, outcome, ended }: Baseline): readonly string[] {
+function ownProperties({ checked, outcome, first: { ended } }: Baseline): readonly string[] {
   return checked.run.session.properties.results
     .filter((each) => each.operator !== 'sometimes')
     .filter((each) => !ended.includes(each) || failureIn(outcome, each.text) !== undefined)
@@ -178,8 +235,9 @@ async function defaultProperties(
   return [
     'has quorum within 1m',
     ...services.map((name) => `${name}.running >= 1 within 2m`),
-    // Containers keep running on an isolated machine.
-    ...(fault === 'isolate' ? services.filter(isPublished).map((name) => `${name} responds within 2m`) : []),
+    ...(keepsContainers(fault)
+      ? services.filter(isPublished).map((name) => `${name} responds within 2m`)
+      : []),
   ];
 }
 
@@ -190,10 +248,7 @@ function candidatesIn(
 ): ReadonlyMap<string, readonly string[]> {
   asUsageError(() => checkTargets(layout, { spare, ...(by !== undefined && { by }) }));
   const machines = allowedMachines(layout, { spare }).filter(({ isAlive }) => isAlive);
-  if (by === undefined) return new Map(machines.map(({ name }) => [name, [name]]));
-  return new Map(
-    Array.from(groupsBy(machines, by), ([value, members]) => [value, members.map(({ name }) => name)]),
-  );
+  return candidatesAmong(machines, by);
 }
 
 function propertyPlan(
@@ -201,6 +256,7 @@ function propertyPlan(
   baselines: readonly (Baseline & { readonly seed: string })[],
   added: readonly string[],
   { stack }: SourceSpec,
+  { inTurn }: Pick<SearchPlan, 'inTurn'>,
 ): PropertyPlan {
   const results = baselines.flatMap(({ checked }) => checked.run.session.properties.results);
   const isEventual = results.some(({ operator }) => operator === 'eventually');
@@ -208,12 +264,14 @@ function propertyPlan(
   const isAlone =
     !isEventual &&
     added.includes(text) &&
-    added.every((each) => isStateless({ property: parseProperty(each) }));
+    added.every(
+      (each) => !['responds', 'success', 'keeps its data'].includes(parseProperty(each).condition.kind),
+    );
   const property = isAlone ? [text] : added;
   const hasOthers =
     property.length > 1 || results.some((each) => each.text !== text && !added.includes(each.text));
-  const keepGoing = hasOthers || baselines.some(({ moments }) => moments !== undefined);
-  const [baseline] = baselines.flatMap(({ seed, start, checked, outcome, ended }) => {
+  const keepGoing = hasOthers || (!inTurn && baselines.some(({ moments }) => moments !== undefined));
+  const [baseline] = baselines.flatMap(({ seed, first: { start, ended }, checked, outcome }) => {
     const { session } = checked.run;
     const run = { seed, faults: scheduleText({ faults: [], ...(start > 0 && { until: start }) }) };
     const failure = failureIn(outcome, text);
@@ -235,7 +293,7 @@ function propertyPlan(
 }
 
 function notesOn(
-  { checked, layout }: Baseline,
+  { checked, first: { layout: before }, settled: { layout } }: Baseline,
   texts: readonly string[],
   options: ToleranceOptions,
 ): readonly string[] {
@@ -243,7 +301,7 @@ function notesOn(
   const leftOut = [...new Set(stated)]
     .filter((text) => !texts.includes(text))
     .map((text) => JSON.stringify(text));
-  const hit = [...candidatesIn(layout, options).values()].flat();
+  const hit = [before, layout].flatMap((each) => [...candidatesIn(each, options).values()].flat());
   const spared = layout.machines.filter(({ name }) => !hit.includes(name));
   const allowed = allowedMachines(layout, { spare: options.spare ?? [] }).map(({ name }) => name);
   const names = (isAlive: boolean) =>

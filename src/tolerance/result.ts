@@ -4,11 +4,14 @@
 import type { FailedVerdict } from '../properties/failure.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
 
-/** The faults that a search can try. Each lasts to the end of its run. */
-export const toleranceFaults = ['crash', 'isolate', 'drain'] as const;
+/** The faults that a search can try: those that several machines can have at the same moment. */
+export const toleranceFaults = [
+  ...['crash', 'isolate', 'drain', 'reboot', 'daemon-restart', 'restart', 'pause', 'partition', 'one-way'],
+  ...['clock', 'slow-link', 'lossy-link', 'closed-port', 'slow-disk'],
+] as const;
 export type ToleranceFault = (typeof toleranceFaults)[number];
 
-/** What fails together: sorted machine names, or values of the label `by`. */
+/** What fails: machine names, or values of the label `by`. Sorted, or with `inTurn` in the order of their failure. */
 export type FailureSet = readonly string[];
 
 export interface Answer {
@@ -42,6 +45,10 @@ export interface FileTolerance extends Answer, WithNotSimulated {
 /** Sets and moments are enumerated. Placement and message timing are sampled, by the seeds. */
 export interface SearchScope {
   readonly fault: ToleranceFault;
+  /** Set if the members of a set fail one after the other. A fault that needs a repair then lasts `duration`. */
+  readonly inTurn?: { readonly duration?: number };
+  /** The managers that were tried as the leader. Absent if who leads was not varied. */
+  readonly leaders?: readonly string[];
   /** The label whose values fail. Absent if machines do. */
   readonly by?: string;
   /** The machines or label values that can fail, sorted. */
@@ -54,6 +61,8 @@ export interface SearchScope {
   /** Only for a workload with `lab faults begin`: each candidate also fails alone at each of these moments. */
   readonly moments?: { readonly count: number; readonly seeds: readonly string[] };
   readonly runs: number;
+  /** The sets that came near a limit, and how many further seeds each got. Absent if none did. */
+  readonly closerLook?: { readonly sets: number; readonly seeds: number };
   /** Whether the properties are the default ones, because neither the user nor the file has any. */
   readonly hasDefaultProperties: boolean;
 }
@@ -65,8 +74,8 @@ export interface PropertyTolerance extends Answer {
   readonly within: number;
   /** One for each of `minimalFailures`. That of the empty set is a failure without any fault. */
   readonly counterexamples: readonly Counterexample[];
-  /** Among the sets that are survived. Absent if none of them causes an outage. */
-  readonly slowestRecovery?: { readonly set: FailureSet; readonly time: number };
+  /** Among the sets that are survived. Absent if none of them causes an outage. `runs` are those of that set. */
+  readonly slowestRecovery?: { readonly set: FailureSet; readonly time: number; readonly runs: number };
   /** The runs of the sets that count for it. */
   readonly runs: number;
   /** In how many of them a fault hit a machine that it depends on. Absent if that was not recorded. */
@@ -97,6 +106,8 @@ export interface Counterexample {
   readonly cause: string;
   /** With some of the seeds, the same set is survived. */
   readonly dependsOnPlacement: boolean;
+  /** It breaks the property only if one of its machines leads, or only if none does. */
+  readonly dependsOnLeader: boolean;
   /** The set is survived when faults begin, and breaks the property only at some later moments. */
   readonly dependsOnMoment: boolean;
   /** The script's own machine, if the workload failed only while that was unreachable. */

@@ -1,17 +1,19 @@
 // The runs of a search. The command, its processes and the workers of a queue all do them from the same plain data.
 
+import { openSource, type SourceSpec } from '../campaign/source.ts';
 import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
 import { minute } from '../model/duration.ts';
-import { checkSubject, type Subject } from '../run/check-test.ts';
+import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import { fromSchedule } from '../session/faults/injector.ts';
-import { type FaultSchedule, parseSchedule } from '../session/faults/schedule.ts';
+import { type FaultSource, fromSchedule } from '../session/faults/injector.ts';
+import { type FaultSchedule, parseSchedule, scheduleText } from '../session/faults/schedule.ts';
 import type { Session } from '../session/session.ts';
 import { assert } from '../sim/assert.ts';
 import { type Failure, isOutcome, type Outcome, outcomeOf } from '../sweep/outcome.ts';
+import { readRunName, runName } from '../sweep/run-name.ts';
 import { type Baseline, runBaseline } from './baseline.ts';
-import { readRunName } from './plan.ts';
-import { openSource, type SourceSpec } from './source.ts';
+import { Forks, forkOf } from './fork.ts';
+import { playStep, readSteps, settle, stepsText } from './steps.ts';
 
 export type SearchSpec = SourceSpec & {
   /** The properties besides the file's own. */
@@ -24,58 +26,88 @@ const patience = 10 * minute;
 export class Runner {
   readonly subject: Subject;
   readonly #baselines = new Map<string, Promise<Baseline>>();
+  /** By the name of the run that has come that far. */
+  readonly #forks = new Forks();
 
   constructor(subject: Subject) {
-    this.subject = subject;
+    // Every property gets its verdict, and the end of a run repairs no fault.
+    this.subject = { ...subject, keepsGoing: true, skipsRepair: true };
   }
 
   /** @throws ScenarioFailure as `runBaseline` */
-  baseline(seed: string): Promise<Baseline> {
+  async baseline(seed: string): Promise<Baseline> {
     const baseline = this.#baselines.get(seed) ?? runBaseline(this.subject, seed);
     this.#baselines.set(seed, baseline);
-    return baseline;
+    const { fork } = await baseline;
+    if (fork !== undefined) this.#forks.set(forkName(seed, []), fork);
+    return await baseline;
   }
 
   async run(name: string): Promise<Outcome> {
     const { seed, faults } = readRunName(name);
-    const schedule = parseSchedule('the faults of a run', faults);
-    const [subject, rest] = fromLatestStart(this.subject, schedule, await this.baseline(seed));
-    // At some moments the workload itself has a machine off, which is then as good as lost.
-    const checked = await checkSubject(subject, { seed, faults: fromSchedule(rest, { mayMiss: true }) });
-    const outcome = outcomeOf(name, checked);
-    const missed = missedDrain(schedule, checked.run.session);
+    const steps = readSteps(faults);
+    const checked = await (steps === undefined ? this.#runTimed(seed, faults) : this.runSteps(seed, steps));
+    const { session } = checked.run;
+    const outcome = {
+      ...outcomeOf(name, checked),
+      ...(steps && { schedule: scheduleText(session.faults.schedule) }),
+    };
+    const missed = missedDrain(parseSchedule('the faults of a run', steps?.at(-1) ?? faults), session);
     if (missed === undefined) return outcome;
     const properties = outcome.properties.map((each) =>
       each.verdict === 'held' ? { ...each, ...missed } : each,
     );
     return { ...outcome, properties };
   }
-}
 
-/** The same test from the fork of the baseline, if it has one. */
-function fromLatestStart(
-  subject: Subject,
-  schedule: FaultSchedule,
-  { fork, start, checked }: Baseline,
-): readonly [Subject, FaultSchedule] {
-  if (fork !== undefined) {
-    const faults = schedule.faults.map((fault) => ({ ...fault, start: fault.start - start }));
-    return [{ ...subject, workload: fork, properties: [] }, { faults }];
+  /** At some moments the workload itself has a machine off, which is then as good as lost. */
+  async #runTimed(seed: string, faults: string): Promise<CheckedRun> {
+    const limit = (await this.baseline(seed)).checked.run.workloadEnd + patience;
+    return await checkSubject(
+      { ...this.subject, isOverdue: ({ swarm }) => swarm.world.now > limit },
+      { seed, faults: fromSchedule(parseSchedule('the faults of a run', faults), { mayMiss: true }) },
+    );
   }
-  const limit = checked.run.workloadEnd + patience;
-  return [{ ...subject, isOverdue: ({ swarm }) => swarm.world.now > limit }, schedule];
+
+  /** Starts from the latest fork on its way, and leaves one before each further step. */
+  runSteps(seed: string, steps: readonly string[]): Promise<CheckedRun> {
+    const forks = this.#forks;
+    const names = steps.map((_, i) => forkName(seed, steps.slice(0, i)));
+    const done = names.findLastIndex((name) => forks.get(name) !== undefined);
+    const workload = forks.get(names[done] ?? '');
+    const faults: FaultSource = function* (_, session) {
+      for (const [i, step] of steps.entries()) {
+        if (i < done) continue;
+        if (i > done) {
+          yield* settle(session);
+          const fork = forkOf(session);
+          if (fork !== undefined) forks.set(names[i] ?? '', fork);
+        }
+        yield* playStep(session, step);
+      }
+    };
+    return checkSubject({ ...this.subject, ...(workload && { workload, properties: [] }) }, { seed, faults });
+  }
 }
 
-/** A crash or an isolation always takes effect. A drain is a call to the leader, which may be lost. */
-function missedDrain({ faults }: FaultSchedule, { swarm }: Session): Failure | undefined {
-  const drained = faults.flatMap(({ kind, targets }) => (kind === 'drain' ? targets : []));
-  const nodes = swarm.state()?.list('node') ?? [];
-  const missed = drained.find(
-    (name) =>
-      !nodes.some(({ description, spec }) => description?.hostname === name && spec.availability === 'drain'),
-  );
+function forkName(seed: string, steps: readonly string[]): string {
+  return runName({ seed, faults: stepsText(steps) });
+}
+
+/** Most faults always take effect. A drain is a call to the leader, which may be lost. */
+function missedDrain({ faults }: FaultSchedule, session: Session): Failure | undefined {
+  const nodes = session.swarm.state()?.list('node') ?? [];
+  const isDrained = (name: string): boolean =>
+    nodes.some(({ description, spec }) => description?.hostname === name && spec.availability === 'drain') ||
+    session.faults.schedule.faults.some(
+      ({ targets, duration }) => duration !== undefined && targets.includes(name),
+    );
+  const missed = faults
+    .flatMap(({ kind, targets }) => (kind === 'drain' ? targets : []))
+    .find((name) => !isDrained(name));
   if (missed === undefined) return undefined;
-  return { verdict: 'not tested', at: swarm.world.now, cause: `the drain of ${missed} did not take effect` };
+  const at = session.swarm.world.now;
+  return { verdict: 'not tested', at, cause: `the drain of ${missed} did not take effect` };
 }
 
 /** The runner of the latest job. A process gets many jobs of one search, and keeps its baselines between them. */

@@ -1,18 +1,23 @@
 // The strategy of a search: every set, smallest first, except those that are known to break every property.
+// Then a closer look at those that come near a limit.
 
-import { isProperSubset } from '../base/subsets.ts';
+import { isProperSubsequence } from '../base/subsets.ts';
 import type { Outcome } from '../sweep/outcome.ts';
 import { type Shard, wholeSweep } from '../sweep/shard.ts';
 import type { Strategy } from '../sweep/sweep.ts';
-import { runsOf, setsIn, verdictFor } from './plan.ts';
+import { closerRuns } from './closer-look.ts';
+import { type PlannedRun, type PropertyPlan, runsOf, setsIn, verdictFor } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
 import type { FailureSet } from './result.ts';
 
 export class EverySet implements Strategy<Outcome> {
   readonly prepared: PreparedSearch;
   readonly #shard: Shard;
-  /** How many runs of the shard were skipped. */
+  /** Two sets have the same run if a machine of one does not exist at its moment. */
+  readonly #handedOut = new Map<string, FailureSet>();
+  /** How many runs of the shard were skipped, and how many a closer look has added. */
   skipped = 0;
+  added = 0;
 
   constructor(prepared: PreparedSearch, shard = wholeSweep) {
     this.prepared = prepared;
@@ -23,33 +28,57 @@ export class EverySet implements Strategy<Outcome> {
     return this.prepared.runner.run(name);
   }
 
+  runs(outcomes: readonly Outcome[]): Iterable<string> {
+    const { plan } = this.prepared;
+    const { number, of } = this.#shard;
+    let position = 0;
+    return this.#forEachSet(outcomes, (set, open) => {
+      const own = runsOf(plan, set).filter(() => position++ % of === number - 1);
+      if (open.length > 0) return own;
+      this.skipped += own.length;
+      return [];
+    });
+  }
+
+  laterRuns(outcomes: readonly Outcome[]): Iterable<string> {
+    const { plan } = this.prepared;
+    const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
+    return this.#forEachSet(outcomes, (set, open) => {
+      const runs = runsOf(plan, set);
+      const closer = open.flatMap((property) => closerRuns(plan, property, runs, byName));
+      this.added += closer.length;
+      return closer;
+    });
+  }
+
   /**
    * Which supersets are skipped depends on the outcomes that have arrived. The answer does not, because it ignores
    * the supersets that were run all the same.
+   * @param runsFor is given the properties that no subset has broken
    */
-  *runs(outcomes: readonly Outcome[]): Generator<string> {
+  *#forEachSet(
+    outcomes: readonly Outcome[],
+    runsFor: (set: FailureSet, open: readonly PropertyPlan[]) => readonly PlannedRun[],
+  ): Generator<string> {
     const { plan } = this.prepared;
-    const { number, of } = this.#shard;
-    const setsByRun = new Map<string, FailureSet>();
-    const properties = plan.properties.map(({ text, baseline }) => ({
-      text,
-      failing: new Set<FailureSet>(baseline === undefined ? [] : [[]]),
-    }));
-    let [position, read] = [0, 0];
+    const failing = new Map(
+      plan.properties.map((each) => [each, new Set<FailureSet>(each.baseline ? [[]] : [])]),
+    );
+    let read = 0;
     for (const set of setsIn(plan)) {
       for (const outcome of outcomes.slice(read)) {
-        const tried = setsByRun.get(outcome.run);
-        for (const { text, failing } of properties)
-          if (tried !== undefined && verdictFor(outcome, text).verdict === 'violated') failing.add(tried);
+        const tried = this.#handedOut.get(outcome.run);
+        for (const property of plan.properties)
+          if (tried !== undefined && verdictFor(outcome, property.text).verdict === 'violated')
+            failing.get(property)?.add(tried);
       }
       read = outcomes.length;
-      const own = runsOf(plan, set).filter(() => position++ % of === number - 1);
-      if (properties.every(({ failing }) => [...failing].some((other) => isProperSubset(other, set)))) {
-        this.skipped += own.length;
-        continue;
-      }
-      for (const { name } of own) {
-        setsByRun.set(name, set);
+      const open = plan.properties.filter(
+        (each) => ![...(failing.get(each) ?? [])].some((other) => isProperSubsequence(other, set)),
+      );
+      for (const { name } of runsFor(set, open)) {
+        if (this.#handedOut.has(name)) continue;
+        this.#handedOut.set(name, set);
         yield name;
       }
     }

@@ -2,7 +2,7 @@
 
 import { release } from '../base/release.ts';
 import { isRecord } from '../base/validate.ts';
-import { hashOf, sourceOf } from '../campaign/setup.ts';
+import { hashOf, sourceHash } from '../campaign/setup.ts';
 import type { ShardFormat, ShardOutcome, SummaryLine } from '../sweep/merge.ts';
 import { held, isFailure, type Observation, type Outcome, type RunVerdict } from '../sweep/outcome.ts';
 import type { Shard, ShardRecord } from '../sweep/shard.ts';
@@ -18,7 +18,7 @@ export interface ShardJson extends Shard {
   readonly checksum: string;
 }
 
-interface RunJson extends Pick<Outcome, 'run' | 'failedCommands' | 'notSimulated'> {
+interface RunJson extends Pick<Outcome, 'run' | 'schedule' | 'failedCommands' | 'notSimulated'> {
   /** One for each property of the plan. Release 0.4.0 wrote no observations. */
   readonly verdicts: readonly (RunVerdict & Partial<Observation>)[];
   readonly workloadFailure?: string;
@@ -28,7 +28,7 @@ interface RunJson extends Pick<Outcome, 'run' | 'failedCommands' | 'notSimulated
 export function searchId(searches: readonly PreparedSearch[]): string {
   return hashOf([
     release,
-    searches.map(({ plan, spec, files }) => [plan, spec.stack ?? sourceOf(spec.workload), files.data.texts]),
+    searches.map(({ plan, spec, files }) => [plan, sourceHash(spec), files.data.texts]),
   ]);
 }
 
@@ -50,9 +50,10 @@ export function shardJson(
 }
 
 function runJson(outcome: Outcome, { properties }: SearchPlan): RunJson {
-  const { run, workload, failedCommands, notSimulated } = outcome;
+  const { run, schedule, workload, failedCommands, notSimulated } = outcome;
   return {
     run,
+    ...(schedule !== undefined && { schedule }),
     verdicts: properties.map(({ text }) => verdictFor(outcome, text)),
     ...(isFailure(workload) && { workloadFailure: workload.cause }),
     ...(failedCommands && { failedCommands }),

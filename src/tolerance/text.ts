@@ -1,7 +1,9 @@
 // The report of a tolerance search, for people.
 
-import { countSets } from '../base/subsets.ts';
-import { count, listOf } from '../base/wording.ts';
+import { countSequences, countSets } from '../base/subsets.ts';
+import { aligned, count, listOf } from '../base/wording.ts';
+import { lasts } from '../faults/inject.ts';
+import { kindOf } from '../faults/kinds.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { notSimulatedLines } from '../run/not-simulated.ts';
 import { timeText } from '../session/faults/schedule.ts';
@@ -31,7 +33,7 @@ export function reportText({ files }: ToleranceReport): string {
 export function announcement(plan: SearchPlan): string {
   const moments = countMoments(plan);
   const more = moments === 0 ? '' : `, and each ${unitOf(plan)} at ${count(moments, 'moment')}`;
-  return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), 'set')} with ${count(plan.seeds.length, 'seed')}${more})`;
+  return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), nounOf(plan))} with ${count(plan.seeds.length, 'seed')}${more}), and more near a limit`;
 }
 
 function fileLines(file: FileTolerance): readonly string[] {
@@ -62,28 +64,60 @@ const faultTexts: Record<ToleranceFault, string> = {
   crash: 'a crash',
   isolate: 'an isolation',
   drain: 'a drain',
+  reboot: 'a reboot',
+  'daemon-restart': 'a restart of the engine',
+  restart: 'a crash and immediate restart',
+  pause: 'a freeze',
+  partition: 'a partition',
+  'one-way': 'a one-way partition',
+  clock: 'a wrong clock',
+  'slow-link': 'a slow link',
+  'lossy-link': 'a lossy link',
+  'closed-port': 'a closed overlay port',
+  'slow-disk': 'a slow disk',
 };
+
+function nounOf({ inTurn }: Pick<SearchScope, 'inTurn'>): string {
+  return inTurn ? 'sequence' : 'set';
+}
 
 export function unitOf({ by }: Pick<SearchScope, 'by'>): string {
   return by ?? 'machine';
 }
 
 export function scopeText(search: SearchScope): string {
-  const { sets, upTo, candidates, fault, seeds } = search;
-  const which = `up to ${upTo} of ${count(candidates.length, unitOf(search))} as ${faultTexts[fault]} that lasts`;
+  const { sets, upTo, candidates, fault, inTurn, seeds } = search;
+  const noun = nounOf(search);
+  const length = inTurn?.duration === undefined ? ' that lasts' : ` of ${timeText(inTurn.duration)}`;
+  const how = `${inTurn ? ', one at a time,' : ''} as ${faultTexts[fault]}${lasts(kindOf(fault)) ? length : ''}`;
+  const which = `up to ${upTo} of ${count(candidates.length, unitOf(search))}${how}`;
   const each = `${seeds.length === 1 ? '' : 'each '}with ${count(seeds.length, 'seed')}`;
-  const skipped = sets.skipped === 0 ? '' : ` Skipped ${count(sets.skipped, 'superset')} of failing sets.`;
+  const supersets = inTurn
+    ? `${count(sets.skipped, noun)} with a failing one in it`
+    : `${count(sets.skipped, 'superset')} of failing sets`;
+  const skipped = sets.skipped === 0 ? '' : ` Skipped ${supersets}.`;
   if (sets.tried + sets.skipped === sets.total)
-    return `Tried every set of ${which}: ${count(sets.tried, 'set')}, ${each}.${skipped}`;
-  return `Incomplete: tried ${sets.tried} of ${count(sets.total, 'set')} of ${which}, ${each}.${skipped}`;
+    return `Tried every ${noun} of ${which}: ${count(sets.tried, noun)}, ${each}.${skipped}`;
+  return `Incomplete: tried ${sets.tried} of ${count(sets.total, noun)} of ${which}, ${each}.${skipped}`;
 }
 
 export function certaintyText(search: SearchScope): string {
-  const { moments } = search;
-  const when =
-    moments &&
-    `, and when a single one does (${count(moments.count, 'moment')}, with ${count(moments.seeds.length, 'seed')})`;
-  return `Enumerated: which ${unitOf(search)}s fail${when ?? ''}. Sampled: placement and message timing.`;
+  const { moments, inTurn, leaders, closerLook } = search;
+  const enumerated = [
+    `which ${unitOf(search)}s fail`,
+    ...(inTurn ? ['in which order'] : []),
+    ...(leaders ? ['whether the leader is among them'] : []),
+    ...(moments
+      ? [
+          `when a single one does (${count(moments.count, 'moment')}, with ${count(moments.seeds.length, 'seed')})`,
+        ]
+      : []),
+  ];
+  const closer =
+    closerLook &&
+    ` ${count(closerLook.sets, nounOf(search))} came near a limit, and got ${closerLook.seeds} more seeds.`;
+  const last = enumerated.length > 1 ? `, and ${enumerated.pop()}` : '';
+  return `Enumerated: ${enumerated.join(', ')}${last}. Sampled: placement and message timing.${closer ?? ''}`;
 }
 
 /** Such as `tolerates any 2 machines`. */
@@ -93,7 +127,7 @@ export function toleratesText({ tolerates, minimalFailures }: Answer, search: Se
   const isExact = minimalFailures.some(({ length }) => length === tolerates + 1);
   if (tolerates === 0) return isExact ? `does not tolerate every single ${unit}` : 'no tolerance was shown';
   const beyond = tolerates < search.upTo ? ' (more is not shown)' : ' (no more were tried)';
-  return `tolerates any ${count(tolerates, unit)}${isExact || tolerates === search.candidates.length ? '' : beyond}`;
+  return `tolerates any ${count(tolerates, unit)}${search.inTurn && tolerates > 1 ? ' in turn' : ''}${isExact || tolerates === search.candidates.length ? '' : beyond}`;
 }
 
 /** Tenths of a second, rounded up. */
@@ -102,9 +136,12 @@ export function secondsText(time: number): string {
 }
 
 function recoveryText({ slowestRecovery: slowest }: PropertyTolerance): string {
-  return slowest === undefined
-    ? ''
-    : `slowest recovery ${secondsText(slowest.time)} (${slowest.set.join(', ')})`;
+  return slowest === undefined ? '' : `slowest recovery ${slowestText(slowest)}`;
+}
+
+/** Such as `16.3 s (manager1) in its 10 runs`. */
+export function slowestText({ time, set, runs }: NonNullable<PropertyTolerance['slowestRecovery']>): string {
+  return `${secondsText(time)} (${set.join(', ')}) in its ${count(runs, 'run')}`;
 }
 
 /** Such as `exposed in 12 of 82 runs`. Empty if there is nothing to say. */
@@ -143,6 +180,24 @@ export function groupSets(sets: readonly FailureSet[], candidates: readonly stri
   return groups;
 }
 
+/** Sequences that fail in every order are grouped as sets. The others stand alone. */
+function groupSequences(
+  sequences: readonly FailureSet[],
+  candidates: readonly string[],
+): readonly SetGroup[] {
+  const ordersOf = (set: FailureSet) =>
+    sequences.filter((other) => other.every((name) => set.includes(name)));
+  const isAnyOrder = (set: FailureSet) => ordersOf(set).length === countSequences(set.length, set.length);
+  const unordered = sequences.filter((set) => isAnyOrder(set) && ordersOf(set)[0] === set);
+  return [
+    ...groupSets(unordered, candidates).map(({ text, sets }) => ({
+      text: sets[0]?.length === 1 ? text : `${text}, in any order`,
+      sets: sets.flatMap(ordersOf),
+    })),
+    ...sequences.filter((set) => !isAnyOrder(set)).map((set) => ({ text: set.join(', then '), sets: [set] })),
+  ];
+}
+
 /** The group around `first` in which the members other than `fixed` come from a pool that is as large as possible. */
 function widen(
   first: FailureSet,
@@ -173,7 +228,7 @@ export interface FailureGroup extends SetGroup {
 /** Only for a property that holds without faults. */
 export function failureGroups(
   { counterexamples }: PropertyTolerance,
-  { candidates }: SearchScope,
+  { candidates, inTurn }: SearchScope,
 ): readonly FailureGroup[] {
   const kinds = new Map<string, Counterexample[]>();
   for (const each of counterexamples) {
@@ -181,7 +236,7 @@ export function failureGroups(
     kinds.set(key, [...(kinds.get(key) ?? []), each]);
   }
   return [...kinds.values()].flatMap((examples) =>
-    groupSets(
+    (inTurn ? groupSequences : groupSets)(
       examples.map(({ set }) => set),
       candidates,
     ).flatMap((group) =>
@@ -207,7 +262,7 @@ function failureLines(property: PropertyTolerance, search: SearchScope): readonl
         `    ${example.cause}`,
         `    ${example.replay}`,
       ]),
-    ...(more === 0 ? [] : [`  and ${count(more, 'more set')}; --json lists them all`]),
+    ...(more === 0 ? [] : [`  and ${count(more, `more ${nounOf(search)}`)}; --json lists them all`]),
   ];
 }
 
@@ -219,10 +274,12 @@ function withoutNames(cause: string, candidates: readonly string[]): string {
     .join(' ');
 }
 
-export function conditionText({ dependsOnPlacement, dependsOnMoment, ownMachine }: Counterexample): string {
+export function conditionText(example: Counterexample): string {
+  const { dependsOnPlacement, dependsOnLeader, dependsOnMoment, ownMachine } = example;
   if (ownMachine !== undefined) return ` (the script's own machine; --spare ${ownMachine} leaves it out)`;
   const conditions = [
     ...(dependsOnPlacement ? ['placement'] : []),
+    ...(dependsOnLeader ? ['who leads'] : []),
     ...(dependsOnMoment ? ['the moment'] : []),
   ];
   return conditions.length === 0 ? '' : ` (depends on ${listOf(conditions)})`;
@@ -261,14 +318,4 @@ export function comparisonRows(files: readonly FileTolerance[]): readonly (reado
     ]),
     ['all properties', ...files.map(cell)],
   ];
-}
-
-function aligned(rows: readonly (readonly string[])[]): readonly string[] {
-  const width = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows.map((row) =>
-    row
-      .map((text, i) => text.padEnd(width(i)))
-      .join('   ')
-      .trimEnd(),
-  );
 }

@@ -1,7 +1,7 @@
 // `tolerance` of `swarmlab/testing`: the search of `swarmlab tolerance`, as a function.
 
 import { ScenarioFailure } from '../base/failure.ts';
-import { type Check, list, options, seed, text } from '../base/validate.ts';
+import { boolean, type Check, list, options, seed, text } from '../base/validate.ts';
 import { parseFaultKind } from '../session/faults/schedule.ts';
 import { Sweep } from '../sweep/sweep.ts';
 import { answerOf, reportOf } from './answer.ts';
@@ -21,6 +21,7 @@ const checkOptions = options<ToleranceOptions>({
   upTo: wholeNumber(1),
   by: text,
   fault: parseFaultKind,
+  inTurn: boolean,
   spare: list(text),
   seeds: list(seed),
   momentSeeds: wholeNumber(0),

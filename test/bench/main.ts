@@ -5,6 +5,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { benchCampaign } from './campaign.ts';
 import { benchCheck } from './check.ts';
+import { benchFlaws } from './flaws.ts';
 import type { BenchRow } from './heap.ts';
 import { benchInvariants } from './invariants.ts';
 import { benchOverlay, benchSwarm3k, growthSuites } from './large.ts';
@@ -35,6 +36,7 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ['overlay', benchOverlay],
   ...growthSuites,
   ['campaign', benchCampaign],
+  ['flaws', benchFlaws],
   ['tolerance', benchTolerance],
   ['invariants', benchInvariants],
   ['check', benchCheck],

@@ -1,20 +1,39 @@
-// A tolerance search, compared with a loop that starts every set from scratch.
+// Tolerance searches, compared with the same runs from scratch.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { prepareSearch } from '../../src/tolerance/prepare.ts';
-import { tolerance } from '../../src/tolerance/tolerance.ts';
-import { naiveLoop } from '../tolerance/naive.ts';
+import type { Outcome } from '../../src/sweep/outcome.ts';
+import { Sweep } from '../../src/sweep/sweep.ts';
+import { prepareSearch, type ToleranceOptions } from '../../src/tolerance/prepare.ts';
+import { EverySet } from '../../src/tolerance/search.ts';
+import { fromScratch } from '../tolerance/naive.ts';
 import type { BenchRow } from './heap.ts';
 
-const script = `lab cluster --managers 3 --workers 6
+const script = (workers: number): string => `lab cluster --managers 3 --workers ${workers}
 docker service create --name web --replicas 3 --publish 80:80 nginx
 docker service create --name api --replicas 2 --constraint node.role==worker shop/api
-docker service create --name db --constraint node.hostname==worker2 postgres:17
+docker service create --name db --constraint node.hostname==worker2 --mount src=data,dst=/var/lib/postgresql/data postgres:17
 `;
 
-const budget = 0.5;
+const searches: readonly (readonly [
+  name: string,
+  workers: number,
+  options: ToleranceOptions,
+  budget: number,
+])[] = [
+  ['all sets of up to 3 of 9 machines, 3 services, 5 seeds', 6, {}, 0.5],
+  [
+    'sets of up to 2 of 6 machines, with responds, success and keeps its data',
+    3,
+    {
+      upTo: 2,
+      properties: ['web responds within 2m', 'web.success >= 50% over 1m within 2m', 'db keeps its data'],
+    },
+    0.6,
+  ],
+  ['reboots of up to 3 of 6 machines in turn, 1 seed', 3, { fault: 'reboot', inTurn: true, seeds: [1] }, 0.6],
+];
 
 async function cpuSeconds(action: () => Promise<unknown>): Promise<number> {
   const before = process.cpuUsage();
@@ -26,21 +45,28 @@ async function cpuSeconds(action: () => Promise<unknown>): Promise<number> {
 export async function benchTolerance(): Promise<BenchRow[]> {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bench-'));
   const file = join(folder, 'shop.sh');
-  writeFileSync(file, script);
+  const rows: BenchRow[] = [];
   try {
-    // The search goes first, so it is the one that pays for JIT compilation.
-    const search = await cpuSeconds(() => tolerance(file));
-    const { plan, spec } = await prepareSearch(file, {});
-    const naive = await cpuSeconds(() => naiveLoop(file, spec.added, plan));
-    return [
-      {
-        name: 'tolerance: all sets of up to 3 of 9 machines, 3 services, 5 seeds',
-        figure: `${search.toFixed(1)} s of CPU`,
-        ratio: `${(search / naive).toFixed(2)} of a loop from scratch (${naive.toFixed(1)} s)`,
+    for (const [name, workers, options, budget] of searches) {
+      writeFileSync(file, script(workers));
+      let outcomes: readonly Outcome[] = [];
+      // The search goes first, so it is the one that pays for JIT compilation.
+      const search = await cpuSeconds(async () => {
+        outcomes = await new Sweep(new EverySet(await prepareSearch(file, options))).runAll();
+      });
+      const { subject } = (await prepareSearch(file, options)).runner;
+      const naive = await cpuSeconds(async () => {
+        for (const outcome of outcomes) await fromScratch(subject, outcome);
+      });
+      rows.push({
+        name: `tolerance: ${name}`,
+        figure: `${outcomes.length} runs, ${search.toFixed(1)} s of CPU`,
+        ratio: `${(search / naive).toFixed(2)} of the same runs from scratch (${naive.toFixed(1)} s)`,
         budget: `at most ${budget}`,
         met: search <= budget * naive,
-      },
-    ];
+      });
+    }
+    return rows;
   } finally {
     rmSync(folder, { recursive: true });
   }

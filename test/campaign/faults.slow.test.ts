@@ -11,14 +11,15 @@ import { judge } from '../../src/sweep/judge.ts';
 import { outcomeOf } from '../../src/sweep/outcome.ts';
 import { script } from './harness.ts';
 
+/** Its seeds come after those of the strata, which coverage.slow.test.ts tests. */
 async function campaign(text: string, count: number, faults: FaultOptions, ...given: string[]) {
   const workload = script(text);
   const { properties, inventory } = await runBaseline(workload, { properties: given, faults });
   const runs = [];
-  for (let seed = 1; seed <= count; seed++)
+  for (let seed = 51; seed <= 50 + count; seed++)
     runs.push(await runUnderFaults({ workload, properties }, String(seed), faults));
   const schedules = runs.map(({ run }) => run.session.faults.schedule);
-  const outcomes = runs.map((run, i) => outcomeOf(String(i + 1), run));
+  const outcomes = runs.map((run, i) => outcomeOf(String(i + 51), run));
   const evidence = judge({ runs: outcomes.map(({ run }) => run), isUnderFaults: true }, outcomes).properties;
   const gaps = gapsOf(inventory, schedules, evidence);
   const all = schedules.flatMap((schedule) => schedule.faults);
@@ -49,7 +50,18 @@ describe('by default', () => {
   test('the swarm keeps its quorum, and loses only the zones that it can spare', async () => {
     const { all, gaps, failed, runs, evidence } = await campaign(zones, 25, {}, 'has quorum');
     expect(new Set(all.map(({ kind }) => kind))).toEqual(
-      new Set(['crash', 'restart', 'cut', 'pause', 'clock', 'drain', 'partition', 'one-way']),
+      new Set([
+        'crash',
+        'restart',
+        'cut',
+        'pause',
+        'clock',
+        'drain',
+        'partition',
+        'one-way',
+        'reboot',
+        'daemon-restart',
+      ]),
     );
     expect(gaps).toMatchObject({
       hitQuorum: false,
@@ -71,6 +83,8 @@ test('short faults pass, and the summary says why', async () => {
   expect(failed).toBe(0);
   expect(lines).toEqual([
     expect.stringMatching(/^no fault hit manager1\b/),
+    expect.stringMatching(/^the long loss of worker/),
+    expect.stringMatching(/^faults of the kinds restart, isolate/),
     expect.stringMatching(/^more than \d machines at once, and the loss of a majority of the managers/),
     expect.stringMatching(
       /^no fault outlasted the limit of "db.running >= 1 within 10m": the longest took [\d.]+s/,
@@ -81,7 +95,7 @@ test('short faults pass, and the summary says why', async () => {
 test('`by` fails whole zones, also one that holds the quorum', async () => {
   const { all, failed } = await campaign(
     zones,
-    8,
+    12,
     { by: 'zone', kinds: ['crash'], duration: '90s' },
     'has quorum',
   );

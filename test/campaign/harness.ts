@@ -1,13 +1,13 @@
 // Campaigns and plans for the tests, without the command line.
 
-import type { CampaignSpec } from '../../src/campaign/spec.ts';
+import type { CampaignOptions } from '../../src/campaign/spec.ts';
 import { checkTest } from '../../src/run/check-test.ts';
 import { planWorkload } from '../../src/run/plan-workload.ts';
 import { scriptWorkload } from '../../src/run/script-workload.ts';
 import type { Plan } from '../../src/session/plan/plan.ts';
 
 /** The options of `swarmlab check` without flags. */
-export const defaults: CampaignSpec = { properties: [], faults: {}, invariants: false };
+export const defaults: CampaignOptions = { properties: [], faults: {}, invariants: false };
 
 export const noFiles = { listings: [], texts: [] };
 

@@ -68,7 +68,8 @@ const scripts = fc
     ].join('\n'),
   );
 
-const seeds = fc.integer({ min: 1, max: 1_000 }).map(String);
+/** The first seeds begin with a long loss, which is what breaks most of these properties. */
+const seeds = fc.oneof(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 1_000 })).map(String);
 const quiet = { out: () => {}, err: () => {} };
 
 function saved(text: string) {

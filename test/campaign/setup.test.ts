@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { prepareCampaign } from '../../src/campaign/setup.ts';
-import { type CampaignSpec, runJob, seedRunner } from '../../src/campaign/spec.ts';
+import { type CampaignOptions, runJob, seedRunner } from '../../src/campaign/spec.ts';
 import { second } from '../../src/model/duration.ts';
 import { Session } from '../../src/session/session.ts';
 import { Terminals } from '../../src/shell/terminals.ts';
@@ -24,7 +24,7 @@ const planWith = (more: object, ...lines: readonly string[]) =>
   });
 const plan = (...lines: readonly string[]) => planWith({}, ...lines);
 
-async function prepare(name: string, text: string, options: Partial<CampaignSpec> = {}) {
+async function prepare(name: string, text: string, options: Partial<CampaignOptions> = {}) {
   writeFileSync(join(folder, name), text);
   const campaign = await prepareCampaign(join(folder, name), { ...defaults, ...options });
   return { ...campaign, run: seedRunner(campaign.spec, campaign.files) };

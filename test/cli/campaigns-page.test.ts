@@ -1,4 +1,4 @@
-// Runs the replicated job from docs/guides/campaigns.md: it completes, and each task runs a different shard.
+// Runs the replicated job from docs/guides/many-machines.md: it completes, and each task runs a different shard.
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runScript } from '../../src/run/script.ts';
 
-const page = readFileSync(new URL('../../docs/guides/campaigns.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/guides/many-machines.md', import.meta.url), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-job-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -82,7 +82,7 @@ test('the help has a section for each kind of check, and hides the old flag name
   expect(sections).toEqual([
     'Options: --property --json --junit --html --help',
     'Stack file options: --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --verbose --fail-on --sarif --annotations --write-baseline',
-    'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --spare --by --invariants --workers --shard --queue',
+    'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --spare --by --regressions --invariants --workers --shard --queue',
   ]);
 });
 

@@ -15,8 +15,11 @@ const nodes = {
   worker1: { labels: { rack: 'a', zone: 'b' } },
   worker2: { engineLabels: { zone: 'c' } },
 };
-const swarm = initialLayout({ managers: 3, workers: 3, nodes }).machines;
-const touched = (line: string) => survivalTrials(line, swarm).map((each) => each.touched.join(' '));
+const swarm = initialLayout({ managers: 3, workers: 3, nodes });
+const touched = (line: string) =>
+  survivalTrials(line, swarm)
+    .filter(({ leader }) => leader === undefined)
+    .map((each) => each.touched.join(' '));
 
 test.each([
   ['any 2 workers', ['worker1 worker2', 'worker1 worker3', 'worker2 worker3']],
@@ -31,6 +34,16 @@ test.each([
   ['registry down', machines],
 ])('%s', (line, expected) => {
   expect(touched(line)).toEqual(expected);
+});
+
+test('a manager is lost as the leader and as a follower', () => {
+  expect(survivalTrials('any 1 zone', swarm).map(({ name, leader }) => [name, leader])).toEqual([
+    ['zone a is lost', undefined],
+    ['zone a is lost while manager2 leads', 'manager2'],
+    ['zone b is lost', undefined],
+    ['zone b is lost while manager2 leads', 'manager2'],
+    ['zone c is lost', undefined],
+  ]);
 });
 
 test('commands run on a machine that is not affected', () => {
@@ -52,16 +65,17 @@ test.each([
 });
 
 test('too many combinations are rejected at once', () => {
-  const many = initialLayout({ managers: 1, workers: 60 }).machines;
+  const many = initialLayout({ managers: 1, workers: 60 });
   expect(() => survivalTrials('any 20 workers', many)).toThrow('the limit is 100');
 });
 
 test('the labels of swarmlab.yml exist although no constraint needs them, on workers first', () => {
   const stack = openStack({ stack: 'shop', text: 'services: {web: {image: nginx}}', env: new Map() });
   const settings = readSettings('{workers: 3, labels: {zone=a: 2, zone=b: 2}}', 'swarmlab.yml');
-  const zones = survivalTrials('any 1 zone', initialLayout(generateSetup(stack, settings).cluster).machines);
+  const zones = survivalTrials('any 1 zone', initialLayout(generateSetup(stack, settings).cluster));
   expect(zones.map(({ name, touched }) => [name, touched])).toEqual([
     ['zone a is lost', ['worker1', 'worker2']],
     ['zone b is lost', ['manager1', 'worker3']],
+    ['zone b is lost while manager2 leads', ['manager1', 'worker3']],
   ]);
 });

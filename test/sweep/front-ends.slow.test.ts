@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { holds, planOf, type TestPlan, tolerance } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 import { randomRounds } from '../../src/campaign/fault-rounds.ts';
-import { maxPicksOf } from '../../src/campaign/fault-targets.ts';
+import { maxFaultsOf } from '../../src/campaign/fault-targets.ts';
 import { campaignProgram } from '../../src/lessons/campaign-program.ts';
 import { Session } from '../../src/session/session.ts';
 import { Terminals } from '../../src/shell/terminals.ts';
@@ -22,7 +22,8 @@ const workloads = fc.record({
     'web.running >= 1 within 2m',
     'eventually web.running >= 1',
   ),
-  seed: fc.integer({ min: 1, max: 99 }).map(String),
+  // Beyond the strata of a campaign, which holds() does not have.
+  seed: fc.integer({ min: 51, max: 99 }).map(String),
 });
 
 type Workload = typeof workloads extends fc.Arbitrary<infer W> ? W : never;
@@ -64,7 +65,7 @@ test('a campaign, the course, holds() and the replay of its schedule agree', asy
     );
     // A given schedule has chosen targets, so only a violation fails a replay.
     expect([replay.passed, replay.digest]).toEqual([verdict !== 'violated', digest]);
-    const faults = { options: {}, rounds: randomRounds(seed, {}, maxPicksOf(3, {})) };
+    const faults = { options: {}, rounds: randomRounds(seed, {}, maxFaultsOf(3, {})) };
     const plan: TestPlan = { ...planOf({ managers: 1 }, seed, []), file: write('a.sh', ...lines), faults };
     const predicate = holds(property);
     await predicate.assert(fc.noShrink(fc.constant(plan)), { numRuns: 1 }).catch(() => {});

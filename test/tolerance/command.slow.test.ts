@@ -92,7 +92,7 @@ test('a real swarm is searched and replayed without a file', () => {
 test('files are compared, and --require decides the exit code', () => {
   const both = shell('swarmlab tolerance three.sh db.sh --seeds 1 --up-to 2 --require 1');
   expect(both.stdout).toMatch(/^has quorum within 1m +1 +0$/m);
-  expect(both.stderr).toMatch(/^three\.sh: up to 10 runs.*--require 1 is not met/s);
+  expect(both.stderr).toMatch(/^three\.sh: up to 16 runs.*--require 1 is not met/s);
   expect(both.status).toBe(1);
   expect(shell('swarmlab tolerance three.sh --seeds 1 --up-to 1 --require 1').status).toBe(0);
 });

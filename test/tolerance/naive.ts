@@ -1,33 +1,15 @@
-// The reference for a tolerance search: a loop that starts every set from scratch, and skips none.
+// The reference for a tolerance search: each of its runs from scratch, as its replay command makes it.
 
-import { setsOf } from '../../src/base/subsets.ts';
-import { runTest } from '../../src/run/test.ts';
-import { filesBeside, readWorkload, workloadOf } from '../../src/run/workload-file.ts';
+import { type CheckedRun, checkSubject, type Subject } from '../../src/run/check-test.ts';
 import { fromSchedule } from '../../src/session/faults/injector.ts';
-import type { SearchPlan } from '../../src/tolerance/plan.ts';
+import { parseSchedule } from '../../src/session/faults/schedule.ts';
+import type { Outcome } from '../../src/sweep/outcome.ts';
+import { readRunName } from '../../src/sweep/run-name.ts';
 
-/**
- * Takes from the plan only the machines, the seeds and when faults begin.
- * @returns for each set and seed, the properties that fail and when
- */
-export async function naiveLoop(
-  file: string,
-  properties: readonly string[],
-  { candidates, upTo, seeds }: SearchPlan,
-) {
-  const workload = workloadOf(readWorkload(file), filesBeside(file));
-  const runs = [];
-  for (let size = 1; size <= upTo; size++) {
-    for (const set of setsOf(candidates, size)) {
-      for (const { seed, start } of seeds) {
-        const faults = fromSchedule({ faults: [{ kind: 'crash', targets: set, start }] });
-        const { session } = await runTest(
-          { workload, seed, faults, properties },
-          { keepsGoing: true, skipsRepair: true },
-        );
-        runs.push({ set, seed, failures: session.properties.failures, results: session.properties.results });
-      }
-    }
-  }
-  return runs;
+export function fromScratch(
+  subject: Subject,
+  { run, schedule }: Pick<Outcome, 'run' | 'schedule'>,
+): Promise<CheckedRun> {
+  const { seed, faults } = readRunName(run);
+  return checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule ?? faults)) });
 }

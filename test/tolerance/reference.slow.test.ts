@@ -2,13 +2,16 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isProperSubset, setsOf } from '../../src/base/subsets.ts';
-import { checkSubject } from '../../src/run/check-test.ts';
-import { fromSchedule } from '../../src/session/faults/injector.ts';
+import { isProperSubsequence, setsOf } from '../../src/base/subsets.ts';
+import { scheduleText } from '../../src/session/faults/schedule.ts';
+import { type Outcome, outcomeOf } from '../../src/sweep/outcome.ts';
+import { readRunName } from '../../src/sweep/run-name.ts';
 import { tolerance } from '../../src/testing.ts';
+import { runsOf, setsIn } from '../../src/tolerance/plan.ts';
 import { prepareSearch } from '../../src/tolerance/prepare.ts';
+import { readSteps } from '../../src/tolerance/steps.ts';
 import { temporaryFolder } from './files.ts';
-import { naiveLoop } from './naive.ts';
+import { fromScratch } from './naive.ts';
 
 const { write } = temporaryFolder();
 
@@ -38,74 +41,72 @@ const swarms = fc.record({
   seed: fc.nat(1_000).map(String),
 });
 
+const counted = ['has quorum within 15s', 'web.running >= 1 within 22s', 'never db.running < 1 within 1m'];
+const measured = ['web responds within 20s', 'web.success >= 50% over 20s', 'db keeps its data'];
+
+function generated({ managers, workers, replicas, placement, detach }: Record<string, string | number>) {
+  return write(
+    'generated.sh',
+    `lab cluster --managers ${managers} --workers ${workers}`,
+    'docker service create -q --name db --mount src=data,dst=/var/lib/postgresql/data postgres:17',
+    `docker service create ${detach} --name web -p 80:80 --replicas ${replicas} ${placement} nginx`,
+  );
+}
+
 test.each([
-  [true, ['has quorum within 15s', 'web.running >= 1 within 22s', 'never db.running < 1 within 1m']],
-  [true, ['eventually all converged within 1m', 'web.running >= 1']],
-  [false, ['web responds within 20s', 'db keeps its data']],
-])('generated swarms have the answers of the naive loop (forked: %s): %j', async (isForked, properties) => {
-  const verdicts = new Set();
-  const agrees = fc.asyncProperty(
-    swarms,
-    async ({ managers, workers, replicas, placement, detach, seed }) => {
-      const file = write(
-        'generated.sh',
-        `lab cluster --managers ${managers} --workers ${workers}`,
-        'docker service create -q --name db --mount src=data,dst=/var/lib/postgresql/data postgres:17',
-        `docker service create ${detach} --name web -p 80:80 --replicas ${replicas} ${placement} nginx`,
-      );
-      const options = { properties, upTo: 2, seeds: [seed] };
+  [counted, 'crash', false],
+  [['eventually all converged within 1m', 'web.running >= 1'], 'crash', false],
+  [measured, 'crash', false],
+  [[...counted, 'web responds within 2m'], 'reboot', true],
+  [['has quorum within 2m', 'web.success >= 1% over 2m'], 'isolate', true],
+] as const)(
+  'a run from a fork is the one that its replay command makes: %j, %s',
+  async (properties, fault, inTurn) => {
+    const agrees = fc.asyncProperty(swarms, fc.nat(), async (swarm, offset) => {
+      const options = { properties, fault, inTurn, upTo: 2, seeds: [swarm.seed] };
+      const { plan, runner } = await prepareSearch(generated(swarm), options);
+      expect((await runner.baseline(swarm.seed)).fork).toBeDefined();
+      const runs = [...setsIn(plan)].flatMap((set) => runsOf(plan, set));
+      for (const { name } of runs.filter((_, i) => (i + offset) % Math.ceil(runs.length / 4) === 0)) {
+        const steps = readSteps(readRunName(name).faults) ?? [];
+        // The first run leaves the forks of a sequence.
+        await runner.runSteps(swarm.seed, steps);
+        const forked = await runner.runSteps(swarm.seed, steps);
+        const schedule = scheduleText(forked.run.session.faults.schedule);
+        const scratch = await fromScratch(runner.subject, { run: name, schedule });
+        expect(forked.run.session.swarm.world.digest, name).toBe(scratch.run.session.swarm.world.digest);
+        expect(outcomeOf(name, forked).properties).toEqual(outcomeOf(name, scratch).properties);
+      }
+    });
+    await fc.assert(agrees, { seed: 1, numRuns: 3, endOnFailure: true });
+  },
+);
+
+test.each([false, true])(
+  'the minimal failures are those of a loop that skips nothing (in turn: %s)',
+  async (inTurn) => {
+    const verdicts = new Set();
+    const properties = ['has quorum within 1m', 'web.running >= 1', 'db keeps its data'];
+    const agrees = fc.asyncProperty(swarms, async (swarm) => {
+      const options = { properties, inTurn, upTo: 2, seeds: [swarm.seed] };
+      const file = generated({ ...swarm, workers: 2 });
       const { plan, runner } = await prepareSearch(file, options);
-      expect((await runner.baseline(seed)).fork !== undefined).toBe(isForked);
-      const runs = await naiveLoop(file, properties, plan);
-      for (const { property, counterexamples, sets } of (await tolerance(file, options)).properties) {
-        const failing = runs.flatMap(({ set, failures }) =>
-          failures.filter(({ promise }) => promise === property).map(({ at }) => ({ set, at })),
-        );
-        const isMinimal = ({ set }: { set: readonly string[] }) =>
-          !failing.some((other) => isProperSubset(other.set, set));
-        expect(counterexamples.map(({ set, at }) => ({ set, at }))).toEqual(failing.filter(isMinimal));
-        const held = runs.filter((run) => isMinimal(run) && !failing.some(({ set }) => set === run.set));
-        expect(
-          sets.filter(({ verdict }) => verdict === 'held').map(({ set, recoveries }) => [set, recoveries]),
-        ).toEqual(
-          held.map(({ set, results }) => {
-            const { outages = [], disruptions = [] } = results.find(({ text }) => text === property) ?? {};
-            const longest = Math.max(
-              0,
-              ...[...outages, ...disruptions].map(({ from, to = from }) => to - from),
-            );
-            // An outage may outlast the disruption that it overlaps by one request.
-            return [
-              set,
-              [
-                disruptions.length > 0
-                  ? expect.toSatisfy((time) => time >= longest && time < longest + 2.1e6)
-                  : longest,
-              ],
-            ];
-          }),
-        );
+      const runs: { set: readonly string[]; outcome: Outcome }[] = [];
+      for (const set of setsIn(plan))
+        for (const { name } of runsOf(plan, set)) runs.push({ set, outcome: await runner.run(name) });
+      for (const [i, { minimalFailures, sets }] of (await tolerance(file, options)).properties.entries()) {
+        const failing = runs
+          .filter(({ outcome }) => outcome.properties[i]?.verdict === 'violated')
+          .map(({ set }) => set);
+        const minimal = failing.filter((set) => !failing.some((other) => isProperSubsequence(other, set)));
+        expect(minimalFailures).toEqual([...new Set(minimal)]);
         for (const { verdict } of sets) verdicts.add(verdict);
       }
-    },
-  );
-  await fc.assert(agrees, { seed: 1, numRuns: 3, endOnFailure: true });
-  expect(verdicts).toEqual(new Set(['held', 'violated']));
-});
-
-test('a run from the fork has the events of one from scratch', async () => {
-  const file = write('fork.sh', 'docker service create -d --name web --replicas 4 nginx');
-  const { runner } = await prepareSearch(file, { seeds: ['7'] });
-  const { fork, start } = await runner.baseline('7');
-  const crash = (at: number) => ({
-    seed: '7',
-    faults: fromSchedule({ faults: [{ kind: 'crash', targets: ['manager1', 'worker2'], start: at }] }),
-  });
-  const scratch = await checkSubject(runner.subject, crash(start));
-  const forked =
-    fork && (await checkSubject({ ...runner.subject, workload: fork, properties: [] }, crash(0)));
-  expect(forked?.run.session.swarm.world.digest).toBe(scratch.run.session.swarm.world.digest);
-});
+    });
+    await fc.assert(agrees, { seed: 1, numRuns: 2, endOnFailure: true });
+    expect(verdicts).toEqual(new Set(['held', 'violated']));
+  },
+);
 
 test('a workload that leaves something running is not forked', async () => {
   const file = write(

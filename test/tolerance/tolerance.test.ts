@@ -172,13 +172,13 @@ test('the answer claims nothing for runs that are missing, and ignores supersets
   // All are handed out before the first outcome, as on a queue.
   for (const name of [...sweep.handOut()]) sweep.add(await sweep.strategy.run(name));
   const [{ plan }, { outcomes }] = [prepared, sweep];
-  expect(outcomes).toHaveLength(28);
+  expect(outcomes).toHaveLength(40);
   expect([answerOf(plan, outcomes.toReversed())]).toEqual(
     (await tolerance(file, { seeds: ['1', '2'] })).files,
   );
   expect(answerOf(plan, [])).toMatchObject({ tolerates: 0, minimalFailures: [], complete: false });
   expect(answerOf(plan, outcomes.slice(1))).toMatchObject({ tolerates: 0, complete: false });
-  const singles = answerOf(plan, outcomes.slice(0, 8));
+  const singles = answerOf(plan, outcomes.slice(0, 14));
   expect(singles).toMatchObject({ tolerates: 1, minimalFailures: [], complete: false });
   expect(toleranceText({ ...singles, files: [singles] })).toMatch(
     /^Incomplete: tried 4 of 14 sets.*\(more is not shown\)/s,

@@ -15,43 +15,57 @@ const closeWatch = 15 * second;
 /** Failures that are no further apart belong to one disruption. */
 const maxGap = 3 * second;
 
-export class Disruptions {
+export interface DisruptionsState {
   /** From a failed request to the end of the last one of its series. Oldest first. */
-  readonly list: Outage[] = [];
+  readonly list: Outage[];
+  struck: number;
+  hasResponded: boolean;
+  /** Until when requests are sent at the higher pace; undefined while none are. */
+  watchesUntil?: number | undefined;
+}
+
+export class Disruptions {
+  readonly state: DisruptionsState;
   readonly #swarm: Swarm;
   readonly #path: RequestPath;
-  #struck: number;
-  #hasResponded = false;
-  #watch: { until: number; readonly stop: () => void } | undefined;
+  #stopWatching: (() => void) | undefined;
 
-  constructor(swarm: Swarm, path: RequestPath) {
+  constructor(swarm: Swarm, path: RequestPath, saved?: DisruptionsState) {
     this.#swarm = swarm;
     this.#path = path;
-    this.#struck = swarm.world.struck;
+    this.state = saved ?? { list: [], struck: swarm.world.struck, hasResponded: false };
+    if (this.state.watchesUntil !== undefined) this.#watch();
   }
 
   readonly add = ({ sentAt, failure }: Batch): void => {
-    this.#hasResponded ||= failure === undefined;
-    if (failure === undefined || !this.#hasResponded) return;
-    const last = this.list.at(-1);
+    const { state } = this;
+    state.hasResponded ||= failure === undefined;
+    if (failure === undefined || !state.hasResponded) return;
+    const last = state.list.at(-1);
     const to = sentAt + pace.interval;
     if (last?.to !== undefined && sentAt <= last.to + maxGap) last.to = Math.max(last.to, to);
-    else this.list.push({ from: sentAt, to });
+    else state.list.push({ from: sentAt, to });
   };
 
   /** Call it after every event. */
   update(): void {
+    const { state } = this;
     const { now, struck } = this.#swarm.world;
-    if (struck !== this.#struck && this.#hasResponded) {
-      this.#watch ??= { until: 0, stop: listenToRequests(this.#swarm, this.#path, pace, this.add) };
-      this.#watch.until = now + closeWatch;
+    if (struck !== state.struck && state.hasResponded) {
+      this.#watch();
+      state.watchesUntil = now + closeWatch;
     }
-    this.#struck = struck;
-    if (now > (this.#watch?.until ?? now)) this.stop();
+    state.struck = struck;
+    if (now > (state.watchesUntil ?? now)) this.stop();
+  }
+
+  #watch(): void {
+    this.#stopWatching ??= listenToRequests(this.#swarm, this.#path, pace, this.add);
   }
 
   stop(): void {
-    this.#watch?.stop();
-    this.#watch = undefined;
+    this.#stopWatching?.();
+    this.#stopWatching = undefined;
+    this.state.watchesUntil = undefined;
   }
 }

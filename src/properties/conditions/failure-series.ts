@@ -21,30 +21,38 @@ interface Series {
   isPersistent: boolean;
 }
 
+export interface FailureSeriesState {
+  series?: Series | undefined;
+  hasStarted: boolean;
+  machines: number;
+}
+
 export class FailureSeries {
-  #series: Series | undefined;
-  #hasStarted = false;
-  #machines = 0;
+  readonly state: FailureSeriesState;
+
+  constructor(state: FailureSeriesState = { hasStarted: false, machines: 0 }) {
+    this.state = state;
+  }
 
   /** Whether a request has failed so recently that more may follow. */
   get isOpen(): boolean {
-    return this.#series !== undefined;
+    return this.state.series !== undefined;
   }
 
   get isPersistent(): boolean {
-    return this.#series?.isPersistent === true;
+    return this.state.series?.isPersistent === true;
   }
 
   get summary(): string {
-    return `${this.#series?.failed ?? 0} of the last ${this.#series?.sent ?? 0} requests failed`;
+    return `${this.state.series?.failed ?? 0} of the last ${this.state.series?.sent ?? 0} requests failed`;
   }
 
   add({ sentAt, failure }: Batch, { machines, containers }: Spread): void {
-    this.#hasStarted ||= failure === undefined;
-    if (machines !== this.#machines) this.#excuse();
-    this.#machines = machines;
-    if (failure !== undefined && this.#hasStarted)
-      this.#series ??= {
+    this.state.hasStarted ||= failure === undefined;
+    if (machines !== this.state.machines) this.#excuse();
+    this.state.machines = machines;
+    if (failure !== undefined && this.state.hasStarted)
+      this.state.series ??= {
         sent: 0,
         failed: 0,
         streak: 0,
@@ -52,7 +60,7 @@ export class FailureSeries {
         relapses: 0,
         isPersistent: false,
       };
-    const series = this.#series;
+    const series = this.state.series;
     if (series === undefined) return;
     series.sent += 1;
     if (failure === undefined) {
@@ -60,7 +68,7 @@ export class FailureSeries {
       series.streak += 1;
       // Each machine takes the containers in turn, so this many requests try every path.
       const needed = Math.min(Math.max(machines * containers, successesToEnd.min), successesToEnd.max);
-      if (series.streak >= needed) this.#series = undefined;
+      if (series.streak >= needed) this.state.series = undefined;
       return;
     }
     series.failed += 1;
@@ -73,8 +81,8 @@ export class FailureSeries {
 
   /** Each machine that is lost or returns may cost some requests. That does not explain why most of them fail. */
   #excuse(): void {
-    const series = this.#series;
+    const series = this.state.series;
     if (series !== undefined && !series.isPersistent && series.failed * 2 <= series.sent)
-      this.#series = undefined;
+      this.state.series = undefined;
   }
 }

@@ -17,42 +17,59 @@ import { serviceProbe } from './recorded.ts';
 /** Longer than a healthy disk takes to sync. */
 const syncTime = 100 * millisecond;
 
+/** A task and its machine. */
+type Reader = Pick<RunningContainer, 'task' | 'machine'>;
+
+export interface MarkerState {
+  readonly kind: 'markers';
+  /** When each marker was written. */
+  readonly markers: Map<string, number>;
+  /** The task that last had each marker. */
+  readonly readers: Map<string, Reader>;
+  /** The markers whose container ended before they could reach the disk. */
+  readonly unsynced: Set<string>;
+  /** The first task of each slot whose data is in no mount. */
+  readonly unmounted: Map<string, string>;
+  mode?: ServiceMode | undefined;
+  loss?: string | undefined;
+}
+
 /** For a property: the first container of each slot writes a marker to its volumes, and every later one must find it. */
-export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
+export function dataMarkerProbe(service: string, swarm: Swarm, saved?: MarkerState): Probe {
   const { world } = swarm;
   const tracker = ContainerTracker.of(swarm);
-  /** When each marker was written. */
-  const markers = new Map<string, number>();
-  /** The container that last had each marker. */
-  const readers = new Map<string, RunningContainer>();
-  /** The markers whose container ended before they could reach the disk. */
-  const unsynced = new Set<string>();
-  /** The first task of each slot whose data is in no mount. */
-  const unmounted = new Map<string, string>();
-  let mode: ServiceMode | undefined;
-  let checked: readonly RunningContainer[] = [];
-  let loss: string | undefined;
+  const memory: MarkerState = saved ?? {
+    kind: 'markers',
+    markers: new Map(),
+    readers: new Map(),
+    unsynced: new Set(),
+    unmounted: new Map(),
+  };
+  const { markers, readers, unsynced, unmounted } = memory;
+  let checked = saved === undefined ? [] : tracker.list(service);
+  const isRunning = ({ task }: Reader): boolean =>
+    tracker.list(service).some((each) => each.task.id === task.id);
   const check = (running: RunningContainer, { source, target }: Mount): void => {
     const { task, machine } = running;
     const key = `promised/${taskName(task, machine)}:${target}`;
     // A crash in the moment of the write has lost the marker, and no data of the service.
     if (unsynced.delete(key) && readers.get(key)?.machine === machine) markers.delete(key);
-    readers.set(key, running);
+    readers.set(key, { task, machine });
     if (volumeEntries(world, machine, source)?.has(key) === true) markers.set(key, 0);
     else if (!markers.has(key)) {
       const body = { kind: 'node.write', volume: source, key, value: 'kept' } as const;
       world.inject({ kind: 'command', host: machine, body });
       markers.set(key, world.now);
-    } else if (markers.get(key) !== world.now) loss ??= lossText(running, target);
+    } else if (markers.get(key) !== world.now) memory.loss ??= lossText(running, target);
   };
   const holds = (): boolean => {
     if (tracker.list(service) !== checked) {
       checked = tracker.list(service);
-      mode = swarm.state()?.findByName('service', service)?.spec.mode ?? mode;
-      loss = undefined;
+      memory.mode = swarm.state()?.findByName('service', service)?.spec.mode ?? memory.mode;
+      memory.loss = undefined;
       for (const [key, reader] of readers) {
         const writtenAt = markers.get(key) ?? 0;
-        if (writtenAt > 0 && world.now - writtenAt < syncTime && !checked.includes(reader)) unsynced.add(key);
+        if (writtenAt > 0 && world.now - writtenAt < syncTime && !isRunning(reader)) unsynced.add(key);
       }
       for (const running of checked) for (const mount of localVolumes(running)) check(running, mount);
       for (const running of checked) {
@@ -60,25 +77,26 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
         const slot = taskName(running.task, running.machine);
         if (path === undefined) continue;
         if (!unmounted.has(slot)) unmounted.set(slot, running.task.id);
-        if (unmounted.get(slot) !== running.task.id) loss ??= lossText(running, path);
+        if (unmounted.get(slot) !== running.task.id) memory.loss ??= lossText(running, path);
       }
     }
-    return markers.size > 0 && loss === undefined;
+    return markers.size > 0 && memory.loss === undefined;
   };
   // An `eventually` property is evaluated only at the end, and needs its markers from the start.
   swarm.watch({ handled: holds });
   holds();
   return {
+    state: memory,
     unavailable: () =>
-      holds() || loss ? undefined : `no container of ${service} with a local volume has run`,
+      holds() || memory.loss ? undefined : `no container of ${service} with a local volume has run`,
     holds,
-    found: () => loss ?? `${service} has its data`,
+    found: () => memory.loss ?? `${service} has its data`,
     unconfirmed: () => {
       const state = swarm.state();
-      const current = state === undefined ? mode : state.findByName('service', service)?.spec.mode;
+      const current = state === undefined ? memory.mode : state.findByName('service', service)?.spec.mode;
       const running = tracker.list(service);
       const lost = [...readers.values()].find(
-        (each) => !running.includes(each) && isMissed(each, current, running.length, swarm),
+        (each) => !isRunning(each) && isMissed(each, current, running.length, swarm),
       );
       if (lost === undefined) return undefined;
       return `${taskName(lost.task, lost.machine)} does not run again, so the data that it had on ${lost.machine} cannot be read`;
@@ -88,7 +106,7 @@ export function dataMarkerProbe(service: string, swarm: Swarm): Probe {
 
 /** Whether a container that has ended leaves data behind that its service still needs. One that has done its work does not. */
 function isMissed(
-  { task, machine }: RunningContainer,
+  { task, machine }: Reader,
   mode: ServiceMode | undefined,
   running: number,
   swarm: Swarm,

@@ -2,11 +2,19 @@
 
 import type { Outage } from '../result.ts';
 import type { Operator } from './condition.ts';
+import type { MarkerState } from './keeps-data.ts';
+import type { RespondsState, SuccessState } from './requests.ts';
+import type { StartupState } from './running.ts';
 
 /** What a probe is for: a property, which watches the whole run, or `lab wait` and `lab expect`. */
 export type ProbeUse = Operator | 'command';
 
+/** What a probe remembers, as plain data. A probe that is created with it continues in a copy of the world. */
+export type ProbeState = RespondsState | SuccessState | MarkerState | StartupState;
+
 export interface Probe {
+  /** Absent if it depends only on the world as it is. */
+  readonly state?: ProbeState;
   /** Called after every event, so it is cheap. Only valid while `unavailable` gives no reason. */
   readonly holds: () => boolean;
   /** What is observed now, in words. */

@@ -10,24 +10,31 @@ import {
 import type { PropertyHost } from '../host.ts';
 import type { Condition } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe } from './keeps-data.ts';
-import type { Probe, ProbeUse } from './probe.ts';
+import type { Probe, ProbeState, ProbeUse } from './probe.ts';
 import { quorumProbe } from './quorum.ts';
 import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
 import { respondsProbe, successProbe } from './requests.ts';
 import { afterStartup, runningProbe } from './running.ts';
 import { settledProbe } from './settled.ts';
 
-export function createProbe(condition: Condition, host: PropertyHost, use: ProbeUse): Probe {
+export function createProbe(
+  condition: Condition,
+  host: PropertyHost,
+  use: ProbeUse,
+  saved?: ProbeState,
+): Probe {
   const { swarm } = host;
+  const startup = saved?.kind === 'startup' ? saved : undefined;
   switch (condition.kind) {
     case 'running':
-      return afterStartup(runningProbe(condition, swarm, use), condition.service, host, use);
+      return afterStartup(runningProbe(condition, swarm, use), condition.service, host, use, startup);
     case 'responds':
-      return respondsProbe(condition, swarm, use);
+      return respondsProbe(condition, swarm, use, saved?.kind === 'responds' ? saved : undefined);
     case 'success':
-      return successProbe(condition, swarm, use);
+      return successProbe(condition, swarm, use, saved?.kind === 'success' ? saved : undefined);
     case 'keeps its data':
-      return (use === 'command' ? dataHistoryProbe : dataMarkerProbe)(condition.service, swarm);
+      if (use === 'command') return dataHistoryProbe(condition.service, swarm);
+      return dataMarkerProbe(condition.service, swarm, saved?.kind === 'markers' ? saved : undefined);
     case 'has quorum':
       return quorumProbe(swarm);
     case 'converged':
@@ -43,7 +50,7 @@ export function createProbe(condition: Condition, host: PropertyHost, use: Probe
     case 'node':
       return nodeProbe(condition, host);
     case 'tasks':
-      return afterStartup(tasksProbe(condition, host), condition.service, host, use);
+      return afterStartup(tasksProbe(condition, host), condition.service, host, use, startup);
     case 'update':
       return updateProbe(condition, host);
     case 'failed':

@@ -8,8 +8,8 @@ import type { Batch, RequestFailure } from '../../observe/client.ts';
 import { quietPeriod } from '../../observe/quiescence.ts';
 import { isCertain, isPossible } from './comparison.ts';
 import { allRequests, type ConditionOf, type RequestPath } from './condition.ts';
-import { Disruptions } from './disruptions.ts';
-import { FailureSeries } from './failure-series.ts';
+import { Disruptions, type DisruptionsState } from './disruptions.ts';
+import { FailureSeries, type FailureSeriesState } from './failure-series.ts';
 import type { Probe, ProbeUse } from './probe.ts';
 import { hasRun } from './running.ts';
 import { listenToRequests, type Spread } from './service-client.ts';
@@ -23,45 +23,65 @@ const gossipTime = second;
 const idealBalancer =
   'an ideal load balancer, which leaves out a lost machine at once (`lab balancer` adds a real one)';
 
-export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse): Probe {
-  const { service } = path;
-  const series = new FailureSeries();
-  let last: Batch | undefined;
-  let error = '';
-  let wasIdeal = false;
+export interface RespondsState {
+  readonly kind: 'responds';
+  readonly series: FailureSeriesState;
+  readonly disruptions: DisruptionsState | undefined;
+  /**
+   * The number of faults so far, if the service was up when the probe began. A fault on the next line overtakes the
+   * first request, and the outage that it causes must not pass for a start-up.
+   */
+  readonly upAt: number | undefined;
+  last?: Batch;
+  error: string;
+  wasIdeal: boolean;
   /** How many more requests it takes until every machine has had one since the last fault. */
-  let untried = 0;
-  const disruptions = use === 'always' ? new Disruptions(swarm, path) : undefined;
+  untried: number;
+}
+
+export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, saved?: RespondsState): Probe {
+  const { service } = path;
+  const series = new FailureSeries(saved?.series);
+  const disruptions = use === 'always' ? new Disruptions(swarm, path, saved?.disruptions) : undefined;
+  const state: RespondsState = saved ?? {
+    kind: 'responds',
+    series: series.state,
+    disruptions: disruptions?.state,
+    upAt: use === 'always' && hasRun(swarm, service, gossipTime) ? swarm.world.struck : undefined,
+    error: '',
+    wasIdeal: false,
+    untried: 0,
+  };
   const pace = { interval: second, width: use === 'command' ? commandWidth : 1 };
   const stop = listenToRequests(swarm, path, pace, (batch, spread) => {
-    untried = (batch.struck === last?.struck ? untried : spread.machines) - 1;
-    last = batch;
-    if (batch.failure !== undefined) error = failureText(batch.failure, spread);
-    wasIdeal ||= spread.isIdeal === true;
+    state.untried = (batch.struck === state.last?.struck ? state.untried : spread.machines) - 1;
+    state.last = batch;
+    if (batch.failure !== undefined) state.error = failureText(batch.failure, spread);
+    state.wasIdeal ||= spread.isIdeal === true;
     series.add(batch, spread);
     disruptions?.add(batch);
   });
-  const holds = () => last?.failure === undefined && (use === 'never' || !series.isPersistent);
-  const incomplete = () => (last === undefined ? 'no request has ended yet' : undefined);
-  // A fault on the next line overtakes the first request. The outage that it causes must not pass for a start-up.
-  const { struck } = swarm.world;
-  const wasUp = use === 'always' && hasRun(swarm, service, gossipTime);
+  const holds = () => state.last?.failure === undefined && (use === 'never' || !series.isPersistent);
+  const incomplete = () => (state.last === undefined ? 'no request has ended yet' : undefined);
   return {
+    state,
     unavailable: () =>
-      whyClientIsSilent(swarm) ?? (wasUp && swarm.world.struck !== struck ? undefined : incomplete()),
+      whyClientIsSilent(swarm) ??
+      (state.upAt !== undefined && swarm.world.struck !== state.upAt ? undefined : incomplete()),
     holds: () => {
       disruptions?.update();
       return holds();
     },
-    assumes: () => (wasIdeal ? idealBalancer : undefined),
+    assumes: () => (state.wasIdeal ? idealBalancer : undefined),
     found: () => {
       if (holds()) return `${service} responds`;
-      return series.isPersistent ? `${series.summary}: ${error}` : error;
+      return series.isPersistent ? `${series.summary}: ${state.error}` : state.error;
     },
     measurement: {
       incomplete: () => (whyClientIsSilent(swarm) === undefined ? incomplete() : undefined),
-      isCurrent: () => last?.struck === swarm.world.struck && untried <= 0 && !(holds() && series.isOpen),
-      ...(disruptions && { disruptions: disruptions.list }),
+      isCurrent: () =>
+        state.last?.struck === swarm.world.struck && state.untried <= 0 && !(holds() && series.isOpen),
+      ...(disruptions && { disruptions: disruptions.state.list }),
       stop: () => {
         stop();
         disruptions?.stop();
@@ -73,58 +93,79 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse): P
 /** One request per second would miss most of the losses of a rolling update. */
 const losslessInterval = 100 * millisecond;
 
-export function successProbe(condition: ConditionOf<'success'>, swarm: Swarm, use: ProbeUse): Probe {
+export interface SuccessState {
+  readonly kind: 'success';
+  /** A service has to start before it can lose requests. Virtual time; undefined until a request succeeds. */
+  countsFrom: number | undefined;
+  count: number;
+  /** The positions of the failed requests of the window, oldest first. */
+  readonly failed: number[];
+  last?: Batch;
+  lastFailed?: Batch;
+  error: string;
+  wasIdeal: boolean;
+}
+
+export function successProbe(
+  condition: ConditionOf<'success'>,
+  swarm: Swarm,
+  use: ProbeUse,
+  saved?: SuccessState,
+): Probe {
   const { service, comparison, share, window } = condition;
   const interval = share === allRequests ? losslessInterval : second;
   const size = Math.ceil(window / interval);
-  /** A service has to start before it can lose requests. Virtual time; undefined until a request succeeds. */
-  let countsFrom = use === 'command' || hasRun(swarm, service, gossipTime) ? swarm.world.now : undefined;
-  let count = 0;
-  /** The positions of the failed requests of the window, oldest first. */
-  const failed: number[] = [];
-  let last: Batch | undefined;
-  let lastFailed: Batch | undefined;
-  let error = 'none has ended yet';
-  let wasIdeal = false;
+  const state: SuccessState = saved ?? {
+    kind: 'success',
+    countsFrom: use === 'command' || hasRun(swarm, service, gossipTime) ? swarm.world.now : undefined,
+    count: 0,
+    failed: [],
+    error: 'none has ended yet',
+    wasIdeal: false,
+  };
+  const { failed } = state;
   const stop = listenToRequests(swarm, condition, { interval, width: 1 }, (batch, spread) => {
-    last = batch;
-    wasIdeal ||= spread.isIdeal === true;
-    if (batch.failure === undefined) countsFrom ??= batch.sentAt + gossipTime;
-    else [lastFailed, error] = [batch, failureText(batch.failure, spread)];
-    if (countsFrom === undefined || batch.sentAt < countsFrom) return;
-    count += 1;
-    if (batch.failure !== undefined) failed.push(count);
-    if (failed[0] === count - size) failed.shift();
+    state.last = batch;
+    state.wasIdeal ||= spread.isIdeal === true;
+    if (batch.failure === undefined) state.countsFrom ??= batch.sentAt + gossipTime;
+    else [state.lastFailed, state.error] = [batch, failureText(batch.failure, spread)];
+    if (state.countsFrom === undefined || batch.sentAt < state.countsFrom) return;
+    state.count += 1;
+    if (batch.failure !== undefined) failed.push(state.count);
+    if (failed[0] === state.count - size) failed.shift();
   });
   // Until the first window is full, `always` holds if the rest of it may still make the condition true.
   const compare = use === 'always' ? isPossible : isCertain;
   return {
+    state,
     unavailable: () =>
       whyClientIsSilent(swarm) ??
-      (countsFrom === undefined ? `no request has succeeded: ${error}` : undefined),
+      (state.countsFrom === undefined ? `no request has succeeded: ${state.error}` : undefined),
     holds: () => {
-      const [least, most] = [Math.min(count, size) - failed.length, size - failed.length];
+      const [least, most] = [Math.min(state.count, size) - failed.length, size - failed.length];
       return compare(comparison, least * allRequests, most * allRequests, share * size);
     },
-    assumes: () => (wasIdeal ? idealBalancer : undefined),
+    assumes: () => (state.wasIdeal ? idealBalancer : undefined),
     endStartup: () => {
-      countsFrom ??= swarm.world.now;
+      state.countsFrom ??= swarm.world.now;
     },
     found: () => {
       if (failed.length > 0)
-        return `${failed.length} of the last ${Math.min(count, size)} requests failed: ${error}`;
-      return count < size ? `${count} of the ${size} requests of the window have ended` : 'no request failed';
+        return `${failed.length} of the last ${Math.min(state.count, size)} requests failed: ${state.error}`;
+      return state.count < size
+        ? `${state.count} of the ${size} requests of the window have ended`
+        : 'no request failed';
     },
     measurement: {
       incomplete: () => {
         const isMeasuring =
-          count < size && countsFrom !== undefined && whyClientIsSilent(swarm) === undefined;
+          state.count < size && state.countsFrom !== undefined && whyClientIsSilent(swarm) === undefined;
         return isMeasuring ? `its window of ${formatDuration(window)} was not full` : undefined;
       },
       // Failures that go on may lower the share further.
       isCurrent: () =>
-        last?.struck === swarm.world.struck &&
-        (lastFailed === undefined || last.sentAt - lastFailed.sentAt >= quietPeriod),
+        state.last?.struck === swarm.world.struck &&
+        (state.lastFailed === undefined || state.last.sentAt - state.lastFailed.sentAt >= quietPeriod),
       stop,
     },
   };

@@ -38,6 +38,11 @@ export function hasRun(swarm: Swarm, service: string, ago = 0): boolean {
     .some(({ status }) => status.state >= TaskState.Running && status.timestamp <= swarm.world.now - ago);
 }
 
+export interface StartupState {
+  readonly kind: 'startup';
+  hasStarted: boolean;
+}
+
 /**
  * Every service starts from zero, which must neither violate `never web.running < 2` nor satisfy `sometimes`.
  * The count of a new service is ignored until the condition is false, or the service has converged.
@@ -47,20 +52,22 @@ export function afterStartup(
   service: string,
   { swarm, lab }: PropertyHost,
   use: ProbeUse,
+  saved?: StartupState,
 ): Probe {
   if (use !== 'never' && use !== 'sometimes') return probe;
   const record = () => swarm.state()?.findByName('service', service);
-  let hasStarted = hasRun(swarm, service);
+  const state = saved ?? { kind: 'startup', hasStarted: hasRun(swarm, service) };
   return {
     ...probe,
+    state,
     endStartup: () => {
-      hasStarted ||= use === 'never';
+      state.hasStarted ||= use === 'never';
     },
     unavailable: () => {
       const reason = probe.unavailable?.();
       if (reason !== undefined) return reason;
-      hasStarted ||= !probe.holds() || (record() !== undefined && lab.converged(service));
-      return hasStarted ? undefined : `${service} has not finished starting: ${probe.found()}`;
+      state.hasStarted ||= !probe.holds() || (record() !== undefined && lab.converged(service));
+      return state.hasStarted ? undefined : `${service} has not finished starting: ${probe.found()}`;
     },
   };
 }

@@ -10,15 +10,19 @@ import { type Condition, nodeOf, serviceOf } from './condition.ts';
 /** The most names that a message lists. */
 const maxListed = 10;
 
+export interface SubjectsState {
+  readonly services: Set<string>;
+  readonly removed: Set<string>;
+}
+
 /** Remembers the names of all services of a world, including removed ones. */
 export class Subjects implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
-  readonly #services = new Set<string>();
-  readonly #removed = new Set<string>();
+  state: SubjectsState = { services: new Set(), removed: new Set() };
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
-    for (const { spec } of swarm.state()?.list('service') ?? []) this.#services.add(spec.name);
+    for (const { spec } of swarm.state()?.list('service') ?? []) this.state.services.add(spec.name);
     swarm.watch(this);
   }
 
@@ -26,24 +30,26 @@ export class Subjects implements Watcher<SwarmTypes> {
     if (note.kind !== 'store.changed') return;
     for (const event of note.events) {
       if (event.kind !== 'service') continue;
-      if (event.action === 'create') this.#services.add(event.after.spec.name);
-      if (event.action === 'remove') this.#removed.add(event.before.spec.name);
+      if (event.action === 'create') this.state.services.add(event.after.spec.name);
+      if (event.action === 'remove') this.state.removed.add(event.before.spec.name);
     }
   }
 
   /** Whether a service was removed, and no other has taken its name. */
   isRemoved(service: string): boolean {
-    return this.#removed.has(service) && this.#swarm.state()?.findByName('service', service) === undefined;
+    return (
+      this.state.removed.has(service) && this.#swarm.state()?.findByName('service', service) === undefined
+    );
   }
 
   /** Says which name of a condition has never existed, and suggests the nearest one. */
   unknownIn(condition: Condition): string | undefined {
     const service = serviceOf(condition);
     // A world that was loaded while its managers were off reveals its services later.
-    for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.#services.add(spec.name);
+    for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.state.services.add(spec.name);
     const names = [service, 'from' in condition ? condition.from : undefined];
-    const unknown = names.find((name) => name !== undefined && !this.#services.has(name));
-    if (unknown !== undefined) return unknownText('service', unknown, [...this.#services]);
+    const unknown = names.find((name) => name !== undefined && !this.state.services.has(name));
+    if (unknown !== undefined) return unknownText('service', unknown, [...this.state.services]);
     const { world } = this.#swarm;
     const balancers = world.hostNames().filter((name) => world.configOf(name).role === 'load-balancer');
     if ('via' in condition && condition.via !== undefined && !balancers.includes(condition.via))

@@ -18,6 +18,7 @@ import { type FaultKind, faultKindRecords } from '../../faults/kinds.ts';
 import { minute, second } from '../../model/duration.ts';
 import { limitsOutages } from '../../properties/result.ts';
 import { assert } from '../../sim/assert.ts';
+import { copyPlain } from '../../sim/copy.ts';
 import type { Session } from '../session.ts';
 import { ClientRequests } from './client-requests.ts';
 import { layoutOf, selectMachines } from './layout.ts';
@@ -89,11 +90,19 @@ function plannedFault(fault: ScheduledFault, swarm: Swarm): PlannedFault {
 }
 
 /** About as long as Swarm takes to notice a lost machine and to replace its tasks. */
-const reactionTime = 30 * second;
+export const reactionTime = 30 * second;
 /** How long a torn write waits for the next write of its machine. */
 const writeTimeout = 30 * second;
 /** How long the repair of a drain is tried again, which needs a leader, and a machine may take to come back. */
 const repairTimeout = 5 * minute;
+
+/** What an injector has done so far, as plain data. */
+export interface SavedInjector {
+  readonly beganAt: number;
+  readonly schedule: FaultSchedule;
+  /** Their positions in the journal. */
+  readonly inputs: readonly number[];
+}
 
 export class FaultInjector {
   readonly #session: Session;
@@ -109,16 +118,20 @@ export class FaultInjector {
   /** When each fault that ends by itself has done so; Infinity until then. */
   readonly #returns = new WeakMap<ScheduledFault, number>();
   #until: number | undefined;
+  #resumesAt: number | undefined;
   /** The terminal on which a plan of the run has the faults: one that the workload does not keep busy. */
   #terminal = '';
   /** When faults began, in microseconds of virtual time. */
   beganAt: number | undefined;
   /** Whether they began by `lab faults begin`, and not at the end of the workload. */
   isDuringWorkload = false;
+  isWorkloadOver = false;
   /** True while the injector itself changes the world. */
   isActing = false;
   /** What the injector has done so far. It does nothing more once a property is violated. */
   steps: Step[] = [];
+  /** Called just before each injection. */
+  beforeFault: (fault: TargetedFault) => void = () => {};
   /** Called after each injection, and before each repair, with the command line that does the same. */
   onLine: (line: string, isRepair: boolean) => void = () => {};
   /** Why the source could not do what it was asked to. */
@@ -197,11 +210,23 @@ export class FaultInjector {
     return Math.max(reactionTime, ...limits) + reactionTime;
   }
 
+  /** Call it while no fault waits for its repair. */
+  save(): SavedInjector {
+    const { beganAt = 0, schedule } = this;
+    return copyPlain({ beganAt, schedule, inputs: this.#ownChanges.injectedPositions });
+  }
+
+  /** In a copy of the world in which it was saved, faults continue with that time and schedule when they begin. */
+  restore({ beganAt, schedule: { faults, leaders = [] }, inputs }: SavedInjector): void {
+    [this.#resumesAt, this.#injected, this.#leaders] = [beganAt, [...faults], [...leaders]];
+    this.#ownChanges.injectedPositions = inputs;
+  }
+
   /** Starts the faults. Does nothing if they have begun, or if there is no source. */
   begin(isDuringWorkload = true): void {
     const session = this.#session;
     if (this.#source === undefined || this.beganAt !== undefined) return;
-    this.beganAt = session.swarm.world.now;
+    this.beganAt = this.#resumesAt ?? session.swarm.world.now;
     this.isDuringWorkload = isDuringWorkload;
     this.#terminal = session.swarm.machines.at(isDuringWorkload ? -1 : 0)?.name ?? '';
     const fibers = new Fibers(session.swarm);
@@ -228,6 +253,7 @@ export class FaultInjector {
   finish(): void {
     const { fibers, properties } = this.#session;
     if (this.#source === undefined) return;
+    this.isWorkloadOver = true;
     properties.endTornDown();
     this.begin(false);
     this.requests.end();
@@ -298,6 +324,7 @@ export class FaultInjector {
       yield* sleepUntil(swarm.world.now + 1);
     }
     if (properties.endsRun) return undefined;
+    this.beforeFault(wanted);
     const position = swarm.world.journal.length;
     const expose = properties.exposures.beforeFault();
     const chosen = reach?.(wanted.targets);

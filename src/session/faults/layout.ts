@@ -109,3 +109,9 @@ export function selectMachines({ machines, leader }: Layout, selector: string): 
     `the target ${JSON.stringify(selector)} selects no machine: give managers, workers, leader, a label as KEY=VALUE, or one of ${names}`,
   );
 }
+
+/** The running managers, beginning with the leader. None without a leader. */
+export function leadersOf({ machines, leader }: Layout): readonly string[] {
+  const managers = machines.flatMap(({ name, role, isAlive }) => (role === 'manager' && isAlive ? name : []));
+  return leader === undefined ? [] : [...new Set([leader, ...managers])];
+}

@@ -21,6 +21,15 @@ export class OwnChanges {
     this.#session = session;
   }
 
+  get injectedPositions(): readonly number[] {
+    return this.#session.swarm.world.journal.flatMap((entry, i) => (this.#injected.has(entry) ? i : []));
+  }
+
+  set injectedPositions(positions: readonly number[]) {
+    const { journal } = this.#session.swarm.world;
+    for (const entry of positions.flatMap((i) => journal[i] ?? [])) this.#injected.add(entry);
+  }
+
   /** Calls an action of the injector, whose inputs are not the workload's. */
   inject<R>(action: () => R): R {
     const { journal } = this.#session.swarm.world;

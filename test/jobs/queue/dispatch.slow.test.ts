@@ -25,7 +25,7 @@ const jobOf = (spec: CampaignSpec) => (seeds: readonly string[]) => ({ spec, fil
 /** Each seed takes long enough for a test to step in. */
 const idle: CampaignSpec = { ...defaults, workload: { kind: 'script', file: 'idle.sh', text: 'sleep 30m' } };
 
-const locally = (seeds: readonly string[], spec = idle) => runJob(jobOf(spec)(seeds));
+const locally = (seeds: readonly string[], spec: CampaignSpec = idle) => runJob(jobOf(spec)(seeds));
 
 /** A script whose property is violated. */
 const broken: CampaignSpec = {

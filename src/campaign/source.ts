@@ -1,4 +1,4 @@
-// What a search tests: a workload, a stack file or a real swarm.
+// What a campaign or a tolerance search tests: a workload, a stack file or a real swarm.
 
 import { asUsageError } from '../base/failure.ts';
 import { TaskState } from '../model/state.ts';
@@ -42,9 +42,6 @@ export function readSource(
   };
 }
 
-/** Every property gets its verdict, and no fault is repaired. */
-const settings = { keepsGoing: true, skipsRepair: true } as const;
-
 /**
  * @param watchdog as in `workloadOf`
  * @throws ScenarioFailure if a scenario cannot be loaded
@@ -53,14 +50,14 @@ export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boo
   if (spec.stack !== undefined) {
     const deployments = new Deployments(spec.stack);
     return {
-      subject: (properties) => ({ ...settings, workload: deployments.workload(properties) }),
+      subject: (properties) => ({ workload: deployments.workload(properties) }),
       longRunning: ({ beginning }) => deployments.longRunning(beginning.seed),
       isNamed: (service, name) => service === name || service.endsWith(`_${name}`),
     };
   }
   const workload = workloadOf(spec.workload, files, watchdog);
   return {
-    subject: (properties) => ({ ...settings, workload, properties }),
+    subject: (properties) => ({ workload, properties }),
     longRunning: async (session) => longRunningIn(session),
     isNamed: (service, name) => service === name,
   };
