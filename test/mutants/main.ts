@@ -6,7 +6,7 @@ import { MutantCampaign } from './checked.ts';
 import equivalent from './equivalent.json' with { type: 'json' };
 import { checkAnchors, type Mutant } from './mutant.ts';
 import { type Options, readOptions, usage } from './options.ts';
-import { caughtCells, checkedCells, withCells, withTable } from './page.ts';
+import { caughtCells, checkedCells, withCells } from './page.ts';
 import { type Equivalents, isCaught, type Result, resultText, reviewText, summaryTable } from './report.ts';
 import { readSeeds, withSeeds, writeSeeds } from './seeds.ts';
 import { MutantTests } from './suite.ts';
@@ -22,8 +22,8 @@ function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-function editPage(name: string, edit: (text: string) => string): void {
-  const page = new URL(`../../docs/dev/${name}.md`, import.meta.url);
+function editCatalogues(edit: (text: string) => string): void {
+  const page = new URL('../../docs/dev/mutant-catalogues.md', import.meta.url);
   writeFileSync(page, edit(readFileSync(page, 'utf8')));
 }
 
@@ -68,21 +68,13 @@ async function measure({
 }
 
 /** @returns false if a mutant that is listed as equivalent was caught */
-function reportGenerated({ catalogue, by, write }: Options, results: readonly Result[]): boolean {
+function reportGenerated({ catalogue }: Options, results: readonly Result[]): boolean {
   const equivalents: Equivalents = new Map(Object.entries<string>(equivalent.mutants));
   const table = summaryTable(results, equivalents);
-  const caption = `${results.length} of ${catalogue.length} mutants, sampled by the text \`${by}\`.`;
-  print(`\n${reviewText(results, equivalents)}${table}`);
+  const caption = `${results.length} of ${catalogue.length} mutants`;
+  print(`\n${reviewText(results, equivalents)}${table}\n\n${caption}`);
   const mislabelled = results.filter((result) => isCaught(result) && equivalents.has(result.mutant.id));
   for (const { mutant } of mislabelled) print(`${mutant.id} was caught: remove it from equivalent.json`);
-  if (write) {
-    editPage('mutants', (text) =>
-      withTable(text, '### Results', () => table).replace(
-        /^\d+ of \d+ mutants, sampled by .*/m,
-        () => caption,
-      ),
-    );
-  }
   return mislabelled.length === 0;
 }
 
@@ -94,7 +86,7 @@ function reportCatalogue({ name, catalogue, check, write }: Options, results: re
     const [column, cells] = check
       ? (['`swarmlab check`', checkedCells(results)] as const)
       : (['caught by', caughtCells(results)] as const);
-    editPage('mutant-catalogues', (text) =>
+    editCatalogues((text) =>
       withCells(text, `## The \`${name}\` catalogue`, catalogue, column, cells),
     );
   }

@@ -21,8 +21,6 @@ export interface Options {
   readonly catalogue: readonly Mutant[];
   /** The mutants selected for this run. */
   readonly mutants: readonly Mutant[];
-  /** The text that chose the sample. */
-  readonly by: string | undefined;
   /** Run only campaigns, and no tests. */
   readonly check: boolean;
   /** The number of seeds in a campaign. */
@@ -63,8 +61,7 @@ export function readOptions(words: readonly string[], hasSeed: (id: string) => b
   if (write && values.seeds !== undefined) throw new Error('--write needs the default number of seeds');
   if (isGenerated && only === undefined && by === undefined)
     throw new Error(`there are ${catalogue.length} generated mutants: select some with --sample or --only`);
-  if (isGenerated && write && (check || by === undefined))
-    throw new Error('the table needs a sample and the tests: use --write with --sample and without --check');
+  if (isGenerated && write) throw new Error('--write is for the catalogues raft and services');
   let mutants = catalogue;
   if (only !== undefined) mutants = [...new Set(only.split(','))].map((id) => withId(catalogue, id));
   if (by !== undefined) {
@@ -73,7 +70,7 @@ export function readOptions(words: readonly string[], hasSeed: (id: string) => b
   }
   const seeds = countOf('--seeds', values.seeds ?? (isGenerated ? '150' : '200'));
   const shrinks = !isGenerated && !values['no-shrink'];
-  return { name, catalogue, mutants, by, check, seeds, shrinks, jobs: countOf('--jobs', values.jobs), write };
+  return { name, catalogue, mutants, check, seeds, shrinks, jobs: countOf('--jobs', values.jobs), write };
 }
 
 function countOf(flag: string, text: string | undefined): number {
