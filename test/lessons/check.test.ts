@@ -16,7 +16,8 @@ const until = (...lines: string[]) => fence('sh until', ...lines);
 const choices = (...commands: string[]) => `${commands.map((each) => `- [ ] A. \`${each}\``).join('\n')}\n`;
 
 test('the examples of the manual pass', async () => {
-  const manual = readFileSync('docs/guides/writing-lessons.md', 'utf8');
+  const pages = ['docs/guides/writing-lessons.md', 'docs/reference/lessons.md'];
+  const manual = pages.map((page) => readFileSync(page, 'utf8')).join('\n');
   const examples = [...manual.matchAll(/`````markdown \S+\n(.*?)`````/gs)];
   expect(examples).toHaveLength(2);
   for (const [, example = ''] of examples) expect(await check(example, ['1', '2'])).toEqual([]);
