@@ -1,11 +1,12 @@
 // The report of a property that did not hold: what causes it, the last events, why, and the replay command.
 
+import { noColour } from '../base/screen.ts';
 import { formatTime } from '../base/time.ts';
 import type { SwarmWorld } from '../cluster/types.ts';
 import { explain } from '../explain/explain.ts';
 import { explanationText } from '../explain/text.ts';
 import { second } from '../model/duration.ts';
-import { storyFormatter } from '../observe/story-text.ts';
+import { storyText } from '../observe/story-text.ts';
 import type { PropertyFailure } from '../properties/failure.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import { stepLines } from '../session/faults/schedule.ts';
@@ -76,7 +77,7 @@ function report(
   const name = invariant === undefined ? promise : `${promise} (${invariant})`;
   const again = section('Run it again', replay);
   if (verdict === 'not tested') return [`${name}: not tested: ${found}`, cause, again].join('\n\n');
-  const story = session?.story.slice(-storyLines).map(storyFormatter((_, text) => text));
+  const story = session?.story.slice(-storyLines).map((line) => storyText(line, noColour));
   // A line that failed has its own message.
   const why = session && location === undefined && explained(beforeRepair ?? session.swarm.world, subject);
   const when = beforeRepair === undefined ? '' : `, before the repair at ${formatTime(beforeRepair.now)}`;

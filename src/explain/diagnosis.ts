@@ -12,22 +12,26 @@ export type Fix = Suggestion<Message>;
 
 export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan' | 'suggestions'> {
   readonly nodes?: readonly NodeFindings[];
+  /** What the subject waits for. It becomes `next` only if nothing happens in a copy of the world that runs ahead. */
+  readonly ifQuiet?: Message | undefined;
   /** Fixes that were verified by a trial. */
   readonly youCan?: readonly Fix[];
 }
 
 /** Renders a diagnosis in the language of `catalogue`. */
 export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanation {
-  const { subject, line, chain, since, nodes, decidedBy, rule, next, ifOnly, youCan } = diagnosis;
+  const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly, youCan } = diagnosis;
   const text = (value: Text) => render(value, catalogue);
+  const link = (step: Step) => ({
+    ...step,
+    actor: catalogue.actor(step.actor),
+    sentence: text(step.sentence),
+  });
   return {
     subject,
     line: text(line),
-    chain: chain.map((step) => ({
-      ...step,
-      actor: catalogue.actor(step.actor),
-      sentence: text(step.sentence),
-    })),
+    chain: chain.map(link),
+    ...(faults && { faults: faults.map(link) }),
     ...(since && { since: { at: since.at, what: text(since.what) } }),
     ...(nodes && { nodes: nodes.map((row) => localizeRow(row, text)) }),
     ...(decidedBy && { decidedBy }),

@@ -8,9 +8,12 @@ import { type Catalogue, english } from './catalogue/english.ts';
 import { msg } from './catalogue/message.ts';
 import { causesOf } from './causes/causes.ts';
 import { withUnsimulatedCommands } from './causes/container-commands.ts';
+import { withFaultsInForce } from './causes/faults-in-force.ts';
 import { changeLink, rootLink } from './causes/links.ts';
 import { type Diagnosis, localize } from './diagnosis.ts';
 import { chainOf, type Explanation } from './explanation.ts';
+import { focusOf } from './focus.ts';
+import { withForecast } from './future/forecast.ts';
 import { requestsOf } from './network/recorded-requests.ts';
 import { explainRequest } from './network/request.ts';
 import { explainLastRoute, explainRequestRoute } from './network/request-route.ts';
@@ -65,13 +68,26 @@ export function explainIn(record: RunRecord, subject: string, catalogue: Catalog
 export function diagnose(record: RunRecord, subject: string, catalogue: Catalogue = english): Diagnosis {
   const { since, world } = record;
   const found = (since === undefined ? find : findInPartialRecord)(record, subject.trim());
-  if (found !== undefined) return withRulePage(withUnsimulatedCommands(record, found));
+  if (found !== undefined)
+    return withRulePage(withUnsimulatedCommands(record, completed(record, subject.trim(), found)));
   const name = JSON.stringify(subject);
   throw new ScenarioFailure(
     since === undefined
       ? catalogue.unknownSubject(formatTime(world.now), name, catalogue.list(subjects(record), 40))
       : catalogue.subjectBeforeLoad(formatTime(since), name),
   );
+}
+
+/** Adds what needs no knowledge of the cause: the faults in force, and what happens next. */
+function completed(record: RunRecord, subject: string, found: Diagnosis): Diagnosis {
+  const [, placed] = /^(?:placement|why-not \S+ for) (.+)$/.exec(subject) ?? [];
+  // The name of a container stands for its task.
+  const focus = focusOf(record, placed ?? subject) ?? focusOf(record, found.subject);
+  // A placement that has been decided is in the past.
+  const isPast = placed !== undefined && found.nodes?.some(({ chosen }) => chosen) === true;
+  return focus === undefined || isPast
+    ? withFaultsInForce(record, undefined, found)
+    : withForecast(record, focus, withFaultsInForce(record, focus, found));
 }
 
 function withRulePage(explanation: Diagnosis): Diagnosis {

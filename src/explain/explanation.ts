@@ -97,6 +97,8 @@ export interface Explanation<Text = string> {
   readonly line: Text;
   /** At most six links, oldest first. The first is something that the user did or configured. */
   readonly chain: readonly ExplanationLink<Text>[];
+  /** The faults that are in force on the machines of the chain, and are not in it. Absent if there is none. */
+  readonly faults?: readonly ExplanationLink<Text>[];
   /** The event that relative times are measured from, such as `the crash`. */
   readonly since?: { readonly at: number; readonly what: Text };
   /** For placements: all nodes, best ranked first. */
@@ -104,6 +106,7 @@ export interface Explanation<Text = string> {
   /** For placements: what decided between the nodes that qualify. */
   readonly decidedBy?: Decider;
   readonly rule?: Rule<Text>;
+  /** What happens without further commands. For a service, task, node, container or the leader, it has happened in a copy of the world. */
   readonly next?: Text;
   /** One counterfactual, verified by a trial. */
   readonly ifOnly?: Text;

@@ -4,6 +4,7 @@
 
 import type { Container } from '../agent/container.ts';
 import type { SwarmTypes, SwarmWorld } from '../cluster/types.ts';
+import { isFault, recordOf } from '../faults/records.ts';
 import type { Update } from '../manager/orchestrator/update.ts';
 import type { ReactorJob } from '../manager/reactors.ts';
 import type { ManagerState } from '../manager/state.ts';
@@ -92,6 +93,8 @@ export class RunRecord implements Watcher<SwarmTypes> {
   /** By the sequence number of a container's timer. */
   readonly containers = new Map<number, ContainerState>();
   readonly standalone: ContainerHistory;
+  /** The machines that each fault has hit, by its sequence number. */
+  readonly hits = new Map<number, readonly string[]>();
   readonly #positions = new Map<number, number>();
   readonly #noOpFaults = new Set<number>();
   readonly #changesBySeq = new Map<number, Change[]>();
@@ -139,6 +142,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
     this.#positions.set(event.seq, this.events.length);
     this.events.push(event);
     if (event.kind === 'fault' && changesNothing(this.world, event.body)) this.#noOpFaults.add(event.seq);
+    if (event.kind === 'fault' && isFault(event.body)) {
+      const fault = event.body;
+      const hosts = fault.kind === 'firewall' ? [fault.host] : recordOf(fault).count?.hits(fault, this.world);
+      if (hosts !== undefined) this.hits.set(event.seq, hosts);
+    }
     if (event.body.kind !== 'agent.container') return;
     const container = containerOf(this.world, event.to, event.body.taskId);
     if (container) this.containers.set(event.seq, { behaviour: container.behaviour, lacks: container.lacks });
@@ -308,9 +316,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
 
   /**
    * A name like `web.3`. Tasks without a slot (global services, and the first task of a job) use the name of
-   * their current or future node.
+   * their current or future node. A network attachment has the name of its container.
    */
-  taskName({ id, serviceAnnotations: { name }, slot, nodeId }: Task): string {
+  taskName({ id, serviceAnnotations: { name }, slot, nodeId, spec }: Task): string {
+    if (spec.attachment !== undefined)
+      return this.standalone.get(spec.attachment)?.container.config.name ?? spec.attachment;
     if (slot !== 0) return `${name}.${slot}`;
     return `${name}.${this.nodeName(nodeId === '' ? this.#eventualNode(id) : nodeId)}`;
   }

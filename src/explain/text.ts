@@ -11,19 +11,28 @@ export function explanationText(explanation: Explanation): string {
 
 /** Like `explanationText`, with the labels of `catalogue`. */
 export function localizedText(explanation: Explanation, catalogue: Catalogue): string {
-  const { line, chain, since, nodes, rule, next, ifOnly, youCan } = explanation;
+  const { line, chain, faults, since, nodes, rule, next, ifOnly, youCan } = explanation;
   const note = (label: (text: string) => string, text: string | undefined) =>
     text === undefined ? [] : [label(text)];
   return [
     line,
     ...chain.map((link) => `  ${linkText(link, since, catalogue)}`),
     ...(nodes === undefined ? [] : [...tableText(nodes, catalogue), ...remediesText(nodes, catalogue)]),
+    ...(faults === undefined ? [] : faultsText(faults, catalogue)),
     ...note(catalogue.ruleLine, rule && `${rule.text} [${rule.tag} ${rule.reference}]`),
     ...note(catalogue.moreLine, rule?.page),
     ...note(catalogue.nextLine, next),
     ...note(catalogue.ifLine, ifOnly),
     ...note(catalogue.youCanLine, youCan),
   ].join('\n');
+}
+
+const maxFaults = 10;
+
+function faultsText(faults: readonly ExplanationLink[], catalogue: Catalogue): readonly string[] {
+  const lines = faults.slice(0, maxFaults).map((link) => linkText(link, undefined, catalogue));
+  if (faults.length > maxFaults) lines.push(catalogue.more(faults.length - maxFaults));
+  return [catalogue.faultsLine(), ...lines.map((line) => `  ${line}`)];
 }
 
 function linkText(

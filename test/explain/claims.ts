@@ -365,20 +365,8 @@ export function falseClaims(record: RunRecord, explanation: Explanation): readon
     ...[line, next, ifOnly, youCan, ...chain.map(({ sentence }) => sentence)].flatMap((text) =>
       unknownNames(record, text),
     ),
-    ...falsePrediction(record, explanation),
     ...(forces && hasMajority(record.world) ? [`a majority lives: ${youCan}`] : []),
   ];
-}
-
-/** Checks the predicted time at which an unavailable machine is marked down. */
-function falsePrediction(record: RunRecord, { subject, next = '' }: Explanation): readonly string[] {
-  const [, left] = /marks it down in (\d+\.\d) s/.exec(next) ?? [];
-  if (left === undefined || !hasNormalTiming(record)) return [];
-  const then = later(record, Number(left) + 0.5);
-  // A new leader would start a new grace period.
-  if (leaderOf(then)?.[1].leadership?.term !== leaderOf(record.world)?.[1].leadership?.term) return [];
-  const node = stateOf(then)?.get('node', nodeOf(record, subject)?.id ?? '');
-  return node?.status.state === 'down' ? [] : [`it does not come: ${next}`];
 }
 
 /** Whether a majority of some manager's member list is running and reachable. */

@@ -156,9 +156,9 @@ test('the old container on a machine that is cut off counts', async () => {
 test.each([
   [
     'ssh worker1 pkill -9 dockerd; sleep 1',
-    /^worker1 has had no engine for 1\.0 s.*pkill -KILL dockerd.*starts again by itself/s,
+    /^worker1 has had no engine for 1\.0 s.*pkill -KILL dockerd.*In 2\.0 s, the engine of worker1 starts/s,
   ],
-  ['ssh worker1 poweroff; sleep 1', /^worker1 shut down 1\.0 s ago.*marks it down in/s],
+  ['ssh worker1 poweroff; sleep 1', /^worker1 shut down 1\.0 s ago.*the dispatcher marks worker1 down/s],
   [
     'lab clock --offset -3h worker1; ssh worker1 systemctl restart docker',
     /not valid yet.*clock of worker1 jumps/s,
@@ -176,6 +176,6 @@ test('a container that its daemon has stopped returns with the daemon', async ()
   const explain = await after(`
     docker run -qd --name keeper --restart always nginx; docker run -qd alpine sleep 1d
     systemctl restart --no-block docker; sleep 3`);
-  expect(explain('keeper')).toMatch(/^keeper has exited.*starts it again once the daemon has started/s);
+  expect(explain('keeper')).toMatch(/^keeper has exited.*engine of manager1 starts.*keeper runs on manager1/s);
   expect(explain('keeper').match(/docker run/g)).toHaveLength(1);
 });

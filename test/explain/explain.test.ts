@@ -52,7 +52,7 @@ test('E1: a node is down three heartbeat periods after its last heartbeat', () =
   expect(explanationText(explanation)).toContain(
     'More: docs/rules/managers.md#r-r169 in the swarmlab package\n',
   );
-  expect(next).toMatch(/^The orchestrator replaces the tasks of worker1\./);
+  expect(next).toBe('Nothing changes in the next 3 minutes.');
   expect(explanationText(explanation)).toMatch(
     /\(\d+\.\d s after the crash\) {2}The dispatcher marks worker1 down\./,
   );
@@ -295,7 +295,7 @@ test('E6: one failure in five is tolerated, because 0.20 is not greater than 0.2
     linkOf(explanation, /compares 1 failed of 5 slots = 0\.20, not greater than 0\.20, and continues/).facts,
   ).toMatchObject({ counted: 1, slots: 5, ratio: 0.2, limit: 0.2 });
   expect(sentences(explanation).some((each) => each.includes('"task: non-zero exit (1)"'))).toBe(true);
-  expect(explanation.next).toBe('One more counted failure makes 0.40 and triggers rollback.');
+  expect(explanation.next).toMatch(/^In .* One more counted failure makes 0\.40 and triggers rollback\.$/);
 });
 
 test('E6: the second failure is one too many, and the updater rolls back', () => {
@@ -470,7 +470,7 @@ test('a task that fails repeatedly is explained by its latest attempt', () => {
   );
   expect(explanation.chain[0]?.root).toBe('command');
   expect(Number(explanation.chain.at(-1)?.at)).toBeGreaterThan(17 * second);
-  expect(explanation.next).toBe('The restart supervisor replaces it when its own restart delay is over.');
+  expect(explanation.next).toMatch(/^In \d\.\d s, p\.1 fails to start on worker\d\..* More changes follow\.$/);
 });
 
 test('a failed bind mount suggests the command that creates its directory', () => {

@@ -37,7 +37,7 @@ test('a one-off job runs twice at a time and repeats: four runs after 10 s, as o
   );
   linkOf(explanation, /^manager1 has become leader 2 times without a restart/);
   expect(explanation.rule?.reference).toBe('R-O133');
-  expect(explanation.next).toMatch(/^The job repeats/);
+  expect(explanation.next).toMatch(/More changes follow\. The job repeats/);
 });
 
 test('a global job runs once per leadership on every node, and then ends', () => {

@@ -63,7 +63,7 @@ test('a power loss is reported for the machine and for everything that ran on it
   });
   const node = explain(world, 'worker1');
   expect(node.line).toBe('worker1 lost power 2.0 s ago; the swarm still lists it as ready.');
-  expect(node.next).toMatch(/^The dispatcher marks it down in \d+\.\d s, when its grace period ends\./);
+  expect(node.next).toMatch(/^In \d+\.\d s, the dispatcher marks worker\d down\./);
   expect(explain(world, 'web').line).toMatch(
     /^web runs 1 of 2 tasks: web\.[12] is on worker1, which has lost power\.$/,
   );
@@ -98,7 +98,7 @@ test('a new leader gives the longer grace period to a machine that it is waiting
   const { line, next = '', rule } = explain(world, 'worker1');
   expect(line).toMatch(/the swarm still lists it as unknown\.$/);
   expect(rule?.text).toContain('six heartbeat periods');
-  const left = Number(/marks it down in (\d+\.\d) s/.exec(next)?.[1]) * second;
+  const left = Number(/In (\d+\.\d) s, the dispatcher marks worker1 down/.exec(next)?.[1] ?? 1) * second;
   const stateIn = (time: number) => {
     const copy = world.fork();
     copy.runUntil(copy.now + time);

@@ -118,7 +118,7 @@ describe('nodes without an address of their own (R-A53)', () => {
     expect(explanation).toMatchObject({
       line: `web.1 is preparing: ${node} waits for an address on small, where none is left.`,
       rule: { reference: 'R-A53' },
-      next: `The agent of ${node} rejects web.1 after waiting for 30 s.`,
+      next: expect.stringMatching(`^In \\d+\\.\\d s, web\\.1 fails to start on ${node}\\.`),
       youCan: 'Scale the service down: docker service scale web=2.',
     });
     linkOf(

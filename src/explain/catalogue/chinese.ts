@@ -7,6 +7,7 @@ import { causes } from './zh/causes.ts';
 import { common } from './zh/common.ts';
 import { containers } from './zh/containers.ts';
 import { filters } from './zh/filters.ts';
+import { future } from './zh/future.ts';
 import { messages } from './zh/messages.ts';
 import { network } from './zh/network.ts';
 import { nodes } from './zh/nodes.ts';
@@ -23,6 +24,7 @@ export const chinese: Catalogue = {
   ...common,
   ...containers,
   ...filters,
+  ...future,
   ...messages,
   ...network,
   ...nodes,

@@ -6,6 +6,7 @@ import { causes } from './en/causes.ts';
 import { common } from './en/common.ts';
 import { containers } from './en/containers.ts';
 import { filters } from './en/filters.ts';
+import { future } from './en/future.ts';
 import { messages } from './en/messages.ts';
 import { network } from './en/network.ts';
 import { nodes } from './en/nodes.ts';
@@ -22,6 +23,7 @@ export const english = {
   ...common,
   ...containers,
   ...filters,
+  ...future,
   ...messages,
   ...network,
   ...nodes,

@@ -3,7 +3,7 @@
 import { quoted } from '../../base/shell-words.ts';
 import { managersPort } from '../../cluster/ports.ts';
 import type { NodeCommand, SwarmTypes, SwarmWorld } from '../../cluster/types.ts';
-import { minute } from '../../model/duration.ts';
+import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Node, Service, Task } from '../../model/objects.ts';
 import type { NodeSpec, ServiceSpec } from '../../model/spec.ts';
@@ -15,17 +15,18 @@ import type { Fix } from '../diagnosis.ts';
 import { list } from '../phrases.ts';
 import { leaderOf, type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
+import { runAhead } from './look-ahead.ts';
 
 /** A suggested fix: its description, and the inputs that carry it out. */
 export interface Advice {
   readonly fix: Fix;
   readonly inputs: readonly Input<SwarmTypes>[];
+  /** The inputs of a second command, which needs the first to have ended. */
+  readonly later?: readonly Input<SwarmTypes>[];
 }
 
-/** How long a fix may take to work, in virtual time. */
-const trialTimeout = 3 * minute;
-/** The event limit of one trial, so that the user does not wait too long for an explanation. */
-const maxTrialEvents = 100_000;
+/** Between two commands of a fix. */
+const pause = 30 * second;
 
 /**
  * Tries each fix and returns those that work. Returns undefined if none works, or if the
@@ -36,17 +37,27 @@ export function verifiedAdvice(
   advice: readonly Advice[],
   helps: (world: SwarmWorld) => boolean,
 ): readonly Fix[] | undefined {
-  const succeedsWith = (inputs: Advice['inputs']): boolean => {
-    const world = record.world.fork();
-    for (const input of inputs) world.inject(input);
-    const end = { at: world.now + trialTimeout, events: world.handled + maxTrialEvents };
-    // Step before testing, because the injected inputs have had no effect yet.
-    while (world.step(end.at) && world.handled < end.events) if (helps(world)) return true;
-    return false;
-  };
-  if (advice.length === 0 || succeedsWith([])) return undefined;
-  const working = advice.filter(({ inputs }) => succeedsWith(inputs));
+  if (advice.length === 0 || comesTrue(record, helps)) return undefined;
+  const working = advice.filter((each) => comesTrue(record, helps, each));
   return working.length === 0 ? undefined : working.map(({ fix }) => fix);
+}
+
+/** Whether a condition becomes true in a copy of the world: by itself, or with the fix. */
+export function comesTrue(
+  record: RunRecord,
+  condition: (world: SwarmWorld) => boolean,
+  advice?: Advice,
+): boolean {
+  const world = record.world.fork();
+  for (const input of advice?.inputs ?? []) world.inject(input);
+  world.schedule(advice?.later?.map((input) => ({ at: world.now + pause, input })) ?? []);
+  let isTrue = false;
+  // Not before the first step, because the inputs have had no effect yet.
+  runAhead(world, () => {
+    isTrue = condition(world);
+    return isTrue;
+  });
+  return isTrue;
 }
 
 /** The advice to restore these machines, if a trial shows that it works. */
@@ -112,6 +123,24 @@ export function forceNewCluster(host: string): Advice {
   return {
     fix: { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host },
     inputs: [commandInput(host, { kind: 'node.init', command, forceNewCluster: true })],
+  };
+}
+
+/** Makes a worker leave the swarm, and join it again at the leader. */
+export function rejoin(record: RunRecord, host: string): Advice | undefined {
+  const [manager] = record.leader() ?? [];
+  const token = record.state()?.list('cluster')[0]?.joinTokens.worker;
+  if (manager === undefined || token === undefined) return undefined;
+  return {
+    fix: {
+      text: msg('joinAgain'),
+      command: `docker swarm leave && docker swarm join --token ${token} ${manager}:2377`,
+      host,
+    },
+    inputs: [commandInput(host, { kind: 'node.leave', command, force: false })],
+    later: [
+      commandInput(host, { kind: 'node.join', command: command - 1, manager, token, availability: 'active' }),
+    ],
   };
 }
 

@@ -54,7 +54,7 @@ export function explainEngineBug(record: RunRecord, service: Service): Diagnosis
       },
     ]),
     rule: rules[what],
-    next: msg(what === 'ports' ? 'untilAnotherTask' : 'untilNoTask'),
+    ifQuiet: msg(what === 'ports' ? 'untilAnotherTask' : 'untilNoTask'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

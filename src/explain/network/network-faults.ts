@@ -260,7 +260,7 @@ export function explainUnreachable(
     line: msg('but', summary, text),
     chain: chainOf(causes.map((cause) => rootLink(record, cause))),
     rule,
-    next: msg('managersSeeNoFault'),
+    ifQuiet: msg('managersSeeNoFault'),
     youCan,
   };
 }

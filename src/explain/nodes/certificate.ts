@@ -22,6 +22,6 @@ export function explainExpiredCertificate(record: RunRecord, host: string): Diag
     chain: chainOf([...(jump ? [rootLink(record, jump)] : []), ...(cause ? [cause.link] : [])]),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleCertificateExpiry'), tag: 'src', reference: 'R-R237' },
-    next: isEarly ? msg('setClockAndRestart') : msg('mustJoinAgain', host),
+    ifQuiet: isEarly ? msg('setClockAndRestart') : msg('mustJoinAgain', host),
   };
 }

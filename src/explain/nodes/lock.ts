@@ -21,7 +21,7 @@ export function explainLocked(record: RunRecord, host: string): Diagnosis | unde
     chain: chainOf([...(cause ? [cause.link] : []), ...lockLinks(record, [host])]),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleAutolock'), tag: 'src', reference: 'R-R153' },
-    next: msg('untilUnlocked'),
+    ifQuiet: msg('untilUnlocked'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -24,10 +24,11 @@ import {
 import { duration, list, quantity } from '../phrases.ts';
 import { activate } from '../placement/remedies.ts';
 import { schedulerViewOf } from '../placement/scheduler-view.ts';
-import { explainLeader, hasQuorumLeader } from '../raft/election.ts';
+import { explainLeader } from '../raft/election.ts';
 import { type Change, type Event, type RunRecord, stateOf } from '../record.ts';
 import { explainExpiredCertificate } from './certificate.ts';
 import { explainLocked } from './lock.ts';
+import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
 
 /** Returns undefined if the machine has no engine. */
@@ -63,7 +64,10 @@ export function explainNode(record: RunRecord, host: string): Diagnosis | undefi
   }
   switch (node.status.state) {
     case 'down':
-      return explainDown(record, host, node, stateChange);
+      return (
+        (outage === undefined && explainLostManagers(record, host)) ||
+        explainDown(record, host, node, stateChange)
+      );
     case 'ready':
       return explainReady(record, host, node, stateChange);
     default:
@@ -80,7 +84,6 @@ function explainUnnoticed(
   stateChange: Change<'node'>,
 ): Diagnosis {
   const grace = currentGrace(record, node);
-  const left = grace && grace.begun.at + grace.periods * grace.period - record.world.now;
   const hasLeader = record.leader() !== undefined;
   const advice = restoreAdvice(record, [host]);
   return {
@@ -92,18 +95,8 @@ function explainUnnoticed(
     ]),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: ruleOf(grace?.periods ?? graceNormal),
-    next: restartsByItself(record, host)
-      ? msg('restartsByItself')
-      : hasQuorumLeader(record) && left !== undefined && left > 0
-        ? msg('markedDownIn', duration(left))
-        : msg('markedDownOnceLeader'),
     ...(advice !== undefined && { youCan: advice }),
   };
-}
-
-function restartsByItself({ world }: RunRecord, host: string): boolean {
-  const memory = world.stateOf(host);
-  return world.willRestart(host) || (memory?.role === 'node' && memory.shutdown?.restart === true);
 }
 
 /** A grace period: from the last heartbeat that the dispatcher accepted to the timer's expiry. */
@@ -218,7 +211,6 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
     chain: chainOf(chain),
     ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: ruleOf(periods),
-    next: msg('tasksReplaced', host),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -230,7 +222,6 @@ function explainAwaited(record: RunRecord, host: string, node: Node, stateChange
     line: msg('nodeAwaited', leader, host, msg('state', node.status.state)),
     chain: chainOf(causesOf(record, stateChange)),
     rule: ruleOf(graceUnknown),
-    next: msg('readyOrDown', host),
   };
 }
 
@@ -270,7 +261,7 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
     line: grace ? msg('nodeReady', host, duration(silent), duration(limit)) : msg('nodeRegistered', host),
     chain: chainOf([...causesOf(record, stateChange), ...(grace ? graceLinks(grace, grace.begun.at) : [])]),
     rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
-    next: msg('nodeRunsTasks', host, quantity(tasks.length, 'task')),
+    ifQuiet: msg('nodeRunsTasks', host, quantity(tasks.length, 'task')),
   };
 }
 
@@ -388,7 +379,7 @@ function explainEmpty(
     ]),
     ...(recovery && { since: { at: recovery.event.at, what: recovery.what } }),
     rule: { text: msg('ruleNoRebalance'), tag: 'docs', reference: 'R-O47' },
-    next: msg('nextTaskPrefers', name, host),
+    ifQuiet: msg('nextTaskPrefers', name, host),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

@@ -67,7 +67,7 @@ export function explainAbsent(record: RunRecord, service: Service, nodeId: strin
     chain: chainOf(absenceLinks(record, service, node, nodeStatus)),
     nodes: [row],
     rule: ruleOf(service),
-    next: nodeStatus.next,
+    ifQuiet: nodeStatus.ifQuiet,
     ...(row.ifOnly && { ifOnly: msg('ifOnlyQualifiesFor', remedyText(row.ifOnly), host, name) }),
     ...(advice !== undefined && { youCan: advice }),
   };
@@ -84,7 +84,7 @@ function explainRemovedNode(record: RunRecord, service: Service, nodeId: string)
     line: msg('nodeNotInSwarm', host, name),
     chain: chainOf(removed === undefined ? [] : causesOf(record, removed)),
     rule: ruleOf(service),
-    next: msg('untilJoin'),
+    ifQuiet: msg('untilJoin'),
   };
 }
 
@@ -147,7 +147,7 @@ interface NodeStatus {
   readonly task?: Task;
   /** Why there is no task, or else the task's state. */
   readonly reason: Text;
-  readonly next: Message;
+  readonly ifQuiet?: Message;
   /** The cause, if the user can fix it. */
   readonly fixable?: 'constraints' | 'availability' | 'restarts';
 }
@@ -181,7 +181,7 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
     return {
       task: current,
       reason: msg('state', taskStateName(current.status.state)),
-      next: msg('nothingFollows'),
+      ifQuiet: msg('nothingFollows'),
     };
   }
   const { state } = node.status;
@@ -189,7 +189,7 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
   if (!meetsConstraints(wanted.placement.constraints, node)) {
     return {
       reason: constraint,
-      next: msg('untilConstraintsMet', name),
+      ifQuiet: msg('untilConstraintsMet', name),
       fixable: 'constraints',
     };
   }
@@ -197,14 +197,14 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
     const up = availability === 'active';
     return {
       reason: msg('state', up ? state : availability),
-      next: job ? msg('jobReconciledLater') : msg('taskWhenUp'),
+      ifQuiet: job ? msg('jobReconciledLater') : msg('taskWhenUp'),
       ...(up ? {} : { fixable: 'availability' }),
     };
   }
   if (availability === 'pause') {
     return {
       reason: msg('state', 'pause'),
-      next: msg('taskWhenActive'),
+      ifQuiet: msg('taskWhenActive'),
       fixable: 'availability',
     };
   }
@@ -212,16 +212,16 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
   if (dead !== undefined && !job) {
     return {
       reason: msg('restartsNotAllowed'),
-      next: msg('untilServiceUpdate'),
+      ifQuiet: msg('untilServiceUpdate'),
       fixable: 'restarts',
     };
   }
   return job
     ? {
         reason: msg('joinedAfterJob'),
-        next: msg('jobReconciledLater'),
+        ifQuiet: msg('jobReconciledLater'),
       }
-    : { reason: msg('notReconciledYet'), next: msg('orchestratorCreatesTask') };
+    : { reason: msg('notReconciledYet') };
 }
 
 /** The causes of the latest relevant change to the node or service, then the orchestrator's decision. */

@@ -11,7 +11,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { Diagnosis, Fix, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { forceUpdateAdvice, runsInSlot, runsNewTask, verifiedAdvice } from '../future/advice.ts';
+import { comesTrue, forceUpdateAdvice, runsInSlot, runsNewTask, verifiedAdvice } from '../future/advice.ts';
 import { fitLine, list, quantity, quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { findingsOf } from './filter-findings.ts';
@@ -32,7 +32,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
       subject: name,
       line: msg('pendingWithoutLeader', name),
       chain: chainOf(links),
-      next: msg('untilLeader'),
+      ifQuiet: msg('untilLeader'),
     };
   }
   const all = evaluateNodes(view.scheduler, task, view.store, view.now);
@@ -54,9 +54,9 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
             reference: 'R-S38',
           },
       ...(toStop
-        ? { next: msg('removedWithHistory') }
+        ? { ifQuiet: msg('removedWithHistory') }
         : {
-            next: msg('untilReplaced'),
+            ifQuiet: msg('untilReplaced'),
             ...forceAdvice(record, task.serviceId),
           }),
     };
@@ -64,7 +64,11 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
   const nearest = rows
     .filter((row) => row.ifOnly !== undefined)
     .sort((a, b) => (a.ifOnly?.changes.length ?? 0) - (b.ifOnly?.changes.length ?? 0))[0];
-  const ifOnly = nearest?.ifOnly && msg('ifOnlyTakes', remedyText(nearest.ifOnly), nearest.node, name);
+  // A task that gets a node anyway needs no change.
+  const ifOnly =
+    nearest?.ifOnly &&
+    !comesTrue(record, runsInSlot(record, task)) &&
+    msg('ifOnlyTakes', remedyText(nearest.ifOnly), nearest.node, name);
   const { err } = task.status;
   const details = findBlockers(record, view, task, verdicts);
   const advice = adviceFor(record, view, task, details, verdicts);
@@ -90,7 +94,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
       tag: 'src',
       reference: 'R-S26',
     },
-    next: msg('untilOneOfThese'),
+    ifQuiet: msg('untilOneOfThese'),
     ...(ifOnly && { ifOnly }),
     ...(advice !== undefined && { youCan: advice }),
   };

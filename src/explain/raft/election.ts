@@ -59,7 +59,6 @@ export function explainLeader(record: RunRecord): Diagnosis {
         tag: 'src',
         reference: 'R-R4',
       },
-      next: msg('stepsDownSoon'),
     };
   }
   return {
@@ -366,7 +365,7 @@ function explainSilence(record: RunRecord, election: Election): Diagnosis {
       tag: 'src',
       reference: 'R-R3',
     },
-    next: msg('leadsUntil', host),
+    ...(record.leader()?.[0] === host && { ifQuiet: msg('leadsUntil', host) }),
   };
 }
 

@@ -10,7 +10,7 @@ import { type Disruption, lastDisruption } from '../causes/disruptions.ts';
 import { originLinks } from '../causes/origins.ts';
 import type { Diagnosis, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { forceNewCluster, restoreHosts, verifiedAdvice } from '../future/advice.ts';
+import { comesTrue, forceNewCluster, restoreHosts, verifiedAdvice } from '../future/advice.ts';
 import { lockLinks } from '../nodes/lock.ts';
 import { list, quantity, quote, repeats } from '../phrases.ts';
 import { leaderOf, managerOn, type RunRecord } from '../record.ts';
@@ -90,13 +90,16 @@ export function explainNoLeader(record: RunRecord): Diagnosis {
         ].filter((each) => each !== undefined),
         (after) => leaderOf(after) !== undefined,
       );
+  const line = !hasQuorum
+    ? msg('quorumLost', group.length, members, needed)
+    : !comesTrue(record, (after) => leaderOf(after) !== undefined)
+      ? msg('electionFails', group.length, members)
+      : lost === undefined
+        ? msg('electionDue', group.length, members)
+        : msg('leaderLost', lost.host, lost.text, group.length, members);
   const diagnosis: Diagnosis = {
     subject,
-    line: hasQuorum
-      ? lost === undefined
-        ? msg('electionDue', group.length, members)
-        : msg('leaderLost', lost.host, lost.text, group.length, members)
-      : msg('quorumLost', group.length, members, needed),
+    line,
     chain: chainOf([
       ...silenceLinks(silent),
       ...staleAnswer(record, newest, stepDown),
@@ -142,7 +145,6 @@ export function explainNoLeader(record: RunRecord): Diagnosis {
             tag: 'src',
             reference: 'R-R3',
           },
-          next: msg('electionFollows'),
         }
       : {
           rule: {
@@ -159,7 +161,6 @@ export function explainNoLeader(record: RunRecord): Diagnosis {
     ...diagnosis,
     line: msg('notReconnected', stalled.host, stalled.peer),
     rule: { text: msg('ruleReconnect'), tag: 'src', reference: 'R-R232' },
-    next: msg('electionAfterReconnect'),
   };
 }
 

@@ -78,7 +78,6 @@ export function explainOpenSplit(record: RunRecord, subject: string): Diagnosis 
     line: msg('voteIsSplit', split.term, list(names, 3)),
     chain: withContest(record, campaignCause(record, split.seq), won?.seq ?? 0, split.seq),
     rule: { text: msg('ruleOneVote'), tag: 'src', reference: 'R-R61' },
-    next: msg('afterSplitVote', split.term + 1),
   };
 }
 

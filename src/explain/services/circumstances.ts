@@ -12,7 +12,7 @@ import type { Step } from '../diagnosis.ts';
 import { list } from '../phrases.ts';
 import { branchOf, valueText } from '../placement/decision.ts';
 import { explainPlaced } from '../placement/placement.ts';
-import type { Change, RunRecord } from '../record.ts';
+import { type Change, containerOf, type RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 
 /** @param running the running tasks of one service */
@@ -20,12 +20,12 @@ export function circumstancesOf(record: RunRecord, running: readonly Task[]): re
   const placed = lastReaching(record, running, TaskState.Assigned);
   const started = lastReaching(record, running, TaskState.Running);
   const newest = running.find(({ id }) => id === started?.event.id);
-  if (placed === undefined || started === undefined || newest === undefined) return [];
+  if (placed === undefined || newest === undefined) return [];
   return [
     ...pausedLinks(record, placed),
     ...spreadLinks(record, running, newest, placed),
     ...outageLinks(record, newest),
-    ...volumeLinks(record, newest, started),
+    ...volumeLinks(record, running),
   ];
 }
 
@@ -120,8 +120,11 @@ function outageLinks(record: RunRecord, task: Task): readonly Step[] {
   return [];
 }
 
-/** The local volume of a task whose predecessor ran on another node. */
-function volumeLinks(record: RunRecord, task: Task, started: Change<'task'>): readonly Step[] {
+/** The volume of the newest task that lacks its predecessor's data: it is on another node, or it is anonymous. */
+export function volumeLinks(record: RunRecord, running: readonly Task[]): readonly Step[] {
+  const started = lastReaching(record, running, TaskState.Running);
+  const task = running.find(({ id }) => id === started?.event.id);
+  if (started === undefined || task === undefined) return [];
   const host = record.nodeName(task.nodeId);
   const memory = record.world.hostNames().includes(host) ? record.world.stateOf(host) : undefined;
   const ran = record.lastChange(
@@ -142,7 +145,16 @@ function volumeLinks(record: RunRecord, task: Task, started: Change<'task'>): re
       ran.after.spec.container.mounts.some((mount) => source !== '' && mount.source === source) &&
       backingAt(memory, source).kind === 'disk',
   );
-  if (volume === undefined || previousHost === host) return [];
-  const sentence = msg('otherLocalVolume', host, record.taskName(task), volume.source, previousHost);
-  return [linkAt(started, 'agent', sentence)];
+  const name = record.taskName(task);
+  if (volume !== undefined && previousHost !== host)
+    return [linkAt(started, 'agent', msg('otherLocalVolume', host, name, volume.source, previousHost))];
+  // The image may declare it.
+  const anonymous = containerOf(record.world, host, task.id)?.mounts.find(
+    ({ type, target }) =>
+      type === 'volume' &&
+      !task.spec.container.mounts.some((own) => own.target === target && own.source !== ''),
+  );
+  return anonymous === undefined
+    ? []
+    : [linkAt(started, 'agent', msg('newAnonymousVolume', host, name, anonymous.target))];
 }

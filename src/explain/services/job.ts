@@ -51,11 +51,9 @@ export function explainJob(record: RunRecord, service: Service): Diagnosis {
           tag: 'src',
           reference: 'R-O60',
         },
-    next: finished
-      ? msg('untilJobRerun')
-      : inProgress.length === 0
-        ? msg('untilJobUpdate')
-        : msg('jobContinues'),
+    ...((finished || inProgress.length === 0) && {
+      ifQuiet: msg(finished ? 'untilJobRerun' : 'untilJobUpdate'),
+    }),
   };
 }
 

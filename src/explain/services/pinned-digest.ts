@@ -77,7 +77,7 @@ export function explainPinnedDigest(
           ]
         : [linkAt(moved, 'orchestrator', msg('keepsPin', old, fresh))]),
     ]),
-    next: msg('untilImageNamed'),
+    ifQuiet: msg('untilImageNamed'),
     ...(youCan !== undefined && { youCan }),
   };
 }

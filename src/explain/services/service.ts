@@ -12,7 +12,7 @@ import { assert } from '../../sim/assert.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, runningContainers } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService, restoreAdvice, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
 import { explainDependency } from '../network/dependencies.ts';
@@ -26,7 +26,7 @@ import { isSameSlot } from '../tasks/slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-history.ts';
 import { explainTask, findTask, isWantedTask } from '../tasks/task.ts';
 import { awaitedNetwork } from '../tasks/unattached.ts';
-import { circumstancesOf } from './circumstances.ts';
+import { circumstancesOf, volumeLinks } from './circumstances.ts';
 import { explainJob } from './job.ts';
 import { explainPinnedDigest } from './pinned-digest.ts';
 import { explainUpdate, isCausedByUpdate } from './update.ts';
@@ -90,9 +90,13 @@ export function explainService(record: RunRecord, service: Service): Diagnosis {
     explainUnreachable(record, service, summary) ??
     (isUpToDate(service) ? explainPinnedDigest(record, service, summary, running) : undefined) ??
     (unwanted[0] && explainLeftover(record, name, summary, unwanted[0])) ??
-    update() ??
+    withLinks(update(), volumeLinks(record, running)) ??
     explainConverged(record, service, summary, running)
   );
+}
+
+function withLinks(diagnosis: Diagnosis | undefined, links: readonly Step[]): Diagnosis | undefined {
+  return diagnosis && { ...diagnosis, chain: chainOf([...diagnosis.chain, ...links]) };
 }
 
 /** A container still runs although the managers have given up its task. */
@@ -115,7 +119,7 @@ function explainLeftover(
     chain: chainOf(change === undefined ? [] : causesOf(record, change)),
     ...(outage && {
       rule: { text: msg('ruleDuplicateContainers'), tag: 'docs', reference: 'R-O20' },
-      next: msg('stopsOnReconnect', machine, slot),
+      ifQuiet: msg('stopsOnReconnect', machine, slot),
     }),
     ...(youCan && { youCan }),
   };
@@ -204,7 +208,7 @@ function explainNoTasks(record: RunRecord, service: Service, summary: Message): 
     subject: name,
     line: msg('scaledToZero', summary),
     chain: chainOf(scaled === undefined ? [] : causesOf(record, scaled)),
-    next: msg('untilScaledUp'),
+    ifQuiet: msg('untilScaledUp'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -241,7 +245,6 @@ function explainNotReconciled(
       quantity(Math.abs(missing), 'task'),
     ),
     chain: chainOf(changed === undefined ? [] : causesOf(record, changed)),
-    ...(missing > 0 && { next: msg('missingTasksFollow') }),
   };
 }
 
@@ -285,7 +288,7 @@ export function explainRemoved(record: RunRecord, name: string): Diagnosis | und
     subject: name,
     line: msg('serviceGone', name, formatTime(removed.at)),
     chain: chainOf(causesOf(record, removed)),
-    next: msg('containersStopped'),
+    ifQuiet: msg('containersStopped'),
   };
 }
 
@@ -324,7 +327,7 @@ function explainDuplicateSlot(
       tag: 'src',
       reference: 'R-O79',
     },
-    next: msg('untilServiceUpdate'),
+    ifQuiet: msg('untilServiceUpdate'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

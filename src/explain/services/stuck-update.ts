@@ -62,7 +62,7 @@ function explainPending(
       tag: 'src',
       reference: 'R-O80',
     },
-    next: msg('untilTaskScheduled', task),
+    ifQuiet: msg('untilTaskScheduled', task),
   };
 }
 
@@ -129,7 +129,7 @@ function explainDeadlock(
       tag: 'src',
       reference: 'R-O80',
     },
-    next: msg('untilPortFree'),
+    ifQuiet: msg('untilPortFree'),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

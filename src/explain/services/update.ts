@@ -198,7 +198,7 @@ function explainCompleted(
       tag: 'src',
       reference: 'R-O85',
     },
-    next: late > 0 ? msg('restartsAfterUpdate') : msg('updateOver'),
+    ...(late > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
     ...(counterfactual !== undefined && { ifOnly: counterfactual }),
     ...(counterfactual !== undefined && {
       youCan: [{ text: msg('lengthenMonitor') }],
@@ -302,7 +302,6 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
       tag: 'docs',
       reference: 'R-O78',
     },
-    next: msg('completesAfterMonitor', duration(update.window)),
   };
 }
 
@@ -342,7 +341,9 @@ function explainStopped(
       tag: 'src',
       reference: 'R-O88',
     },
-    next: nextOf(service, paused),
+    ...(service.updateStatus?.state !== 'rollback_started' && {
+      ifQuiet: msg(paused ? 'untilServiceChange' : 'rollbackOver'),
+    }),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -362,11 +363,6 @@ function headStartLinks(
   return last === undefined || created.length <= (update.config.parallelism || slots)
     ? []
     : [updaterLink(last.at, last.seq, msg('replacedBeforeFailure', created.length, slots), { slots })];
-}
-
-function nextOf({ updateStatus }: Service, paused: boolean): Message {
-  if (paused) return msg('untilServiceChange');
-  return updateStatus?.state === 'rollback_completed' ? msg('rollbackOver') : msg('rollbackContinues');
 }
 
 function percent(ratio: number): string {

@@ -2,7 +2,7 @@
 
 import { attachTimeout, attachTimeoutError, isPending } from '../../agent/attachments.ts';
 import type { Container } from '../../agent/container.ts';
-import { isRestarting, shouldRestart } from '../../agent/lifecycle.ts';
+import { isRestarting } from '../../agent/lifecycle.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import { disruptionSince, lastDisruption } from '../causes/disruptions.ts';
@@ -41,7 +41,7 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
   const base = { subject: name, chain, rule: restartRule };
   if (transitions.at(-1)?.phase === 'removed') {
     const line = msg('containerRemoved', name, host, container.config.autoRemove);
-    return { subject: name, line, chain, next: msg('nothingFollows') };
+    return { subject: name, line, chain, ifQuiet: msg('nothingFollows') };
   }
   const outage = currentOutage(record, host);
   if (outage !== undefined && (!record.world.isUp(host) || outage.state === 'frozen')) {
@@ -50,7 +50,7 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
       ...base,
       line: msg('containerOnUnavailableNode', name, host, outage.text),
       chain: chainOf([...chain, ...(outage.cause ? [outage.cause.link] : [])]),
-      next: msg('containerStaysOnMachine'),
+      ifQuiet: msg('containerStaysOnMachine'),
       ...(youCan && { youCan }),
     };
   }
@@ -64,7 +64,7 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
   return {
     ...base,
     line: stoppedLine(container, host),
-    next: awaitsDaemon(record, found) ? msg('restartsWithDaemon') : whyNoRestart(container),
+    ifQuiet: whyNoRestart(container),
     ...(youCan && { youCan }),
   };
 }
@@ -95,12 +95,6 @@ function stoppedLine({ config: { name }, phase, startError, exitCode }: Containe
   return phase === 'created'
     ? msg('containerNeverStarted', name, host)
     : msg('containerExited', name, host, exitCode);
-}
-
-function awaitsDaemon({ world }: RunRecord, { host, container }: StandaloneContainer): boolean {
-  const memory = world.stateOf(host);
-  const isBetween = memory?.role === 'node' && (memory.shutdown ?? memory.startup?.swarmLimit) !== undefined;
-  return isBetween && container.phase === 'exited' && shouldRestart(container);
 }
 
 function whyNoRestart({ config: { restart }, phase, startError, manuallyStopped }: Container): Message {

@@ -69,6 +69,6 @@ export function explainLostTask(record: RunRecord, task: Task, seq: number): Dia
       ...(cause?.kind === 'message' ? [linkAt(cause, 'agent', msg('stopsUnlistedTask', host, name))] : []),
     ]),
     rule: { text: msg('ruleCompleteList'), tag: 'src', reference: 'R-R178' },
-    next: msg('nothingFollows'),
+    ifQuiet: msg('nothingFollows'),
   };
 }

@@ -7,7 +7,8 @@ import { isTerminal, TaskState } from '../../model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, isContainerRunning } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import { linkAt } from '../causes/links.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { failedUpdateAdvice, restoreAdvice } from '../future/advice.ts';
 import { duration, fitLine, quantity, quote, repeats } from '../phrases.ts';
@@ -60,15 +61,33 @@ export function explainCrashLoop(record: RunRecord, task: Task): Diagnosis | und
       msg('crashLoop', name, uptime, exitsText(ends)),
       msg('crashLoop', name, uptime, msg('endedRepeatedly', repeats(ends.length))),
     ),
-    chain: chainOf(causesOf(record, last)),
+    chain: chainOf([...causesOf(record, last), ...windowLinks(task, ends)]),
     rule: {
       text: msg('ruleRestartPolicy'),
       tag: 'src',
       reference: 'R-O115',
     },
-    next: msg('previousUptime', duration(previousRunTime)),
     ...(advice !== undefined && { youCan: advice }),
   };
+}
+
+/** Why a slot is restarted more often than its policy has attempts. */
+export function windowLinks({ spec: { restart } }: Task, ends: readonly Change<'task'>[]): readonly Step[] {
+  const last = ends.at(-1);
+  if (
+    last === undefined ||
+    !restart?.window ||
+    restart.maxAttempts === 0 ||
+    ends.length <= restart.maxAttempts
+  )
+    return [];
+  return [
+    linkAt(
+      last,
+      'restart supervisor',
+      msg('attemptsInWindow', duration(restart.window, 0), restart.maxAttempts),
+    ),
+  ];
 }
 
 /** The change that reported the task as running, no later than `until`. */
@@ -95,7 +114,6 @@ export function explainUnreported(record: RunRecord, task: Task): Diagnosis | un
     subject: name,
     line: msg('exitUnreported', name, host),
     chain: chainOf(ran === undefined ? [] : causesOf(record, ran)),
-    next: msg('exitReportFollows', host),
   };
 }
 
@@ -105,7 +123,7 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Diagnos
   const outage = record.world.hostNames().includes(host) ? currentOutage(record, host) : undefined;
   if (outage === undefined) return undefined;
   const name = record.taskName(task);
-  const { state, textWithDuration, cause } = outage;
+  const { textWithDuration, cause } = outage;
   const isMarkedDown = record.state()?.get('node', task.nodeId)?.status.state === 'down';
   const runs = isContainerRunning(record, task) ? msg('stillRuns') : msg('doesNotRun');
   const placed = record
@@ -119,11 +137,6 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Diagnos
     chain: chainOf([...(placed ? causesOf(record, placed) : []), ...(cause ? [cause.link] : [])]),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
-    next: isMarkedDown
-      ? msg('replacedIfNeeded')
-      : state === 'cut off'
-        ? msg('replacedWhileRunning', host)
-        : msg('replacedWhenDown', host),
     ...youCan(record, host),
   };
 }
@@ -176,7 +189,7 @@ export function explainRemovedSlot(record: RunRecord, task: Task): Diagnosis | u
       tag: 'docs',
       reference: 'R-O37',
     },
-    next: msg('noLongerNeeded'),
+    ifQuiet: msg('noLongerNeeded'),
   };
 }
 

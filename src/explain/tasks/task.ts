@@ -29,6 +29,7 @@ import {
   explainRemovedSlot,
   explainUnreported,
   previousExits,
+  windowLinks,
 } from './slot-history.ts';
 import { explainNew } from './unallocated.ts';
 import { explainUnattached } from './unattached.ts';
@@ -53,8 +54,9 @@ function taskOf({ event }: Change<'task'>): Task {
 export function findTask(record: RunRecord, subject: string): readonly Change<'task'>[] {
   const changes = record.changesOf('task');
   const state = record.state();
+  // A network attachment has the name of its container, which is a subject of its own.
   const named = changes.filter(
-    ({ event }) => event.action === 'create' && record.taskName(event.after) === subject,
+    ({ event }) => event.action === 'create' && event.after.serviceId !== '' && record.taskName(event.after) === subject,
   );
   const found =
     changes.findLast(({ event }) => isIdOf(subject, event.id)) ??
@@ -119,7 +121,7 @@ function explainByState(
       subject: name,
       line: msg('taskDeletedEarly', name),
       chain: chainOf(causesOf(record, last)),
-      next: msg('nothingFollows'),
+      ifQuiet: msg('nothingFollows'),
     };
   }
   if (task.desiredState === TaskState.Ready) return explainDelayedStart(record, task, last);
@@ -219,12 +221,17 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diag
       tag: 'src',
       reference: isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
     },
-    next: isExhausted ? msg('untilServiceUpdate') : nextAfterEnd(task),
+    ifQuiet: isExhausted ? msg('untilServiceUpdate') : whyNothingFollows(task),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
 
-function nextAfterEnd({ spec: { restart }, status, desiredState, jobIteration }: Task): Message {
+function whyNothingFollows(task: Task): Message | undefined {
+  const {
+    spec: { restart },
+    status,
+    jobIteration,
+  } = task;
   if (jobIteration !== undefined && status.state === TaskState.Complete) {
     return msg('jobTaskDone');
   }
@@ -232,12 +239,7 @@ function nextAfterEnd({ spec: { restart }, status, desiredState, jobIteration }:
   if (condition === 'none' || (condition === 'on-failure' && status.state === TaskState.Complete)) {
     return msg('restartCondition', condition);
   }
-  if (desiredState === TaskState.Ready) {
-    return msg('replacedAfterDelay');
-  }
-  return desiredState <= (jobIteration === undefined ? TaskState.Running : TaskState.Complete)
-    ? msg('replacedIfNeeded')
-    : msg('keptInHistory');
+  return isWantedTask(task) ? undefined : msg('keptInHistory');
 }
 
 /** Explains a task that is waiting for its delayed start. */
@@ -264,6 +266,7 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
           ),
     chain: chainOf([
       ...causesOf(record, created ?? last),
+      ...windowLinks(task, ends),
       {
         at: created?.at ?? last.at,
         actor: 'restart supervisor',
@@ -277,7 +280,6 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
       tag: 'src',
       reference: 'R-O112',
     },
-    next: msg('taskMayStart', name),
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -343,7 +345,7 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Diagnosis | 
       tag: 'docs',
       reference: 'R-O20',
     },
-    next: msg('stopsOnReconnect', host, name),
+    ifQuiet: msg('stopsOnReconnect', host, name),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

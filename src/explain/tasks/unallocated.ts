@@ -34,7 +34,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
         tag: 'src',
         reference: 'R-A1',
       },
-      next: allocator === undefined ? msg('untilLeader') : msg('allocatorProcesses'),
+      ...(allocator === undefined && { ifQuiet: msg('untilLeader') }),
     };
   }
   const advice = shortage.remedy && verifiedAdvice(record, [shortage.remedy], runsInSlot(record, task));
@@ -54,7 +54,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
       tag: 'src',
       reference: 'R-A3',
     },
-    next: shortage.next,
+    ifQuiet: shortage.ifQuiet,
     ...(advice !== undefined && { youCan: advice }),
   };
 }
@@ -64,7 +64,7 @@ interface Shortage {
   /** A phrase to follow "the allocator has". */
   readonly what: Message;
   readonly sentence: Message;
-  readonly next: Message;
+  readonly ifQuiet: Message;
   readonly remedy?: Advice | undefined;
 }
 
@@ -98,7 +98,7 @@ function findShortage(record: RunRecord, allocator: AllocatorState, task: Task):
     return {
       what: msg('noIngress', service.spec.name),
       sentence: msg('needsIngress', service.spec.name),
-      next: msg('untilIngress'),
+      ifQuiet: msg('untilIngress'),
     };
   }
   const full = exhaustedNetworks(record, allocator, networksOf(allocator, task, service));
@@ -106,7 +106,7 @@ function findShortage(record: RunRecord, allocator: AllocatorState, task: Task):
   return {
     what: msg('noAddress', quantity(full.length, 'network')),
     sentence: msg('needsAddress', name, list(full.map(({ text }) => text))),
-    next: nextStepFor(full),
+    ifQuiet: nextStepFor(full),
   };
 }
 
@@ -124,7 +124,7 @@ function serviceShortage(
     return {
       what: msg('portTaken', first.port, name, first.holder),
       sentence: msg('needsPorts', list(taken.map(({ port }) => port)), name, first.holder, first.port),
-      next: msg('untilPortReleased', first.holder),
+      ifQuiet: msg('untilPortReleased', first.holder),
       remedy: publishFreePorts(record, allocator, service, taken),
     };
   }
@@ -132,7 +132,7 @@ function serviceShortage(
     return {
       what: msg('noDynamicPort', name),
       sentence: msg('needsDynamicPort', firstDynamicPort, lastDynamicPort, name),
-      next: msg('untilDynamicPort'),
+      ifQuiet: msg('untilDynamicPort'),
     };
   }
   const wanted = service.spec.task.networks.map(({ target }) => target);
@@ -141,7 +141,7 @@ function serviceShortage(
   return {
     what: msg('noVirtualIp', name),
     sentence: msg('needsVirtualIp', name, list(exhausted.map(({ text }) => text))),
-    next: nextStepFor(exhausted),
+    ifQuiet: nextStepFor(exhausted),
   };
 }
 

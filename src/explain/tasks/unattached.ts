@@ -1,7 +1,7 @@
 // Explains why a task is still preparing: its node is waiting for its own address on one of the task's
 // networks, which no docker command shows.
 
-import { attachmentTimeout, missingAttachments } from '../../agent/task.ts';
+import { missingAttachments } from '../../agent/task.ts';
 import { exhaustedSubnets } from '../../manager/allocator/networks.ts';
 import type { AllocatorState } from '../../manager/allocator/state.ts';
 import type { Network, Task } from '../../model/objects.ts';
@@ -11,7 +11,7 @@ import { causesOf } from '../causes/causes.ts';
 import type { Diagnosis, Fix, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
-import { duration, list, quantity } from '../phrases.ts';
+import { list, quantity } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 
 /** The network on which the task's node is waiting for an address, if any. */
@@ -43,7 +43,6 @@ export function explainUnattached(
       subject: name,
       line: msg('sentence', waits),
       chain: chainOf(links),
-      next: msg('attachmentFollows'),
     };
   }
   const full: Step = {
@@ -63,7 +62,6 @@ export function explainUnattached(
       tag: 'src',
       reference: 'R-A53',
     },
-    next: msg('attachmentTimesOut', node, name, duration(attachmentTimeout, 0)),
     ...(advice !== undefined && { youCan: advice }),
   };
 }

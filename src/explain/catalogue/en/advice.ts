@@ -7,6 +7,7 @@ export const advice = {
   repairNetwork: () => 'Repair the network.',
   openPort: (port: string, hosts: string) => `Open ${port} again on ${hosts}.`,
   forceNewCluster: () => 'If the other managers are lost permanently, recover the swarm',
+  joinAgain: () => 'Join the swarm again',
   createDirectory: () => 'Create the directory',
   forceUpdate: () => 'Force an update',
   rollBack: () => 'Roll back to the previous version',

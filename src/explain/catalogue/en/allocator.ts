@@ -3,7 +3,6 @@
 export const allocator = {
   notAllocatedYet: (task: string) => `${task} is new: the allocator has not processed it yet.`,
   ruleAllocator: () => 'Every task passes through the allocator, even if it has no networks.',
-  allocatorProcesses: () => 'The allocator processes it.',
   allocationBlocked: (task: string, shortage: string) => `${task} is new: the allocator has ${shortage}.`,
   ruleAllocatorRetry: () =>
     'The allocator retries when an address or port is released, or after five minutes.',
@@ -34,12 +33,9 @@ export const allocator = {
   subnetOverlaps: (other: string) => `its subnet overlaps that of ${other}`,
   waitsForAttachment: (task: string, node: string, network: string) =>
     `${task} is preparing: ${node} waits for an address on ${network}`,
-  attachmentFollows: () => 'The allocator assigns one, and the dispatcher sends it to the node.',
   networkFull: (network: string, subnet: string, holders: string) =>
     `The allocator has no address left on ${network} (${subnet}): ${holders} have them.`,
   noAddressLeft: (clause: string) => `${clause}, where none is left.`,
   ruleNodeAttachment: () => 'A node needs its own address on each overlay network of its tasks.',
-  attachmentTimesOut: (node: string, task: string, timeout: string) =>
-    `The agent of ${node} rejects ${task} after waiting for ${timeout}.`,
   gateway: () => 'the gateway',
 };

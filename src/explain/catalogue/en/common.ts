@@ -37,6 +37,7 @@ export const common = {
   suggestionOn: (action: string, command: string, host: string) => `${action}: ${command} on ${host}.`,
   root: (root: Root): string => root,
   relativeTime: (elapsed: string, event: string) => ` (${elapsed} after ${event})`,
+  faultsLine: () => 'Also in force:',
   ruleLine: (rule: string) => `Rule: ${rule}`,
   moreLine: (page: string) => `More: ${page} in the swarmlab package`,
   nextLine: (next: string) => `Next: ${next}`,

@@ -44,7 +44,6 @@ export const containers = {
   containerStaysOnMachine: () => 'Nothing: the swarm replaces only the containers of tasks.',
   failedStartIsFinal: () => 'Nothing: a restart policy does not repeat a start that has failed.',
   untilContainerStarted: () => 'Nothing, until it is started.',
-  restartsWithDaemon: () => 'Its restart policy starts it again once the daemon has started.',
   noRestartPolicy: () => 'Nothing: it has no restart policy.',
   restartPolicySuspended: (policy: string) =>
     `Nothing: a stop by the user suspends its restart policy ${policy}.`,

@@ -25,21 +25,21 @@ export const nodes = {
   certificateExpired: (node: string) => `${node} cannot connect to the swarm: its certificate has expired.`,
   ruleCertificateExpiry: () =>
     'A node needs a valid certificate to renew it, so it must reach a leader before the certificate expires.',
+  knowsNoManager: (node: string, known: string) =>
+    `${node} is down: it knows only former managers, at the address of ${known}.`,
+  callsFormerManagers: (node: string, known: string, current: string) =>
+    `The agent of ${node} keeps calling ${known}, and has never heard of ${current}.`,
+  ruleKnownManagers: () =>
+    'A worker learns the addresses of the managers only from a manager that it can reach.',
   mustJoinAgain: (node: string) => `Nothing, until ${node} leaves the swarm and joins it again.`,
   nodeStateWithoutLeader: (node: string, state: string) =>
     `${node} was last recorded as ${state}; there is no leader to check it.`,
   outageUnnoticed: (node: string, outage: string, hasLeader: boolean, state: string) =>
     `${node} ${outage}; ${hasLeader ? 'the swarm still lists it as' : 'it was last recorded as'} ${state}.`,
-  markedDownIn: (left: string) =>
-    `The dispatcher marks it down in ${left}, when its grace period ends. Then its tasks are replaced.`,
-  restartsByItself: () =>
-    'Its engine starts again by itself. The node is marked down if its grace period ends first.',
   certificateNotYetValid: (host: string) =>
     `${host} cannot connect: by its own clock, its certificate is not valid yet.`,
   setClockAndRestart: () =>
     'Nothing, until its clock is right. An engine that has started meanwhile must be restarted.',
-  markedDownOnceLeader: () =>
-    'The dispatcher marks it down once there is a leader and its grace period has ended.',
   ruleGraceAfterElection: () =>
     'After an election, a node has a grace period of six heartbeat periods to register with the new leader.',
   ruleGrace: () => 'A node is marked down after three heartbeat periods without a heartbeat.',
@@ -52,12 +52,8 @@ export const nodes = {
     `The dispatcher's grace period ends: ${periods} × ${period} = ${limit} without a heartbeat.`,
   nodeDownAfterSilence: (node: string, time: string, silent: string, limit: string) =>
     `${node} is down since ${time}: no heartbeat for ${silent}, limit ${limit}.`,
-  tasksReplaced: (node: string) =>
-    `The orchestrator replaces the tasks of ${node}. Containers that still run there are not stopped.`,
   nodeAwaited: (leader: string, node: string, state: string) =>
     `${leader} is the new leader and waits for ${node} to register: its state is ${state}.`,
-  readyOrDown: (node: string) =>
-    `The dispatcher marks ${node} ready when its agent registers, or down when the grace period ends.`,
   nodeReady: (node: string, silent: string, limit: string) =>
     `${node} is ready: its last heartbeat is ${silent} old, limit ${limit}.`,
   nodeRegistered: (node: string) => `${node} is ready: its agent has registered.`,

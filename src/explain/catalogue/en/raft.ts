@@ -14,8 +14,6 @@ export const raft = {
   reachesFewManagers: (reached: number, members: number) => `reaches only ${reached} of ${members} managers`,
   staleLeader: (host: string, reason: string) => `${host} still acts as the leader, but ${reason}.`,
   ruleCheckQuorum: () => 'A leader that has had no response from a quorum for 10 ticks of 1 s steps down.',
-  stepsDownSoon: () =>
-    'It steps down, or the other managers elect a new leader when their election timeouts expire.',
   onlyManager: (host: string) => `${host} is the leader: it is the only manager.`,
   leaderWithQuorum: (host: string, followers: number, members: number, reason: string) =>
     `${host} leads with ${followers} of ${members} managers: ${reason}.`,
@@ -69,6 +67,8 @@ export const raft = {
     `${host} reaches its election timeout: no message from a leader for ${silent}.`,
   electionDue: (available: number, members: number) =>
     `There is no leader yet: ${available} of ${members} managers are available, and an election is due.`,
+  electionFails: (available: number, members: number) =>
+    `There is no leader: ${available} of ${members} managers are available, but no election succeeds.`,
   leaderLost: (host: string, outage: string, available: number, members: number) =>
     `The leader ${host} ${outage}; ${available} of ${members} managers remain and elect another.`,
   quorumLost: (available: number, members: number, needed: number) =>
@@ -81,9 +81,6 @@ export const raft = {
     `There is no leader yet: ${host} has not reconnected to ${peer}.`,
   ruleReconnect: () =>
     'A connection to a silent manager recovers at the next TCP retransmission. These come up to 53 s apart.',
-  electionAfterReconnect: () =>
-    'An election follows once the managers have reconnected. Containers keep running.',
-  electionFollows: () => 'The manager that times out first requests votes. Containers keep running.',
   ruleQuorum: () => 'All changes and queries go through the leader, which needs a quorum of the managers.',
   withoutQuorum: () =>
     'Containers and published ports keep working. Rescheduling, scaling and joining do not.',
@@ -95,8 +92,6 @@ export const raft = {
     `The vote of term ${term} is split between ${candidates}: nobody wins.`,
   splitTheVote: (candidates: string, term: number, votes: string, needed: number) =>
     `${candidates} split the vote of term ${term}, ${votes}. A winner needs ${needed}.`,
-  afterSplitVote: (term: number) =>
-    `Each manager waits for a new random timeout. The first to time out asks again in term ${term}.`,
   wonAfterSplit: (host: string, term: number, votes: number, members: number, splitTerm: number) =>
     `${host} wins term ${term} with ${votes} of ${members} votes, after a split vote in term ${splitTerm}.`,
   voteRefused: (host: string, candidate: string, term: number, reason: string) =>

@@ -19,7 +19,6 @@ export const services = {
   restartsNotAllowed: () => 'its last task ended and the restart policy allows no other',
   joinedAfterJob: () => 'it joined after the job was reconciled',
   notReconciledYet: () => 'the orchestrator has not reconciled it yet',
-  orchestratorCreatesTask: () => 'The orchestrator creates a task.',
   nodeSkipped: (node: string, reason: string) => `The orchestrator skips ${node}: ${reason}.`,
   ruleGlobalJob: () => 'A global job is reconciled when it is created or updated, or one of its tasks ends.',
   ruleGlobalService: () =>
@@ -45,7 +44,6 @@ export const services = {
     'The job repeats until it is removed or updated. Restart Docker on the leader before you run it again.',
   untilLeaderRestarts: () =>
     'Jobs run more than once whenever this manager leads, until its Docker Engine restarts.',
-  jobContinues: () => 'The orchestrator creates the next task when one ends, if more are needed.',
   serviceWithoutLeader: (service: string, running: number, desired: number) =>
     `${service} cannot change, because there is no leader: ${running} of ${desired} tasks were last recorded as running.`,
   serviceSummary: (service: string, running: number, desired: number) =>
@@ -70,8 +68,6 @@ export const services = {
     `${summary}: the orchestrator has not created ${tasks} yet.`,
   tasksNotRemoved: (summary: string, tasks: string) =>
     `${summary}: the orchestrator has not removed ${tasks} yet.`,
-  missingTasksFollow: () =>
-    'The orchestrator creates the missing tasks, as long as the managers have a quorum.',
   converged: (summary: string) => `${summary}: it has converged.`,
   ruleReconcile: () =>
     'The orchestrator compares the desired state with the actual state after every change.',
@@ -84,6 +80,8 @@ export const services = {
     `The agent of ${node} has stopped the old ${task}: no task of ${service} runs.`,
   otherLocalVolume: (node: string, task: string, volume: string, previous: string) =>
     `The agent of ${node} gives ${task} its own volume ${volume}: the old data stays on ${previous}.`,
+  newAnonymousVolume: (node: string, task: string, path: string) =>
+    `The agent of ${node} gives ${task} a new anonymous volume at ${path}, without the old data.`,
   tagHasMoved: (image: string) => `with a pinned digest that ${image} no longer points to`,
   digestPinned: (service: string, digest: string) =>
     `The control API stores the image of ${service} with the digest ${digest}.`,

@@ -7,22 +7,14 @@ export const tasks = {
   crashLoop: (task: string, uptime: string, exits: string) =>
     `${task} runs for ${uptime}, after it ${exits}.`,
   ruleRestartPolicy: () => 'The restart policy of the ended task decides whether it is replaced.',
-  previousUptime: (uptime: string) =>
-    `The previous task ran for ${uptime}. If this one ends too, the restart supervisor replaces it.`,
   exitUnreported: (task: string, node: string) =>
     `${task} has ended on ${node}, and the managers do not know yet.`,
-  exitReportFollows: (node: string) =>
-    `The agent of ${node} reports it, and the orchestrator decides whether to replace it.`,
   stillRuns: () => 'still runs',
   doesNotRun: () => 'does not run',
   onUnavailableNode: (task: string, status: string, node: string, outage: string) =>
     `${task} ${status}: ${node} ${outage}.`,
   onUnnoticedNode: (task: string, status: string, node: string, outage: string) =>
     `${task} ${status}: ${node} ${outage}, and the swarm has not noticed.`,
-  replacedIfNeeded: () => 'The orchestrator replaces it, if the service still needs it.',
-  replacedWhileRunning: (node: string) =>
-    `The orchestrator replaces it when ${node} is marked down. This container keeps running.`,
-  replacedWhenDown: (node: string) => `The orchestrator replaces it when ${node} is marked down.`,
   slotRemoved: (task: string, isGone: boolean, reason: string, time: string) =>
     `${task} ${isGone ? 'is gone' : 'is being removed'}: ${reason} at ${time}.`,
   noLongerNeeded: () => 'Nothing: it is no longer needed.',
@@ -37,9 +29,10 @@ export const tasks = {
     `${task} stays down: it has used ${attempts} of ${attempts} restart attempts.`,
   attemptsCounted: (attempts: number, max: number) =>
     `The restart supervisor counts ${attempts} of ${max} attempts, and stops restarting.`,
+  attemptsInWindow: (window: string, max: number) =>
+    `The restart supervisor forgets attempts older than the restart window of ${window}, and counts fewer than ${max}.`,
   jobTaskDone: () => 'Nothing: it has completed its part of the job.',
   restartCondition: (condition: string) => `Nothing: the restart condition is ${condition}.`,
-  replacedAfterDelay: () => 'The restart supervisor replaces it when its own restart delay is over.',
   keptInHistory: () => 'Nothing: the task remains only in the task history.',
   restartsIn: (left: string) => `it restarts in ${left}`,
   restartsAfterStop: () => 'it restarts when the old task has stopped',

@@ -58,8 +58,6 @@ export const updates = {
     `The updater has ${active} in progress and ${remaining} remaining.`,
   ruleParallelism: () =>
     'The updater replaces up to --update-parallelism slots at a time, and watches them for the monitor period.',
-  completesAfterMonitor: (monitor: string) =>
-    `The updater completes ${monitor} after the last slot, if no more fail.`,
   updateStopped: (action: string, failed: number, tasks: number, ratio: string, limit: string) =>
     `The updater ${action}: ${failed} of ${tasks} tasks failed (${ratio}), above the limit of ${limit}.`,
   failureActionFires: (comparison: string, action: string) =>
@@ -69,7 +67,6 @@ export const updates = {
   untilServiceChange: () =>
     'Nothing, until you change the service: tasks that were updated stay as they are.',
   rollbackOver: () => 'Nothing: the rollback is over.',
-  rollbackContinues: () => 'The updater returns every slot to the previous spec.',
   replacedBeforeFailure: (replaced: number, slots: number) =>
     `The updater has reached ${replaced} of ${slots} slots before the first failure.`,
 };

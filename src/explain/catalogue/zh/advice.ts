@@ -10,6 +10,7 @@ export const advice: typeof english = {
   repairNetwork: () => '修复网络。',
   openPort: (port, hosts) => zh`在 ${hosts} 上重新开放 ${port}。`,
   forceNewCluster: () => '如果其他管理节点无法恢复，重建集群',
+  joinAgain: () => '重新加入集群',
   createDirectory: () => '创建目录',
   forceUpdate: () => '强制更新',
   rollBack: () => '回滚到上一个版本',

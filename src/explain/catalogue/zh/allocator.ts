@@ -6,7 +6,6 @@ import { zh } from './spacing.ts';
 export const allocator: typeof english = {
   notAllocatedYet: (task) => zh`${task} 刚创建：分配器还没有处理它。`,
   ruleAllocator: () => '每个任务都要经过分配器，无论有没有网络。',
-  allocatorProcesses: () => '分配器会处理它。',
   allocationBlocked: (task, shortage) => zh`${task} 仍是新建状态：分配器 ${shortage}。`,
   ruleAllocatorRetry: () => '有资源归还时，或五分钟后，分配器会重试。',
   untilAddress: () => '在那里有地址释放、或服务改用地址更多的网络之前，不会有变化。',
@@ -30,11 +29,9 @@ export const allocator: typeof english = {
   noSubnet: () => '没有子网',
   subnetOverlaps: (other) => zh`子网与 ${other} 重叠`,
   waitsForAttachment: (task, node, network) => zh`${task} 正在准备：${node} 在等待网络 ${network} 上的地址`,
-  attachmentFollows: () => '分配器会给它一个地址，再由分发器通知它。',
   networkFull: (network, subnet, holders) =>
     zh`分配器在 ${network}（${subnet}）上已没有地址：它们被 ${holders} 占用。`,
   noAddressLeft: (clause) => zh`${clause}，而那里已没有可用地址。`,
   ruleNodeAttachment: () => '节点在其任务使用的每个 overlay 网络上都需要一个自己的地址。',
-  attachmentTimesOut: (node, task, timeout) => zh`${node} 的 agent 等满 ${timeout}后会拒绝 ${task}。`,
   gateway: () => '网关',
 };

@@ -106,6 +106,7 @@ export const common: typeof english = {
   suggestionOn: (action, command, host) => zh`${action}：在 ${host} 上运行 ${command}。`,
   root: (root) => roots[root],
   relativeTime: (elapsed, event) => zh`（${event}后 ${elapsed}）`,
+  faultsLine: () => '仍在生效的故障：',
   ruleLine: (rule) => zh`规则：${rule}`,
   moreLine: (page) => zh`详见：swarmlab 包中的 ${page}`,
   nextLine: (next) => zh`接下来：${next}`,

@@ -42,7 +42,6 @@ export const containers: typeof english = {
   containerStaysOnMachine: () => '不会有变化：集群只替换任务的容器。',
   failedStartIsFinal: () => '不会有变化：启动失败后，重启策略不会再试。',
   untilContainerStarted: () => '在启动它之前不会有变化。',
-  restartsWithDaemon: () => 'Docker 引擎启动后，重启策略会再次启动它。',
   noRestartPolicy: () => '不会有变化：它没有重启策略。',
   restartPolicySuspended: (policy) => zh`不会有变化：手动停止后，重启策略 ${policy} 暂不生效。`,
   restartPolicyEnded: (policy) => zh`不会有变化：这次退出后，重启策略 ${policy} 不允许再重启。`,

@@ -15,7 +15,6 @@ export const raft: typeof english = {
   reachesFewManagers: (reached, members) => zh`只能联系到 ${members} 个管理节点中的 ${reached} 个`,
   staleLeader: (host, reason) => zh`${host} 仍以为自己是领导者，但它 ${reason}。`,
   ruleCheckQuorum: () => '领导者连续 10 个 1 秒的时钟周期没有得到超过半数的管理节点的响应，就会卸任。',
-  stepsDownSoon: () => '它会卸任，或者其他管理节点在选举超时后选出新的领导者。',
   onlyManager: (host) => zh`${host} 是领导者：它是唯一的管理节点。`,
   leaderWithQuorum: (host, followers, members, reason) =>
     zh`${host} 是领导者，得到超过半数的支持（${members} 个管理节点中的 ${followers} 个）：${reason}。`,
@@ -55,6 +54,8 @@ export const raft: typeof english = {
   electionTimeoutExpires: (host, silent) => zh`${host} 选举超时：已有 ${silent}没有收到领导者的消息。`,
   electionDue: (available, members) =>
     zh`还没有领导者：${members} 个管理节点中有 ${available} 个在线，即将选举。`,
+  electionFails: (available, members) =>
+    zh`没有领导者：${members} 个管理节点中有 ${available} 个在线，但选举都不成功。`,
   leaderLost: (host, outage, available, members) =>
     zh`原来的领导者 ${host} ${outage}；${members} 个管理节点中剩下的 ${available} 个将选出新的领导者。`,
   quorumLost: (available, members, needed) =>
@@ -65,8 +66,6 @@ export const raft: typeof english = {
     zh`${hosts} 请求投票 ${repeats}都没有成功，任期升到 ${term}。`,
   notReconnected: (host, peer) => zh`还没有领导者：${host} 尚未重新连上 ${peer}。`,
   ruleReconnect: () => '与失联管理节点的连接要等到下一次 TCP 重传才会恢复；重传间隔最长 53 秒。',
-  electionAfterReconnect: () => '管理节点重新连上之后就会选举。容器继续运行。',
-  electionFollows: () => '最先超时的管理节点会请求投票。容器继续运行。',
   ruleQuorum: () => '所有更改和查询都要经过领导者，而领导者需要管理节点达到法定人数。',
   withoutQuorum: () => '容器和已发布的端口继续工作。自愈、扩缩容和加入节点都无法进行。',
   managersUnreachable: (hosts, causes) => zh`${hosts} 不可达：${causes}。`,
@@ -75,8 +74,6 @@ export const raft: typeof english = {
   voteIsSplit: (term, candidates) => zh`任期 ${term} 的选票被 ${candidates} 瓜分：无人当选。`,
   splitTheVote: (candidates, term, votes, needed) =>
     zh`${candidates} 以 ${votes} 瓜分了任期 ${term} 的选票。当选需要 ${needed} 票。`,
-  afterSplitVote: (term) =>
-    zh`每个管理节点重新等待一个随机的超时。最先超时的节点在任期 ${term} 再次请求投票。`,
   wonAfterSplit: (host, term, votes, members, splitTerm) =>
     zh`任期 ${splitTerm} 的选票被瓜分之后，${host} 以 ${votes}/${members} 票赢得任期 ${term}。`,
   voteRefused: (host, candidate, term, reason) =>

@@ -19,7 +19,6 @@ export const services: typeof english = {
   restartsNotAllowed: () => '它的上一个任务已结束，重启策略不允许再启动',
   joinedAfterJob: () => '它在作业检查之后才加入',
   notReconciledYet: () => '编排器还没有检查',
-  orchestratorCreatesTask: () => '编排器会创建任务。',
   nodeSkipped: (node, reason) => zh`编排器跳过 ${node}：${reason}。`,
   ruleGlobalJob: () => 'global 作业只在创建、更新或某个任务结束时检查节点。',
   ruleGlobalService: () => 'global 服务在每个在线、未被排空且满足约束的节点上有一个任务。',
@@ -39,7 +38,6 @@ export const services: typeof english = {
   ruleLeakedOrchestrators: () => '管理节点卸任时，Docker 不会停止它的作业编排器；再次当选时又会启动一个。',
   jobRepeats: () => '作业会不断重复，直到被删除或更新。再次运行之前，请重启领导者上的 Docker。',
   untilLeaderRestarts: () => '只要这个管理节点担任领导者，作业就会重复运行，直到它的 Docker 引擎重启。',
-  jobContinues: () => '如果还需要，一个任务结束后编排器会创建下一个。',
   serviceWithoutLeader: (service, running, desired) =>
     zh`${service} 保持原样，因为没有领导者：按最后的记录，${desired} 个任务中有 ${running} 个在运行。`,
   serviceSummary: (service, running, desired) =>
@@ -62,7 +60,6 @@ export const services: typeof english = {
   untilScaledUp: () => '在扩容之前不会有变化。',
   tasksNotCreated: (summary, tasks) => zh`${summary}：编排器还有 ${tasks}没有创建。`,
   tasksNotRemoved: (summary, tasks) => zh`${summary}：编排器还有 ${tasks}没有移除。`,
-  missingTasksFollow: () => '只要超过半数的管理节点写入，编排器就会创建缺少的任务。',
   converged: (summary) => zh`${summary}：已达到期望状态。`,
   ruleReconcile: () => '每次发生变化时，编排器都会比较期望状态与实际状态。',
   serviceGone: (service, time) => zh`${service} 已不存在：它在 ${time} 被移除。`,
@@ -74,6 +71,8 @@ export const services: typeof english = {
     zh`${node} 的 agent 停止了旧的 ${task}：此时 ${service} 没有任何任务在运行。`,
   otherLocalVolume: (node, task, volume, previous) =>
     zh`${node} 的 agent 给 ${task} 挂载本机的卷 ${volume}：原来的数据留在 ${previous} 上。`,
+  newAnonymousVolume: (node, task, path) =>
+    zh`${node} 的 agent 给 ${task} 在 ${path} 挂载了一个新的匿名卷，其中没有旧数据。`,
   tagHasMoved: (image) => zh`用的是固定的摘要，而 ${image} 已指向别的镜像`,
   digestPinned: (service, digest) => zh`控制 API 把 ${service} 的镜像连同摘要 ${digest} 一起保存。`,
   createdWithPin: (task, pinned, current) =>

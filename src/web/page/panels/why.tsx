@@ -81,11 +81,17 @@ export function ExplanationView({
   readonly isHeaded?: boolean;
 }): JSX.Element {
   const t = texts.value;
-  const { line, chain, rule, next, ifOnly, suggestions, nodes } = t.localize(explained);
+  const { line, chain, faults, rule, next, ifOnly, suggestions, nodes } = t.localize(explained);
   return (
     <div class="stack wide">
       {isHeaded && <h2>{line}</h2>}
       <Chain chain={chain} />
+      {faults !== undefined && (
+        <>
+          <h3 class="label">{t.faultsInForce}</h3>
+          <Chain chain={faults} />
+        </>
+      )}
       {suggestions !== undefined && <Advice suggestions={suggestions} />}
       <dl class="facts">
         {next !== undefined && (

@@ -17,6 +17,7 @@ export const whyTexts = {
   roots: { command: 'you', fault: 'a fault', image: 'the image', timer: 'a timer', draw: 'chance' },
   rule: 'Rule',
   ruleUnavailable: 'The rule could not be loaded.',
+  faultsInForce: 'Also in force',
   nextFact: 'Next',
   ifOnly: 'If only',
   youCan: 'You can',

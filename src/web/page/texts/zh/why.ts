@@ -25,6 +25,7 @@ export const whyTexts: typeof english = {
   roots: { command: '你', fault: '故障', image: '镜像', timer: '定时器', draw: '偶然' },
   rule: '规则',
   ruleUnavailable: '无法加载这条规则。',
+  faultsInForce: '仍在生效的故障',
   nextFact: '接下来',
   ifOnly: '如果',
   youCan: '你可以',

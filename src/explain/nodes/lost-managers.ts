@@ -1,0 +1,42 @@
+// Explains a worker that stays down because none of the managers that it knows is one any more.
+
+import { msg } from '../catalogue/message.ts';
+import { lastDisruption } from '../causes/disruptions.ts';
+import { linkAt, rootLink } from '../causes/links.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { rejoin, verifiedAdvice } from '../future/advice.ts';
+import { list } from '../phrases.ts';
+import { type RunRecord, stateOf } from '../record.ts';
+
+/** Returns undefined if the machine runs a manager, or knows a member of the leader's group. */
+export function explainLostManagers(record: RunRecord, host: string): Diagnosis | undefined {
+  const memory = record.world.stateOf(host);
+  // A restored manager keeps the address of its former machine (R-R242), so ask for the node's own name.
+  const members = [...(record.leader()?.[1].members.values() ?? [])].map(({ nodeId }) => record.nodeName(nodeId));
+  if (memory?.role !== 'node' || memory.agent === undefined || memory.manager !== undefined) return undefined;
+  const known = [...memory.agent.remotes.keys()];
+  if (known.length === 0 || known.some((each) => members.includes(each))) return undefined;
+  const recovery = record.events.findLast(({ body }) => body.kind === 'node.init');
+  const advice = rejoin(record, host);
+  const youCan =
+    advice &&
+    verifiedAdvice(record, [advice], (world) =>
+      (stateOf(world)?.list('node') ?? []).some(
+        ({ description, status }) => description?.hostname === host && status.state === 'ready',
+      ),
+    );
+  const now = { at: record.world.now, seq: record.last.seq };
+  return {
+    subject: host,
+    line: msg('knowsNoManager', host, list(known, 2)),
+    chain: chainOf([
+      ...known.flatMap((each) => lastDisruption(record, each, now.seq)?.link ?? []),
+      ...(recovery === undefined ? [] : [rootLink(record, recovery)]),
+      linkAt(now, 'agent', msg('callsFormerManagers', host, list(known, 3), list(members, 3))),
+    ]),
+    rule: { text: msg('ruleKnownManagers'), tag: 'src', reference: 'R-R187' },
+    ifQuiet: msg('mustJoinAgain', host),
+    ...(youCan && { youCan }),
+  };
+}
