@@ -3,6 +3,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
+import { languageOf } from '../base/language.ts';
 import { quoted } from '../base/shell-words.ts';
 import { HistoryFile } from '../io/history-file.ts';
 import { painter, print, printError } from '../io/output.ts';
@@ -40,8 +41,7 @@ export interface LearnFlags {
 
 /** @returns the exit code */
 export async function learnCommand(names: readonly string[], flags: LearnFlags): Promise<number> {
-  const { LC_ALL, LC_MESSAGES, LANG } = process.env;
-  const language = flags.lang ?? ((LC_ALL || LC_MESSAGES || LANG)?.startsWith('zh') ? 'zh' : 'en');
+  const language = flags.lang ?? languageOf((name) => process.env[name]) ?? 'en';
   const [name, ...others] = names;
   try {
     if (flags.check === true) return await checkLessons(names, flags.seeds);

@@ -2,6 +2,7 @@
 
 import process from 'node:process';
 import { ScenarioFailure } from '../base/failure.ts';
+import { languageOf } from '../base/language.ts';
 import { wrapped } from '../base/wrap.ts';
 import { mirrorFolder } from '../io/folder.ts';
 import { HistoryFile } from '../io/history-file.ts';
@@ -53,10 +54,12 @@ export async function runShell(
     ? new TerminalConsole((line) => shell.complete(line), new HistoryFile())
     : new PipedConsole();
   const folder = process.cwd();
+  const language = languageOf((name) => process.env[name]) ?? 'en';
   const shell = new InteractiveShell({
     session,
     console,
     rate,
+    language,
     isPaused: paused,
     withRealFiles: (terminal) => withRealFolder(terminal, folder),
     fill: mirrorFolder(folder),
@@ -64,7 +67,7 @@ export async function runShell(
   if (console.screen !== undefined)
     console.out(
       wrapped(
-        greeting(session, { rate, isLoaded: load !== undefined, isPaused: paused }),
+        greeting(session, { rate, language, isLoaded: load !== undefined, isPaused: paused }),
         console.screen.columns(),
       ),
     );

@@ -1,7 +1,9 @@
-// A parsed lesson. It is plain data, so that a worker can send it to a page. docs/guides/writing-lessons.md
+// A parsed lesson. It is plain data, so that a worker can send it to a page. docs/reference/lessons.md
 // describes the file format. Line numbers start at 1.
 
-export type Language = 'en' | 'zh';
+import type { Language } from '../base/language.ts';
+
+export type { Language };
 
 /** Inline text. There is no node for HTML: tags in a lesson are text. */
 export type Inline =

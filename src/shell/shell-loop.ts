@@ -1,6 +1,7 @@
 // The event loop of the interactive shell: reads lines from the console, and advances virtual time while a
 // command waits and, on a terminal, at the prompt. Waits for the user and for the wall clock.
 
+import { type Language, languageOf } from '../base/language.ts';
 import { continuationPrompt, noColour } from '../base/screen.ts';
 import { wrapped } from '../base/wrap.ts';
 import type { FileTree } from '../bash/files.ts';
@@ -17,7 +18,7 @@ import type { Session } from '../session/session.ts';
 import { simulatorErrorText } from '../session/simulator-error.ts';
 import { complete } from './completion.ts';
 import type { Console } from './console.ts';
-import { hintFor } from './hints.ts';
+import { Hints } from './hints.ts';
 import { scriptFolder } from './machine-files.ts';
 import { Interrupt, type ProgramContext, type Typing } from './program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from './system.ts';
@@ -57,6 +58,8 @@ export interface ShellOptions {
   readonly fill: (files: FileTree) => void;
   readonly withRealFiles?: ProgramContext['withRealFiles'];
   readonly wall?: WallClock;
+  /** The language of hints, until the user sets a locale in the shell. Default: English. */
+  readonly language?: Language;
 }
 
 /** A line that the console is reading. */
@@ -75,6 +78,8 @@ export class InteractiveShell {
   readonly #console: Console;
   readonly #rate: number;
   readonly #wall: WallClock;
+  readonly #language: Language;
+  readonly #hints = new Hints();
   readonly #tools = new Tools();
   readonly #keyboard = new Keyboard();
   readonly #system: LabSystem;
@@ -94,6 +99,7 @@ export class InteractiveShell {
     this.#console = console;
     this.#rate = rate;
     this.#wall = wall;
+    this.#language = options.language ?? 'en';
     this.#system = new LabSystem({
       session,
       tools: this.#tools,
@@ -228,10 +234,11 @@ export class InteractiveShell {
   #printHint(): void {
     const { screen, err } = this.#console;
     const host = this.#system.resolveHost(this.#currentShell?.host ?? '');
-    const hint = hintFor({ ...this.#last, host }, this.#session);
+    const language = languageOf((name) => this.#currentShell?.variables.text(name)) ?? this.#language;
+    const hint = this.#hints.after({ ...this.#last, host }, this.#session, language);
     this.#last = { line: '', errors: '' };
     if (screen !== undefined && hint !== undefined)
-      err(`${screen.paint('dim', wrapped(`hint: ${hint}`, screen.columns()))}\n`);
+      err(`${screen.paint('dim', wrapped(hint, screen.columns()))}\n`);
   }
 
   #withdraw(): void {

@@ -144,6 +144,25 @@ test('curl accepts the usual option forms, and retries', async () => {
   ]);
 });
 
+test('ping goes on until its count or an interrupt, and sees a machine fail', async () => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 1
+    (sleep 1.5; lab crash worker1 > /dev/null) & timeout -s INT 3.5 ping worker1
+    ping -q localhost -c 2 | tail -1; ping -c x worker1
+  `);
+  expect(all.split('\n')).toEqual([
+    'PING worker1 (192.168.99.101) 56(84) bytes of data.',
+    '64 bytes from worker1 (192.168.99.101): icmp_seq=1 ttl=64 time=0.400 ms',
+    '64 bytes from worker1 (192.168.99.101): icmp_seq=2 ttl=64 time=0.400 ms',
+    '',
+    '--- worker1 ping statistics ---',
+    '4 packets transmitted, 2 received, 50% packet loss, time 3000ms',
+    '2 packets transmitted, 2 received, 0% packet loss, time 1000ms',
+    "ping: invalid argument: 'x'",
+    '',
+  ]);
+});
+
 // The messages are those of netcat-openbsd 1.219.
 test('nc -v says why a port is unreachable, and neither it nor ping crosses a partition', async () => {
   const { all } = await runWith(`

@@ -154,6 +154,22 @@ describe('a hint', () => {
     expect(outputs[1]).toBe('');
   });
 
+  test('says once that every tag exists', async () => {
+    const update = 'docker service update -d --image nginx:does-not-exist web';
+    const { outputs } = await atTerminal([
+      update,
+      'docker service create -d --name web nginx',
+      update,
+      update,
+    ]);
+    expect(outputs.map((output) => /^hint: .*--missing/m.test(output))).toEqual([false, false, true, false]);
+  });
+
+  test('follows the locale', async () => {
+    const { outputs } = await atTerminal(['export LANG=zh_CN.UTF-8', '$ docker node ls']);
+    expect(outputs[1]).toContain('提示：$ 是文中的提示符');
+  });
+
   test('does not follow other errors, or output that only looks like one', async () => {
     const { outputs } = await atTerminal([
       'docker service ps web',

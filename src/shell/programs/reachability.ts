@@ -4,7 +4,7 @@
 import type { Call, Program } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
 import { type Fiber, sleepUntil } from '../../engine/fiber.ts';
-import { second } from '../../model/duration.ts';
+import { millisecond, second } from '../../model/duration.ts';
 import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 
@@ -28,6 +28,9 @@ const failures = {
 
 type Connection = 'open' | keyof typeof failures;
 
+const loopback = /^(?:localhost|127\.0\.0\.1)$/;
+/** The round trip of a ping to the machine itself, in microseconds. */
+const loopbackTime = 50;
 const curlTimedOut = 28;
 /** In seconds. */
 const defaultTimeout = 10;
@@ -45,19 +48,55 @@ export function reachabilityPrograms({ session }: ProgramContext): readonly (rea
   const wait = (seconds: number): Fiber<void> =>
     inWorld(session, sleepUntil(session.swarm.world.now + Math.round(seconds * second)));
 
+  /** Sends one packet a second until `-c`, `-w` or SIGINT. A reply takes the links' latency, without their jitter. */
   const ping: Program = function* ({ args, output, errors, shell }) {
-    const { values, rest } = parseShortOptions(args, 'cWiwIst', 'q46n');
-    const [name = ''] = rest;
-    const host = machineNamed(session, name);
+    const { letters, values, rest } = parseShortOptions(args, 'cWiwIst', 'q46n');
+    const [name = '', ...later] = rest;
+    const host = loopback.test(name) ? shell.host : machineNamed(session, name);
     if (host === undefined) {
       errors.print(`ping: ${name}: Name or service not known\n`);
       return 2;
     }
-    const count = Number(values.get('c') ?? 1);
-    yield* wait(count);
-    const [received, lost] = answers(host, shell.host) ? [count, 0] : [0, 100];
+    const given = new Map([...values, ...parseShortOptions(later, 'cWiwIst', 'q46n').values]);
+    const limits = ['c', 'w'].flatMap((letter) => given.get(letter) ?? []);
+    const invalid = limits.find((limit) => !/^[1-9]\d*$/.test(limit));
+    if (invalid !== undefined) {
+      errors.print(`ping: invalid argument: '${invalid}'\n`);
+      return 1;
+    }
+    const count = Math.min(...limits.map(Number));
+    const address = loopback.test(name) ? '127.0.0.1' : addressOf(session.swarm, host);
+    const source = name === address || letters.has('n') ? address : `${name} (${address})`;
+    const { proc } = shell;
+    const outerHandler = proc.onSignal;
+    let [sent, received, isInterrupted] = [0, 0, false];
+    proc.onSignal = (signal) => {
+      if (signal !== 'INT' || isInterrupted) return outerHandler?.(signal) ?? false;
+      isInterrupted = true;
+      return true;
+    };
+    try {
+      yield* output.write(`PING ${name} (${address}) 56(84) bytes of data.\n`);
+      while (sent < count && !isInterrupted) {
+        sent += 1;
+        if (answers(host, shell.host)) {
+          received += 1;
+          const { world } = session.swarm;
+          const time =
+            host === shell.host
+              ? loopbackTime
+              : world.linkOf(shell.host, host).latency + world.linkOf(host, shell.host).latency;
+          const reply = `64 bytes from ${source}: icmp_seq=${sent} ttl=64 time=${(time / millisecond).toFixed(3)} ms\n`;
+          if (!letters.has('q')) yield* output.write(reply);
+        }
+        yield* wait(1);
+      }
+    } finally {
+      proc.onSignal = outerHandler;
+    }
+    const loss = Math.round((100 * (sent - received)) / Math.max(sent, 1));
     yield* output.write(
-      `${count} packets transmitted, ${received} received, ${lost}% packet loss, time ${count * 1_000}ms\n`,
+      `\n--- ${name} ping statistics ---\n${sent} packets transmitted, ${received} received, ${loss}% packet loss, time ${Math.max(sent - 1, 0) * 1_000}ms\n`,
     );
     return received > 0 ? 0 : 1;
   };
@@ -94,7 +133,7 @@ export function reachabilityPrograms({ session }: ProgramContext): readonly (rea
   const netcat: Program = function* (call) {
     const { letters, values, rest } = parseShortOptions(call.args, 'wpsi', 'zvnutlk46');
     const [name = '', port = ''] = rest;
-    const isLocal = /^(?:localhost|127\.0\.0\.1)$/.test(name);
+    const isLocal = loopback.test(name);
     const host = isLocal ? call.shell.host : machineNamed(session, name);
     if (host === undefined || !/^\d+$/.test(port)) {
       call.errors.print(`nc: getaddrinfo for host "${name}" port ${port}: Name or service not known\n`);
