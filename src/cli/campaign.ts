@@ -52,6 +52,8 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
     const regressions =
       name && flags.regressions !== undefined ? new Regressions(flags.regressions, name) : undefined;
     const saved = regressions?.runs ?? [];
+    if (regressions?.isForOthers)
+      printError(`note: no counterexample in ${flags.regressions} is for ${name}`);
     const options = { properties, faults, invariants, ...(saved.length > 0 && { saved }) };
     const campaign = await prepareCampaign(file, options, flags);
     const { workload } = campaign.spec;

@@ -36,6 +36,11 @@ export class Regressions {
     return [...new Set(this.#entries.filter(({ file }) => file === this.#workload).map(runName))];
   }
 
+  /** Whether all its entries are for other workloads, as after this one was renamed. */
+  get isForOthers(): boolean {
+    return this.#entries.length > 0 && this.runs.length === 0;
+  }
+
   /** @returns how many were new */
   add(found: readonly Omit<Regression, 'file'>[]): number {
     const { runs } = this;
@@ -60,7 +65,7 @@ function parse(text: string, path: string): readonly Regression[] {
   }
   if (!isRecord(data) || data.swarmlab !== 'regressions')
     throw problem('it is not a file of counterexamples: name a new file, such as regressions.json');
-  if (data.format !== format)
+  if (Number(data.format) !== format)
     throw problem(`it has format ${String(data.format)}, and this release reads ${format}: upgrade swarmlab`);
   if (!Array.isArray(data.counterexamples)) throw problem('"counterexamples" must be a list');
   return data.counterexamples.map((entry: unknown, i) => {

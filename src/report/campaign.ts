@@ -26,6 +26,7 @@ import {
   plate,
   preformatted,
   rows,
+  scrolling,
   section,
   table,
 } from './page.ts';
@@ -140,14 +141,17 @@ function runOf({ seed, schedule, plan, failure }: Finding, { subject }: Campaign
 
 function coverageSection(coverage: CoverageTable): Html {
   const [[, ...headings] = [], ...body] = coverageCells(coverage);
-  const cell = (text: string): Content => (text === '-' ? html`<strong>none</strong>` : text);
+  const cell = (text: string): Html =>
+    text === '-' ? html`<td class="unknown">none</td>` : html`<td class="good">${text}</td>`;
+  const head = headings.map((name) => html`<th scope="col">${name}</th>`);
+  const lines = body.map(([name, ...row]) => html`<tr><th scope="row">${name}</th>${row.map(cell)}</tr>`);
   return section(
     'Faults by machine and kind',
     note('How many faults hit each machine. A long loss is a crash that outlasts every limit.'),
     plate(
-      table(
-        ['Machines', ...headings],
-        body.map((row) => row.map(cell)),
+      scrolling(
+        'The number of faults of each kind on each machine',
+        html`<table class="grid wide"><thead><tr><td></td>${head}</tr></thead><tbody>${lines}</tbody></table>`,
       ),
     ),
   );

@@ -58,7 +58,8 @@ test.each([
 
 test('the entries of another workload are kept, and not run', async () => {
   const path = write('shared.json', saved(entry));
-  await campaign(workload('other.sh', 'node.hostname==worker2'), path, { json: true });
+  const { err } = await campaign(workload('other.sh', 'node.hostname==worker2'), path, { json: true });
+  expect(err).toMatch(/^note: no counterexample in \S+ is for \S+other.sh$/m);
   const { counterexamples } = JSON.parse(readFileSync(path, 'utf8'));
   expect(counterexamples).toMatchObject([entry, { file: 'other.sh', seed: '1' }]);
 });

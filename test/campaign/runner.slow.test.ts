@@ -68,8 +68,7 @@ const scripts = fc
     ].join('\n'),
   );
 
-/** The first seeds begin with a long loss, which is what breaks most of these properties. */
-const seeds = fc.oneof(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 1_000 })).map(String);
+const seeds = fc.integer({ min: 1, max: 1_000 }).map(String);
 const quiet = { out: () => {}, err: () => {} };
 
 function saved(text: string) {
@@ -110,6 +109,10 @@ test('the recorded schedule of a random run repeats it exactly', async () => {
   );
 });
 
+const fragile = `lab cluster --managers 1 --workers 2
+docker service create -q --name web --replicas 2 --constraint node.role==worker nginx
+lab property 'web.running >= 1'`;
+
 test('every shrunk counterexample replays as the same violation, and needs each of its faults', async () => {
   let shrunk = 0;
   await fc.assert(
@@ -140,7 +143,7 @@ test('every shrunk counterexample replays as the same violation, and needs each 
         ).toBe(false);
       }
     }),
-    { numRuns: 14 },
+    { numRuns: 15, examples: [[fragile, '1']] },
   );
   expect(shrunk).toBeGreaterThan(2);
 });
