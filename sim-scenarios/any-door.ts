@@ -61,8 +61,11 @@ export default {
     lab.until('all nodes to be ready', () => lab.nodes().every(({ status }) => status === 'ready'));
 
     lab.say(
-      'The port changes to host mode. A running container cannot change its ports, so every task is replaced.',
+      'The port changes to host mode in two steps, because the routing mesh holds it until the last old task has stopped.',
     );
+    lab.service.update('web', { publish: [] });
+    lab.untilUpdate('web', 'completed');
+    lab.say('A running container cannot change its ports, so each step replaces every task.');
     const before = lab.running('web').map(({ id }) => id);
     lab.service.update('web', { publish: ['8080:80/tcp/host'] });
     lab.untilUpdate('web', 'completed');

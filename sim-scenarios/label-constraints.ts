@@ -6,6 +6,8 @@
 
 import type { Scenario } from 'swarmlab';
 
+const env = ['POSTGRES_PASSWORD=secret'];
+
 export default {
   title: 'Label constraints: a pending task, an added label and a removed label',
   cluster: {
@@ -35,7 +37,7 @@ export default {
     lab.expect('a task of api runs on manager1', nodesOf('api').includes('manager1'));
 
     lab.say('No node has a disk label, so the task of db is pending.');
-    lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
+    lab.service.create('db', { image: 'postgres:17', env, constraints: ['node.labels.disk==ssd'] });
     lab.until('a scheduling error', () => newest('db')?.error.startsWith('no suitable') === true);
     lab.expectEqual('the error of db.1', newest('db')?.error, noNode);
     lab.say('A minute later it is still pending. This is not a failure, and there is no timeout.');

@@ -5,13 +5,15 @@
 
 import type { Scenario } from 'swarmlab';
 
+const env = ['POSTGRES_PASSWORD=secret'];
+
 export default {
   title: 'Leave and rejoin: the node gets a new ID and no labels, and the old entry remains',
   cluster: { managers: 1, workers: 2, nodes: { worker1: { labels: { disk: 'ssd' } } } },
 
   script(lab) {
     const entries = () => lab.node.ls().filter(({ name }) => name === 'worker1');
-    lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
+    lab.service.create('db', { image: 'postgres:17', env, constraints: ['node.labels.disk==ssd'] });
     lab.untilConverged('db');
     const [before] = entries();
 

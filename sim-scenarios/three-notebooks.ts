@@ -7,6 +7,8 @@
 
 import type { Lab, Scenario } from 'swarmlab';
 
+const env = ['POSTGRES_PASSWORD=secret'];
+
 function node(lab: Lab): string {
   return lab.container('db.1').node;
 }
@@ -29,7 +31,7 @@ export default [
 
     script(lab) {
       const rows = () => lab.volume(node(lab), 'pg').read('rows');
-      lab.service.create('db', { image: 'postgres:17', mounts, constraints: ['node.role==worker'] });
+      lab.service.create('db', { image: 'postgres:17', env, mounts, constraints: ['node.role==worker'] });
       lab.untilConverged('db');
       lab.volume(node(lab), 'pg').write('rows', '42');
       lab.wait('1s');
@@ -66,7 +68,7 @@ export default [
       lab.wait('1s');
       lab.node.update('manager1', { availability: 'drain' });
       lab.node.update('worker2', { availability: 'pause' });
-      lab.service.create('db', { image: 'postgres:17', mounts: ['/srv/pg:/data'] });
+      lab.service.create('db', { image: 'postgres:17', env, mounts: ['/srv/pg:/data'] });
       lab.untilConverged('db');
       lab.node.update('worker2', { availability: 'active' });
 
@@ -85,7 +87,7 @@ export default [
     cluster: { managers: 1, workers: 3, nodes: { worker2: { labels: { pg: 'here' } } } },
 
     script(lab) {
-      lab.service.create('db', { image: 'postgres:17', mounts, constraints: ['node.labels.pg==here'] });
+      lab.service.create('db', { image: 'postgres:17', env, mounts, constraints: ['node.labels.pg==here'] });
       lab.untilConverged('db');
       lab.volume('worker2', 'pg').write('rows', '42');
       lab.wait('1s');

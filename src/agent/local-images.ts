@@ -31,13 +31,18 @@ export function isImageId(text: string): boolean {
   return /^sha256:[0-9a-f]{64}$/.test(text);
 }
 
+/** Adds `sha256:` to a full image ID that lacks it. Unlike the bare digits, that parses as a reference. */
+export function withAlgorithm(text: string): string {
+  return /^[0-9a-f]{64}$/.test(text) ? `sha256:${text}` : text;
+}
+
 /**
  * Resolves a full ID, a reference or a unique ID prefix to an image ID.
  * @returns undefined if there is no such local image
  * @throws ParseFailure if the string is none of these
  */
 export function findImage(images: LocalImages, text: string): string | undefined {
-  const full = /^[0-9a-f]{64}$/.test(text) ? `sha256:${text}` : text;
+  const full = withAlgorithm(text);
   if (isImageId(full)) return images.has(full) ? full : undefined;
   const reference = storedAs(text);
   for (const [id, { references }] of images) if (references.includes(reference)) return id;

@@ -2,7 +2,7 @@
 
 import type { AgentContext, AgentNote, AgentRecord, AgentTimer } from '../agent/agent.ts';
 import { standalonePrefix } from '../agent/container.ts';
-import { findImage, imageIdOf, type LocalImage } from '../agent/local-images.ts';
+import { findImage, imageIdOf, type LocalImage, withAlgorithm } from '../agent/local-images.ts';
 import type { MountFiles } from '../agent/mounts.ts';
 import type { LocalNetwork } from '../agent/network/local-network.ts';
 import type { ResourceCall } from '../model/calls.ts';
@@ -94,6 +94,10 @@ export class HostAgentContext implements AgentContext {
     return this.#memory.managerStarting === true;
   }
 
+  isDaemonKilled(): boolean {
+    return this.#memory.shutdown?.signal === 'KILL';
+  }
+
   call(manager: string, call: DispatcherCall): void {
     this.#context.send(manager, { kind: 'call', route: [this.host], forwarded: false, call });
   }
@@ -141,7 +145,7 @@ export class HostAgentContext implements AgentContext {
 
   /** A retagged image keeps the script of its original name, unless the new name has one. */
   behaviour(image: string): ImageBehaviour {
-    return behaviourOf(this.#config.images, this.host, image, this.findImage(image));
+    return behaviourOf(this.#config.images, this.host, withAlgorithm(image), this.findImage(image));
   }
 
   hasProfile(image: string): boolean {

@@ -3,6 +3,7 @@
 
 import type { ManagerCall, ManagerReply } from '../model/calls.ts';
 import type { CallMessage, ReplyMessage } from '../model/messages.ts';
+import type { NotSimulatedNote } from '../model/not-simulated.ts';
 import type { Entry } from '../raft/index.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { EntryData, ManagerRecord, ManagerTimer, PeerMessage } from './peer.ts';
@@ -27,6 +28,7 @@ export type VoteRefusal =
 
 /** The events that a manager reports to observers. */
 export type ManagerNote =
+  | NotSimulatedNote
   | { readonly kind: 'raft.campaign'; readonly term: number; readonly preVote: boolean }
   | { readonly kind: 'raft.elected'; readonly term: number }
   /** All entries of earlier terms are applied: from now on the manager acts as leader (R-R22). */

@@ -6,6 +6,7 @@ import type { ManagerReply, Member } from '../model/calls.ts';
 import { formatId } from '../model/ids.ts';
 import { isLoopback } from '../model/ip.ts';
 import type { ManagerPeer } from '../model/messages.ts';
+import type { Simplification } from '../model/not-simulated.ts';
 import { NONE, proposeConfigurationChange, transferLeadership } from '../raft/index.ts';
 import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
@@ -109,6 +110,10 @@ export class HostLeaderContext<Name extends ReactorName>
 
   request(job: JobOf<Name>): void {
     this.#leadership.queue.push(reactors[this.#reactor].queued(job));
+  }
+
+  simplified(simplification: Simplification): void {
+    this.#context.note({ kind: 'not-simulated', ...simplification });
   }
 
   members(): readonly Member[] {

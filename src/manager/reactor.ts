@@ -4,6 +4,7 @@
 // with the leadership.
 
 import type { CallFailure } from '../model/failure.ts';
+import type { Simplification } from '../model/not-simulated.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import type { Transaction } from '../store/transaction.ts';
@@ -36,6 +37,8 @@ export interface ReactorContext<Timer, Job> {
   newId(): string;
   /** Queues `job` for the writer: first come, first served, one transaction in flight (R-R200). */
   request(job: Job): void;
+  /** Reports that a simplification has applied. Has no other effect. */
+  simplified(simplification: Simplification): void;
 }
 
 /**

@@ -11,7 +11,10 @@ export interface NotSimulatedEntry {
   readonly locations?: readonly string[];
 }
 
+/** A simplification that applied in a run, and can turn a violation into a pass. */
+export type Simplification = Pick<NotSimulatedEntry, 'what' | 'remedy'>;
+
 /** A program of the world adds a `simplification` to the list with `context.note`. Notes do not change a run or its digest. */
-export interface NotSimulatedNote extends Pick<NotSimulatedEntry, 'what' | 'remedy'> {
+export interface NotSimulatedNote extends Simplification {
   readonly kind: 'not-simulated';
 }

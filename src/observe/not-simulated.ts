@@ -10,6 +10,7 @@ import type { Endpoint } from '../engine/http.ts';
 import { serverOf } from '../model/image-config.ts';
 import type { NotSimulatedEntry } from '../model/not-simulated.ts';
 import { TaskState } from '../model/state.ts';
+import { SimplificationWatcher } from './simplifications/watch.ts';
 
 /** A loop can ask for any number of different things, in any number of places. */
 const maxEntries = 200;
@@ -56,6 +57,7 @@ export class NotSimulatedList {
   }
 
   watch(swarm: Swarm): void {
+    swarm.watch(new SimplificationWatcher(swarm, (found) => this.add({ kind: 'simplification', ...found })));
     swarm.watch({
       note: (_, note) => {
         if (note.kind === 'store.changed') {

@@ -81,6 +81,8 @@ export class Session implements PropertyHost {
   readonly docker: DockerConfig = emptyConfig();
   /** What was asked for and not simulated, in all worlds of the session. */
   readonly notSimulated = new NotSimulatedList();
+  /** The machines on which Docker was last stopped without `docker.socket`. */
+  readonly openSockets = new Set<string>();
 
   constructor(
     beginning: WorldSetup,

@@ -97,6 +97,7 @@ export class MachineFiles {
       tree,
       () => this.#session.date,
       (folder) => this.#openFolders.add(folder),
+      (found) => this.#session.notSimulated.add({ kind: 'simplification', ...found }),
     );
     tree.put(scriptFolder, this.#shared);
     tree.put('/usr/bin', this.#binaries);

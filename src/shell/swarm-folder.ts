@@ -5,11 +5,17 @@ import { FileNode, type FileTree, Folder, type Node } from '../bash/files.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { ManagerRecord } from '../manager/peer.ts';
 import { readStorage } from '../manager/storage.ts';
+import type { Simplification } from '../model/not-simulated.ts';
 import { findProgress } from '../raft/index.ts';
 import { addressOf } from './machine.ts';
 import { filesOfState, pathOfDiskFile, type SwarmState, stateOfFiles, swarmPaths } from './swarm-files.ts';
 
 const swarmFolder = '/var/lib/docker/swarm';
+
+const liveBackup: Simplification = {
+  what: `a copy of ${swarmFolder} is consistent although Docker runs, but a real one may not be`,
+  remedy: 'run `systemctl stop docker` first',
+};
 
 /** A folder that reports every access. */
 class WatchedFolder extends Folder {
@@ -27,8 +33,11 @@ class ViewFile extends FileNode {
   /** The content on the disk. */
   readonly original: () => string;
 
-  constructor(content: () => string, time: number) {
+  readonly #onRead: () => void;
+
+  constructor(content: () => string, time: number, onRead: () => void) {
     super('', 0o600, time);
+    this.#onRead = onRead;
     let text: string | undefined;
     this.original = () => {
       text ??= content();
@@ -41,7 +50,9 @@ class ViewFile extends FileNode {
   }
 
   override get text(): string {
-    return this.isWritten ? super.text : this.original();
+    if (this.isWritten) return super.text;
+    this.#onRead();
+    return this.original();
   }
 
   override set text(text: string) {
@@ -60,6 +71,8 @@ export class SwarmFolder {
   /** How often the daemon had started when the files were last put in place. */
   #boots = 0;
 
+  readonly #onSimplified: (simplification: Simplification) => void;
+
   /** @param onOpen called when `commit` becomes necessary */
   constructor(
     swarm: Swarm,
@@ -67,7 +80,9 @@ export class SwarmFolder {
     tree: FileTree,
     now: () => number,
     onOpen: (self: SwarmFolder) => void,
+    onSimplified: (simplification: Simplification) => void,
   ) {
+    this.#onSimplified = onSimplified;
     this.#swarm = swarm;
     this.#host = host;
     this.#tree = tree;
@@ -101,7 +116,9 @@ export class SwarmFolder {
     if (files.size > 0 || boots !== this.#boots) this.#makeFolder(swarmFolder);
     this.#boots = boots;
     for (const [path, content] of files) {
-      const file = new ViewFile(content, this.#now());
+      const file = new ViewFile(content, this.#now(), () => {
+        if (path.startsWith('raft/') && this.#swarm.world.isUp(this.#host)) this.#onSimplified(liveBackup);
+      });
       this.#makeFolder(`${swarmFolder}/${path}`.replace(/\/[^/]*$/, ''));
       this.#tree.put(`${swarmFolder}/${path}`, file);
       shown.set(path, file);

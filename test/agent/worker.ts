@@ -176,6 +176,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     description: () => worker.description,
     runsManager: () => worker.runsManager,
     isManagerStarting: () => false,
+    isDaemonKilled: () => false,
     call(manager, call) {
       worker.calls.push({ at: now, manager, call });
       if (!worker.lost('call')) later(latency, () => (outside ?? manage)(call));

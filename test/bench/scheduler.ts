@@ -159,6 +159,7 @@ function measureChoice(store: Store, tasks: number): number {
       reader(store),
       0,
       createMapOrder(() => 0),
+      () => {},
     ).length;
   });
   if (decided !== tasks) throw new Error('not every task got a decision');
@@ -179,6 +180,7 @@ function schedule(store: Store): number {
     cancel: () => {},
     random: () => 0,
     endedLeaderships: 0,
+    simplified: () => {},
     mapOrder: () => () => 0,
     newId: () => '',
     request: (job) => jobs.push(job),

@@ -106,6 +106,7 @@ export function createReactorHarness(
         timers = timers.filter((timer) => timer.id !== timerId);
       },
       random,
+      simplified: () => {},
       mapOrder: () =>
         seed === undefined ? keepOrder : createMapOrder((bound) => random(`map-order/${seed}`, bound)),
       newId,

@@ -91,6 +91,7 @@ test('a restore is an input: a replay, a fork and a loaded world reach the same 
     tree,
     () => 0,
     () => {},
+    () => {},
   );
   const path = '/var/lib/docker/swarm';
   const backup = tree.copyOf(tree.find(path) ?? expect.unreachable());

@@ -21,17 +21,22 @@ export function runsSimulatedCommand({ commands }: Container): boolean {
  * connection would almost certainly be refused.
  */
 export function hasPort(state: AgentState, container: Container, port: number): boolean {
-  const { config, image, files, mounts, key } = container;
+  const { config, image, key } = container;
   const published = state.tasks.get(key)?.task.endpoint?.ports ?? config.ports;
   if (published.some(({ targetPort }) => targetPort === port) || image.exposedPorts.includes(`${port}/tcp`))
     return true;
+  const usual = defaultPorts(container);
+  if (usual !== undefined) return usual.includes(port);
+  return port >= firstUnprivilegedPort || standardPorts.includes(port);
+}
+
+/** The ports of a well-known server; undefined for another program, or if something may configure them. */
+export function defaultPorts({ config, image, files, mounts }: Container): readonly number[] | undefined {
   const isConfigured =
     config.cmd.length + image.cmd.length + config.entrypoint.length + files.length > 0 ||
     mounts.some(({ target }) => /conf|^\/etc\//.test(target)) ||
     config.env.some((entry) => /^\w*(?:PORT|ADDR)/.test(entry));
-  const defaultPorts = isConfigured || image.commandKnown ? undefined : serverOf(image)?.ports;
-  if (defaultPorts !== undefined) return defaultPorts.includes(port);
-  return port >= firstUnprivilegedPort || standardPorts.includes(port);
+  return isConfigured || image.commandKnown ? undefined : serverOf(image)?.ports;
 }
 
 /** The IDs of commands' requests lie between those of clients, which are positive, and those of dependency calls. */

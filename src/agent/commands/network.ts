@@ -31,7 +31,8 @@ export function resolve(
   name: string,
 ): readonly string[] {
   const member = state.tasks.get(container.key)?.task ?? container;
-  const addresses = resolveName(state, member, name)?.addresses ?? [];
+  const addresses =
+    (context.isDaemonKilled() ? undefined : resolveName(state, member, name))?.addresses ?? [];
   if (addresses.length > 1) {
     const first = context.random(`names/${context.host}`, addresses.length);
     return [...addresses.slice(first), ...addresses.slice(0, first)];

@@ -67,7 +67,7 @@ export function requestFrom(
   const task = isStandalone(container) ? container : state.tasks.get(taskId)?.task;
   if (task === undefined) return undefined;
   const isAddress = parseIpv4(to) !== undefined;
-  const found = isAddress ? undefined : resolveName(state, task, to);
+  const found = isAddress || context.isDaemonKilled() ? undefined : resolveName(state, task, to);
   if (!isAddress && found === undefined) return undefined;
   // A client takes the first address of an answer, and the answer is shuffled.
   const addresses = found?.addresses ?? [to];

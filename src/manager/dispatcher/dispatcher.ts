@@ -25,6 +25,7 @@ import {
   expire,
   handleNodeEvent,
   heartbeat,
+  lateRegistration,
   markUnknown,
   openSession,
   orphanTasks,
@@ -200,6 +201,7 @@ export const dispatcherReactor: Reactor<DispatcherState, DispatcherTimer, Dispat
     if (!dropped && countUpdates(batch.writing) > 0) return;
     batch.writing = undefined;
     batch.wroteAt = context.now();
+    if (dropped && registrations.length > 0) context.simplified(lateRegistration);
     if (dropped) for (const { route, call: id } of registrations) rejectCall(context, route, id, notWritten);
     else completeRegistrations(context, state, registrations);
     armBatch(context, batch);

@@ -51,7 +51,7 @@ export interface KnownNode {
   /** Registrations since the counter was last reset, and when the last one was accepted. */
   registrations: number;
   acceptedAt: number | undefined;
-  /** The timer of the grace period; undefined while a registration waits to be written. */
+  /** The timer of the grace period; undefined if that has ended while a registration waits to be written. */
   timer: number | undefined;
 }
 

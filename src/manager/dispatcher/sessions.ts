@@ -3,6 +3,7 @@
 
 import { defaultDataPathPort } from '../../model/defaults.ts';
 import type { CallError } from '../../model/messages.ts';
+import type { Simplification } from '../../model/not-simulated.ts';
 import type { Node } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
 import { assert } from '../../sim/assert.ts';
@@ -25,6 +26,10 @@ import {
   stopGrace,
 } from './nodes.ts';
 import type { DispatcherCallOf, DispatcherState } from './state.ts';
+
+export const lateRegistration: Simplification = {
+  what: 'a node that registers at the last moment, or during a leadership transfer, becomes ready, but a real one can stay down or unknown until its session ends',
+};
 
 const nodeNotFound: CallError = { code: 'Unknown', message: 'node not found' };
 
@@ -76,8 +81,6 @@ export function openSession(
     const rejection = known && countRegistration(known, nodeId, context.now());
     if (rejection !== undefined) return rejection;
     if (context.store.get('node', nodeId) === undefined) return nodeNotFound;
-    // The node is alive: its grace period must not end while it waits to be written as ready.
-    if (known !== undefined) stopGrace(context, known);
   }
   unlistDown(context, state, nodeId);
   const { queued } = state.batch;
@@ -210,6 +213,13 @@ export function expire(context: DispatcherContext, state: DispatcherState, nodeI
   const known = state.nodes.get(nodeId);
   assert(known !== undefined, 'a grace timer fires only for a known node');
   known.timer = undefined;
+  // The node is alive: its grace period does not end while it waits to be written as ready.
+  const { queued, writing } = state.batch;
+  const waiting = [...queued.registrations, ...(writing?.registrations ?? [])];
+  if (waiting.some((each) => each.nodeId === nodeId && each.resumes === '')) {
+    context.simplified(lateRegistration);
+    return;
+  }
   const message =
     known.session === undefined ? 'heartbeat failure for node in "unknown" state' : 'heartbeat failure';
   endSession(context, known);

@@ -40,7 +40,7 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
 
   timer() {},
 
-  write(_context, state, _job, tx) {
+  write(context, state, _job, tx) {
     for (;;) {
       while (state.evictions.length > 0) {
         if (tx.full) return 'again';
@@ -50,7 +50,13 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
       const [nodeId] = state.nodes;
       if (nodeId === undefined) break;
       state.nodes.delete(nodeId);
-      for (const taskId of violators(tx, nodeId)) state.evictions.push(taskId);
+      const found = violators(tx, nodeId, isEnforced);
+      for (const taskId of found) state.evictions.push(taskId);
+      if (wouldEvictMore(tx, nodeId, found))
+        context.simplified({
+          what: 'finished job tasks reserve nothing, but Docker Engine 28.2.2 counts them and would evict a running task',
+          remedy: 'remove a job when it has completed',
+        });
     }
     state.inspecting = false;
     return 'done';
@@ -60,13 +66,13 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
 };
 
 /** The tasks on an active node that no longer fit, in ascending ID order (R-O117, R-S35). */
-function violators(reader: Reader, nodeId: string): string[] {
+function violators(reader: Reader, nodeId: string, isCounted: (task: Task) => boolean): string[] {
   const node = reader.get('node', nodeId);
   if (node?.spec.availability !== 'active') return [];
   let { nanoCpus, memoryBytes, generic } = node.description?.resources ?? noResources;
   const found: string[] = [];
   for (const task of reader.tasksOfNode(nodeId)) {
-    if (!isEnforced(task)) continue;
+    if (!isCounted(task)) continue;
     const { reservations } = task.spec;
     if (
       !isAllowed(reader, task, node) ||
@@ -87,17 +93,25 @@ function violators(reader: Reader, nodeId: string): string[] {
   return found;
 }
 
+/** Whether a task that is left alone would not fit if finished job tasks kept their reservations (O-E59). */
+function wouldEvictMore(reader: Reader, nodeId: string, found: readonly string[]): boolean {
+  const tasks = reader.tasksOfNode(nodeId);
+  if (!tasks.some((task) => isWanted(task) && !isEnforced(task))) return false;
+  const evicted = violators(reader, nodeId, isWanted);
+  return tasks.some((task) => isEnforced(task) && evicted.includes(task.id) && !found.includes(task.id));
+}
+
 const noResources = { nanoCpus: 0, memoryBytes: 0, generic: [] };
 
 /**
  * Whether a task is checked: finished tasks reserve nothing, and those about to stop need not be rejected.
  */
-function isEnforced({ desiredState, status }: Task): boolean {
-  return (
-    desiredState >= TaskState.Assigned &&
-    desiredState <= TaskState.Complete &&
-    status.state < TaskState.Complete
-  );
+function isEnforced(task: Task): boolean {
+  return isWanted(task) && task.status.state < TaskState.Complete;
+}
+
+function isWanted({ desiredState }: Task): boolean {
+  return desiredState >= TaskState.Assigned && desiredState <= TaskState.Complete;
 }
 
 /**

@@ -27,6 +27,9 @@ export interface Pass {
   done: number;
 }
 
+/** Called with a task at whose group the scheduler of 28.2.2 would hang. */
+type OnHang = (task: Task) => void;
+
 /** Makes the decisions of a job and counts the placed tasks in the scheduler's state from now on (R-S17). */
 export function decide(
   state: SchedulerState,
@@ -34,9 +37,10 @@ export function decide(
   store: Reader,
   now: number,
   order: MapOrder,
+  onHang: OnHang,
 ): Decision[] {
   return job.kind === 'tick'
-    ? decideQueue(state, store, now, order)
+    ? decideQueue(state, store, now, order, onHang)
     : decidePreassigned(state, store, now, order);
 }
 
@@ -104,14 +108,20 @@ function decidePreassigned(state: SchedulerState, store: Reader, now: number, or
   return decisions;
 }
 
-function decideQueue(state: SchedulerState, store: Reader, now: number, order: MapOrder): Decision[] {
+function decideQueue(
+  state: SchedulerState,
+  store: Reader,
+  now: number,
+  order: MapOrder,
+  onHang: OnHang,
+): Decision[] {
   const decisions: Decision[] = [];
   const groups = takeGroups(state, order);
   const services = new Set<string>();
   for (const group of groups) services.add(group.first.serviceId);
   const survey = surveyNodes(inOrder(state.nodes), services, order);
   const status = assigned('scheduler assigned task to node', now);
-  for (const group of groups) decideGroup(state, survey, group, store, status, decisions);
+  for (const group of groups) decideGroup(state, survey, group, store, status, decisions, onHang);
   return decisions;
 }
 
@@ -172,12 +182,14 @@ function decideGroup(
   store: Reader,
   status: TaskStatus,
   decisions: Decision[],
+  onHang: OnHang,
 ): void {
   const now = status.timestamp;
   const ranking: Ranking = { serviceId: first.serviceId, failureKey: failureKey(first), now };
   const demand = demandOf(first, store, state.volumes);
   const tree = prepareTree(survey, first.spec.placement.spread, demand, ranking);
   const placement = placeGroup(tree, demand, tasks, status);
+  if (placement.wouldHang) onHang(first);
   for (const decision of placement.placed) {
     rememberTask(state, decision.task.id, decision.nodeId, TaskState.Assigned);
     decisions.push(decision);

@@ -58,7 +58,12 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
     const { pass } = state;
     assert(pass?.jobs[0]?.kind === job.kind, 'the writer runs the current job of the pass');
     // The scheduler's state has not changed since the pass started, so deciding now gives the same result.
-    pass.decisions ??= decide(state, job, tx, context.now(), context.mapOrder());
+    pass.decisions ??= decide(state, job, tx, context.now(), context.mapOrder(), ({ serviceId }) =>
+      context.simplified({
+        what: `the scheduler goes on, but that of Docker Engine 28.2.2 hangs at the placement preferences of ${tx.get('service', serviceId)?.spec.name}`,
+        remedy: 'use 28.3 or later',
+      }),
+    );
     for (; pass.done < pass.decisions.length; pass.done++) {
       if (tx.full) return 'again';
       const decision = pass.decisions[pass.done];

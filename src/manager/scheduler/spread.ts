@@ -26,6 +26,8 @@ export interface GroupPlacement {
   tallied: boolean;
   /** Whether a node has passed a test since the first task was placed. */
   passed: boolean;
+  /** Whether a round over some branches changed nothing, which the scheduler of 28.2.2 repeats forever. */
+  wouldHang: boolean;
 }
 
 /** Places as many tasks of a group as possible. */
@@ -44,6 +46,7 @@ export function placeGroup(
     tally: newTally(),
     tallied: false,
     passed: false,
+    wouldHang: false,
   };
   spread(placement, tree.root, tasks.length);
   return placement;
@@ -123,6 +126,7 @@ function spread(placement: GroupPlacement, branch: Branch, want: number): number
       placed += got;
     }
   }
+  if (!changed) placement.wouldHang = true;
   return placed;
 }
 

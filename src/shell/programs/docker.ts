@@ -26,6 +26,12 @@ import { forBuildx, forCompose } from './out-of-scope.ts';
 /** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
 const clientStart = 50 * millisecond;
 
+const socketActivation = {
+  kind: 'simplification',
+  what: 'Docker stays stopped, but on a real machine docker.socket starts it for the next docker command',
+  remedy: 'stop docker.socket too',
+} as const;
+
 export function dockerProgram(surroundings: ProgramContext, system: LabSystem): Program {
   const { session } = surroundings;
   const emptyLogs = new EmptyLogs();
@@ -43,11 +49,19 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
       `on ${terminal.env.get('HOSTNAME')}: docker ${args.map(quoted).join(' ')}`,
     );
     const host = dockerHost(session, terminal);
+    const machine = terminal.env.get('HOSTNAME') ?? '';
+    const socket: Endpoint = {
+      request(request) {
+        if (session.openSockets.has(machine) && session.swarm.world.hasExited(machine))
+          session.notSimulated.add(socketActivation);
+        return host.endpoint.request(request);
+      },
+    };
     const wrap = (endpoint: Endpoint): Endpoint =>
       emptyLogs.explaining(withFolders(endpoint, system), terminal.err);
     const running = docker(args, {
       ...host,
-      endpoint: wrap(host.endpoint),
+      endpoint: wrap(socket),
       connect: (address) => {
         const endpoint = host.connect(address);
         return endpoint && wrap(endpoint);

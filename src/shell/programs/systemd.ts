@@ -126,6 +126,11 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
       );
       call.status = noSuchUnit;
     }
+    if (units.some(isDocker) && action === 'stop') {
+      if (units.includes('docker.socket')) session.openSockets.delete(call.shell.host);
+      else if (unitState(session.swarm, call.shell.host) === 'active')
+        session.openSockets.add(call.shell.host);
+    }
     if (units.some(isDocker) || units.length === 0) yield* actOnDocker(call, action);
   }
 

@@ -36,6 +36,7 @@ type CallWithoutId = DispatcherCall extends infer C
 export interface DispatcherHarness {
   readonly stage: ReactorHarness;
   readonly sent: readonly SentReply[];
+  readonly simplifications: readonly string[];
   managers: readonly ManagerPeer[];
   /** Sends a call from a host named like the node and returns its ID. */
   call(outgoing: CallWithoutId): number;
@@ -75,6 +76,7 @@ export function createDispatcherHarness(
   started: (desk: DispatcherHarness) => void = () => {},
 ): DispatcherHarness {
   const sent: SentReply[] = [];
+  const simplifications: string[] = [];
   let lastCall = 0;
   let leader: DispatcherContext | undefined;
   let state: DispatcherState | undefined;
@@ -84,6 +86,7 @@ export function createDispatcherHarness(
       ...plain,
       managers: () => desk.managers,
       advertisedBy: () => undefined,
+      simplified: ({ what }) => simplifications.push(what),
       reply: (route, reply) => sent.push({ at: plain.now(), route, reply }),
     };
   }
@@ -105,6 +108,7 @@ export function createDispatcherHarness(
   const desk: DispatcherHarness = {
     managers: [{ host: 'm1', nodeId: 'manager1', weight: 10 }],
     sent,
+    simplifications,
     get stage() {
       return stage;
     },

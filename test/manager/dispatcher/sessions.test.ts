@@ -91,6 +91,7 @@ describe('leader start', () => {
     desk.stage.advance(tick - 100 * millisecond + 1);
     desk.register('n1');
     expect(nodeStatus(desk)).toBe('ready: ');
+    expect(desk.simplifications).toEqual([expect.stringContaining('at the last moment')]);
   });
 
   it('makes an unknown node ready again, without a message, when it registers (E-89)', () => {
