@@ -71,9 +71,14 @@ export function settingsPath(file: string): string {
   return existingSettings(file)[0] ?? join(dirname(file), 'swarmlab.yml');
 }
 
-/** The settings files next to a file. Only the first is read. */
+/** The settings files next to a file, in any letter case, as Windows and macOS find them. Only the first is read. */
 export function existingSettings(file: string): readonly string[] {
-  return ['swarmlab.yml', 'swarmlab.yaml'].map((name) => join(dirname(file), name)).filter(existsSync);
+  const folder = dirname(file);
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
+  return readdirSync(folder)
+    .filter((name) => /^swarmlab\.ya?ml$/i.test(name))
+    .sort((a, b) => a.length - b.length || (a < b ? 1 : -1))
+    .map((name) => join(folder, name));
 }
 
 /** @throws ScenarioFailure if an option is invalid, or docker rejects the files */

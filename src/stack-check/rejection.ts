@@ -26,21 +26,25 @@ export class StackRejection extends ScenarioFailure {
   }
 }
 
-/** Characters that look like spaces, where YAML needs one: in the indentation, and after a key or a dash. */
-const falseSpaces = [
+/**
+ * What copying leaves in a file: a code fence, or a character that looks like a space where YAML needs one, which is
+ * in the indentation and after a key or a dash.
+ */
+const strayCharacters = [
   [
     /^(?:[^\S\n]*(?:- *)?|[^\n#:"']*: *)[\u00a0\u2007\u202f](?=.*\S)/m,
     'has a no-break space, which YAML does not take as a space: replace it',
   ],
   [/^ *\t(?=.*\S)/m, 'is indented with a tab, which YAML does not allow: use spaces'],
+  [/^```/m, 'is a code fence of Markdown: remove it'],
 ] as const;
 
-/** Names such a character in a rejected file. Docker's message does not, and an editor does not show it. */
+/** Names such a character in a rejected file. Docker's message does not, and an editor may not show it. */
 export function invisibleMistake(sources: readonly Source[], error: string): StackRejection | undefined {
   for (const { path, text } of sources) {
     // Scripts in block scalars may well contain tabs.
     const hasSyntaxError = parseDocument(text, { uniqueKeys: false }).errors.length > 0;
-    for (const [pattern, remedy] of falseSpaces.slice(0, hasSyntaxError ? 2 : 1)) {
+    for (const [pattern, remedy] of hasSyntaxError ? strayCharacters : strayCharacters.slice(0, 1)) {
       const index = text.search(pattern);
       if (index < 0) continue;
       const line = text.slice(0, index).split('\n').length;

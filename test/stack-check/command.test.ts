@@ -1,6 +1,6 @@
 // `swarmlab check` in a pull request: several files, SARIF, annotations, the baseline, and files that docker rejects.
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -10,7 +10,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { type StackFlags, stackCommand } from '../../src/cli/check-stack.ts';
 import { acceptChanges, withEntries } from '../../src/stack-check/acceptance.ts';
 import { checkStack } from '../../src/stack-check/check.ts';
-import { stackFileOf } from '../../src/stack-check/files.ts';
+import { settingsBeside, stackFileOf } from '../../src/stack-check/files.ts';
 import { annotationsOf } from '../../src/stack-check/report/annotations.ts';
 import { errorProblem } from '../../src/stack-check/report/problems.ts';
 import { reportSarif } from '../../src/stack-check/report/sarif.ts';
@@ -227,6 +227,8 @@ describe('the files beside the stack file', () => {
     });
     rmSync(at('swarmlab.yml'));
     expect((await run([at('shop.yml')])).out).toContain('(update-loses)');
+    renameSync(at('swarmlab.yaml'), at('Swarmlab.YML'));
+    expect(settingsBeside(at('shop.yml'))[0]).toContain('zero_downtime');
   });
 
   test('a compose file says how an image is built', () => {
@@ -276,6 +278,7 @@ describe('what docker rejects has a file and a line', () => {
     [service('labels: *none'), 5, 'unknown anchor'],
     ['services:\n  web:\n\timage: web\n', 3, '\nLine 3 is indented with a tab'],
     ['services:\n  web:\n\u00a0\u00a0\u00a0\u00a0image: web\n', 3, '\nLine 3 has a no-break space'],
+    ['```yaml\nservices:\n  web: { image: web }\n```\n', 1, '\nLine 1 is a code fence'],
     [service('ports:\u00a0[80]'), 5, '\nLine 5 has a no-break space'],
     [
       service('# \u00a0a note\n    command: |\n      a\n      \tb\n    memory: 3'),

@@ -73,6 +73,14 @@ describe('data directories', () => {
       );
     expect(changed).toEqual([[], [], ['volumes', 'queue-data', 'hostname']]);
   });
+
+  test('a server that has its volume but no fixed hostname is not told to mount one', async () => {
+    const text = `\n  queue: { image: rabbitmq, volumes: ['rows:/var/lib/rabbitmq'] }`;
+    const { weaknesses, services } = await check(text, ['new image']);
+    expect(weaknesses.map((each) => adviceFor(each, services))).toEqual([
+      'back up the data, and give queue a fixed hostname, pinned to the machine that has its files',
+    ]);
+  });
 });
 
 describe('the table of images', () => {

@@ -381,12 +381,14 @@ describe('following a hint adds no error', () => {
     ]);
   });
 
-  test('but an update that hangs on the swarm that a hint describes is not hidden', async () => {
+  test('but an update that hangs on the swarm that a hint describes is announced, and not hidden', async () => {
     const text = db('').replace(
       'services: { ',
       `services: { door: { image: nginx, ports: [{ target: 80, published: 80, mode: host }], deploy: { placement: { constraints: [node.role == manager] }, ${startFirst} } }, `,
     );
-    expect(graded(await onDefaultSwarm(text))).toEqual(['warning data-left-behind db']);
+    const before = await onDefaultSwarm(text);
+    expect(graded(before)).toEqual(['warning data-left-behind db']);
+    expect(before.weaknesses[0]?.assumes).toContain('with one, the start-first update of door would hang');
     expect(graded(await check(text, ['new image']))).toEqual(['error update-stuck door']);
   });
 

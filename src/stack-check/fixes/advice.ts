@@ -47,6 +47,8 @@ export function adviceFor(
     case 'volume-split':
       return dataAdvice(service, 'volume');
     case 'data-not-in-volume': {
+      if (cause[0] === 'hostname')
+        return `back up the data, and ${service.replicas > 1 ? 'run each replica as its own service with' : `give ${service.name}`} a fixed hostname, pinned to the machine that has its files`;
       const { data = ['the data directory'] } = service.profile;
       const paths = listOf(rowOf(service.profile).needsAllData ? data : data.slice(0, 1));
       if (service.replicas > 1 && service.profile.writer === 'own')

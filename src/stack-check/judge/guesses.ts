@@ -1,11 +1,12 @@
 // The guesses on which a finding can rest, each with the setting that corrects it. Every function returns no
 // guess where the user's files have the answer, and the finding is then an error.
 
+import { listOf } from '../../base/wording.ts';
 import { usableConstraints } from '../../model/constraint.ts';
 import type { FindingName, Guess } from '../finding.ts';
 import type { Content } from '../fixes/change.ts';
 import { untagged } from '../images.ts';
-import { hasHealthCheck, hasHostPort, isPinned, type StackService } from '../services.ts';
+import { hasHealthCheck, hasHostPort, isPinned, type StackService, startsFirst } from '../services.ts';
 import type { Storage } from '../storage.ts';
 import type { Subject } from './violation.ts';
 
@@ -118,11 +119,31 @@ export function severalMachinesGuesses({
   const hasManagersGuess =
     isOnManagers(service) && settings.managers === undefined && !spread.some(isOnManagers);
   return [
-    ...labels.flatMap((label) =>
-      guess(!settings.labels.has(label), `several machines have the label ${label}`, ['labels', label], 1),
+    ...labels.flatMap((label) => {
+      const risk = riskOfOneMachine(all.filter((each) => labelsOf(each).includes(label)));
+      const text = `several machines have the label ${label}${risk}`;
+      return guess(!settings.labels.has(label), text, ['labels', label], 1);
+    }),
+    ...guess(
+      hasManagersGuess,
+      `the swarm has several managers${riskOfOneMachine(all.filter(isOnManagers))}`,
+      ['managers'],
+      1,
     ),
-    ...guess(hasManagersGuess, 'the swarm has several managers', ['managers'], 1),
   ];
+}
+
+/** Announces the error that a correction to one machine would show. It is real on such a swarm, so it is not hidden. */
+function riskOfOneMachine(services: readonly StackService[]): string {
+  const stuck = services.filter(
+    (each) =>
+      each.spec.mode.kind === 'replicated' &&
+      startsFirst(each) &&
+      ((hasHostPort(each) && each.port !== undefined) ||
+        each.spec.task.placement.maxReplicas === each.replicas),
+  );
+  const names = stuck.map(({ name }) => name);
+  return names.length === 0 ? '' : ` (with one, the start-first update of ${listOf(names)} would hang)`;
 }
 
 export function workersGuess({ isReal, settings }: Subject['swarm']): readonly Guess[] {
