@@ -11,6 +11,7 @@ import { isSaved } from '../campaign/outcome.ts';
 import { type CampaignSummary, failureLists, type TitledList } from '../campaign/summary.ts';
 import { painter, print, printError } from '../io/output.ts';
 import type { Subject } from '../run/check-test.ts';
+import { exportHint } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { evidenceText } from '../sweep/evidence-text.ts';
 import { strictly } from '../sweep/strict.ts';
@@ -57,6 +58,8 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
     await findings.print(outcomes, skipsShrinking);
     writeJunit();
     printSummary(summary, lists, wall);
+    const hint = verdict === 'violated' ? exportHint(run?.file) : undefined;
+    if (hint !== undefined) print(hint);
   }
   const added = options.savesTo?.add(findings.unsaved(outcomes)) ?? 0;
   if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);

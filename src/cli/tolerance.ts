@@ -4,6 +4,7 @@ import process from 'node:process';
 import { exitCodes } from '../base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../base/failure.ts';
 import { print, printError } from '../io/output.ts';
+import { exportHint } from '../run/command-line.ts';
 import { notSimulatedIn, strictProblem } from '../run/not-simulated.ts';
 import type { Outcome } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
@@ -19,7 +20,7 @@ import type { ToleranceReport } from '../tolerance/result.ts';
 import { searchResults } from '../tolerance/runs.ts';
 import { EverySet } from '../tolerance/search.ts';
 import { type ShardJson, searchFormat, searchId, shardJson } from '../tolerance/shards.ts';
-import { announcement, reportText } from '../tolerance/text.ts';
+import { announcement, brokenFiles, reportText } from '../tolerance/text.ts';
 import { type HtmlFlags, withHtmlFile } from './html-file.ts';
 import { runSweep, type SweepFlags } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';
@@ -131,6 +132,8 @@ async function runSearch(
 
 function printReport(report: ToleranceReport, { json }: ToleranceFlags, shard?: ShardJson): void {
   print(json === true ? JSON.stringify({ ...report, ...(shard && { shard }) }) : reportText(report));
+  const hint = exportHint(...brokenFiles(report));
+  if (json !== true && hint !== undefined) print(hint);
 }
 
 function exitCodeOf(report: ToleranceReport, { require: required, strict }: ToleranceFlags): number {

@@ -7,6 +7,7 @@ import type { SeedOutcome } from '../campaign/outcome.ts';
 import type { CampaignSummary, TitledList } from '../campaign/summary.ts';
 import { isSameFailure, type PropertyFailure } from '../properties/failure.ts';
 import { checkTest, type Subject } from '../run/check-test.ts';
+import { exportHint } from '../run/command-line.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import { parseSchedule } from '../session/faults/schedule.ts';
 import type { Plan } from '../session/plan/plan.ts';
@@ -64,6 +65,7 @@ export async function campaignHtml(summary: CampaignReport): Promise<string> {
   for (const finding of findings.slice(0, maxCounterexamples))
     counterexamples.push(await counterexample(finding, summary));
   const shard = run !== undefined && 'shard' in run && run.shard.of > 1 ? run.shard : undefined;
+  const hint = verdict === 'violated' ? exportHint(run?.file) : undefined;
   const title = [
     run?.file === undefined ? 'swarmlab self-test' : `swarmlab campaign ${run.file}`,
     shard && `--shard ${shard.number}/${shard.of}`,
@@ -90,6 +92,7 @@ export async function campaignHtml(summary: CampaignReport): Promise<string> {
             `The first seed that failed in each way${findings.length > maxCounterexamples ? `; ${maxCounterexamples} of ${findings.length} are shown` : ''}.`,
           ),
           counterexamples,
+          hint !== undefined && note(hint),
         ),
       summary.gaps && coverageSection(summary.gaps.table),
       pairSection(summary),

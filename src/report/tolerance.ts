@@ -3,6 +3,7 @@
 import { count } from '../base/wording.ts';
 import { second } from '../model/duration.ts';
 import type { Subject } from '../run/check-test.ts';
+import { exportHint } from '../run/command-line.ts';
 import { notSimulatedText } from '../run/not-simulated.ts';
 import { timeText } from '../session/faults/schedule.ts';
 import { verdictOf } from '../tolerance/answer.ts';
@@ -16,6 +17,7 @@ import type {
   ToleranceReport,
 } from '../tolerance/result.ts';
 import {
+  brokenFiles,
   certaintyText,
   comparisonRows,
   conditionText,
@@ -70,6 +72,8 @@ export async function toleranceHtml(
   }
   for (const [i, file] of files.entries())
     body.push(await fileSections(file, subjects[i], only === undefined));
+  const hint = exportHint(...brokenFiles(report));
+  if (hint !== undefined) body.push(note(hint));
   const answer =
     only === undefined
       ? `${files.length} files compared`

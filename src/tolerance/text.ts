@@ -29,6 +29,11 @@ export function reportText({ files }: ToleranceReport): string {
   return parts.map((lines) => lines.map(printable).join('\n')).join('\n\n');
 }
 
+/** The files that have a counterexample. */
+export function brokenFiles({ files }: ToleranceReport): readonly string[] {
+  return files.flatMap(({ file, minimalFailures }) => (minimalFailures.length > 0 ? file : []));
+}
+
 /** What is printed before a search starts. */
 export function announcement(plan: SearchPlan): string {
   const moments = countMoments(plan);

@@ -67,7 +67,7 @@ run_test() {
     for key in "${!holders[@]}"; do if [[ $key != drain* ]]; then release_all "^$key$"; fi; done
   fi
   repaired_at=$now is_dirty=1
-  for text in "${eventually[@]}"; do state[$text]=watched since[$text]=$now; done
+  for text in "${eventually[@]}"; do state[$text]=watched since[$text]=$now; say "$text: its limit starts"; done
   evaluate "$now"
   settle 0
 }
