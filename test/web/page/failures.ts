@@ -94,6 +94,25 @@ export function testFailures(open: Open, folder: string): void {
     await page.getByRole('heading', { level: 1, name: 'worker3 has no power.' }).waitFor();
   });
 
+  test('the page leaves no connection to its database open', async () => {
+    const page = await open('', {}, () => {
+      const { put } = IDBObjectStore.prototype;
+      IDBObjectStore.prototype.put = function (value) {
+        this.transaction.addEventListener('complete', () => document.body.classList.add('stored'));
+        // The reference keeps the garbage collector from closing the connection.
+        Object.assign(window, { connection: this.transaction.db });
+        return put.call(this, value);
+      };
+    });
+    await crashWorker(page);
+    await page.locator('body.stored').waitFor();
+    // A deletion waits until all connections are closed.
+    const outcome = await page.evaluateHandle(() => indexedDB.deleteDatabase('swarmlab'));
+    await expect
+      .poll(() => outcome.evaluate(({ readyState }) => readyState), { timeout: 60_000 })
+      .toBe('done');
+  });
+
   test('a save that fails is reported, with a way to keep the swarm', async () => {
     const page = await open('', {}, () => {
       const { put } = IDBObjectStore.prototype;

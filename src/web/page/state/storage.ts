@@ -21,12 +21,14 @@ interface StoredWorld {
   readonly text: string;
 }
 
-function opened(): Promise<IDBDatabase> {
+/** An open connection would hold memory, and keep other tabs from upgrading or deleting the database. */
+async function withDatabase<T>(use: (db: IDBDatabase) => Promise<T>): Promise<T> {
   const request = indexedDB.open(database, 1);
   request.addEventListener('upgradeneeded', () =>
     request.result.createObjectStore(store, { keyPath: 'tab' }),
   );
-  return done(request);
+  const db = await done(request);
+  return use(db).finally(() => db.close());
 }
 
 function done<T>(request: IDBRequest<T>): Promise<T> {
@@ -65,15 +67,14 @@ export function restartFresh(): void {
 export async function lastWorld(): Promise<string | undefined> {
   try {
     if (sessionStorage.getItem(freshKey) !== null) return undefined;
-    const all = await allStored(await opened());
+    const all = await withDatabase(allStored);
     return (all.find((each) => each.tab === tab()) ?? all[0])?.text;
   } catch {
     return undefined;
   }
 }
 
-async function write(text: string): Promise<void> {
-  const db = await opened();
+async function write(db: IDBDatabase, text: string): Promise<void> {
   const old = (await allStored(db)).slice(maxWorlds);
   const transaction = db.transaction(store, 'readwrite');
   const worlds = transaction.objectStore(store);
@@ -96,7 +97,7 @@ export function keepWorlds(): void {
     timer = 0;
     try {
       const file = await askFile('page');
-      if ('text' in file) await write(file.text);
+      if ('text' in file) await withDatabase((db) => write(db, file.text));
       isFailing = false;
     } catch {
       // Storage is full or not available, as in some private windows. The page works without it.
