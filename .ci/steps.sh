@@ -75,12 +75,11 @@ run_step() {
   echo "$line" >"$scratch/results/$step"
 }
 
-# together STEP...: runs the steps in this order, three at a time; many wait for downloads or other processes, so two
-# would leave the cores idle. Exits if one has failed.
+# together STEP...: runs the steps in this order, `at_a_time` of them side by side. Exits if one has failed.
 together() {
   local step
   for step; do
-    while (($(jobs -pr | wc -l) >= 3)); do wait -n || true; done
+    while (($(jobs -pr | wc -l) >= at_a_time)); do wait -n || true; done
     echo "-- started: $step"
     started+=("$step")
     # A step counts as failed until it has ended, so one that is killed fails too.

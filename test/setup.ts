@@ -1,7 +1,11 @@
-// One seed for all properties, so that the same commit has the same tests everywhere. PROPERTY_SEED explores others.
+// Runs before each test file.
 
 import process from 'node:process';
 import fc from 'fast-check';
 import './source-maps.ts';
 
+// With this variable, Node.js parses all root certificates when it starts, which triples its start time. No test uses TLS.
+Reflect.deleteProperty(process.env, 'NODE_EXTRA_CA_CERTS');
+
+// One seed for all properties, so that the same commit has the same tests everywhere. PROPERTY_SEED explores others.
 fc.configureGlobal({ seed: Number(process.env.PROPERTY_SEED ?? 1) });

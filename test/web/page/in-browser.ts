@@ -41,8 +41,10 @@ export const hasBrowser = isInstalled(
 
 export function launchBrowser(): Promise<Browser> {
   return chromium.launch({
-    // Without a graphics card, emulating one costs more than drawing in software.
     args: [
+      // Pages live for seconds, too briefly for the top tier of the compiler to pay off.
+      '--js-flags=--max-opt=2 --single-threaded-gc',
+      // Without a graphics card, emulating one costs more than drawing in software.
       '--disable-gpu',
       '--disable-software-rasterizer',
       `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`,
@@ -113,7 +115,9 @@ const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 export async function barriers(page: Page): Promise<readonly string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
   const violations = await page.evaluate(
-    async () => (await window.axe.run({ rules: { 'target-size': { enabled: true } } })).violations,
+    async () =>
+      (await window.axe.run({ resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } }))
+        .violations,
   );
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }

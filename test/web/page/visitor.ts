@@ -118,18 +118,23 @@ const maxKeys = 120;
 async function tabTo(thing: Locator, key: 'Tab' | 'ArrowDown'): Promise<void> {
   await thing.waitFor({ state: 'attached' });
   const page = thing.page();
+  // Finding an element by its role is slow, so it is found again only if the page has replaced it.
+  let element = await thing.elementHandle();
   for (let keys = 0; keys < maxKeys; keys++) {
-    if (await thing.evaluate((element) => element === document.activeElement)) return;
-    await page.keyboard.press(key);
-    expect(await page.evaluate(hiddenFocus)).toBeUndefined();
+    const focus = await element?.evaluate(focusAround);
+    if (keys > 0) expect(focus?.hidden).toBeUndefined();
+    if (focus?.isOnTarget) return;
+    if (focus?.hasTarget) await page.keyboard.press(key);
+    else element = await thing.elementHandle();
   }
   throw new Error(`no key leads to ${thing}`);
 }
 
-/** The focused element's HTML if its focus is not visible. */
-function hiddenFocus(): string | undefined {
+/** Where the focus is. `hidden` is the focused element's HTML if its focus is not visible. */
+function focusAround(target: Element): { hasTarget: boolean; isOnTarget: boolean; hidden?: string } {
   const focused = document.activeElement;
-  if (focused === null || focused === document.body) return undefined;
+  const place = { hasTarget: target.isConnected, isOnTarget: focused === target };
+  if (focused === null || focused === document.body) return place;
   // The terminal shows the focus by its cursor, and a field by the frame around it.
   const frame = focused.closest('.xterm, .find') ?? focused;
   const { outlineStyle, outlineWidth } = getComputedStyle(frame);
@@ -137,5 +142,5 @@ function hiddenFocus(): string | undefined {
   const there = document.elementFromPoint(left + width / 2, top + height / 2);
   const isSeen = there !== null && (frame.contains(there) || there.contains(frame));
   const isMarked = frame.matches('.xterm') || (outlineStyle !== 'none' && outlineWidth !== '0px');
-  return isSeen && isMarked ? undefined : focused.outerHTML.slice(0, 200);
+  return isSeen && isMarked ? place : { ...place, hidden: focused.outerHTML.slice(0, 200) };
 }
