@@ -1,0 +1,91 @@
+// Finds the test files that a change can affect. Vitest's `--changed` follows only imports, and so would miss the
+// tests that run a build, or read lessons, recordings and pages of the manual.
+
+import { posix } from 'node:path';
+import { builds } from '../builds.ts';
+
+export interface Checkout {
+  /** All files, from the root and with forward slashes. */
+  readonly files: readonly string[];
+  read(file: string): string;
+}
+
+export interface Selection {
+  readonly tests: readonly string[];
+  /** The changed files that no test is known to use. */
+  readonly unused: readonly string[];
+}
+
+/** Every test depends on these, and on what they name. */
+const settings = [
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'test/vitest.config.ts',
+  'test/global-setup.ts',
+  'test/setup.ts',
+  'test/strip-types.js',
+];
+
+/** These name folders in order to choose among their files, and use none of them. */
+const choosers = ['test/builds.ts', 'test/global-setup.ts', 'test/vitest.config.ts', 'test/strip-types.js'];
+
+const isTest = (file: string): boolean => /^test\/.*\.test\.ts$/.test(file);
+const isModule = (file: string): boolean => /\.(?:[cm]?[jt]s|tsx|css|html)$/.test(file);
+
+/** A string literal, up to its end or to the variable part of a template or a pattern. */
+const literal = /['"`]([\w./-]+)(?=(['"`?]|\$\{|\*))/g;
+/** A word such as `test` is taken for a folder only among the arguments of these functions. */
+const pathCall = /\b(?:read\w*|filesIn|join|resolve|URL)\([^()]*$/;
+
+function pathsIn(text: string): string[] {
+  const code = text.replace(/^(?:import|export) type [^;]*;/gm, '');
+  return [...code.matchAll(literal)].flatMap(({ 1: start = '', 2: end, index }) => {
+    const path = end === '*' || end === '${' ? start.slice(0, start.lastIndexOf('/') + 1) : start;
+    const isPath = /[./]/.test(path) || pathCall.test(code.slice(Math.max(0, index - 80), index));
+    return isPath && /\w/.test(path) ? [path] : [];
+  });
+}
+
+/** The paths of files and folders that a module may import, run or read. Most do not exist. */
+function namedBy(file: string, text: string): string[] {
+  if (choosers.includes(file)) return [];
+  const literals = pathsIn(text);
+  const beside = (path: string) => posix.join(posix.dirname(file), path);
+  const paths = file.startsWith('src/')
+    ? literals.filter((path) => path.startsWith('.')).map(beside)
+    : literals.flatMap((path) => [beside(path), path.replace(/^swarmlab\/(server|testing)$/, 'src/$1.ts')]);
+  const configs = builds.filter(({ neededBy }) => text.includes(neededBy)).map(({ config }) => config);
+  return [...paths, ...configs].map((path) => path.replace(/\/$/, ''));
+}
+
+/** A file's path, and those of the folders that hold it. */
+function placesOf(file: string): string[] {
+  return file.split('/').map((_, i, names) => names.slice(0, i + 1).join('/'));
+}
+
+export function affectedTests(changed: readonly string[], { files, read }: Checkout): Selection {
+  const users = new Map<string, Set<string>>();
+  for (const file of files.filter(isModule)) {
+    for (const path of namedBy(file, read(file))) users.set(path, (users.get(path) ?? new Set()).add(file));
+  }
+  const allTests = files.filter(isTest);
+  const testsOf = (file: string): string[] => {
+    const reached = new Set([file]);
+    // The loop also visits what it adds.
+    for (const each of reached) {
+      // What reads all of `test` reads only text, so just the changed file itself matters to it.
+      const places = placesOf(each).filter((place) => each === file || (place !== 'test' && !isTest(each)));
+      for (const place of places) for (const user of users.get(place) ?? []) reached.add(user);
+    }
+    return settings.some((each) => reached.has(each))
+      ? allTests
+      : allTests.filter((each) => reached.has(each));
+  };
+  const found = new Map(changed.map((file) => [file, testsOf(file)]));
+  const tests = new Set([...found.values()].flat());
+  return {
+    tests: allTests.filter((file) => tests.has(file)),
+    unused: changed.filter((file) => found.get(file)?.length === 0),
+  };
+}
