@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-const sources = fileURLToPath(new URL('../src/', import.meta.url));
+/** With forward slashes on Windows too, as Vitest names modules. */
+const sources = fileURLToPath(new URL('../src/', import.meta.url)).replaceAll('\\', '/');
 
 /** Quick files come last, so that no worker is idle while another finishes a long file. */
 class SlowFirst extends BaseSequencer {

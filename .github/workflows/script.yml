@@ -7,6 +7,9 @@ on:
       script:
         type: string
         required: true
+      timeout-minutes:
+        type: number
+        required: true
       first-seed:
         type: string
         default: "1"
@@ -18,6 +21,7 @@ jobs:
   script:
     name: Node.js ${{ matrix.node }}
     runs-on: ubuntu-latest
+    timeout-minutes: ${{ inputs.timeout-minutes }}
     strategy:
       fail-fast: false
       matrix:

@@ -4,8 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runScript } from '../../src/run/script.ts';
+import { has } from '../installed.ts';
 
 /** Snippets are separated by a line that holds only a percent sign. */
 const pieces = readFileSync(new URL('pieces.txt', import.meta.url), 'utf8').split(/^%\n/m);
@@ -24,21 +25,27 @@ function outputs(text: string): readonly string[] {
   return text.split(`${between}\n`);
 }
 
-const real = spawnSync('bash', ['all.sh'], { cwd: folder, encoding: 'utf8' });
-rmSync(join(folder, 'f0'), { recursive: true, force: true });
-for (const i of pieces.keys()) rmSync(join(folder, `f${i}`), { recursive: true, force: true });
-let printed = '';
-const print = (text: string): void => {
-  printed += text;
-};
-await runScript(join(folder, 'all.sh'), { seed: '1', out: print, err: print });
-const [expected, found] = [outputs(real.stdout), outputs(printed)];
+describe.skipIf(!has('gnu'))('the same as the real bash', () => {
+  let expected: readonly string[];
+  let found: readonly string[];
 
-test('the snippets are loaded', () => {
-  expect(pieces.length).toBeGreaterThan(60);
-  expect(expected).toHaveLength(pieces.length + 1);
-});
+  beforeAll(async () => {
+    expected = outputs(spawnSync('bash', ['all.sh'], { cwd: folder, encoding: 'utf8' }).stdout);
+    for (const i of pieces.keys()) rmSync(join(folder, `f${i}`), { recursive: true, force: true });
+    let printed = '';
+    const print = (text: string): void => {
+      printed += text;
+    };
+    await runScript(join(folder, 'all.sh'), { seed: '1', out: print, err: print });
+    found = outputs(printed);
+  }, 120_000);
 
-test.each(pieces.map((piece, i) => [piece, i] as const))('%s', (_piece, i) => {
-  expect(found[i]).toBe(expected[i]);
+  test('the snippets are loaded', () => {
+    expect(pieces.length).toBeGreaterThan(60);
+    expect(expected).toHaveLength(pieces.length + 1);
+  });
+
+  test.each(pieces.map((piece, i) => [piece, i] as const))('%s', (_piece, i) => {
+    expect(found[i]).toBe(expected[i]);
+  });
 });

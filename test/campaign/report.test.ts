@@ -19,6 +19,7 @@ import { reportOf } from '../../src/campaign/report.ts';
 import { withProperties } from '../../src/session/plan/with-properties.ts';
 import { customProperty } from '../../src/testing/custom-property.ts';
 import { planOf } from '../../src/testing/generators.ts';
+import { needs } from '../installed.ts';
 
 let temporary: string;
 let usual: string;
@@ -26,6 +27,7 @@ beforeEach(() => {
   temporary = mkdtempSync(join(tmpdir(), "swarmlab's report "));
   usual = join(temporary, `swarmlab-${process.getuid?.()}`);
   vi.stubEnv('TMPDIR', temporary);
+  needs('posix');
 });
 afterEach(() => {
   vi.unstubAllEnvs();

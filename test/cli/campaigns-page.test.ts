@@ -6,12 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runScript } from '../../src/run/script.ts';
+import { needs } from '../installed.ts';
 
 const page = readFileSync(new URL('../../docs/guides/many-machines.md', import.meta.url), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-job-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('a replicated job runs each shard once', async () => {
+  needs('posix');
   const [create = ''] = /^docker service create --name check(?:.*\\\n)*.*$/m.exec(page) ?? [];
   const script = join(folder, 'job.sh');
   writeFileSync(

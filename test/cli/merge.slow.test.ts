@@ -11,6 +11,7 @@ import { mergeCommand } from '../../src/cli/campaign-merge.ts';
 import { type CheckFlags, checkCommand } from '../../src/cli/check.ts';
 import { seedsText } from '../../src/sweep/shard.ts';
 import { cli } from '../built.ts';
+import { needs } from '../installed.ts';
 import { captured } from './captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-merge-'));
@@ -158,6 +159,7 @@ describe('a campaign', () => {
   });
 
   test('that is interrupted fails, and so does its merge', async () => {
+    needs('posix');
     const args = [cli, 'check', tiny, '--seeds', '1..9999', '--json'];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
     let out = '';

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { cli } from '../built.ts';
+import { needs } from '../installed.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const command = [process.execPath, cli] as const;
@@ -194,12 +195,14 @@ describe.concurrent('swarmlab run', () => {
   });
 
   test('a closed pipe is not an error', async () => {
+    needs('posix');
     const { out, err } = await start('bash', ['-c', `${commandLine} run sim-scenarios/tour.ts | head -n 1`]);
     expect(out).toMatch(/^The tour: .*\n$/);
     expect(err).toBe('');
   });
 
   test('uses color only on a terminal, and respects NO_COLOR', async () => {
+    needs('script');
     const file = write('colour.ts', script("lab.expect('all is well', true);"));
     // script(1) gives a command a terminal.
     const inside = `${commandLine} run '${file}'`;

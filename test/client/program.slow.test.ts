@@ -11,7 +11,7 @@ import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { type ProgramFlags, programCampaign } from '../../src/cli/program-campaign.ts';
 import { cli } from '../built.ts';
 import { captured } from '../cli/captured.ts';
-import { isInstalled } from '../installed.ts';
+import { isInstalled, needs } from '../installed.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-program-'));
 const setup = join(folder, 'setup.sh');
@@ -209,6 +209,7 @@ test.skipIf(!hasPgrep)(
 test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
   'its processes are ended when swarmlab gets %s',
   async (signal) => {
+    needs('posix');
     const { command, started, ended } = await withChild('', hasPgrep);
     const child = spawn(process.execPath, [cli, 'campaign', setup, '--', ...command], { stdio: 'ignore' });
     await started;

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { codeBlocks } from '../../site/markdown.ts';
+import { needs } from '../installed.ts';
 import { examplePages, withCurrentOutput } from './examples.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
@@ -10,6 +11,7 @@ const read = (path: string) => readFileSync(path, 'utf8');
 test.each(examplePages)(
   'the examples of %s',
   async (path) => {
+    needs('gnu');
     expect(await withCurrentOutput(path, read(path))).toBe(read(path));
   },
   300_000,
@@ -37,6 +39,7 @@ test.each([
     'fails with seed 1',
   ],
 ])('a faulty `%s` block is reported', async (info, code, message) => {
+  needs('posix');
   await expect(withCurrentOutput('page.md', block(info, code))).rejects.toThrow(message);
 });
 
@@ -44,5 +47,6 @@ test.each([
   ['console', '$ echo 2'],
   ['console swarm', '$ docker node ls -q -f name=manager1 -f name=worker1 | wc -l'],
 ])('wrong output of a `%s` block is corrected', async (info, command) => {
+  needs('posix');
   expect(await withCurrentOutput('page.md', block(info, `${command}\n3`))).toBe(block(info, `${command}\n2`));
 });

@@ -23,10 +23,10 @@ export class Project {
     const installed = join(this.folder, 'node_modules');
     mkdirSync(join(installed, 'swarmlab'));
     copyFileSync(join(root, 'package.json'), join(installed, 'swarmlab/package.json'));
-    symlinkSync(dirname(cli), join(installed, 'swarmlab/dist'));
-    symlinkSync(join(root, 'sim-scenarios'), join(this.folder, 'sim-scenarios'));
+    symlinkSync(dirname(cli), join(installed, 'swarmlab/dist'), 'junction');
+    symlinkSync(join(root, 'sim-scenarios'), join(this.folder, 'sim-scenarios'), 'junction');
     for (const name of ['dockerode', 'fast-check', 'vitest', '.bin/vitest', '.bin/tsx'])
-      symlinkSync(join(root, 'node_modules', name), join(installed, name));
+      symlinkSync(join(root, 'node_modules', name), join(installed, name), 'junction');
     this.write('package.json', '{ "type": "module" }\n');
   }
 

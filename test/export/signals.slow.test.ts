@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
+import { needs } from '../installed.ts';
 import { Folder } from './harness.ts';
 
 const docker = `#!/usr/bin/env bash
@@ -21,11 +22,12 @@ isolate() { echo injecting >&3; read -r _ <&3; echo "isolate $1" >>calls; }
 heal() { echo "heal $1" >>calls; }
 `;
 
-test.runIf(process.platform === 'linux').each([
+test.each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
   ['SIGHUP', 129],
 ] as const)('%s to the whole process group', async (signal, code) => {
+  needs('gnu');
   const folder = new Folder();
   await folder.export('a.sh', 'lab cluster --managers 1 --workers 0', { faults: 'isolate leader for 10m' });
   folder.write('docker', docker);

@@ -7,6 +7,7 @@ import { afterAll, expect, test } from 'vitest';
 import { FileTree } from '../../src/bash/files.ts';
 import { mirrorFolder } from '../../src/io/folder.ts';
 import { runScript } from '../../src/run/script.ts';
+import { needs } from '../installed.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'swarmlab-folder-'));
 const folder = join(parent, 'project');
@@ -48,6 +49,7 @@ head -1 large; cat node_modules/a/version`),
 });
 
 test('links to files and folders inside are followed', async () => {
+  needs('symlinks');
   symlinkSync('deploy/stack.yml', join(folder, 'stack.yml'));
   symlinkSync(join(folder, 'deploy'), join(folder, 'current'));
   symlinkSync('..', join(folder, 'deploy/up'));
@@ -65,6 +67,7 @@ test('links to files and folders inside are followed', async () => {
 });
 
 test('a link that leaves the folder, a loop and the size limit are named', async () => {
+  needs('symlinks');
   symlinkSync('../outside/secret', join(folder, 'out'));
   symlinkSync('../outside', join(folder, 'outdir'));
   symlinkSync('loop', join(folder, 'loop'));

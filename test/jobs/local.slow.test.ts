@@ -7,6 +7,7 @@ import type { SeedOutcome } from '../../src/campaign/outcome.ts';
 import { runJob } from '../../src/campaign/spec.ts';
 import { runLocally } from '../../src/jobs/local.ts';
 import { defaults, noFiles } from '../campaign/harness.ts';
+import { needs } from '../installed.ts';
 
 const children = () =>
   spawnSync('ps', ['-o', 'pid=,args=', '--ppid', String(process.pid)], { encoding: 'utf8' })
@@ -23,6 +24,7 @@ const work = { runs: ['1', '2', '3', '4', '5'], jobOf, stop: new AbortController
 const notHere = () => Promise.reject(new Error('a seed ran in this process'));
 
 test('the seeds whose processes are killed are named, and the others have their outcomes', async () => {
+  needs('linux');
   const heard: string[] = [];
   const onOutcome = ({ seed }: SeedOutcome) => {
     heard.push(seed);

@@ -32,8 +32,14 @@ test('every mutant uses only names that its file defines or imports', () => {
   for (const mutant of allMutants)
     writeFileSync(join(folder, `${mutant.id}.ts`), applyMutant(mutant, sourceOf(mutant.file)));
   const { stdout, status } = spawnSync(
-    join(root, 'node_modules/.bin/biome'),
-    ['lint', '--only=correctness/noUndeclaredVariables', '--reporter=github', '.'],
+    process.execPath,
+    [
+      join(root, 'node_modules/@biomejs/biome/bin/biome'),
+      'lint',
+      '--only=correctness/noUndeclaredVariables',
+      '--reporter=github',
+      '.',
+    ],
     { cwd: folder, encoding: 'utf8' },
   );
   expect(status, stdout).toBe(0);

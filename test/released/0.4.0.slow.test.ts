@@ -1,17 +1,15 @@
 // The files that release 0.4.0 wrote, and a program that was written against it.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeEach, expect, test } from 'vitest';
 import { Project } from '../docs/project.ts';
+import { needs } from '../installed.ts';
 
 const folder = join(import.meta.dirname, '0.4.0');
 const project = new Project();
-project.run(
-  `cp ${readdirSync(folder)
-    .map((name) => `'${join(folder, name)}'`)
-    .join(' ')} .`,
-);
+cpSync(folder, project.folder, { recursive: true });
+beforeEach(() => needs('posix'));
 afterAll(() => project.remove());
 
 const printing = (exitCode: number, text: RegExp) => ({ exitCode, output: expect.stringMatching(text) });

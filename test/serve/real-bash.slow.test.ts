@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { runScript } from '../../src/run/script.ts';
 import { cli, labClient } from '../built.ts';
-import { isInstalled } from '../installed.ts';
+import { isInstalled, needs } from '../installed.ts';
 import { serve } from './served.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -79,6 +79,7 @@ function runBash(
 }
 
 test.skipIf(!hasDocker)('a script under real bash prints what it prints in the lab', async () => {
+  needs('gnu');
   const file = join(folder, 'script.sh');
   writeFileSync(file, script);
   let inside = '';

@@ -10,12 +10,13 @@ import { createInterface } from 'node:readline';
 import { startSwarm } from 'swarmlab/server';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { cli, labClient } from '../built.ts';
-import { isInstalled } from '../installed.ts';
+import { isInstalled, needs } from '../installed.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('it prints its addresses, runs lines in held time, and ends with the verdicts', async () => {
+  needs('posix');
   const saved = join(folder, 'saved.json');
   const flags = [
     '--port',

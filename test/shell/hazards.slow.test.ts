@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { cli } from '../built.ts';
+import { needs } from '../installed.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-hazards-'));
@@ -15,6 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Runs a file. The folder and the summary are removed from its error output. */
 function run(name: string, text: string) {
+  needs('posix');
   const file = join(folder, name);
   writeFileSync(file, text);
   const args = ['-c', 'ulimit -t 20; exec "$@"', 'bash', process.execPath, '--max-old-space-size=512'];

@@ -5,8 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runScript } from '../../src/run/script.ts';
+import { needs } from '../installed.ts';
 
 test('ls -l lists a link that leaves the folder and a file over 64 MiB', async () => {
+  needs('symlinks');
   const parent = mkdtempSync(join(tmpdir(), 'swarmlab-ls-'));
   onTestFinished(() => rmSync(parent, { recursive: true }));
   const folder = join(parent, 'project');

@@ -1,17 +1,14 @@
 // Runs swarmlab in a pseudo-terminal (util-linux `script`) and renders its screen with xterm.js. Tests wait
 // for screen content and never sleep.
 
-import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import process from 'node:process';
 import xterm from '@xterm/headless';
 import { onTestFailed, onTestFinished } from 'vitest';
 import { cli } from '../built.ts';
-import { isInstalled } from '../installed.ts';
+import { has } from '../installed.ts';
 
-export const hasTerminals = isInstalled(
-  '`script` of util-linux',
-  spawnSync('script', ['--version']).status === 0,
-);
+export const hasTerminals = has('script');
 
 interface Options {
   readonly columns?: number;

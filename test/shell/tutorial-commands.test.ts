@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { runRealEditor } from '../../src/io/real-editor.ts';
 import type { Editor, EditRequest } from '../../src/shell/programs/editors.ts';
+import { needs } from '../installed.ts';
 import { runWith } from './run.ts';
 import { atTerminal } from './student.ts';
 
@@ -90,6 +91,7 @@ describe('an editor', () => {
     [{ EDITOR: 'false' }, { kind: 'fail', problem: 'false ended with exit code 1' }],
     [{ PATH: '/nowhere' }, { kind: 'fail', problem: expect.stringContaining('set EDITOR') }],
   ])('is chosen by %j', (env, result) => {
+    needs('posix');
     expect(runRealEditor({ editor: 'vi', path: "/lab/it's $a file", text: 'old' }, env)).toEqual(result);
   });
 });

@@ -14,6 +14,7 @@ import { checkAndFix } from '../../src/stack-check/fixes/check-with-fixes.ts';
 import { unifiedDiff } from '../../src/stack-check/report/diff.ts';
 import { reportMarkdown } from '../../src/stack-check/report/markdown.ts';
 import { reportText } from '../../src/stack-check/report/text.ts';
+import { isInstalled } from '../installed.ts';
 import { type GeneratedStack, stackFiles } from './stack-generator.ts';
 
 const numRuns = Number(process.env.SWARMLAB_FIX_RUNS ?? 8);
@@ -66,7 +67,10 @@ function expectSafe(before: Service, after: Service, isWriter: boolean): void {
 }
 
 /** `docker stack config` needs no daemon. */
-const hasDocker = spawnSync('docker', ['stack', 'config', '--help']).status === 0;
+const hasDocker = isInstalled(
+  'the docker client',
+  spawnSync('docker', ['stack', 'config', '--help']).status === 0,
+);
 
 async function expectSafeFixes({ text, writers }: GeneratedStack): Promise<number> {
   const file = { stack: 'shop', text, env: new Map() };

@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { toleranceMergeCommand } from '../../src/cli/tolerance.ts';
 import { cli } from '../built.ts';
 import { captured } from '../cli/captured.ts';
+import { needs } from '../installed.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign, search } = commandsOnScripts();
@@ -284,6 +285,7 @@ test('the shards of a search may stand in one file', async () => {
 });
 
 test('SIGTERM to the process group lets the seeds in progress finish', async () => {
+  needs('posix');
   const args = [cli, 'campaign', write('group.sh', small), '--seeds', '1..9999', '--workers', '2', '--json'];
   const child = spawn(process.execPath, args, { detached: true });
   child.stdout.once('data', () => process.kill(-Number(child.pid), 'SIGTERM')).resume();

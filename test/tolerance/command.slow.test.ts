@@ -9,6 +9,7 @@ import { formatTime } from '../../src/base/time.ts';
 import type { ToleranceReport } from '../../src/testing.ts';
 import { workloadProperty } from '../../src/tolerance/plan.ts';
 import { cli } from '../built.ts';
+import { needs } from '../installed.ts';
 import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
 
@@ -17,6 +18,7 @@ afterAll(killAll);
 
 /** Runs a command line as a user's shell does. */
 function shell(line: string) {
+  needs('posix');
   const script = `swarmlab() { "$NODE" "$CLI" "$@"; }; ${line}`;
   const env = { ...process.env, NODE: process.execPath, CLI: cli };
   return spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8', env });
@@ -121,6 +123,7 @@ test.skipIf(!hasRedis)('so does a queue', async () => {
 });
 
 test('Ctrl-C ends the search with what it has', async () => {
+  needs('posix');
   write('large.sh', 'lab cluster --managers 5 --workers 25');
   const child = spawn(process.execPath, [cli, 'tolerance', 'large.sh', '--seeds', '1', '--json'], {
     cwd: folder,

@@ -6,6 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { has, isInstalled } from '../../installed.ts';
 import { runWith } from '../../shell/run.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -32,9 +33,7 @@ const missing = Object.entries(required)
     ([name, [version]]) => !spawnSync(name, ['--version'], { encoding: 'utf8' }).stdout?.includes(version),
   )
   .map(([, [, debianPackage]]) => debianPackage);
-const isSkipped = missing.length > 0 && !process.env.CI;
-if (isSkipped)
-  process.stderr.write(`SKIPPED: comparison with the real text tools. Install ${missing.join(', ')}.\n`);
+const hasTools = has('gnu') && isInstalled(missing.join(', '), missing.length === 0);
 
 const separator = '-- end of a line --\n';
 const script = [
@@ -54,12 +53,11 @@ function runReal(): string {
   }
 }
 
-describe.skipIf(isSkipped)('the same as the real tools', () => {
+describe.skipIf(!hasTools)('the same as the real tools', () => {
   let expected: readonly string[];
   let actual: readonly string[];
 
   beforeAll(async () => {
-    expect(missing, 'Debian packages to install').toEqual([]);
     expected = runReal().split(separator);
     actual = (await runWith(script)).all.split(separator);
     expect(expected).toHaveLength(lines.length + 1);

@@ -16,6 +16,7 @@ import { runWorker } from '../../../src/jobs/queue/worker.ts';
 import { scenarioHash } from '../../../src/run/workload-file.ts';
 import { cli } from '../../built.ts';
 import { defaults, noFiles } from '../../campaign/harness.ts';
+import { needs } from '../../installed.ts';
 import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 
 const drawn = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => String(from + i));
@@ -258,6 +259,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
   });
 
   test('SIGTERM removes the waiting shards from the queue', async () => {
+    needs('posix');
     const events = new QueueEvents(release, { connection: { url: redis.address }, prefix: 'swarmlab' });
     await events.waitUntilReady();
     const args = [cli, 'check', '--seeds', '1..5000', '--queue', redis.address];

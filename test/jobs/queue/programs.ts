@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { cli } from '../../built.ts';
-import { isInstalled } from '../../installed.ts';
+import { has, isInstalled, needs } from '../../installed.ts';
 
 export const hasRedis = isInstalled('redis-server', spawnSync('redis-server', ['--version']).status === 0);
 
@@ -64,11 +64,12 @@ export class TestRedis {
 
   /** The process stops, and its connections stay open. */
   freeze(): void {
+    needs('posix');
     this.#server?.kill('SIGSTOP');
   }
 
   thaw(): void {
-    this.#server?.kill('SIGCONT');
+    if (has('posix')) this.#server?.kill('SIGCONT');
   }
 
   async stop(): Promise<void> {
