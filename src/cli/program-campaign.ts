@@ -142,17 +142,26 @@ async function runAll(
     );
   sweep.onOutcome = (outcome) => {
     const failed = outcomes.filter(({ passed }) => !passed).length;
-    if (json === true) print(JSON.stringify(outcome));
-    else progress.draw(outcomes.length / total, `${outcomes.length} of ${total} runs, ${failed} failed`);
+    if (json === true) return print(JSON.stringify(outcome));
+    // A search takes minutes, and its first failures come in seconds.
+    if (outcome.broken !== undefined && outcomes.length < total && search.isNewFailure(outcome)) {
+      const { promise, found } = outcome.broken;
+      progress.end();
+      printError(`Run ${outcomes.length} has failed (Ctrl-C for the report): ${promise}: ${found}`);
+    }
+    progress.draw(outcomes.length / total, `${outcomes.length} of ${total} runs, ${failed} failed`);
   };
   const names = sweep.handOut();
   const work = async (): Promise<void> => {
-    for (let next = names.next(); next.done !== true && !signal.aborted; next = names.next()) {
-      const outcome = await search.run(next.value);
+    // Leaving the loop closes the generator, so an error in one run starts no others.
+    for (const name of names) {
+      if (signal.aborted) return;
+      const outcome = await search.run(name);
       if (!signal.aborted) sweep.add(outcome);
     }
   };
-  await Promise.all(Array.from({ length: workers }, work));
+  const working = Array.from({ length: workers }, work);
+  await Promise.all(working).finally(() => Promise.allSettled(working));
   await sweep.end();
   progress.end();
   const message = `interrupted by ${received()} after ${outcomes.length} of ${count(total, 'run')}: the rest is not tested`;
@@ -165,7 +174,7 @@ function replayLine(
   flags: ProgramFlags,
   { seed, schedule }: ClientOutcome,
 ): string {
-  const repeated = ['property', 'onSuccess', 'envFile'] as const;
+  const repeated = ['property', 'onSuccess', 'verify', 'envFile'] as const;
   const single = ['swarm', 'name', 'machine', 'speed', 'timeout', 'duration', 'allowExit'] as const;
   return [
     ...['swarmlab', 'campaign', ...(file === undefined ? [] : [file])],

@@ -17,6 +17,11 @@ export function addProgramOptions(command: Command): void {
       collect,
     )
     .option(
+      '--verify <line>',
+      'a line of the simulated shell that must succeed at the end of the run, unless it has reported a failure; repeatable',
+      collect,
+    )
+    .option(
       '--allow-exit <codes>',
       'the exit codes with which it may report a failure after a fault, such as 1,2, or any',
       exitCodeList,

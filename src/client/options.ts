@@ -9,7 +9,7 @@ import { type ClientOptions, type Program, realTime } from '../run/client.ts';
  * @throws ScenarioFailure if a value is malformed, or two options contradict each other
  */
 export function checkProgram(
-  { command, onSuccess = [], duration, restart }: Program,
+  { command, onSuccess = [], verify = [], duration, restart }: Program,
   { speed, timeout, backToBack }: ClientOptions,
   nameOf: (key: keyof Program | keyof ClientOptions) => string,
 ): void {
@@ -29,6 +29,7 @@ export function checkProgram(
       reject(`${nameOf('onSuccess')} ${JSON.stringify(text)}: ${error.message}`);
     }
   }
+  if (verify.some((line) => line.trim() === '')) reject(`${nameOf('verify')} is empty: give a command`);
   if (timeout !== undefined) realTime(nameOf('timeout'), timeout);
   if (duration === undefined) {
     if (restart === true)

@@ -16,6 +16,7 @@ import { layoutOf } from '../session/faults/layout.ts';
 import type { Session } from '../session/session.ts';
 import { type ExitStatus, HostProcess } from './host-process.ts';
 import { SuccessCondition } from './on-success.ts';
+import { firstFailing } from './verify.ts';
 
 const defaultTimeout = '2m';
 /** The defaults of a service's restart policy, in virtual time, and of its stop grace period, in real milliseconds. */
@@ -105,6 +106,15 @@ class ProgramRun implements ClientRun {
       this.#remarks.add(`${text} was true until a fault came after the program's work, which is accepted`);
     }
     return undefined;
+  }
+
+  async verify(): Promise<WorkloadFailure | undefined> {
+    const { verify = [], duration } = this.#program;
+    if (duration === undefined && !this.#hasSucceeded) return undefined;
+    const found = await firstFailing(verify, this.#session);
+    if (found === undefined) return undefined;
+    const claim = duration === undefined ? 'it reports success' : 'it has run for its duration';
+    return { exitCode: 1, location: this.name, message: `${claim}, but ${found}` };
   }
 
   output(): readonly string[] {

@@ -126,6 +126,11 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     return outcome;
   }
 
+  /** Whether no earlier run has failed in the same way. Ask when all earlier runs have ended. */
+  isNewFailure(outcome: ClientOutcome): boolean {
+    return [...this.#findings.values()].some((finding) => finding.outcome === outcome);
+  }
+
   /** Runs the schedule of a finding once more, and says whether the result differs. A timeout would take too long. */
   async isFlaky({ outcome: { seed }, checked }: Finding): Promise<boolean> {
     if (checked.run.failure?.hasTimedOut) return false;
@@ -190,10 +195,12 @@ export class ClientSearch implements Strategy<ClientOutcome> {
 
 const baselineName = 'no fault';
 
-/** Runs fail in the same way if this is equal: the property, and the client's line, exit status or false condition. */
+/** Runs fail in the same way if this is equal: the property, and the client's line, exit status, false condition or failed check. */
 function wayOf({ broken, run: { failure } }: CheckedRun): string {
   const own =
-    failure?.cause === undefined ? failure?.message.replace(/(?<= is false): .*/s, '') : failure.location;
+    failure?.cause === undefined
+      ? failure?.message.replace(/(?<=" (?:is false|fails)): .*/s, '')
+      : failure.location;
   return [broken?.promise, broken?.location, own].join('\n');
 }
 

@@ -15,6 +15,8 @@ export interface Program {
   readonly machine?: string;
   /** Conditions that must be true whenever it exits with 0. */
   readonly onSuccess?: readonly string[];
+  /** Lines of the simulated shell that must succeed at the end of the run, unless it has reported a failure. */
+  readonly verify?: readonly string[];
   /** The exit codes with which it may report a failure after a fault. Default: none. */
   readonly allowExit?: readonly number[] | 'any';
   /** For a program that keeps running: for how long in real time, such as `20s`, and again after the last fault. */

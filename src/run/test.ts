@@ -90,6 +90,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     // A replay evaluates the properties again.
     planEnd = now();
     if (failure === undefined || failure.isComplete || keepsGoing) session.properties.finish(options);
+    if (!session.properties.hasFailed) failure ??= await execution.verify?.();
   } catch (thrown) {
     error = thrown;
   }

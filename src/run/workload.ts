@@ -51,6 +51,8 @@ export interface Execution {
    * @returns undefined unless the workload itself has failed
    */
   run(): Promise<WorkloadFailure | undefined> | WorkloadFailure | undefined;
+  /** Checks what the workload has left behind. Called after the properties have their verdicts, if nothing has failed. */
+  verify?(): Promise<WorkloadFailure | undefined> | undefined;
   /** Where the workload is now, such as `shop.sh: line 3`; undefined for a plan. */
   location(): string | undefined;
   /** The requests that a client has sent, as lines of a report. */

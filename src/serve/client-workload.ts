@@ -43,7 +43,7 @@ class RunEnded extends ScenarioFailure {
 }
 
 /** One run of a client: a function in this process, or a program. */
-export interface ClientRun extends Pick<Execution, 'output' | 'remarks'> {
+export interface ClientRun extends Pick<Execution, 'output' | 'remarks' | 'verify'> {
   /** Such as `the client`. */
   readonly name: string;
   /** Resolves when the client has ended. */
@@ -70,6 +70,7 @@ export function servedWorkload(
         requests: () => requestLines(requests, session.faults),
         output: () => client?.output?.(),
         remarks: () => client?.remarks?.() ?? [],
+        verify: () => client?.verify?.(),
         run: async () => {
           let failure = await execution.run();
           if (failure !== undefined || mustStop(session, io)) return failure;

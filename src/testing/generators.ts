@@ -322,6 +322,7 @@ const checkPlanOptions = options<PlanOptions>({
     command: list(text),
     machine: text,
     onSuccess: list(text),
+    verify: list(text),
     allowExit: (what, value) => void (value === 'any' || list(wholeNumber(0))(what, value)),
     duration: text,
     restart: boolean,

@@ -20,6 +20,7 @@ export const mayAwait: readonly string[] = [
   'src/campaign/vary.ts',
   'src/client/random-run.ts',
   'src/client/search.ts',
+  'src/client/verify.ts',
   'src/export/other-seeds.ts',
   'src/export/prediction.ts',
   'src/export/script.ts',

@@ -84,6 +84,36 @@ test.each([
   );
 });
 
+const scaled = '[ $(docker service inspect -f {{.Spec.Mode.Replicated.Replicas}} web) = 3 ]';
+
+test.each<[Partial<ProgramFlags>, number, string]>([
+  [{ verify: [scaled], faults: 'isolate manager1 after request 2 for 30s' }, 0, '1 passed'],
+  [{ verify: [scaled], faults: 'crash manager1 after request 2', property: ['has quorum'] }, 0, '1 passed'],
+  [
+    { verify: [scaled, 'docker secret inspect pw'] },
+    1,
+    'it reports success, but "docker secret inspect pw" fails: Error',
+  ],
+  [{ verify: ['false'], faults: 'lose response to request 2', allowExit: [3] }, 0, 'which is allowed'],
+  [{ verify: ['if'] }, 1, 'syntax error'],
+])('a check of the final state with %j', async (flags, code, text) => {
+  const result = await campaign(twoReads, { faults: 'none', ...flags });
+  expect(result.out).toContain(text);
+  expect(result.code).toBe(code);
+});
+
+test('the final state is checked after a program that keeps running, too', async () => {
+  const flags = { faults: 'none', duration: '1ms', verify: ['false'] };
+  const { out } = await campaign(node('setInterval(() => {}, 1000)'), flags);
+  expect(out).toContain('it has run for its duration, but "false" fails: exit status 1');
+  expect(out).toContain('--verify false');
+});
+
+test('the search tells of each way of failing once, before its end', async () => {
+  const { err } = await campaign(node("await get('/tasks')"), { faultKinds: ['crash'], workers: 2 });
+  expect(err.match(/^Run .*/gm)).toEqual([expect.stringMatching(/^Run 2 has failed .* it exits with 3$/)]);
+}, 30_000);
+
 test('the search prints a line of JSON for each run', async () => {
   const flags = { json: true, faultKinds: ['crash'], workers: 2 };
   const { code, out } = await campaign(node("await get('/tasks')"), flags);
@@ -228,6 +258,7 @@ test.each<[readonly string[], Partial<ProgramFlags>, number, string]>([
   [node(''), {}, 1, 'sent no request'],
   [twoReads, { machine: 'manager9' }, 1, 'there is no machine manager9'],
   [twoReads, { queue: 'redis://localhost' }, 2, 'the workers of a queue never start a program'],
+  [twoReads, { verify: [''] }, 2, '--verify is empty'],
   [twoReads, { duration: '5' }, 2, '--duration'],
 ])('case %# is refused', async (command, flags, code, text) => {
   const result = await campaign(command, flags);
