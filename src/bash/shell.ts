@@ -30,6 +30,8 @@ export interface System {
   readonly program: (name: string) => Program | undefined;
   /** A message to print in place of `command not found`. */
   readonly whyNotInstalled?: (name: string) => string | undefined;
+  /** Receives each error message of the shell and its builtins, wherever standard error goes. */
+  readonly onErrorText?: (text: string, place: Place | undefined) => void;
   /** Returns and clears the Ctrl-C flag. If it was set, the rest of the line is skipped. */
   readonly takeInterrupt: () => boolean;
   /** The command history, newest first. */
@@ -234,6 +236,7 @@ export class Shell {
 
   /** Prints an error as bash does, with the file and line. */
   *printError(message: string): Fiber<void> {
+    this.system.onErrorText?.(message, this.place);
     const place = this.isInteractive ? 'bash' : `${this.source}: line ${this.line}`;
     yield* this.write(2, `${place}: ${message}\n`);
   }

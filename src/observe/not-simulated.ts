@@ -90,13 +90,14 @@ export class NotSimulatedList {
 
 /** The wording by which every program says so. A remedy follows after a semicolon or a colon. */
 const saysNotSimulated =
-  /\b(?:is|are) not simulated\b|\b(?:simulated|supported|installed|no effect) in swarmlab\b|\bswarmlab only simulates\b/;
+  /\b(?:is|are) not simulated\b|\b(?:simulated|supported|installed|no effect) in swarmlab\b|\bswarmlab (?:only simulates|simulates at most|builds only.*)/;
 
 function entryOfLine(line: string): Pick<NotSimulatedEntry, 'what' | 'remedy'> {
   const text = line
     .replace(/^.*Error response from daemon: |^(?:swarmlab|WARNING|ERROR): /, '')
     .replace(/\.?\s*$/, '');
-  const from = saysNotSimulated.exec(text)?.index ?? 0;
+  const match = saysNotSimulated.exec(text);
+  const from = match === null ? 0 : match.index + match[0].length;
   const end = text.slice(from).search(/[;:] /);
   return end < 0 ? { what: text } : { what: text.slice(0, from + end), remedy: text.slice(from + end + 2) };
 }

@@ -97,9 +97,12 @@ export class LabSystem implements System {
     ];
     this.#programs = new Map(
       programs.map(([name, program]) => {
+        const withDisks = this.files.withMachineDisks(name, program);
         // `lab` has no real counterpart to fall short of.
-        const tapped = name === 'lab' ? program : tappingErrors(program, this.onErrorText);
-        return [name, endingWithWorld(this.files.withMachineDisks(name, tapped))];
+        return [
+          name,
+          endingWithWorld(name === 'lab' ? withDisks : tappingErrors(withDisks, this.onErrorText)),
+        ];
       }),
     );
     this.files.install(this.#programs.keys());

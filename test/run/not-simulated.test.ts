@@ -25,6 +25,28 @@ test.each([
     'the internet is not simulated, so example.com is unknown',
     /machine's name/,
   ],
+  ['read -t 0 x', 'read: -t 0 is not supported in swarmlab', /number of seconds/],
+  ['trap : DEBUG', 'trap: DEBUG: not supported in swarmlab', undefined],
+  [
+    'rm -r /var/lib/docker/swarm',
+    'rm: /var/lib/docker/swarm is unchanged: changing it while Docker runs is not simulated in swarmlab',
+    /systemctl stop/,
+  ],
+  [
+    'docker-machine create --virtualbox-memory 512 a',
+    'docker-machine: --virtualbox-memory: no effect in swarmlab',
+    undefined,
+  ],
+  [
+    'docker service create --replicas 100001 a',
+    'swarmlab simulates at most 100000 tasks per service, not 100001',
+    /fewer/,
+  ],
+  [
+    "printf 'FROM a\\nRUN b\\n' | docker build -",
+    'swarmlab builds only the metadata of an image. These instructions were not run: RUN (line 2)',
+    undefined,
+  ],
   ['apt-get install -y jq', 'apt-get: packages are not simulated in swarmlab', /skip/],
 ])('`%s` is listed with its line, although its errors are hidden', async (line, what, remedy) => {
   const { passed, notSimulated } = await runWith(`${oneNode}${line} >/dev/null 2>&1 || true`);

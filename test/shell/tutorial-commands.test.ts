@@ -226,7 +226,7 @@ describe('docker-machine', () => {
     [
       'create --virtualbox-memory 512 a',
       0,
-      'a has the address 192.168.99.103; not simulated: --virtualbox-memory',
+      'a has the address 192.168.99.103\ndocker-machine: --virtualbox-memory: no effect in swarmlab',
     ],
     ['create --swarm a', 1, 'use `docker swarm init`'],
     ['create', 1, 'No machine name specified'],

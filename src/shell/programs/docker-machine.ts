@@ -160,8 +160,9 @@ To see how to connect your Docker Client to the Docker Engine running on this vi
 `);
     const applied = ['d', 'driver', ...(isNew ? ['engine-label'] : [])];
     const ignored = new Set(this.#options.map(([each]) => each).filter((each) => !applied.includes(each)));
-    const note = ignored.size === 0 ? '' : `; not simulated: --${[...ignored].join(', --')}`;
-    this.#call.errors.print(`swarmlab: ${name} has the address ${this.#address(name)}${note}\n`);
+    this.#call.errors.print(`swarmlab: ${name} has the address ${this.#address(name)}\n`);
+    if (ignored.size > 0)
+      this.#call.errors.print(`docker-machine: --${[...ignored].join(', --')}: no effect in swarmlab\n`);
     return 0;
   }
 
