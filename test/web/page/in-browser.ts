@@ -8,6 +8,7 @@ import { type Browser, type BrowserContextOptions, chromium, type Page } from 'p
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
 import { builds, root } from '../../builds.ts';
 import { isInstalled } from '../../installed.ts';
+import { batchFrames } from './batched-frames.ts';
 import { findChromium, serveFolder } from './browser.ts';
 
 declare global {
@@ -102,6 +103,7 @@ export function describePage(
       page.on('console', (message) => {
         if (message.type() === 'error') errors.push(message.text());
       });
+      await page.addInitScript(batchFrames);
       await page.addInitScript(before);
       await page.goto(new URL(at, address).href);
       return page;
