@@ -1,5 +1,6 @@
 // A client as a workload of `swarmlab/testing`.
 
+import { readFileSync } from 'node:fs';
 import Docker from 'dockerode';
 import { type Client, holds, type PlanOptions, plans } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
@@ -57,7 +58,11 @@ test('an exception fails the workload, with its place', async () => {
   const error = new Error('the tool is broken');
   const { report, cause } = await failureOf('all converged', { client: () => Promise.reject(error) });
   expect(report).toMatch(
-    /^the workload succeeds: violated at .*client\.test\.ts: line 55 fails without an injected fault: the tool is broken\n\nIt needs no fault/,
+    /^the workload succeeds: violated at .*client\.test\.ts: line \d+ fails without an injected fault: the tool is broken\n\nIt needs no fault/,
+  );
+  const [, line] = /client\.test\.ts: line (\d+)/.exec(report) ?? [];
+  expect(readFileSync(new URL(import.meta.url), 'utf8').split('\n')[Number(line) - 1]).toContain(
+    'const error =',
   );
   expect(cause).toBe(error);
 });
