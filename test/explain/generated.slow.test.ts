@@ -1,4 +1,5 @@
-// Over generated runs: what an explanation predicts comes true, and it names the fault that was injected. RUNS sets their number.
+// Over generated runs: what an explanation predicts comes true, and it names the fault that was injected. 
+// RUNS sets their number, and prints the totals.
 
 import process from 'node:process';
 import fc from 'fast-check';
@@ -14,6 +15,7 @@ import { explainIn, play } from './harness.ts';
 import { checkPredictions } from './predictions.ts';
 
 const runs = Number(process.env.RUNS ?? (isFullRun ? 20 : 4));
+const timeout = runs * 60_000;
 const machines = ['manager1', 'manager2', 'manager3', 'worker1', 'worker2'];
 
 /** A command line for the machine `%`, and how an explanation names the fault. */
@@ -41,6 +43,10 @@ const run = fc.record({
   ),
   wait: fc.constantFrom(0, 3, 12, 25, 90),
 });
+
+function report(totals: object): void {
+  if (process.env.RUNS !== undefined) process.stdout.write(`${JSON.stringify(totals)}\n`);
+}
 
 function explainAll(world: SwarmWorld) {
   const record = RunRecord.of(world);
@@ -70,9 +76,10 @@ test('under injected faults, predictions come true and each fault is named', asy
     totals.claims += count;
     totals.wrong.push(...wrong.map((text) => `${text}: ${script}`));
   }
+  report(totals);
   expect(totals).toMatchObject({ wrong: [], unnamed: [] });
   expect(totals.claims).toBeGreaterThan(10 * runs);
-});
+}, timeout);
 
 test('after the generated commands and faults of the self-test, predictions come true', async () => {
   const totals = { claims: 0, wrong: [] as string[] };
@@ -82,8 +89,10 @@ test('after the generated commands and faults of the self-test, predictions come
     totals.claims += count;
     totals.wrong.push(...wrong.map((text) => `${text} (plan ${plan.seed})`));
   }
+  report(totals);
   expect(totals).toMatchObject({ wrong: [] });
-});
+  expect(totals.claims).toBeGreaterThan(0);
+}, timeout);
 
 test('a false prediction is detected', () => {
   const { world } = play({ managers: 1, workers: 1 }, (lab) => lab.crash('worker1'));

@@ -78,6 +78,15 @@ describePage('the Why panel', 'vite.web.config.ts', (open) => {
     expect(await barriers(page)).toEqual([]);
   });
 
+  test('a fault that is in force is listed below the chain, with what happens next', async () => {
+    const page = await openPaused(planWith('lab slow-disk worker1 --latency 2s; lab crash worker1', '40s'));
+    await page.locator('button.svc').first().click();
+    await page.getByRole('menuitem', { name: en.actions.why('web') }).click();
+    await page.getByRole('heading', { name: en.faultsInForce }).waitFor();
+    expect((await chainOf(page, 'fault in force')).at(-1)).toMatch(/^The disk of worker1/);
+    await page.getByText(/the dispatcher marks worker1 down/).waitFor();
+  });
+
   test.each([
     ['in English', en, {}, 'The updater pauses web: 1 of 5 tasks failed (20%), above the limit of 0%.'],
     [
