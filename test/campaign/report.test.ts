@@ -104,3 +104,9 @@ test('the report is complete when no file can be written', async () => {
     /docker service create --name web nginx.*swarmlab run replay\.sh {2}# first save .*ENOTDIR/s,
   );
 });
+
+test('the last events have no glossary lines, which are for learners', async () => {
+  const text = await report('web.running = 3');
+  expect(text).toMatch(/^The last events.* scheduler /ms);
+  expect(text).not.toContain('the leader component that');
+});
