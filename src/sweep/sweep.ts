@@ -9,8 +9,8 @@ export interface Strategy<O extends Outcome> {
    * @param outcomes those so far, in a list that grows. They may make later runs unnecessary
    */
   runs(outcomes: readonly O[]): Iterable<string>;
-  /** Further runs, which are asked for once all of `runs` have their outcomes. */
-  laterRuns?(outcomes: readonly O[]): Iterable<string>;
+  /** Further lists of runs. Each is asked for once all runs before it have their outcomes. */
+  readonly laterRuns?: readonly ((outcomes: readonly O[]) => Iterable<string>)[];
   run(name: string): Promise<O>;
 }
 
@@ -29,7 +29,7 @@ export class Sweep<O extends Outcome> {
 
   constructor(strategy: Strategy<O>) {
     this.strategy = strategy;
-    this.#phases = [strategy.runs, strategy.laterRuns].flatMap((phase) => phase?.bind(strategy) ?? []);
+    this.#phases = [strategy.runs.bind(strategy), ...(strategy.laterRuns ?? [])];
   }
 
   /** Whether every run of the strategy has an outcome. */

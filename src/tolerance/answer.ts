@@ -102,7 +102,7 @@ export function answerOf(
       ...(closer.length > 0 && {
         closerLook: {
           sets: new Set(closer.map(({ set }) => set)).size,
-          seeds: plan.closerSeeds?.length ?? 0,
+          seeds: closer.reduce((most, each) => Math.max(most, each.closer.length), 0),
         },
       }),
       hasDefaultProperties,

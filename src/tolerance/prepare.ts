@@ -15,6 +15,7 @@ import type { StackOptions } from '../stack-check/files.ts';
 import { candidatesAmong, compareNames } from '../sweep/failure-sets.ts';
 import { outcomeOf } from '../sweep/outcome.ts';
 import type { Baseline } from './baseline.ts';
+import { looks } from './closer-look.ts';
 import {
   countAllSets,
   countRuns,
@@ -50,8 +51,7 @@ export interface ToleranceOptions extends StackOptions {
 export const defaultUpTo = 3;
 const defaultSeeds = ['1', '2', '3', '4', '5'];
 const defaultMaxRuns = 10_000;
-/** How many more seeds a set gets that comes near a limit. */
-const closerSeeds = 30;
+const closerSeeds = Math.max(...looks.map(({ seeds }) => seeds));
 
 export interface PreparedSearch {
   readonly plan: SearchPlan;

@@ -61,7 +61,7 @@ export interface SearchScope {
   /** Only for a workload with `lab faults begin`: each candidate also fails alone at each of these moments. */
   readonly moments?: { readonly count: number; readonly seeds: readonly string[] };
   readonly runs: number;
-  /** The sets that came near a limit, and how many further seeds each got. Absent if none did. */
+  /** The sets that came near a limit, and the most further seeds that one got. Absent if none did. */
   readonly closerLook?: { readonly sets: number; readonly seeds: number };
   /** Whether the properties are the default ones, because neither the user nor the file has any. */
   readonly hasDefaultProperties: boolean;

@@ -5,7 +5,7 @@ import { isProperSubsequence } from '../base/subsets.ts';
 import type { Outcome } from '../sweep/outcome.ts';
 import { type Shard, wholeSweep } from '../sweep/shard.ts';
 import type { Strategy } from '../sweep/sweep.ts';
-import { closerRuns } from './closer-look.ts';
+import { closerRuns, looks } from './closer-look.ts';
 import { type PlannedRun, type PropertyPlan, runsOf, setsIn, verdictFor } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
 import type { FailureSet } from './result.ts';
@@ -18,6 +18,7 @@ export class EverySet implements Strategy<Outcome> {
   /** How many runs of the shard were skipped, and how many a closer look has added. */
   skipped = 0;
   added = 0;
+  readonly laterRuns = looks.map(() => (outcomes: readonly Outcome[]) => this.#closerRuns(outcomes));
 
   constructor(prepared: PreparedSearch, shard = wholeSweep) {
     this.prepared = prepared;
@@ -40,13 +41,13 @@ export class EverySet implements Strategy<Outcome> {
     });
   }
 
-  laterRuns(outcomes: readonly Outcome[]): Iterable<string> {
+  #closerRuns(outcomes: readonly Outcome[]): Iterable<string> {
     const { plan } = this.prepared;
     const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
     return this.#forEachSet(outcomes, (set, open) => {
       const runs = runsOf(plan, set);
       const closer = open.flatMap((property) => closerRuns(plan, property, runs, byName));
-      this.added += closer.length;
+      this.added += new Set(closer.map(({ name }) => name).filter((name) => !this.#handedOut.has(name))).size;
       return closer;
     });
   }

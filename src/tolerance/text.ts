@@ -120,7 +120,7 @@ export function certaintyText(search: SearchScope): string {
   ];
   const closer =
     closerLook &&
-    ` ${count(closerLook.sets, nounOf(search))} came near a limit, and got ${closerLook.seeds} more seeds.`;
+    ` ${count(closerLook.sets, nounOf(search))} came near a limit, and got up to ${closerLook.seeds} more seeds.`;
   const last = enumerated.length > 1 ? `, and ${enumerated.pop()}` : '';
   return `Enumerated: ${enumerated.join(', ')}${last}. Sampled: placement and message timing.${closer ?? ''}`;
 }

@@ -143,7 +143,13 @@ test('every shrunk counterexample replays as the same violation, and needs each 
         ).toBe(false);
       }
     }),
-    { numRuns: 15, examples: [[fragile, '1']] },
+    {
+      numRuns: 15,
+      examples: [
+        [fragile, '1'],
+        [fragile, '2'],
+      ],
+    },
   );
   expect(shrunk).toBeGreaterThan(2);
 });

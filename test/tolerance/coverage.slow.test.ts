@@ -70,6 +70,17 @@ test('a set near its limit gets more seeds, which can break it', async () => {
   expect(near.properties[0]?.sets[0]?.failingSeeds).not.toContain('1');
 });
 
+test('a set that stays very near its limit gets 200 more seeds', async () => {
+  const searchWithin = (limit: string) =>
+    search(['lab cluster --managers 1 --workers 0', `lab property 'has quorum within ${limit}'`], {
+      fault: 'reboot',
+      seeds: [1],
+    });
+  const slowest = (await searchWithin('5m')).properties[0]?.slowestRecovery?.time ?? 0;
+  const near = await searchWithin(`${Math.round(slowest / 910)}ms`);
+  expect(near.files[0]?.search.closerLook).toEqual({ sets: 1, seeds: 200 });
+});
+
 test('a machine that the workload adds fails too', async () => {
   const report = await tolerance(
     write(
