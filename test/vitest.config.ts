@@ -27,6 +27,7 @@ export default defineConfig({
     setupFiles: ['test/setup.ts'],
     sequence: { sequencer: SlowFirst },
     testTimeout: 120_000,
+    hookTimeout: 120_000,
     // Node.js loads the sources, not Vitest. So watch mode would not see them change.
     server: { deps: { external: [new RegExp(`^${sources.replace(/\W/g, '\\$&')}`)] } },
     watch: false,

@@ -13,6 +13,7 @@ import {
   statSync,
 } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import process from 'node:process';
 import {
   FileNode,
   FileSystemError,
@@ -118,7 +119,9 @@ function fileOf(path: string, { size, mode, mtime }: Stats): FileNode {
       );
     }
   };
-  return new FileNode({ size, read }, mode & 0o777, mtime.getTime() * 1_000);
+  // Windows has no bit for it, so every file may be executed there.
+  const permissions = (mode & 0o777) | (process.platform === 'win32' ? 0o111 : 0);
+  return new FileNode({ size, read }, permissions, mtime.getTime() * 1_000);
 }
 
 /** A link that stays inside the root becomes a link in memory, so no read from the disk follows one. */

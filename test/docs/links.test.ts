@@ -9,7 +9,7 @@ import { release } from '../../src/base/release.ts';
 
 const inDocs = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))
-  .map((name) => join('docs', name));
+  .map((name) => `docs/${name.replaceAll('\\', '/')}`);
 
 function proseOf(page: string): string {
   let prose = '';

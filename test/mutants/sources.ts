@@ -13,7 +13,7 @@ export type Files = ReadonlyMap<string, string>;
 export function readFolder(folder: string): Files {
   const paths = readdirSync(join(root, folder), { encoding: 'utf8', recursive: true })
     .filter((name) => name.endsWith('.ts'))
-    .map((name) => join(folder, name))
+    .map((name) => join(folder, name).replaceAll('\\', '/'))
     .sort();
   return new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')]));
 }

@@ -67,7 +67,7 @@ describe('a realistic stack file', () => {
 const files = Object.fromEntries(
   readdirSync(new URL('files/', import.meta.url), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
+    .map((entry) => join(entry.parentPath, entry.name).replaceAll('\\', '/'))
     .map((path) => [
       path.slice(path.indexOf('/stacks/files/') + '/stacks/files/'.length),
       readFileSync(path, 'utf8'),
