@@ -145,8 +145,8 @@ describe('a campaign', () => {
       'no-swarm.json',
       JSON.stringify({ swarmlab: 'plan', cluster: { managers: 1 }, lines }),
     );
-    // The only fault of this seed is a drain, which needs a swarm.
-    const flags = { seeds: ['11'], property: ['managers 0'] };
+    // A drain needs a swarm.
+    const flags = { seeds: ['11'], faultKinds: ['drain'], property: ['managers 0'] };
     const { code, out, err } = await check(setup, flags);
     expect([code, err]).toEqual([1, expect.stringContaining('not tested: no fault was injected')]);
     expect(out).toMatch(/^1 seed: 0 passed, 0 failed, 1 not tested .*Faults injected: none/s);

@@ -177,7 +177,7 @@ test('10,000 seeds on 100 machines give a small file, whose grid has the machine
   const summary = summaryOf({ outcomes, problems: [], run });
   const markup = await campaignHtml({ ...summary, subject: undefined, lists: [], findings: [] });
   expect(markup.length).toBeLessThan(50_000);
-  expect(gridsOf(markup)[0]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);
+  expect(gridsOf(markup)[1]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);
   expect(textOf(markup)).toMatch(
     /4950 of 4950 pairs had faults together, 99 in a seed that failed.*30 of 100 machines/,
   );

@@ -25,6 +25,7 @@ describe('a campaign', () => {
     expect(text).toContain('no fault hit manager1, manager2 and manager3');
     expect(text).toContain('Not measured: no seed passed with it, and 2 violated it');
     expect(gridsOf(markup)).toEqual([
+      [...[1, 2, 3].map((n) => `manager${n} none none`), 'worker1 2 2'],
       ['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?', 'worker1 ? ? ? ✕ 2/2'],
     ]);
   });

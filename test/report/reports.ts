@@ -48,7 +48,7 @@ export function textOf(markup: string): string {
     .trim();
 }
 
-/** The rows of each grid of pairs, such as `worker1 ✓ ✕`. */
+/** The rows of each grid, such as `worker1 ✓ ✕`. */
 export function gridsOf(markup: string): string[][] {
   return Array.from(markup.matchAll(/<table class="grid.*?<tbody>(.*?)<\/tbody>/gs), ([, body = '']) =>
     body.split('</tr>').slice(0, -1).map(textOf),
