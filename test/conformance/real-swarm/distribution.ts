@@ -22,6 +22,10 @@ export function compareDistributions(recorded: Lines, simulated: Lines): string[
   });
 }
 
+export function countObservations(lines: Lines): number {
+  return valuesOf(lines).size;
+}
+
 function valuesOf(lines: Lines): Map<string, string[]> {
   const values = new Map<string, string[]>();
   for (const line of lines) {

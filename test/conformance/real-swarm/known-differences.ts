@@ -12,8 +12,9 @@ const LATE_OVERLAY = ['orderly-reboot', 'power-cut'].flatMap((fault) =>
   [5, 30, 120].map((seconds) => `${fault} ${seconds} | overlay task runs after`),
 );
 const FAILING_TASKS = ['engine-restart | overlay task runs after', 'engine-restart | rejected overlay tasks'];
-/** What the script prints for a round that began without a task on the overlay. */
-const NO_OLD_TASK = 'invalid task name or ID';
+
+/** What `docker inspect` prints in a round that began without a task on the overlay. It is no observation. */
+export const NO_OLD_TASK = /^invalid task name or ID: |^[\w -]+ \|$/;
 
 export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
@@ -31,23 +32,14 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     script: 'follower-returns',
     cause: STALE_VXLAN,
-    observations: [
-      ...FAILING_TASKS,
-      NO_OLD_TASK,
-      'orderly-reboot 5 |',
-      'orderly-reboot 5 | rejected overlay tasks',
-    ],
+    observations: [...FAILING_TASKS, 'orderly-reboot 5 | rejected overlay tasks'],
   },
   {
     script: 'leader-returns',
     cause: STALE_VXLAN,
     observations: [
       ...FAILING_TASKS,
-      NO_OLD_TASK,
-      ...[5, 30].flatMap((seconds) => [
-        `isolation ${seconds} |`,
-        `isolation ${seconds} | overlay task runs after`,
-      ]),
+      ...[5, 30].map((seconds) => `isolation ${seconds} | overlay task runs after`),
     ],
   },
   {

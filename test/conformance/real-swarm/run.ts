@@ -15,8 +15,8 @@ import {
   normalize,
   type Tolerance,
 } from './compare.ts';
-import { compareDistributions } from './distribution.ts';
-import { KNOWN_DIFFERENCES } from './known-differences.ts';
+import { compareDistributions, countObservations } from './distribution.ts';
+import { KNOWN_DIFFERENCES, NO_OLD_TASK } from './known-differences.ts';
 import { applyChange, VERSION_CHANGES } from './version-changes.ts';
 
 /** A recording is one outcome of several, so a script agrees if it does with one of these seeds. */
@@ -60,21 +60,29 @@ export async function compareScripts(
   print: (line: string) => void,
   scripts: readonly Script[],
 ): Promise<boolean> {
-  let [failed, operations, differing] = [0, 0, 0];
+  let [failed, operations, differing, observed, agreeing] = [0, 0, 0, 0, 0];
   for (const script of scripts) {
     const comparison = await compareScript(print, script).catch(toFailure);
     operations += comparison.operations;
     differing += comparison.differingOperations;
+    observed += comparison.observations?.all ?? 0;
+    agreeing += comparison.observations?.agreeing ?? 0;
     if (comparison.lines.length === 0) continue;
     failed += 1;
     print([`real-swarm: ${script.name}`, ...comparison.lines].join('\n    '));
   }
   if (operations > 0) print(`real-swarm: ${differing} of ${operations} generated operations differ`);
+  if (observed > 0) print(`real-swarm: ${agreeing} of ${observed} observations agree`);
   print(`real-swarm: ${scripts.length - failed} passed, ${failed} failed`);
   return failed === 0 && scripts.length > 0;
 }
 
-function toFailure(error: unknown): Comparison {
+interface Result extends Comparison {
+  /** Of a distribution. Known differences do not count as agreeing. */
+  readonly observations?: { readonly all: number; readonly agreeing: number };
+}
+
+function toFailure(error: unknown): Result {
   return {
     lines: [error instanceof Error ? error.message : String(error)],
     operations: 0,
@@ -83,12 +91,15 @@ function toFailure(error: unknown): Comparison {
 }
 
 /** The comparison of the closest seed, or of all seeds together. */
-async function compareScript(print: (line: string) => void, script: Script): Promise<Comparison> {
+async function compareScript(print: (line: string) => void, script: Script): Promise<Result> {
   const recordings = recordingsOf(script);
   if (script.tolerance === 'distribution') {
     const outputs: string[] = [];
     for (const seed of MANY_SEEDS) outputs.push(...(await outputOf(script, seed)));
-    const lines = compareDistributions(recordings.flat(), outputs).filter((line) => {
+    const recorded = recordings.flat().filter((line) => !NO_OLD_TASK.test(line));
+    const differences = compareDistributions(recorded, outputs);
+    const all = countObservations([...recorded, ...outputs]);
+    const lines = differences.filter((line) => {
       const known = KNOWN_DIFFERENCES.find(
         (each) =>
           each.script === script.name && each.observations.some((what) => line.startsWith(`${what}: `)),
@@ -96,7 +107,8 @@ async function compareScript(print: (line: string) => void, script: Script): Pro
       if (known !== undefined) print(`known in ${script.name} (${known.cause}): ${line}`);
       return known === undefined;
     });
-    return { lines, operations: 0, differingOperations: 0 };
+    const observations = { all, agreeing: all - differences.length };
+    return { lines, operations: 0, differingOperations: 0, observations };
   }
   const comparisons: Comparison[] = [];
   for (const seed of SEEDS) {
