@@ -81,7 +81,9 @@ test.each([
     'exit.sh: line 2 fails even without faults, so fix that first: no backup',
   ],
 ])('%s is rejected', async (name, text, sentence) => {
-  const said = await prepare(name, text).then(String, (error) => String(error).replaceAll(`${folder}/`, ''));
+  const said = await prepare(name, text).then(String, (error) =>
+    String(error).replaceAll(join(folder, '/'), ''),
+  );
   expect(said).toMatch(sentence);
   expect(said).toMatch(/^ScenarioFailure: \w+\.(?:json|sh)\b[^\n]*$/);
 });

@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { needs } from '../installed.ts';
 import { applyMutant, checkAnchors, type Mutant, sample } from './mutant.ts';
 import { withCells } from './page.ts';
 import { raftMutants } from './raft.ts';
@@ -60,6 +61,7 @@ test('a missing or duplicate anchor is an error', () => {
 });
 
 test('a mutant is caught, an edit that changes nothing is not, and an undefined name is an error', async () => {
+  needs('posix');
   const [mutant] = mutants('M-57');
   if (mutant === undefined) throw new Error('no mutant');
   const harmless = { ...mutant, id: 'harmless', replacement: mutant.anchor };

@@ -16,6 +16,7 @@ import { errorProblem } from '../../src/stack-check/report/problems.ts';
 import { reportSarif } from '../../src/stack-check/report/sarif.ts';
 import { readSettings } from '../../src/stack-check/settings.ts';
 import { captured } from '../cli/captured.ts';
+import { needs } from '../installed.ts';
 import { check, fileOf, postgres } from './checks.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-stack-'));
@@ -48,6 +49,7 @@ function validSarif(path: string) {
 }
 
 test('several files are merged, and each finding and fix names the file that causes it', async () => {
+  needs('posix');
   const at = repository({
     'base.yml': `services:
   db: { image: postgres:16, volumes: ['rows:/var/lib/postgresql/data'] }
@@ -306,7 +308,7 @@ describe('what docker rejects has a file and a line', () => {
       'b.yml': 'services:\n  web:\n    stop_grace_period: soon\n',
     });
     const { code, err } = await run([at('a.yml'), at('b.yml')], { sarif: at('out.sarif') });
-    expect([code, err]).toEqual([1, expect.stringMatching(/^[^:]*b\.yml:3: /)]);
+    expect([code, err]).toEqual([1, expect.stringMatching(/^(?:\w:)?[^:]*b\.yml:3: /)]);
     expect(validSarif(at('out.sarif'))).toMatchObject({
       invocations: [{ executionSuccessful: false }],
       results: [{ ruleId: 'not-checked', locations: [{ physicalLocation: { region: { startLine: 3 } } }] }],

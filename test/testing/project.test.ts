@@ -52,7 +52,7 @@ test('a stack file runs on labelled machines, and its counterexample replays any
   });
   const report = await messageOf(holds('shop_db.running >= 1 within 1m').assert(swarms, few));
   expect(report).toContain('lab crash worker2');
-  const [, replay = ''] = /npx swarmlab run (\S+)$/.exec(report) ?? [];
+  const [, replay = ''] = /npx swarmlab run '?([^'\s]+)'?$/.exec(report) ?? [];
   let err = '';
   await runScript(replay, { seed: '1', out: () => {}, err: (text) => (err += text) });
   expect(err).toContain('"shop_db.running >= 1 within 1m" is violated');
@@ -70,7 +70,7 @@ test('a script is executed, and only its schedule shrinks', async () => {
   const report = await messageOf(fc.assert(fc.asyncProperty(swarms, holds('all converged'))));
   expect(report).toContain(`${file}: line 4 fails because of a fault`);
   expect(report).toMatch(
-    /npx swarmlab run \S+deploy.sh --seed \d+ --cluster '{"managers":1,"workers":1}' --property 'all converged' --faults 'crash manager1 at \S+ for \S+'$/,
+    /npx swarmlab run \S+deploy.sh'? --seed \d+ --cluster '{"managers":1,"workers":1}' --property 'all converged' --faults 'crash manager1 at \S+ for \S+'$/,
   );
 });
 
@@ -79,7 +79,7 @@ test('`lab faults begin` in the setup gets faults for the lines after it', async
   const swarms = plans({ managers: [1], workers: [2], setup, faults: { kinds: ['pause'] } });
   const report = await messageOf(holds().assert(swarms, few));
   const [, saved = ''] =
-    /npx swarmlab run (\S+\.json) --seed \d+ --property 'all converged' --faults 'pause worker\d at /.exec(
+    /npx swarmlab run '?([^'\s]+\.json)'? --seed \d+ --property 'all converged' --faults 'pause worker\d at /.exec(
       report,
     ) ?? [];
   expect(JSON.parse(readFileSync(saved, 'utf8')).lines).toHaveLength(setup.length);
