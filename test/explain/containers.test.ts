@@ -176,6 +176,8 @@ test('a container that its daemon has stopped returns with the daemon', async ()
   const explain = await after(`
     docker run -qd --name keeper --restart always nginx; docker run -qd alpine sleep 1d
     systemctl restart --no-block docker; sleep 3`);
-  expect(explain('keeper')).toMatch(/^keeper has exited.*engine of manager1 starts.*keeper runs on manager1/s);
+  expect(explain('keeper')).toMatch(
+    /^keeper has exited.*engine of manager1 starts.*keeper runs on manager1/s,
+  );
   expect(explain('keeper').match(/docker run/g)).toHaveLength(1);
 });

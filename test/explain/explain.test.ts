@@ -470,7 +470,9 @@ test('a task that fails repeatedly is explained by its latest attempt', () => {
   );
   expect(explanation.chain[0]?.root).toBe('command');
   expect(Number(explanation.chain.at(-1)?.at)).toBeGreaterThan(17 * second);
-  expect(explanation.next).toMatch(/^In \d\.\d s, p\.1 fails to start on worker\d\..* More changes follow\.$/);
+  expect(explanation.next).toMatch(
+    /^In \d\.\d s, p\.1 fails to start on worker\d\..* More changes follow\.$/,
+  );
 });
 
 test('a failed bind mount suggests the command that creates its directory', () => {

@@ -91,6 +91,9 @@ test('a worker that knows only a lost manager is told to join again, and the com
     sleep 90`;
   const { line, suggestions } = await explainedAfter(restore, 'worker1');
   expect(line).toBe('worker1 is down: it knows only former managers, at the address of manager1.');
-  const joined = await explainedAfter(`${restore}; ssh worker1 '${suggestions?.[0]?.command}'; sleep 10`, 'worker1');
+  const joined = await explainedAfter(
+    `${restore}; ssh worker1 '${suggestions?.[0]?.command}'; sleep 10`,
+    'worker1',
+  );
   expect(joined.line).toMatch(/^worker1 is ready|^worker1 runs/);
 });

@@ -1,4 +1,4 @@
-// Over generated runs: what an explanation predicts comes true, and it names the fault that was injected. 
+// Over generated runs: what an explanation predicts comes true, and it names the fault that was injected.
 // RUNS sets their number, and prints the totals.
 
 import process from 'node:process';
@@ -55,44 +55,52 @@ function explainAll(world: SwarmWorld) {
   return names.filter((_, i) => i % stride === 0).map((name) => explainIn(record, name));
 }
 
-test('under injected faults, predictions come true and each fault is named', async () => {
-  const totals = { claims: 0, wrong: [] as string[], questions: 0, unnamed: [] as string[] };
-  for (const { seed, hits, change, wait } of fc.sample(fc.noBias(run), runs)) {
-    const script = `lab cluster --managers 3 --workers 2 --seed ${seed}
+test(
+  'under injected faults, predictions come true and each fault is named',
+  async () => {
+    const totals = { claims: 0, wrong: [] as string[], questions: 0, unnamed: [] as string[] };
+    for (const { seed, hits, change, wait } of fc.sample(fc.noBias(run), runs)) {
+      const script = `lab cluster --managers 3 --workers 2 --seed ${seed}
       lab image bad --exit 1 --after 2s
       docker service create -q --name web --replicas 3 --update-delay 5s web:1
       docker service create -q --name db --constraint node.hostname==${hits[0]?.[1]} db:1
       ${change}; ${hits.map(([[line], host]) => line.replace('%', host)).join('; ')}; sleep ${wait}`;
-    const { world } = (await sessionAfter(script)).session.swarm;
-    const record = RunRecord.of(world);
-    for (const [i, [[, name], host]] of hits.entries()) {
-      for (const subject of i === 0 ? [host, 'db', 'db.1'] : [host]) {
-        totals.questions += 1;
-        if (!explanationText(explainIn(record, subject)).includes(name.replace('%', host)))
-          totals.unnamed.push(`${subject}: ${script}`);
+      const { world } = (await sessionAfter(script)).session.swarm;
+      const record = RunRecord.of(world);
+      for (const [i, [[, name], host]] of hits.entries()) {
+        for (const subject of i === 0 ? [host, 'db', 'db.1'] : [host]) {
+          totals.questions += 1;
+          if (!explanationText(explainIn(record, subject)).includes(name.replace('%', host)))
+            totals.unnamed.push(`${subject}: ${script}`);
+        }
       }
+      const { count, wrong } = checkPredictions(world, explainAll(world));
+      totals.claims += count;
+      totals.wrong.push(...wrong.map((text) => `${text}: ${script}`));
     }
-    const { count, wrong } = checkPredictions(world, explainAll(world));
-    totals.claims += count;
-    totals.wrong.push(...wrong.map((text) => `${text}: ${script}`));
-  }
-  report(totals);
-  expect(totals).toMatchObject({ wrong: [], unnamed: [] });
-  expect(totals.claims).toBeGreaterThan(10 * runs);
-}, timeout);
+    report(totals);
+    expect(totals).toMatchObject({ wrong: [], unnamed: [] });
+    expect(totals.claims).toBeGreaterThan(10 * runs);
+  },
+  timeout,
+);
 
-test('after the generated commands and faults of the self-test, predictions come true', async () => {
-  const totals = { claims: 0, wrong: [] as string[] };
-  for (const plan of fc.sample(plans(), Math.ceil(runs / 2))) {
-    const { world } = await swarmAfter(plan);
-    const { count, wrong } = checkPredictions(world, explainAll(world));
-    totals.claims += count;
-    totals.wrong.push(...wrong.map((text) => `${text} (plan ${plan.seed})`));
-  }
-  report(totals);
-  expect(totals).toMatchObject({ wrong: [] });
-  expect(totals.claims).toBeGreaterThan(0);
-}, timeout);
+test(
+  'after the generated commands and faults of the self-test, predictions come true',
+  async () => {
+    const totals = { claims: 0, wrong: [] as string[] };
+    for (const plan of fc.sample(plans(), Math.ceil(runs / 2))) {
+      const { world } = await swarmAfter(plan);
+      const { count, wrong } = checkPredictions(world, explainAll(world));
+      totals.claims += count;
+      totals.wrong.push(...wrong.map((text) => `${text} (plan ${plan.seed})`));
+    }
+    report(totals);
+    expect(totals).toMatchObject({ wrong: [] });
+    expect(totals.claims).toBeGreaterThan(0);
+  },
+  timeout,
+);
 
 test('a false prediction is detected', () => {
   const { world } = play({ managers: 1, workers: 1 }, (lab) => lab.crash('worker1'));

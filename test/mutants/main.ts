@@ -86,9 +86,7 @@ function reportCatalogue({ name, catalogue, check, write }: Options, results: re
     const [column, cells] = check
       ? (['`swarmlab check`', checkedCells(results)] as const)
       : (['caught by', caughtCells(results)] as const);
-    editCatalogues((text) =>
-      withCells(text, `## The \`${name}\` catalogue`, catalogue, column, cells),
-    );
+    editCatalogues((text) => withCells(text, `## The \`${name}\` catalogue`, catalogue, column, cells));
   }
   if (write && check) writeSeeds(withSeeds(readSeeds(), results));
   if (!check) return caught === results.length;

@@ -13,7 +13,9 @@ import { type RunRecord, stateOf } from '../record.ts';
 export function explainLostManagers(record: RunRecord, host: string): Diagnosis | undefined {
   const memory = record.world.stateOf(host);
   // A restored manager keeps the address of its former machine (R-R242), so ask for the node's own name.
-  const members = [...(record.leader()?.[1].members.values() ?? [])].map(({ nodeId }) => record.nodeName(nodeId));
+  const members = [...(record.leader()?.[1].members.values() ?? [])].map(({ nodeId }) =>
+    record.nodeName(nodeId),
+  );
   if (memory?.role !== 'node' || memory.agent === undefined || memory.manager !== undefined) return undefined;
   const known = [...memory.agent.remotes.keys()];
   if (known.length === 0 || known.some((each) => members.includes(each))) return undefined;

@@ -56,7 +56,8 @@ export function findTask(record: RunRecord, subject: string): readonly Change<'t
   const state = record.state();
   // A network attachment has the name of its container, which is a subject of its own.
   const named = changes.filter(
-    ({ event }) => event.action === 'create' && event.after.serviceId !== '' && record.taskName(event.after) === subject,
+    ({ event }) =>
+      event.action === 'create' && event.after.serviceId !== '' && record.taskName(event.after) === subject,
   );
   const found =
     changes.findLast(({ event }) => isIdOf(subject, event.id)) ??
