@@ -138,7 +138,7 @@ function placementSentence(own: Trial, others: readonly Trial[]): readonly strin
   if (needed === undefined) return [];
   const { text, seeds } = needed;
   return [
-    `It depends on where a task runs: it fails only if ${text}, which is so in ${seeds.length} of them.`,
+    `It depends on where a task runs: it fails only if ${text}, as it does in ${seeds.length} of them.`,
   ];
 }
 

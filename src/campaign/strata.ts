@@ -54,7 +54,7 @@ function strataOf(session: Session, options: FaultOptions): readonly Stratum[] {
     singles.length > maxListedMachines
       ? aims
       : [...new Set([...firsts, ...singles])].map((name) => () => [name]);
-  // Each seed places the tasks anew, so losing each machine in one of them can miss a task every time.
+  // Each seed places the tasks differently, so losing each machine in one of them can miss a task every time.
   const services = singles.length === 0 ? [] : servicesUnderTest(session);
   const ofServices = [
     ...services.map((service) => leaderOrBusiest(session, singles, service)),

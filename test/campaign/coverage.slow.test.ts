@@ -119,7 +119,7 @@ describe('a counterexample', () => {
     );
     const { out } = await campaign(file, 1, { property: ['web.running >= 1 within 5s'] });
     const [, failing] = /It fails in (\d+) of 20 other seeds/.exec(out) ?? [];
-    expect(out).toMatch(new RegExp(`it fails only if worker\\d runs web, which is so in ${failing} of them`));
+    expect(out).toMatch(new RegExp(`it fails only if worker\\d runs web, as it does in ${failing} of them`));
   });
 
   test('says that it depends on who leads', async () => {

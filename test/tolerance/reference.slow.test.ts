@@ -6,9 +6,12 @@ import { isProperSubsequence, setsOf } from '../../src/base/subsets.ts';
 import { scheduleText } from '../../src/session/faults/schedule.ts';
 import { type Outcome, outcomeOf } from '../../src/sweep/outcome.ts';
 import { readRunName } from '../../src/sweep/run-name.ts';
+import { Sweep } from '../../src/sweep/sweep.ts';
 import { tolerance } from '../../src/testing.ts';
+import { answerOf } from '../../src/tolerance/answer.ts';
 import { runsOf, setsIn } from '../../src/tolerance/plan.ts';
 import { prepareSearch } from '../../src/tolerance/prepare.ts';
+import { EverySet } from '../../src/tolerance/search.ts';
 import { readSteps } from '../../src/tolerance/steps.ts';
 import { temporaryFolder } from './files.ts';
 import { fromScratch } from './naive.ts';
@@ -90,11 +93,14 @@ test.each([false, true])(
     const agrees = fc.asyncProperty(swarms, async (swarm) => {
       const options = { properties, inTurn, upTo: 2, seeds: [swarm.seed] };
       const file = generated({ ...swarm, workers: 2 });
-      const { plan, runner } = await prepareSearch(file, options);
+      const prepared = await prepareSearch(file, options);
+      // The loop takes no closer look.
+      const [plan, runner] = [{ ...prepared.plan, closerSeeds: [] }, prepared.runner];
+      const answer = answerOf(plan, await new Sweep(new EverySet({ ...prepared, plan })).runAll());
       const runs: { set: readonly string[]; outcome: Outcome }[] = [];
       for (const set of setsIn(plan))
         for (const { name } of runsOf(plan, set)) runs.push({ set, outcome: await runner.run(name) });
-      for (const [i, { minimalFailures, sets }] of (await tolerance(file, options)).properties.entries()) {
+      for (const [i, { minimalFailures, sets }] of answer.properties.entries()) {
         const failing = runs
           .filter(({ outcome }) => outcome.properties[i]?.verdict === 'violated')
           .map(({ set }) => set);
