@@ -117,7 +117,8 @@ test("the drawn logs are the managers' logs", async () => {
 }, 600_000);
 
 function checkLanes({ swarm, now }: Run, update: UpdateViewModel | undefined, seen: Set<string>): void {
-  const leader = swarm.managerOf(swarm.leader() ?? '');
+  const name = swarm.leader();
+  const leader = name === undefined ? undefined : swarm.managerOf(name);
   if (update === undefined || leader === undefined) return;
   const state = reader(leader.store);
   strictEqual(update.transitions.at(-1)?.to, state.get('service', update.serviceId)?.updateStatus?.state);
