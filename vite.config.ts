@@ -7,14 +7,14 @@ import { defineConfig, type Plugin } from 'vite';
 import { justBashParser } from './bundling/just-bash-parser.ts';
 import { licenses } from './bundling/licenses.ts';
 import manifest from './package.json' with { type: 'json' };
-import { runnerFiles } from './src/export/runner.ts';
+import { runnerFiles } from './src/tools/export/runner.ts';
 
-/** `src/export/runner.ts` reads these files beside itself. */
+/** `src/tools/export/runner.ts` reads these files beside itself. */
 const exportRunner: Plugin = {
   name: 'export-runner',
   generateBundle() {
     for (const fileName of runnerFiles) {
-      const source = readFileSync(new URL(`./src/export/${fileName}`, import.meta.url), 'utf8');
+      const source = readFileSync(new URL(`./src/tools/export/${fileName}`, import.meta.url), 'utf8');
       this.emitFile({ type: 'asset', fileName, source });
     }
   },
@@ -39,10 +39,10 @@ export default defineConfig({
         index: 'src/index.ts',
         testing: 'src/testing.ts',
         server: 'src/server.ts',
-        'raft/index': 'src/raft/index.ts',
-        'cli/job-program': 'src/cli/job-program.ts',
-        'io/just-bash-program': 'src/io/just-bash-program.ts',
-        'serve/lab-client': 'src/serve/lab-client.ts',
+        'raft/index': 'src/simulation/raft/index.ts',
+        'cli/job-program': 'src/apps/cli/job-program.ts',
+        'io/just-bash-program': 'src/tools/io/just-bash-program.ts',
+        'serve/lab-client': 'src/apps/serve/lab-client.ts',
       },
       output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },
     },

@@ -3,20 +3,20 @@
 import { defineConfig } from 'vite';
 import { justBashParser } from './bundling/just-bash-parser.ts';
 import { licenses } from './bundling/licenses.ts';
-import { firstPlan } from './src/web/first-plan.ts';
-import { firstFrame } from './src/web/worker/first-frame.ts';
+import { firstPlan } from './src/apps/web/first-plan.ts';
+import { firstFrame } from './src/apps/web/worker/first-frame.ts';
 
 const licensePlugins = licenses();
 
 export default defineConfig({
-  root: 'src/web/page',
+  root: 'src/apps/web/page',
   base: './',
   define: { FIRST_FRAME: JSON.stringify(firstFrame(firstPlan)) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   plugins: [licensePlugins.build],
   worker: { format: 'es', plugins: () => [justBashParser(), licensePlugins.worker] },
   build: {
-    outDir: '../../../dist/web',
+    outDir: '../../../../dist/web',
     emptyOutDir: true,
     target: 'es2022',
   },

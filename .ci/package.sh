@@ -75,13 +75,13 @@ use_package() {
   # BullMQ is optional. Without it, the worker connects to nothing.
   exits_with 1 node -e "require.resolve('bullmq')" 2>/dev/null
   exits_with 1 installed worker --queue redis://localhost 2>&1 | grep 'npm install bullmq ioredis'
-  node --import "$checkout/test/strip-types.js" "$checkout/test/web/page/installed.ts" node_modules/.bin/swarmlab
+  node --import "$checkout/test/strip-types.js" "$checkout/test/apps/web/page/installed.ts" node_modules/.bin/swarmlab
 }
 
 # Needs vitest and fast-check in the project.
 run_property_test() {
   local replay
-  cp "$checkout/test/testing/example.slow.test.ts" .
+  cp "$checkout/test/apps/testing/example.slow.test.ts" .
   echo "import fc from 'fast-check'; fc.configureGlobal({ seed: 1 });" >seed.mjs
   echo "export default { test: { setupFiles: ['./seed.mjs'] } };" >vitest.config.mjs
   node_modules/.bin/vitest run --silent --reporter=tap-flat
@@ -96,7 +96,7 @@ run_property_test() {
 # Needs vitest, fast-check, dockerode and the types of dockerode and Node.js in the project.
 run_server_example() {
   local tsc=("$checkout/node_modules/.bin/tsc" --noEmit --strict --target es2023 --module nodenext)
-  cp "$checkout/test/server/example.slow.test.ts" server.test.mts
+  cp "$checkout/test/apps/server/example.slow.test.ts" server.test.mts
   "${tsc[@]}" --types node --skipLibCheck server.test.mts
   # The declarations need no other types.
   echo "import { startSwarm } from 'swarmlab/server'; await using swarm = await startSwarm(); swarm.host();" >bare.mts

@@ -2,7 +2,7 @@
 // that the declarations of the entry points import, directly or not, are shipped.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import process from 'node:process';
 import manifest from '../package.json' with { type: 'json' };
@@ -16,6 +16,9 @@ function tsc(...args: readonly string[]): string {
 rmSync(emitted, { recursive: true, force: true });
 // `npm run typecheck` checks the types.
 tsc('--project', 'src', '--outDir', emitted, '--noCheck');
+// `swarmlab/raft` is the one entry point whose source is not directly in `src`.
+mkdirSync(join(emitted, 'raft'));
+writeFileSync(join(emitted, 'raft/index.d.ts'), "export * from '../simulation/raft/index.js';\n");
 const entries = Object.values(manifest.exports).map(({ types }) => join(emitted, relative('dist', types)));
 const imported = tsc('--ignoreConfig', '--listFilesOnly', '--module', 'nodenext', ...entries).split(/\r?\n/);
 for (const path of imported.map((file) => relative(emitted, file))) {

@@ -21,7 +21,7 @@ export const entryPoints: ReadonlyMap<string, string> = new Map([
   ['src/index.ts', 'swarmlab'],
   ['src/testing.ts', 'swarmlab/testing'],
   ['src/server.ts', 'swarmlab/server'],
-  ['src/raft/index.ts', 'swarmlab/raft'],
+  ['src/simulation/raft/index.ts', 'swarmlab/raft'],
 ]);
 
 export function sections(): Section[] {

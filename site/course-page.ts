@@ -1,10 +1,10 @@
 // A page that lists the course, so that the site's search finds the lessons. They open in the playground.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { courseName, inCourseOrder } from '../src/lessons/course.ts';
-import { type Inline, type Lesson, type Prose, plainText } from '../src/lessons/lesson.ts';
-import { parseLesson } from '../src/lessons/parse.ts';
-import { variantOf } from '../src/lessons/variant.ts';
+import { courseName, inCourseOrder } from '../src/tools/lessons/course.ts';
+import { type Inline, type Lesson, type Prose, plainText } from '../src/tools/lessons/lesson.ts';
+import { parseLesson } from '../src/tools/lessons/parse.ts';
+import { variantOf } from '../src/tools/lessons/variant.ts';
 
 /** Markdown with the links of a page in the repository. It has no takeaways, which would give the answers away. */
 export function coursePage(): string {

@@ -1,10 +1,10 @@
 // Turns the commands of an example into a link that opens them in the playground.
 
-import { release } from '../src/base/release.ts';
-import { runPlan } from '../src/run/plan.ts';
-import { linkText } from '../src/session/plan/link.ts';
-import type { Plan } from '../src/session/plan/plan.ts';
-import { openWorld } from '../src/web/worker/worlds.ts';
+import { openWorld } from '../src/apps/web/worker/worlds.ts';
+import { release } from '../src/lab/base/release.ts';
+import { linkText } from '../src/lab/session/plan/link.ts';
+import type { Plan } from '../src/lab/session/plan/plan.ts';
+import { runPlan } from '../src/tools/run/plan.ts';
 
 /** The fragment of the link. One run finds the time at which each line is typed, and the playground's own the digest. */
 export async function playgroundLink(commands: readonly string[]): Promise<string> {

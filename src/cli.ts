@@ -6,12 +6,18 @@
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Option } from 'commander';
-import { exitCodes } from './base/exit-codes.ts';
-import { release } from './base/release.ts';
-import type { CampaignFlags } from './cli/campaign.ts';
-import type { CheckFlags } from './cli/check.ts';
-import { collect, maxSeeds, seedList, seedText, serverSpeed, speed, wholeNumber } from './cli/flag-values.ts';
-import type { LearnFlags } from './cli/learn.ts';
+import type { CampaignFlags } from './apps/cli/campaign.ts';
+import type { CheckFlags } from './apps/cli/check.ts';
+import {
+  collect,
+  maxSeeds,
+  seedList,
+  seedText,
+  serverSpeed,
+  speed,
+  wholeNumber,
+} from './apps/cli/flag-values.ts';
+import type { LearnFlags } from './apps/cli/learn.ts';
 import {
   addFaultOptions,
   addMerge,
@@ -25,14 +31,16 @@ import {
   spareOption,
   strictOption,
   warnAboutIgnored,
-} from './cli/options.ts';
-import type { PlayFlags } from './cli/play.ts';
-import { addProgramOptions, programOf } from './cli/program-options.ts';
-import type { RunFlags } from './cli/run-flags.ts';
-import type { ServeFlags } from './cli/serve.ts';
-import type { ToleranceFlags } from './cli/tolerance.ts';
-import type { WorkerFlags } from './jobs/queue/worker.ts';
-import type { Speed } from './serve/pacer.ts';
+} from './apps/cli/options.ts';
+import type { PlayFlags } from './apps/cli/play.ts';
+import { addProgramOptions, programOf } from './apps/cli/program-options.ts';
+import type { RunFlags } from './apps/cli/run-flags.ts';
+import type { ServeFlags } from './apps/cli/serve.ts';
+import type { ToleranceFlags } from './apps/cli/tolerance.ts';
+import type { Speed } from './apps/serve/pacer.ts';
+import { exitCodes } from './lab/base/exit-codes.ts';
+import { release } from './lab/base/release.ts';
+import type { WorkerFlags } from './tools/jobs/queue/worker.ts';
 
 interface ShellFlags {
   readonly managers: number;
@@ -66,7 +74,7 @@ async function judged(command: () => Promise<number>): Promise<void> {
 
 function addCampaignMerge(parent: Command, ...more: readonly string[]): void {
   addMerge(parent, ['--json', '--junit', '--html', ...more], async (paths, merge) => {
-    const { mergeCommand } = await import('./cli/campaign-merge.ts');
+    const { mergeCommand } = await import('./apps/cli/campaign-merge.ts');
     await judged(() => mergeCommand(paths, merge.optsWithGlobals<CampaignFlags>()));
   });
 }
@@ -114,7 +122,7 @@ const run = program
   .action(async (file: string | undefined, flags: RunFlags, command: Command) => {
     if ((file ?? flags.swarm) === undefined) command.error("error: missing required argument 'file'");
     const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
-    const { runCommand } = await import('./cli/run.ts');
+    const { runCommand } = await import('./apps/cli/run.ts');
     exitCode = await runCommand(file, { ...flags, seed });
   });
 addStackOptions(run);
@@ -130,11 +138,11 @@ const campaign = program
   .action(async (file: string | undefined, flags: CampaignFlags, command: Command) => {
     const given = programOf(command, args);
     if (given !== undefined) {
-      const { programCampaign } = await import('./cli/program-campaign.ts');
+      const { programCampaign } = await import('./apps/cli/program-campaign.ts');
       return await judged(() => programCampaign(given.setup, given.command, given.flags));
     }
     if ((file ?? flags.swarm) === undefined) command.error('error: give a file, or --swarm');
-    const { campaignCommand } = await import('./cli/campaign.ts');
+    const { campaignCommand } = await import('./apps/cli/campaign.ts');
     await judged(() => campaignCommand(file, flags));
   });
 addSweepOptions(addReportOptions(addFaultOptions(addSeedOptions(campaign)), campaignJson));
@@ -146,7 +154,7 @@ const selfTest = program
   .description('test swarmlab itself, on generated swarms with their own commands and faults')
   .addOption(propertyOption())
   .action(async (flags: CampaignFlags) => {
-    const { campaignCommand } = await import('./cli/campaign.ts');
+    const { campaignCommand } = await import('./apps/cli/campaign.ts');
     await judged(() => campaignCommand(undefined, flags));
   });
 addSweepOptions(addReportOptions(addSeedOptions(selfTest), campaignJson));
@@ -201,7 +209,7 @@ addReportOptions(
   .optionsGroup(checkSections.campaign);
 addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
   async (files: readonly string[], given: CheckFlags, command: Command) => {
-    const { checkCommand, isStackCheck } = await import('./cli/check.ts');
+    const { checkCommand, isStackCheck } = await import('./apps/cli/check.ts');
     if (files.length > 0 && given.composeFile !== undefined)
       command.error(
         'error: name the stack files either all with -c or all without it, so that their order is clear',
@@ -259,12 +267,12 @@ const tolerance = program
   )
   .action(async (files: readonly string[], flags: ToleranceFlags, command: Command) => {
     if (files.length === 0 && flags.swarm === undefined) command.error('error: give a file, or --swarm');
-    const { toleranceCommand } = await import('./cli/tolerance.ts');
+    const { toleranceCommand } = await import('./apps/cli/tolerance.ts');
     await judged(() => toleranceCommand(files, flags));
   });
 addSweepOptions(addStackOptions(tolerance.addOption(strictOption())));
 addMerge(tolerance, ['--require', '--strict', '--json', '--html'], async (paths, merge) => {
-  const { toleranceMergeCommand } = await import('./cli/tolerance.ts');
+  const { toleranceMergeCommand } = await import('./apps/cli/tolerance.ts');
   await judged(() => toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>()));
 });
 
@@ -274,7 +282,7 @@ program
   .requiredOption('--queue <address>', 'the Redis address, such as redis://localhost:6379')
   .option('--workers <number>', 'number of processes that run seeds', wholeNumber(1, 256), 1)
   .action(async (flags: WorkerFlags) => {
-    const { workerCommand } = await import('./jobs/queue/worker.ts');
+    const { workerCommand } = await import('./tools/jobs/queue/worker.ts');
     exitCode = await workerCommand(flags);
   });
 
@@ -297,7 +305,7 @@ program
       command: Command,
     ) => {
       warnAboutReplacedSetup(command, files);
-      const { runShell } = await import('./cli/shell.ts');
+      const { runShell } = await import('./apps/cli/shell.ts');
       const beginning = { seed, cluster: { managers, workers }, fresh };
       exitCode = await runShell(beginning, {
         ...files,
@@ -336,7 +344,7 @@ program
     if (flags.check === true) warnAboutIgnored(command, isOneOf('--lang'), 'does not apply with --check');
     else if (lessons.length === 0)
       warnAboutIgnored(command, isOneOf('--step', '--seed'), 'applies only to a lesson');
-    const { learnCommand } = await import('./cli/learn.ts');
+    const { learnCommand } = await import('./apps/cli/learn.ts');
     // A check whose output is cut off, as by `| head`, has not passed.
     if (flags.check === true) exitCode = exitCodes.failed;
     exitCode = await learnCommand(lessons, flags);
@@ -372,7 +380,7 @@ program
   .option('--save <file>', 'save the session when Ctrl-C stops the server')
   .action(async (flags: ServeFlags, command: Command) => {
     warnAboutReplacedSetup(command, flags);
-    const { serveCommand } = await import('./cli/serve.ts');
+    const { serveCommand } = await import('./apps/cli/serve.ts');
     exitCode = await serveCommand(flags);
   });
 
@@ -383,7 +391,7 @@ program
   .option('--port <port>', 'port to listen on; 0 picks a free one', wholeNumber(0, 65_535), 8111)
   .option('--no-open', 'print the address without opening a browser')
   .action(async (file: string | undefined, flags: PlayFlags) => {
-    const { playCommand } = await import('./cli/play.ts');
+    const { playCommand } = await import('./apps/cli/play.ts');
     exitCode = await playCommand(file, flags);
   });
 

@@ -1,6 +1,26 @@
 // The main entry point of the library: `runScenario`, and the types of scenarios and the lab object.
 
-export { Refusal, Rejection, ScenarioFailure } from './base/failure.ts';
+export type { ApiObject, ClusterRequest, MachineRequest, SwarmContent } from './lab/api/cluster.ts';
+export type { VolumeOptions, VolumeView } from './lab/api/cluster-volume.ts';
+export type { ImageScript, LogScript } from './lab/api/image.ts';
+export type { Lab } from './lab/api/lab.ts';
+export type { LinkOptions } from './lab/api/link.ts';
+export type { ServiceView } from './lab/api/listings.ts';
+export type { LoadBalancer, LoadBalancerOptions } from './lab/api/load-balancer.ts';
+export type { LogOptions } from './lab/api/logs.ts';
+export type { NodeOptions, Operator } from './lab/api/operator.ts';
+export type { HealthOptions, RestartOptions, ServiceOptions, UpdateOptions } from './lab/api/options.ts';
+export type {
+  RaftHarness,
+  RaftHarnessOptions,
+  RaftNode,
+  RaftStage,
+  RaftStageOptions,
+} from './lab/api/raft-harness.ts';
+export { type RealSwarm, readRealSwarm } from './lab/api/real-swarm/cluster.ts';
+export type { Outcome, Scenario } from './lab/api/scenario.ts';
+export type { Reply, RequestOptions, Traffic, TrafficOptions } from './lab/api/traffic.ts';
+export { Refusal, Rejection, ScenarioFailure } from './lab/base/failure.ts';
 export type {
   Decider,
   Explanation,
@@ -12,30 +32,10 @@ export type {
   Root,
   Rule,
   Suggestion,
-} from './explain/explanation.ts';
-export { explanationText } from './explain/text.ts';
-export type { ApiObject, ClusterRequest, MachineRequest, SwarmContent } from './lab/cluster.ts';
-export type { VolumeOptions, VolumeView } from './lab/cluster-volume.ts';
-export type { ImageScript, LogScript } from './lab/image.ts';
-export type { Lab } from './lab/lab.ts';
-export type { LinkOptions } from './lab/link.ts';
-export type { ServiceView } from './lab/listings.ts';
-export type { LoadBalancer, LoadBalancerOptions } from './lab/load-balancer.ts';
-export type { LogOptions } from './lab/logs.ts';
-export type { NodeOptions, Operator } from './lab/operator.ts';
-export type { HealthOptions, RestartOptions, ServiceOptions, UpdateOptions } from './lab/options.ts';
-export type {
-  RaftHarness,
-  RaftHarnessOptions,
-  RaftNode,
-  RaftStage,
-  RaftStageOptions,
-} from './lab/raft-harness.ts';
-export { type RealSwarm, readRealSwarm } from './lab/real-swarm/cluster.ts';
-export type { Outcome, Scenario } from './lab/scenario.ts';
-export type { Reply, RequestOptions, Traffic, TrafficOptions } from './lab/traffic.ts';
-export type { LogEntryView } from './observe/raft-log.ts';
-export type { StoryKind, StoryLine } from './observe/story.ts';
-export type { ContainerView, NodeView, TaskView } from './observe/views.ts';
-export type { Volume } from './observe/volume.ts';
-export { type RunOptions, runScenario } from './run/scenario.ts';
+} from './lab/explain/explanation.ts';
+export { explanationText } from './lab/explain/text.ts';
+export type { LogEntryView } from './lab/observe/raft-log.ts';
+export type { StoryKind, StoryLine } from './lab/observe/story.ts';
+export type { ContainerView, NodeView, TaskView } from './lab/observe/views.ts';
+export type { Volume } from './lab/observe/volume.ts';
+export { type RunOptions, runScenario } from './tools/run/scenario.ts';

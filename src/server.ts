@@ -3,7 +3,10 @@
 
 /// <reference lib="esnext.disposable" preserve="true" />
 
-import { ScenarioFailure } from './base/failure.ts';
+import { SwarmServer } from './apps/serve/swarm-server.ts';
+import { giveVerdicts, type Verdict } from './apps/serve/verdicts.ts';
+import type { ClusterRequest } from './lab/api/cluster.ts';
+import { ScenarioFailure } from './lab/base/failure.ts';
 import {
   boolean,
   seed as checkSeed,
@@ -12,19 +15,22 @@ import {
   rejectMisspelt,
   type Seed,
   text,
-} from './base/validate.ts';
-import type { ClusterRequest } from './lab/cluster.ts';
-import { parseProperty } from './properties/conditions/parse.ts';
-import { propertyFailureText } from './properties/failure.ts';
-import type { ServedSwarm } from './run/client.ts';
-import { checkSpeed } from './run/client.ts';
-import { SwarmServer } from './serve/swarm-server.ts';
-import { giveVerdicts, type Verdict } from './serve/verdicts.ts';
-import { openSession } from './session/saved-session.ts';
-import { Session } from './session/session.ts';
+} from './lab/base/validate.ts';
+import { parseProperty } from './lab/properties/conditions/parse.ts';
+import { propertyFailureText } from './lab/properties/failure.ts';
+import { openSession } from './lab/session/saved-session.ts';
+import { Session } from './lab/session/session.ts';
+import type { ServedSwarm } from './tools/run/client.ts';
+import { checkSpeed } from './tools/run/client.ts';
 
-export type { ClientRequest, EngineAddress, LineOptions, LineResult, ServedSwarm } from './run/client.ts';
-export type { Verdict } from './serve/verdicts.ts';
+export type { Verdict } from './apps/serve/verdicts.ts';
+export type {
+  ClientRequest,
+  EngineAddress,
+  LineOptions,
+  LineResult,
+  ServedSwarm,
+} from './tools/run/client.ts';
 
 interface Settings {
   /** Default: `1`. */

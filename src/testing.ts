@@ -2,34 +2,34 @@
 // (docs/guides/testing.md).
 
 import fc from 'fast-check';
-import { boolean, isRecord, options } from './base/validate.ts';
-import { count } from './base/wording.ts';
-import type { FaultOptions } from './campaign/fault-options.ts';
-import { countsText, summaryLines } from './client/search-text.ts';
-import type { FaultKind } from './faults/kinds.ts';
-import { parseProperty } from './properties/conditions/parse.ts';
-import { type FaultCounts, faultCountsText, noFaults } from './run/fault-counts.ts';
-import { evidenceText } from './sweep/evidence-text.ts';
-import { type Gap, type Judgement, judge, type Verdict } from './sweep/judge.ts';
-import { type Outcome, outcomeOf } from './sweep/outcome.ts';
-import { customProperty, type LabProperty } from './testing/custom-property.ts';
-import { hasGeneratedFaults, type TestPlan } from './testing/generators.ts';
-import { testEveryRequest, testPlan } from './testing/plan-test.ts';
+import { countsText, summaryLines } from './apps/client/search-text.ts';
+import { customProperty, type LabProperty } from './apps/testing/custom-property.ts';
+import { hasGeneratedFaults, type TestPlan } from './apps/testing/generators.ts';
+import { testEveryRequest, testPlan } from './apps/testing/plan-test.ts';
+import { boolean, isRecord, options } from './lab/base/validate.ts';
+import { count } from './lab/base/wording.ts';
+import { parseProperty } from './lab/properties/conditions/parse.ts';
+import type { FaultKind } from './simulation/faults/kinds.ts';
+import type { FaultOptions } from './tools/campaign/fault-options.ts';
+import { type FaultCounts, faultCountsText, noFaults } from './tools/run/fault-counts.ts';
+import { evidenceText } from './tools/sweep/evidence-text.ts';
+import { type Gap, type Judgement, judge, type Verdict } from './tools/sweep/judge.ts';
+import { type Outcome, outcomeOf } from './tools/sweep/outcome.ts';
 
-export type { FaultOptions } from './campaign/fault-options.ts';
-export type { FaultKind, FaultName } from './faults/kinds.ts';
-export type { ClusterRequest } from './lab/cluster.ts';
-export type { Lab } from './lab/lab.ts';
-export type { Client, ClientOptions, ClientRequest, Program, ServedSwarm } from './run/client.ts';
-export type { FaultCounts } from './run/fault-counts.ts';
-export type { Plan, PlanLine } from './session/plan/plan.ts';
-export type { LabProperty } from './testing/custom-property.ts';
-export type { ClusterOptions, PlanOptions, Replay, TestPlan } from './testing/generators.ts';
-export { clusters, faults, planOf, plans, services } from './testing/generators.ts';
-export type { ToleranceOptions } from './tolerance/prepare.ts';
-export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tolerance/result.ts';
-export { reportText as toleranceText } from './tolerance/text.ts';
-export { tolerance } from './tolerance/tolerance.ts';
+export type { LabProperty } from './apps/testing/custom-property.ts';
+export type { ClusterOptions, PlanOptions, Replay, TestPlan } from './apps/testing/generators.ts';
+export { clusters, faults, planOf, plans, services } from './apps/testing/generators.ts';
+export type { ClusterRequest } from './lab/api/cluster.ts';
+export type { Lab } from './lab/api/lab.ts';
+export type { Plan, PlanLine } from './lab/session/plan/plan.ts';
+export type { FaultKind, FaultName } from './simulation/faults/kinds.ts';
+export type { FaultOptions } from './tools/campaign/fault-options.ts';
+export type { Client, ClientOptions, ClientRequest, Program, ServedSwarm } from './tools/run/client.ts';
+export type { FaultCounts } from './tools/run/fault-counts.ts';
+export type { ToleranceOptions } from './tools/tolerance/prepare.ts';
+export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tools/tolerance/result.ts';
+export { reportText as toleranceText } from './tools/tolerance/text.ts';
+export { tolerance } from './tools/tolerance/tolerance.ts';
 
 /** @deprecated Use {@link LabProperty}. */
 export type LabPromise = LabProperty;

@@ -41,9 +41,9 @@ const playground: Build = {
 };
 
 const scenes: Build = {
-  config: 'test/web/page/vite.config.ts',
+  config: 'test/apps/web/page/vite.config.ts',
   folder: 'build/scenes',
-  neededBy: "'test/web/page/vite.config.ts'",
+  neededBy: "'test/apps/web/page/vite.config.ts'",
   unread: notSources,
 };
 

@@ -30,7 +30,10 @@ export default defineConfig({
   head: [
     [
       'link',
-      { rel: 'icon', href: `data:image/svg+xml;base64,${readFileSync('src/web/page/icon.svg', 'base64')}` },
+      {
+        rel: 'icon',
+        href: `data:image/svg+xml;base64,${readFileSync('src/apps/web/page/icon.svg', 'base64')}`,
+      },
     ],
   ],
   markdown: {

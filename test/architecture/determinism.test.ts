@@ -31,7 +31,7 @@ test('no file below io/ imports a Node.js module', () => {
 });
 
 test('a file that may await may still not read the clock', () => {
-  const source = { path: 'src/run/plan.ts', text: 'await run();\nDate.now();\n' };
+  const source = { path: 'src/tools/run/plan.ts', text: 'await run();\nDate.now();\n' };
   expect(banViolations(source)).toMatchObject([{ line: 2 }]);
 });
 
@@ -74,8 +74,8 @@ test.each([
   "import { existsSync, readFileSync } from 'node:fs';",
   "export * from 'node:os';",
 ])('%s is reported, with its file and line', (text) => {
-  const source = { path: 'src/sim/planted.ts', text: `// A comment.\n\n${text}\n` };
-  expect(banViolations(source)).toMatchObject([{ path: 'src/sim/planted.ts', line: 3 }]);
+  const source = { path: 'src/simulation/sim/planted.ts', text: `// A comment.\n\n${text}\n` };
+  expect(banViolations(source)).toMatchObject([{ path: 'src/simulation/sim/planted.ts', line: 3 }]);
 });
 
 test.each([
@@ -96,5 +96,5 @@ test.each([
   "import { posix } from './node.ts';",
   'this.#process(event);',
 ])('%s is allowed', (text) => {
-  expect(banViolations({ path: 'src/sim/planted.ts', text })).toEqual([]);
+  expect(banViolations({ path: 'src/simulation/sim/planted.ts', text })).toEqual([]);
 });

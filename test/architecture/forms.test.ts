@@ -1,7 +1,7 @@
 // A change to the schema of saved sessions must be deliberate (docs/dev/determinism.md).
 
 import { expect, test } from 'vitest';
-import { memoryForm } from '../../src/cluster/memory-form.ts';
+import { memoryForm } from '../../src/simulation/cluster/memory-form.ts';
 import { currentForms, nameOf, recordedForms } from './forms.ts';
 
 test('the recorded schemas of saved sessions match the types', () => {
@@ -9,11 +9,11 @@ test('the recorded schemas of saved sessions match the types', () => {
   const current = currentForms();
   expect(
     current.lasting,
-    'The durable schema of saved sessions has changed. Add a migration to src/session/migrations.ts, then run `npm run forms`.',
+    'The durable schema of saved sessions has changed. Add a migration to src/lab/session/migrations.ts, then run `npm run forms`.',
   ).toBe(recorded.lasting);
   expect(
     current.memory,
-    'The volatile schema has changed, so the programs of saved sessions will restart. Run `npm run forms`, which updates src/cluster/memory-form.ts.',
+    'The volatile schema has changed, so the programs of saved sessions will restart. Run `npm run forms`, which updates src/simulation/cluster/memory-form.ts.',
   ).toBe(recorded.memory);
   expect(memoryForm, 'Run `npm run forms`.').toBe(nameOf(recorded.memory));
 });

@@ -4,13 +4,13 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { API, type Checker, type Type } from 'typescript/unstable/sync';
-import { sha256 } from '../../src/model/sha256.ts';
-import { formatVersion } from '../../src/session/saved-session.ts';
+import { formatVersion } from '../../src/lab/session/saved-session.ts';
+import { sha256 } from '../../src/simulation/model/sha256.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const lastingFile = new URL('forms/lasting.txt', import.meta.url);
 const memoryFile = new URL('forms/memory.txt', import.meta.url);
-const constantFile = new URL('../../src/cluster/memory-form.ts', import.meta.url);
+const constantFile = new URL('../../src/simulation/cluster/memory-form.ts', import.meta.url);
 
 export interface Forms {
   readonly lasting: string;
@@ -36,12 +36,12 @@ export function currentForms(): Forms {
       const exported = checker.getExportsOfModule(found(checker.getSymbolAtLocation(file)));
       return checker.getDeclaredTypeOfSymbol(found(exported.find((symbol) => symbol.name === name)));
     };
-    const types = declared('cluster/types.ts', 'SwarmTypes');
+    const types = declared('simulation/cluster/types.ts', 'SwarmTypes');
     const body = found(checker.getTypeOfSymbol(found(checker.getPropertyOfType(types, 'body'))));
-    const lasting = new Description(checker, declared('session/saved-session.ts', 'SessionContent'), {
+    const lasting = new Description(checker, declared('lab/session/saved-session.ts', 'SessionContent'), {
       without: 'WorldMemory',
       // Of all that can be handed to a machine, only commands come from outside and are in the journal.
-      instead: new Map([[body.id, declared('cluster/types.ts', 'SwarmCommand')]]),
+      instead: new Map([[body.id, declared('simulation/cluster/types.ts', 'SwarmCommand')]]),
     });
     const memory = new Description(checker, found(lasting.left));
     return { lasting: `format ${formatVersion}\n\n${lasting.text}`, memory: memory.text };
@@ -152,7 +152,7 @@ function write({ lasting, memory }: Forms): void {
   const recorded = existsSync(lastingFile) ? readFileSync(lastingFile, 'utf8') : '';
   if (recorded !== lasting && recorded.startsWith(`${version}\n`)) {
     throw new Error(
-      `the durable schema of saved sessions has changed, and its ${version} is released: add a migration to src/session/migrations.ts (docs/dev/determinism.md)`,
+      `the durable schema of saved sessions has changed, and its ${version} is released: add a migration to src/lab/session/migrations.ts (docs/dev/determinism.md)`,
     );
   }
   writeFileSync(lastingFile, lasting);

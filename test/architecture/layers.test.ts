@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runtimeCycles } from './cycles.ts';
-import { layerOf, layers, layerViolations } from './layers.ts';
+import { groupOf, layerOf, layers, layerViolations } from './layers.ts';
 import { readSources } from './source.ts';
 
 const sources = readSources('src');
@@ -45,7 +45,8 @@ test('a layer may import the layers below it, except restricted ones, and none a
     for (const [otherLevel, other] of layers.entries()) {
       const allowed = otherLevel <= level && !forbidden.includes(`${layer} ${other}`);
       expect(
-        violationOf(`src/${layer}/deep/a.ts`, `../../${other}/b.ts`) === undefined,
+        violationOf(`src/${groupOf(layer)}/${layer}/a.ts`, `../../${groupOf(other)}/${other}/b.ts`) ===
+          undefined,
         `${layer} ${other}`,
       ).toBe(allowed);
     }
@@ -53,27 +54,31 @@ test('a layer may import the layers below it, except restricted ones, and none a
 });
 
 test.each([
-  ['src/manager/desk.ts', '../agent/agent.ts', 'manager may not import agent, a layer above it'],
-  ['src/agent/agent.ts', '../manager/manager.ts', 'agent may not import manager'],
-  ['src/raft/log.ts', '../sim/clock.ts', 'raft may not import sim'],
-  ['src/raft/log.ts', '../sim/assert.ts', undefined],
-  ['src/raft/log.ts', './entry.ts', undefined],
-  ['src/index.ts', './campaign/report.ts', undefined],
+  ['src/simulation/manager/desk.ts', '../agent/agent.ts', 'manager may not import agent, a layer above it'],
+  ['src/simulation/agent/agent.ts', '../manager/manager.ts', 'agent may not import manager'],
+  ['src/simulation/raft/log.ts', '../sim/clock.ts', 'raft may not import sim'],
+  ['src/simulation/raft/log.ts', '../sim/assert.ts', undefined],
+  ['src/simulation/raft/log.ts', './entry.ts', undefined],
+  ['src/index.ts', './tools/campaign/report.ts', undefined],
   ['src/index.ts', './cli.ts', 'index may not import cli, a layer above it'],
-  ['src/sim/world.ts', '../../test/sim/toy.ts', 'sim imports test/sim/toy.ts, which is not in src'],
-  ['src/run/scenario.ts', '../helpers/a.ts', 'helpers is not a layer'],
-  ['src/store/store.ts', 'immer', undefined],
-  ['src/store/store.ts', 'yaml', 'store may not import yaml'],
-  ['src/docker/compose/a.ts', 'yaml', undefined],
-  ['src/docker/a.ts', 'node:fs', 'docker may not import node:fs'],
-  ['src/serve/server.ts', 'node:http', undefined],
+  [
+    'src/simulation/sim/world.ts',
+    '../../../test/simulation/sim/toy.ts',
+    'sim imports test/simulation/sim/toy.ts, which is not in src',
+  ],
+  ['src/tools/run/scenario.ts', '../helpers/a.ts', 'tools/helpers is not a layer'],
+  ['src/simulation/store/store.ts', 'immer', undefined],
+  ['src/simulation/store/store.ts', 'yaml', 'store may not import yaml'],
+  ['src/simulation/docker/compose/a.ts', 'yaml', undefined],
+  ['src/simulation/docker/a.ts', 'node:fs', 'docker may not import node:fs'],
+  ['src/apps/serve/server.ts', 'node:http', undefined],
 ])('%s importing %s: %s', (path, specifier, what) => {
   expect(violationOf(path, specifier)).toBe(what);
 });
 
 test('a folder that is not a layer is reported', () => {
-  expect(layerViolations({ path: 'src/utils/a.ts', text: '' })).toEqual([
-    { path: 'src/utils/a.ts', line: 1, what: 'utils is not a layer' },
+  expect(layerViolations({ path: 'src/lab/raft/a.ts', text: '' })).toEqual([
+    { path: 'src/lab/raft/a.ts', line: 1, what: 'lab/raft is not a layer' },
   ]);
 });
 
@@ -98,7 +103,7 @@ test('no folder holds more than a fifth of the source', () => {
 
 test('the only import cycle at run time is the core of bash', () => {
   // Expansion and execution are mutually recursive: a word can contain a command.
-  const isBashCore = (path: string) => /^src\/bash\/(?!tools\/)/.test(path);
+  const isBashCore = (path: string) => /^src\/lab\/bash\/(?!tools\/)/.test(path);
   expect(runtimeCycles(sources).filter((cycle) => !cycle.every(isBashCore))).toEqual([]);
 });
 

@@ -3,49 +3,46 @@
 import { posix } from 'node:path';
 import { importsOf, type Source, type Violation } from './source.ts';
 
-/** Lowest first. A file directly in src/ is a layer of its own; cli.ts and testing.ts share theirs with a folder. */
-export const layers: readonly string[] = [
-  'sim',
-  'raft',
-  'model',
-  'text',
-  'container',
-  'store',
-  'manager',
-  'agent',
-  'cluster',
-  'faults',
-  'invariants',
-  'engine',
-  'docker',
-  'base',
-  'bash',
-  'observe',
-  'explain',
-  'lab',
-  'properties',
-  'session',
-  'commands',
-  'shell',
-  'io',
-  'run',
-  'sweep',
-  'jobs',
-  'self-test',
-  'stack-check',
-  'campaign',
-  'tolerance',
-  'export',
-  'report',
-  'lessons',
-  'serve',
-  'client',
-  'web',
-  'index',
-  'server',
-  'testing',
-  'cli',
-];
+/** The four folders of src/ and their layers, lowest first. */
+const groups: Readonly<Record<string, readonly string[]>> = {
+  simulation: [
+    'sim',
+    'raft',
+    'model',
+    'text',
+    'container',
+    'store',
+    'manager',
+    'agent',
+    'cluster',
+    'faults',
+    'invariants',
+    'engine',
+    'docker',
+  ],
+  lab: ['base', 'bash', 'observe', 'explain', 'api', 'properties', 'session', 'commands', 'shell'],
+  tools: [
+    'io',
+    'run',
+    'sweep',
+    'jobs',
+    'self-test',
+    'stack-check',
+    'campaign',
+    'tolerance',
+    'export',
+    'report',
+    'lessons',
+  ],
+  // An entry point directly in src/ is a layer too; cli.ts and testing.ts share theirs with a folder.
+  apps: ['serve', 'client', 'web', 'index', 'server', 'testing', 'cli'],
+};
+
+export const layers: readonly string[] = Object.values(groups).flat();
+
+export function groupOf(layer: string): string | undefined {
+  return Object.keys(groups).find((group) => groups[group]?.includes(layer));
+}
 
 /** Layers that may import only some of those below them. */
 const restricted: ReadonlyMap<string, readonly string[]> = new Map([
@@ -60,7 +57,7 @@ const restricted: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 /** Files that every layer may import. */
-const shared: readonly string[] = ['src/sim/assert.ts', 'package.json'];
+const shared: readonly string[] = ['src/simulation/sim/assert.ts', 'package.json'];
 
 /** The packages that layers below base/ may import, and which layers may. */
 const corePackages: ReadonlyMap<string, readonly string[]> = new Map([
@@ -75,7 +72,9 @@ const corePackages: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 export function layerOf(path: string): string {
-  return (path.split('/')[1] ?? '').replace(/\.tsx?$/, '');
+  const [, group = '', layer] = path.split('/');
+  if (layer === undefined) return group.replace(/\.ts$/, '');
+  return groupOf(layer) === group ? layer : `${group}/${layer}`;
 }
 
 /** The imports of a source that break the rule. */

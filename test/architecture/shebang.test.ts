@@ -3,6 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-test.each(['src/cli.ts', 'src/serve/lab-client.ts'])('%s starts with a portable shebang', (path) => {
+test.each(['src/cli.ts', 'src/apps/serve/lab-client.ts'])('%s starts with a portable shebang', (path) => {
   expect(readFileSync(path, 'utf8').split('\n')[0]).toBe('#!/usr/bin/env node');
 });

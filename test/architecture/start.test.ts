@@ -25,33 +25,38 @@ test('the command line is read without the lab', () => {
   expect(loaded.sort((a, b) => (a < b ? -1 : 1))).toEqual([
     'commander',
     'package.json',
-    'src/base/exit-codes.ts',
-    'src/base/release.ts',
+    'src/lab/base/exit-codes.ts',
+    'src/lab/base/release.ts',
     'src/cli.ts',
-    'src/cli/flag-values.ts',
-    'src/cli/options.ts',
-    'src/cli/program-options.ts',
+    'src/apps/cli/flag-values.ts',
+    'src/apps/cli/options.ts',
+    'src/apps/cli/program-options.ts',
   ]);
 });
 
 test('property tests load no server until they have a client', () => {
   const loaded = [...loadedBy('src/testing.ts')];
-  expect(loaded.filter((name) => /^(?:node:http$|src\/serve\/)/.test(name))).toEqual([]);
+  expect(loaded.filter((name) => /^(?:node:http$|src\/apps\/serve\/)/.test(name))).toEqual([]);
 });
 
 test('a scenario runs without bash, the server and the loader of TypeScript', () => {
-  const loaded = [...loadedBy('src/cli/run.ts')];
-  expect(loaded).toContain('src/sim/world.ts');
-  expect(loaded.filter((name) => /^(?:just-bash|tsx|src\/(?:serve|shell|bash)\/)/.test(name))).toEqual([]);
+  const loaded = [...loadedBy('src/apps/cli/run.ts')];
+  expect(loaded).toContain('src/simulation/sim/world.ts');
+  expect(
+    loaded.filter((name) => /^(?:just-bash|tsx|src\/(?:apps\/serve|lab\/shell|lab\/bash)\/)/.test(name)),
+  ).toEqual([]);
 });
 
 test("a queue, the server and the page cannot load the code that starts a user's program", () => {
   const all = (text: string): string[] => importsOf(text).map(({ specifier }) => specifier);
-  const starter = 'src/client/host-process.ts';
-  expect(loadedBy('src/cli/program-campaign.ts', all)).toContain(starter);
+  const starter = 'src/apps/client/host-process.ts';
+  expect(loadedBy('src/apps/cli/program-campaign.ts', all)).toContain(starter);
   const loaded = new Set<string>();
-  const entries = ['src/server.ts', 'src/cli/serve.ts', 'src/cli/play.ts'];
-  for (const path of [...entries, ...['src/jobs', 'src/web'].flatMap(readSources).map((each) => each.path)])
+  const entries = ['src/server.ts', 'src/apps/cli/serve.ts', 'src/apps/cli/play.ts'];
+  for (const path of [
+    ...entries,
+    ...['src/tools/jobs', 'src/apps/web'].flatMap(readSources).map((each) => each.path),
+  ])
     loadedBy(path, all, loaded);
   expect(entries.filter((path) => !existsSync(path))).toEqual([]);
   expect(loaded).not.toContain(starter);

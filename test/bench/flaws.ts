@@ -1,8 +1,8 @@
 // Workloads with a known flaw, and how many seeds a default campaign needs to find each.
 
-import type { FaultOptions } from '../../src/campaign/fault-options.ts';
-import { runUnderFaults } from '../../src/campaign/random-run.ts';
-import { scriptWorkload } from '../../src/run/script-workload.ts';
+import type { FaultOptions } from '../../src/tools/campaign/fault-options.ts';
+import { runUnderFaults } from '../../src/tools/campaign/random-run.ts';
+import { scriptWorkload } from '../../src/tools/run/script-workload.ts';
 import type { BenchRow } from './heap.ts';
 
 interface Flaw {

@@ -3,11 +3,11 @@
 // alternate, so that machine load affects both equally.
 
 import randomFaults from '../../sim-scenarios/random-faults.ts';
-import { runAndCheck } from '../../src/campaign/run-plan.ts';
 import { runScenario } from '../../src/index.ts';
-import { generatePlan } from '../../src/self-test/generate.ts';
-import { selfTestProperty } from '../../src/self-test/self-test.ts';
-import { withProperties } from '../../src/session/plan/with-properties.ts';
+import { withProperties } from '../../src/lab/session/plan/with-properties.ts';
+import { runAndCheck } from '../../src/tools/campaign/run-plan.ts';
+import { generatePlan } from '../../src/tools/self-test/generate.ts';
+import { selfTestProperty } from '../../src/tools/self-test/self-test.ts';
 import type { BenchRow } from './heap.ts';
 
 /** The maximum slowdown from invariants, as a factor. */

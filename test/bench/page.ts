@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Page } from 'playwright-core';
-import { findChromium } from '../web/page/browser.ts';
+import { findChromium } from '../apps/web/page/browser.ts';
 import type { BenchRow } from './heap.ts';
 
 const page = 'dist/web';

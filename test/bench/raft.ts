@@ -21,7 +21,7 @@ import {
   takeReady,
   termAt,
   votersOnly,
-} from '../../src/raft/index.ts';
+} from '../../src/simulation/raft/index.ts';
 import type { BenchRow } from './heap.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 

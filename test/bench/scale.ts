@@ -1,12 +1,12 @@
 // A large swarm from end to end: 1,000 nodes join one by one, 10,000 tasks are deployed and then rolled to a new image.
 
-import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
-import { Swarm } from '../../src/cluster/swarm.ts';
-import { minute, second } from '../../src/model/duration.ts';
-import { TaskState } from '../../src/model/state.ts';
-import { Client } from '../cluster/client.ts';
-import { ordinaryCluster } from '../cluster/shape.ts';
-import { serviceSpec } from '../model/specs.ts';
+import { assembleSwarm } from '../../src/simulation/cluster/bootstrap.ts';
+import { Swarm } from '../../src/simulation/cluster/swarm.ts';
+import { minute, second } from '../../src/simulation/model/duration.ts';
+import { TaskState } from '../../src/simulation/model/state.ts';
+import { Client } from '../simulation/cluster/client.ts';
+import { ordinaryCluster } from '../simulation/cluster/shape.ts';
+import { serviceSpec } from '../simulation/model/specs.ts';
 import type { BenchRow } from './heap.ts';
 
 const managers = 3;

@@ -2,21 +2,21 @@
 // transactions and for node selection alone. Each figure is compared with SwarmKit's scheduler on the same
 // load, scaled to this machine by the heap reference.
 
-import { createMapOrder } from '../../src/manager/map-order.ts';
-import type { ReactorContext } from '../../src/manager/reactor.ts';
-import { decide } from '../../src/manager/scheduler/pass.ts';
+import { createMapOrder } from '../../src/simulation/manager/map-order.ts';
+import type { ReactorContext } from '../../src/simulation/manager/reactor.ts';
+import { decide } from '../../src/simulation/manager/scheduler/pass.ts';
 import {
   type SchedulerJob,
   type SchedulerTimer,
   schedulerReactor,
-} from '../../src/manager/scheduler/scheduler.ts';
-import { loadState } from '../../src/manager/scheduler/state.ts';
-import { makeLabels } from '../../src/model/labels.ts';
-import { kinds } from '../../src/model/objects.ts';
-import { TaskState } from '../../src/model/state.ts';
-import { apply, begin, createStore, reader, type Store } from '../../src/store/store.ts';
-import type { Transaction } from '../../src/store/transaction.ts';
-import { makeNode, makeService, makeTask } from '../manager/fixtures.ts';
+} from '../../src/simulation/manager/scheduler/scheduler.ts';
+import { loadState } from '../../src/simulation/manager/scheduler/state.ts';
+import { makeLabels } from '../../src/simulation/model/labels.ts';
+import { kinds } from '../../src/simulation/model/objects.ts';
+import { TaskState } from '../../src/simulation/model/state.ts';
+import { apply, begin, createStore, reader, type Store } from '../../src/simulation/store/store.ts';
+import type { Transaction } from '../../src/simulation/store/transaction.ts';
+import { makeNode, makeService, makeTask } from '../simulation/manager/fixtures.ts';
 import type { BenchRow } from './heap.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 

@@ -2,13 +2,13 @@
 
 import { Bench } from 'tinybench';
 import tour from '../../sim-scenarios/tour.ts';
-import { assembleSwarm } from '../../src/cluster/bootstrap.ts';
-import { Swarm } from '../../src/cluster/swarm.ts';
-import { hour, minute } from '../../src/model/duration.ts';
-import { runScenario } from '../../src/run/scenario.ts';
-import { Client } from '../cluster/client.ts';
-import { ordinaryCluster } from '../cluster/shape.ts';
-import { serviceSpec } from '../model/specs.ts';
+import { assembleSwarm } from '../../src/simulation/cluster/bootstrap.ts';
+import { Swarm } from '../../src/simulation/cluster/swarm.ts';
+import { hour, minute } from '../../src/simulation/model/duration.ts';
+import { runScenario } from '../../src/tools/run/scenario.ts';
+import { Client } from '../simulation/cluster/client.ts';
+import { ordinaryCluster } from '../simulation/cluster/shape.ts';
+import { serviceSpec } from '../simulation/model/specs.ts';
 import type { BenchRow } from './heap.ts';
 
 /** The minimum speed of an idle swarm, as a multiple of real time. */

@@ -3,11 +3,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Outcome } from '../../src/sweep/outcome.ts';
-import { Sweep } from '../../src/sweep/sweep.ts';
-import { prepareSearch, type ToleranceOptions } from '../../src/tolerance/prepare.ts';
-import { EverySet } from '../../src/tolerance/search.ts';
-import { fromScratch } from '../tolerance/naive.ts';
+import type { Outcome } from '../../src/tools/sweep/outcome.ts';
+import { Sweep } from '../../src/tools/sweep/sweep.ts';
+import { prepareSearch, type ToleranceOptions } from '../../src/tools/tolerance/prepare.ts';
+import { EverySet } from '../../src/tools/tolerance/search.ts';
+import { fromScratch } from '../tools/tolerance/naive.ts';
 import type { BenchRow } from './heap.ts';
 
 const script = (workers: number): string => `lab cluster --managers 3 --workers ${workers}

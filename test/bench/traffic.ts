@@ -1,6 +1,6 @@
 // Traffic benchmark: heap operations per request for each route.
 
-import { runScenario } from '../../src/run/scenario.ts';
+import { runScenario } from '../../src/tools/run/scenario.ts';
 import type { BenchRow } from './heap.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 

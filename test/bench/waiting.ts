@@ -1,8 +1,8 @@
 // Waiting benchmark: the cost of waiting for many tasks compared with few, and of a docker command that never
 // finishes compared with an idle swarm.
 
-import type { Lab } from '../../src/lab/lab.ts';
-import { runScenario } from '../../src/run/scenario.ts';
+import type { Lab } from '../../src/lab/api/lab.ts';
+import { runScenario } from '../../src/tools/run/scenario.ts';
 import type { BenchRow } from './heap.ts';
 
 const few = 1_000;

@@ -2,8 +2,8 @@
 // thousand self-rearming timers are compared with the hold model on a bare heap in the same run.
 
 import { Bench } from 'tinybench';
-import type { Program } from '../../src/sim/context.ts';
-import { World } from '../../src/sim/world.ts';
+import type { Program } from '../../src/simulation/sim/context.ts';
+import { World } from '../../src/simulation/sim/world.ts';
 import type { BenchRow } from './heap.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { pageOf } from '../../src/explain/rule-page.ts';
+import { pageOf } from '../../src/lab/explain/rule-page.ts';
 import type { Source } from '../architecture/source.ts';
 import { citationsOf } from './rules/citations.ts';
 import { entriesOf, pageNames, readPage } from './rules/pages.ts';
@@ -23,16 +23,16 @@ describe('the rules suite', () => {
     ['R-R2', 'timeouts'],
     ['E-1', 'silence'],
   ] as const;
-  const source = { path: 'src/raft/tick.ts', text: '// R-R1\n// R-R1, R-R2\n' };
-  const test = { path: 'test/raft/tick.test.ts', text: "\nit('E-1: nothing', () => {});" };
+  const source = { path: 'src/simulation/raft/tick.ts', text: '// R-R1\n// R-R1, R-R2\n' };
+  const test = { path: 'test/simulation/raft/tick.test.ts', text: "\nit('E-1: nothing', () => {});" };
 
   it('passes when every rule is cited, and shows where', () => {
     expect(check(rules, [source, test])).toEqual({
       passed: true,
       lines: [
-        'R-R1    src/raft/tick.ts:1, src/raft/tick.ts:2',
-        'R-R2    src/raft/tick.ts:2',
-        'E-1     test/raft/tick.test.ts:2',
+        'R-R1    src/simulation/raft/tick.ts:1, src/simulation/raft/tick.ts:2',
+        'R-R2    src/simulation/raft/tick.ts:2',
+        'E-1     test/simulation/raft/tick.test.ts:2',
         'plan: 3 cited, 0 missing, 0 unknown',
       ],
     });

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { pagePaths } from '../../site/contents.ts';
 import { type CodeBlock, codeBlocks, exchanges, isScript, isSwarmSession } from '../../site/markdown.ts';
-import { loadScenarios } from '../../src/io/load-scenario.ts';
-import { runScenario } from '../../src/run/scenario.ts';
+import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
+import { runScenario } from '../../src/tools/run/scenario.ts';
 import { Project } from './project.ts';
 import { refreshed } from './shown-output.ts';
 

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { pagePaths } from '../../site/contents.ts';
 import { anchorOf, changeProse } from '../../site/markdown.ts';
-import { release } from '../../src/base/release.ts';
+import { release } from '../../src/lab/base/release.ts';
 
 const inDocs = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))

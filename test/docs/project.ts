@@ -5,7 +5,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import process from 'node:process';
-import { runScript } from '../../src/run/script.ts';
+import { runScript } from '../../src/tools/run/script.ts';
 import { root } from '../builds.ts';
 import { cli } from '../built.ts';
 

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { library, update } from '../builds.ts';
-import { commandsPage } from '../commands/reference-page.ts';
-import { invariantsPage } from '../invariants/page.ts';
+import { commandsPage } from '../lab/commands/reference-page.ts';
+import { invariantsPage } from '../simulation/invariants/page.ts';
 import { cliPage } from './cli-page.ts';
 import { examplePages, withCurrentOutput } from './examples.ts';
 

@@ -7,7 +7,7 @@ import { applyMutant } from './mutant.ts';
 import { instrument } from './probes.ts';
 import { type Result, summaryTable } from './report.ts';
 
-const file = 'src/raft/sum.ts';
+const file = 'src/simulation/raft/sum.ts';
 const source = `// Offsets count characters, not bytes: § 日本 🙂
 function sum(items) {
   let total = 0;

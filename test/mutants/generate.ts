@@ -5,7 +5,12 @@ import { hashOf, sources } from './sources.ts';
 import { sitesOf } from './syntax.ts';
 
 /** The folders that are mutated. */
-export const folders = ['src/raft', 'src/store', 'src/manager', 'src/agent'] as const;
+export const folders = [
+  'src/simulation/raft',
+  'src/simulation/store',
+  'src/simulation/manager',
+  'src/simulation/agent',
+] as const;
 
 export function generatedMutants(): Mutant[] {
   return [...sources]
@@ -25,7 +30,7 @@ export function mutantsOf(file: string, source: string): Mutant[] {
       const anchor = source.slice(start, end);
       const [verb, replacement] = kind === 'statement' ? ['delete', '{}'] : ['negate', `!(${anchor})`];
       const hash = hashOf([scope, anchor.replace(/\s/g, '')]).slice(0, 6);
-      const name = `${file.replace(/^src\/|\.ts$/g, '')}:${verb}:${hash}`;
+      const name = `${file.replace(/^src\/simulation\/|\.ts$/g, '')}:${verb}:${hash}`;
       const count = (counts.get(name) ?? 0) + 1;
       counts.set(name, count);
       const line = source.slice(0, start).split('\n').length;

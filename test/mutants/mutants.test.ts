@@ -67,7 +67,7 @@ test('a mutant is caught, an edit that changes nothing is not, and an undefined 
   const harmless = { ...mutant, id: 'harmless', replacement: mutant.anchor };
   const invalid = { ...mutant, id: 'invalid', replacement: 'thereIsNoSuchName' };
   const tests = new MutantTests([mutant, harmless, invalid]);
-  const file = 'test/manager/membership/quorum.test.ts';
+  const file = 'test/simulation/manager/membership/quorum.test.ts';
   expect((await tests.test(mutant, [[file]])).finding?.file).toBe(file);
   expect(await tests.test(harmless, [[file]])).toEqual({ reached: 1 });
   await expect(tests.test(invalid, [[file]])).rejects.toThrow(

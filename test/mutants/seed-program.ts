@@ -1,15 +1,15 @@
 // The process that runs seeds for `checked.ts`, with the same functions as `swarmlab check`.
 
 import process from 'node:process';
-import { reportOf } from '../../src/campaign/report.ts';
-import type { Result } from '../../src/campaign/result.ts';
-import { runAndCheck } from '../../src/campaign/run-plan.ts';
-import { shrink } from '../../src/campaign/shrink.ts';
-import { generatedPlan } from '../../src/campaign/spec.ts';
-import { runWithVariations } from '../../src/campaign/vary.ts';
-import type { PropertyFailure } from '../../src/properties/failure.ts';
-import { embeddedPlan } from '../../src/session/export/embedded.ts';
-import { readPlan } from '../../src/session/plan/read.ts';
+import type { PropertyFailure } from '../../src/lab/properties/failure.ts';
+import { embeddedPlan } from '../../src/lab/session/export/embedded.ts';
+import { readPlan } from '../../src/lab/session/plan/read.ts';
+import { reportOf } from '../../src/tools/campaign/report.ts';
+import type { Result } from '../../src/tools/campaign/result.ts';
+import { runAndCheck } from '../../src/tools/campaign/run-plan.ts';
+import { shrink } from '../../src/tools/campaign/shrink.ts';
+import { generatedPlan } from '../../src/tools/campaign/spec.ts';
+import { runWithVariations } from '../../src/tools/campaign/vary.ts';
 import { cpuTime, limitCpuTime } from './cpu-limit.ts';
 import { reachedMutants, resetProbes } from './probe-reader.ts';
 import type { Baseline } from './probes.ts';

@@ -12,8 +12,9 @@ const testFiles = [...testSources.keys()].filter((file) => file.endsWith('.test.
 /** The test files that count for generated mutants: the quick tests of the simulation. */
 const simulationTests = testFiles.filter(
   (file) =>
-    /^test\/(?:raft|store|manager|agent|container|cluster|engine|lab|invariants)\//.test(file) &&
-    !file.endsWith('.slow.test.ts'),
+    /^test\/(?:simulation\/(?:raft|store|manager|agent|container|cluster|engine|invariants)|lab\/api)\//.test(
+      file,
+    ) && !file.endsWith('.slow.test.ts'),
 );
 
 /** For each mutant ID, the test file that caught it when `docs/dev/mutant-catalogues.md` was last written. */

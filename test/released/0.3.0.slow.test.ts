@@ -3,9 +3,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { release } from '../../src/base/release.ts';
-import { readLink } from '../../src/session/plan/link.ts';
-import { openWorld } from '../../src/web/worker/worlds.ts';
+import { openWorld } from '../../src/apps/web/worker/worlds.ts';
+import { release } from '../../src/lab/base/release.ts';
+import { readLink } from '../../src/lab/session/plan/link.ts';
 import { filesOf } from './files.ts';
 
 const { released, folder, swarmlab, shell } = filesOf('0.3.0');

@@ -4,13 +4,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { loadScenarios } from '../../src/io/load-scenario.ts';
-import { runPlan } from '../../src/run/plan.ts';
-import { runScenario } from '../../src/run/scenario.ts';
-import { runScript } from '../../src/run/script.ts';
-import { readLink } from '../../src/session/plan/link.ts';
-import { readPlan } from '../../src/session/plan/read.ts';
-import { openWorld } from '../../src/web/worker/worlds.ts';
+import { openWorld } from '../../src/apps/web/worker/worlds.ts';
+import { readLink } from '../../src/lab/session/plan/link.ts';
+import { readPlan } from '../../src/lab/session/plan/read.ts';
+import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
+import { runPlan } from '../../src/tools/run/plan.ts';
+import { runScenario } from '../../src/tools/run/scenario.ts';
+import { runScript } from '../../src/tools/run/script.ts';
 
 const folder = fileURLToPath(new URL('programs/', import.meta.url));
 const files = readdirSync(folder).sort((a, b) => (a < b ? -1 : 1));

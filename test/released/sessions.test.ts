@@ -1,11 +1,11 @@
 // What users saved opens, whole: sessions that each format's release wrote, ten virtual minutes after they are loaded.
 
 import { describe, expect, test } from 'vitest';
-import { ScenarioFailure } from '../../src/base/failure.ts';
-import { minute } from '../../src/model/duration.ts';
-import { formatVersion, type SessionContent, sessionText } from '../../src/session/saved-session.ts';
-import { Session } from '../../src/session/session.ts';
-import { decodeGraph } from '../../src/sim/codec.ts';
+import { ScenarioFailure } from '../../src/lab/base/failure.ts';
+import { formatVersion, type SessionContent, sessionText } from '../../src/lab/session/saved-session.ts';
+import { Session } from '../../src/lab/session/session.ts';
+import { minute } from '../../src/simulation/model/duration.ts';
+import { decodeGraph } from '../../src/simulation/sim/codec.ts';
 import { releasedSession } from './sessions.ts';
 import { type } from './typist.ts';
 

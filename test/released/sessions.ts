@@ -4,9 +4,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { millisecond } from '../../src/model/duration.ts';
-import { formatVersion } from '../../src/session/saved-session.ts';
-import { Session } from '../../src/session/session.ts';
+import { formatVersion } from '../../src/lab/session/saved-session.ts';
+import { Session } from '../../src/lab/session/session.ts';
+import { millisecond } from '../../src/simulation/model/duration.ts';
 import { type } from './typist.ts';
 
 const folder = new URL('sessions/', import.meta.url);

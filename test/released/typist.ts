@@ -1,12 +1,12 @@
 // Types lines into a session, as a user of its shell would.
 
-import { splitCommandLine } from '../../src/base/shell-words.ts';
-import { lab } from '../../src/commands/lab.ts';
-import { docker } from '../../src/docker/docker.ts';
-import { minute } from '../../src/model/duration.ts';
-import type { Session } from '../../src/session/session.ts';
-import { dockerHost } from '../../src/session/terminal.ts';
-import { quietTerminal } from '../lab/terminal.ts';
+import { splitCommandLine } from '../../src/lab/base/shell-words.ts';
+import { lab } from '../../src/lab/commands/lab.ts';
+import type { Session } from '../../src/lab/session/session.ts';
+import { dockerHost } from '../../src/lab/session/terminal.ts';
+import { docker } from '../../src/simulation/docker/docker.ts';
+import { minute } from '../../src/simulation/model/duration.ts';
+import { quietTerminal } from '../lab/api/terminal.ts';
 
 /** Longer than any command here waits. */
 const limit = 20 * minute;

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import tour from '../../sim-scenarios/tour.ts';
-import { release } from '../../src/base/release.ts';
-import { runScenario } from '../../src/run/scenario.ts';
+import { release } from '../../src/lab/base/release.ts';
+import { runScenario } from '../../src/tools/run/scenario.ts';
 import digests from './tour-digests.json' with { type: 'json' };
 
 test('the digest of the tour changes only with the version', () => {

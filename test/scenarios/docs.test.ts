@@ -2,10 +2,10 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LabFaults } from '../../src/lab/faults.ts';
-import { Lab } from '../../src/lab/lab.ts';
-import { Waiter } from '../../src/lab/waiter.ts';
-import { Inspector } from '../../src/observe/inspector.ts';
+import { LabFaults } from '../../src/lab/api/faults.ts';
+import { Lab } from '../../src/lab/api/lab.ts';
+import { Waiter } from '../../src/lab/api/waiter.ts';
+import { Inspector } from '../../src/lab/observe/inspector.ts';
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 const docs = [

@@ -3,9 +3,9 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { loadScenarios } from '../../src/io/load-scenario.ts';
-import type { Outcome } from '../../src/lab/scenario.ts';
-import { runScenario } from '../../src/run/scenario.ts';
+import type { Outcome } from '../../src/lab/api/scenario.ts';
+import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
+import { runScenario } from '../../src/tools/run/scenario.ts';
 import { isFullRun } from '../full-run.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios/', import.meta.url));

@@ -4,7 +4,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { splitCommandLine } from '../../../src/base/shell-words.ts';
+import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 
 export interface Line {
   /** `nodes.txt:12`. */

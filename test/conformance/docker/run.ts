@@ -12,7 +12,7 @@ import { type Place, type Printed, Twins } from './twins.ts';
 const ownLists = fileURLToPath(new URL('lists', import.meta.url));
 const ownFiles = fileURLToPath(new URL('files', import.meta.url));
 /** Realistic stack files. */
-const stackFiles = fileURLToPath(new URL('../../stacks/files', import.meta.url));
+const stackFiles = fileURLToPath(new URL('../../simulation/docker/stacks/files', import.meta.url));
 const program = 'docker';
 /** The client version that swarmlab imitates. Other versions word some messages differently. */
 const version = '28.2.2';

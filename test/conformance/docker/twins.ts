@@ -7,17 +7,17 @@
 
 import { spawn } from 'node:child_process';
 import type { IncomingMessage, Server } from 'node:http';
-import { lab } from '../../../src/commands/lab.ts';
-import { docker } from '../../../src/docker/docker.ts';
-import { type DockerConfig, emptyConfig, FileError } from '../../../src/docker/process.ts';
-import type { Fiber } from '../../../src/engine/fiber.ts';
-import { type Calendar, calendarFrom } from '../../../src/engine/view.ts';
-import { millisecond, minute, second } from '../../../src/model/duration.ts';
-import { Pacer } from '../../../src/serve/pacer.ts';
-import { createEngineServer } from '../../../src/serve/server.ts';
-import { type Beginning, Session } from '../../../src/session/session.ts';
-import { dockerHost, type Terminal } from '../../../src/session/terminal.ts';
-import { atOnce } from '../../serve/instant-runner.ts';
+import { Pacer } from '../../../src/apps/serve/pacer.ts';
+import { createEngineServer } from '../../../src/apps/serve/server.ts';
+import { lab } from '../../../src/lab/commands/lab.ts';
+import { type Beginning, Session } from '../../../src/lab/session/session.ts';
+import { dockerHost, type Terminal } from '../../../src/lab/session/terminal.ts';
+import { docker } from '../../../src/simulation/docker/docker.ts';
+import { type DockerConfig, emptyConfig, FileError } from '../../../src/simulation/docker/process.ts';
+import type { Fiber } from '../../../src/simulation/engine/fiber.ts';
+import { type Calendar, calendarFrom } from '../../../src/simulation/engine/view.ts';
+import { millisecond, minute, second } from '../../../src/simulation/model/duration.ts';
+import { atOnce } from '../../apps/serve/instant-runner.ts';
 
 /** A command's output and exit code. */
 export interface Printed {

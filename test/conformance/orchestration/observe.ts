@@ -1,10 +1,10 @@
 // Derives the facts of a replayed case, in the format of the recordings, from the store and its commits.
 
-import { millisecond } from '../../../src/model/duration.ts';
-import { isJob } from '../../../src/model/job.ts';
-import type { Service, Task } from '../../../src/model/objects.ts';
-import { TaskState } from '../../../src/model/state.ts';
-import type { Reader } from '../../../src/store/reader.ts';
+import { millisecond } from '../../../src/simulation/model/duration.ts';
+import { isJob } from '../../../src/simulation/model/job.ts';
+import type { Service, Task } from '../../../src/simulation/model/objects.ts';
+import { TaskState } from '../../../src/simulation/model/state.ts';
+import type { Reader } from '../../../src/simulation/store/reader.ts';
 import { count } from '../oracle.ts';
 import type { Input } from './schema.ts';
 import { act, createWorld, type World } from './world.ts';

@@ -1,9 +1,9 @@
 // Builds service specs from recordings.
 
-import { millisecond } from '../../../src/model/duration.ts';
-import { makeLabels } from '../../../src/model/labels.ts';
-import type { ServiceMode, ServiceSpec, UpdateConfig } from '../../../src/model/spec.ts';
-import { portConfig, serviceSpec } from '../../model/specs.ts';
+import { millisecond } from '../../../src/simulation/model/duration.ts';
+import { makeLabels } from '../../../src/simulation/model/labels.ts';
+import type { ServiceMode, ServiceSpec, UpdateConfig } from '../../../src/simulation/model/spec.ts';
+import { portConfig, serviceSpec } from '../../simulation/model/specs.ts';
 import type { RecordedSpec } from './schema.ts';
 
 /** The spec of an update: only the fields it names change. */

@@ -3,22 +3,30 @@
 // are changed through the control API.
 
 import { castDraft } from 'immer';
-import { removeNode } from '../../../src/manager/control/node.ts';
-import { createService, removeService, updateService } from '../../../src/manager/control/service.ts';
-import { enforcerReactor } from '../../../src/manager/orchestrator/enforcer.ts';
-import { globalReactor } from '../../../src/manager/orchestrator/global.ts';
-import { jobsReactor } from '../../../src/manager/orchestrator/jobs.ts';
-import { reaperReactor } from '../../../src/manager/orchestrator/reaper.ts';
-import { replicatedReactor } from '../../../src/manager/orchestrator/replicated.ts';
-import { millisecond } from '../../../src/model/duration.ts';
-import { CallFailure } from '../../../src/model/failure.ts';
-import { makeLabels } from '../../../src/model/labels.ts';
-import type { Node, Service, Task } from '../../../src/model/objects.ts';
-import { assert } from '../../../src/sim/assert.ts';
-import type { Transaction } from '../../../src/store/transaction.ts';
-import { makeCluster, makeNode, type NewRecord } from '../../manager/fixtures.ts';
-import { createReactorHarness, type ReactorHarness } from '../../manager/harness.ts';
-import { type ContainerOutcome, createSwarm, type Swarm } from '../../manager/orchestrator/swarm.ts';
+import { removeNode } from '../../../src/simulation/manager/control/node.ts';
+import {
+  createService,
+  removeService,
+  updateService,
+} from '../../../src/simulation/manager/control/service.ts';
+import { enforcerReactor } from '../../../src/simulation/manager/orchestrator/enforcer.ts';
+import { globalReactor } from '../../../src/simulation/manager/orchestrator/global.ts';
+import { jobsReactor } from '../../../src/simulation/manager/orchestrator/jobs.ts';
+import { reaperReactor } from '../../../src/simulation/manager/orchestrator/reaper.ts';
+import { replicatedReactor } from '../../../src/simulation/manager/orchestrator/replicated.ts';
+import { millisecond } from '../../../src/simulation/model/duration.ts';
+import { CallFailure } from '../../../src/simulation/model/failure.ts';
+import { makeLabels } from '../../../src/simulation/model/labels.ts';
+import type { Node, Service, Task } from '../../../src/simulation/model/objects.ts';
+import { assert } from '../../../src/simulation/sim/assert.ts';
+import type { Transaction } from '../../../src/simulation/store/transaction.ts';
+import { makeCluster, makeNode, type NewRecord } from '../../simulation/manager/fixtures.ts';
+import { createReactorHarness, type ReactorHarness } from '../../simulation/manager/harness.ts';
+import {
+  type ContainerOutcome,
+  createSwarm,
+  type Swarm,
+} from '../../simulation/manager/orchestrator/swarm.ts';
 import type { Action, Input, RecordedNode, RecordedSpec, Rule } from './schema.ts';
 import { mergeSpec, specOf } from './spec.ts';
 

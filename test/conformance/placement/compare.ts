@@ -2,8 +2,8 @@
 // must hold with every seed, and the seeds together must give exactly the recorded `outcomes` (R-S45). `range` and
 // `errObserved` prove nothing, and are left out.
 
-import { ConstraintError, matches, parseConstraints } from '../../../src/model/constraint.ts';
-import { lookupLabel } from '../../../src/model/labels.ts';
+import { ConstraintError, matches, parseConstraints } from '../../../src/simulation/model/constraint.ts';
+import { lookupLabel } from '../../../src/simulation/model/labels.ts';
 import { compare, count, type Difference, descending } from '../oracle.ts';
 import { nodeRecord, unstored } from './records.ts';
 import type { Facts, Feasible, PlacementCase, RecordedNode } from './schema.ts';

@@ -1,10 +1,10 @@
 // Builds store records from recordings.
 
-import { makeLabels } from '../../../src/model/labels.ts';
-import type { Meta, Service } from '../../../src/model/objects.ts';
-import type { GenericResource } from '../../../src/model/spec.ts';
-import { makeService, type NewRecord } from '../../manager/fixtures.ts';
-import { portConfig, serviceSpec } from '../../model/specs.ts';
+import { makeLabels } from '../../../src/simulation/model/labels.ts';
+import type { Meta, Service } from '../../../src/simulation/model/objects.ts';
+import type { GenericResource } from '../../../src/simulation/model/spec.ts';
+import { makeService, type NewRecord } from '../../simulation/manager/fixtures.ts';
+import { portConfig, serviceSpec } from '../../simulation/model/specs.ts';
 import type { RecordedNode, RecordedService } from './schema.ts';
 
 /** Store metadata for a record that has never been stored. */

@@ -1,6 +1,6 @@
 // The schema of placement.json (recordings/oracle/README.md), with defaults.
 
-import { TaskState, taskStateName } from '../../../src/model/state.ts';
+import { TaskState, taskStateName } from '../../../src/simulation/model/state.ts';
 import {
   closed,
   flag,

@@ -1,22 +1,22 @@
 // Replays the input of a case. The real scheduler runs in a test harness, on a store that the script changes.
 
 import { castDraft } from 'immer';
-import { isUnusable, meetsConstraints } from '../../../src/manager/orchestrator/placement.ts';
-import type { Reactor } from '../../../src/manager/reactor.ts';
+import { isUnusable, meetsConstraints } from '../../../src/simulation/manager/orchestrator/placement.ts';
+import type { Reactor } from '../../../src/simulation/manager/reactor.ts';
 import {
   type SchedulerJob,
   type SchedulerTimer,
   schedulerReactor,
-} from '../../../src/manager/scheduler/scheduler.ts';
-import type { SchedulerState } from '../../../src/manager/scheduler/state.ts';
-import { evaluateNodes, type NodeVerdict } from '../../../src/manager/scheduler/verdict.ts';
-import { second } from '../../../src/model/duration.ts';
-import type { Task } from '../../../src/model/objects.ts';
-import { TaskState } from '../../../src/model/state.ts';
-import { assert } from '../../../src/sim/assert.ts';
-import type { Transaction } from '../../../src/store/transaction.ts';
-import { makeTask, type NewRecord } from '../../manager/fixtures.ts';
-import { createReactorHarness, type ReactorHarness } from '../../manager/harness.ts';
+} from '../../../src/simulation/manager/scheduler/scheduler.ts';
+import type { SchedulerState } from '../../../src/simulation/manager/scheduler/state.ts';
+import { evaluateNodes, type NodeVerdict } from '../../../src/simulation/manager/scheduler/verdict.ts';
+import { second } from '../../../src/simulation/model/duration.ts';
+import type { Task } from '../../../src/simulation/model/objects.ts';
+import { TaskState } from '../../../src/simulation/model/state.ts';
+import { assert } from '../../../src/simulation/sim/assert.ts';
+import type { Transaction } from '../../../src/simulation/store/transaction.ts';
+import { makeTask, type NewRecord } from '../../simulation/manager/fixtures.ts';
+import { createReactorHarness, type ReactorHarness } from '../../simulation/manager/harness.ts';
 import { endpointOf, nodeRecord, serviceRecord, unstored } from './records.ts';
 import type { PlacementCase, Step } from './schema.ts';
 

@@ -17,7 +17,7 @@ import {
   restart,
   type Snapshot,
   takeReady,
-} from '../../../src/raft/index.ts';
+} from '../../../src/simulation/raft/index.ts';
 
 /**
  * Payloads are strings, measured in UTF-8 bytes. Random timeouts use the maximum; traces set those that matter.

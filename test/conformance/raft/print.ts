@@ -11,7 +11,7 @@ import {
   type Ready,
   type Role,
   type Snapshot,
-} from '../../../src/raft/index.ts';
+} from '../../../src/simulation/raft/index.ts';
 
 const ROLE_NAMES: Record<Role, string> = {
   follower: 'StateFollower',

@@ -1,4 +1,4 @@
-// Runs the commands of a trace against nodes of src/raft and compares what they print.
+// Runs the commands of a trace against nodes of src/simulation/raft and compares what they print.
 
 import {
   type Config,
@@ -21,7 +21,7 @@ import {
   type Transition,
   tick,
   transferLeadership,
-} from '../../../src/raft/index.ts';
+} from '../../../src/simulation/raft/index.ts';
 import {
   compactStored,
   ENVIRONMENT,

@@ -2,7 +2,7 @@
 
 import type { Mutant } from '../mutant.ts';
 
-const file = 'src/manager/orchestrator/jobs.ts';
+const file = 'src/simulation/manager/orchestrator/jobs.ts';
 
 export const jobs: readonly Mutant[] = [
   {

@@ -6,7 +6,7 @@ export const members: readonly Mutant[] = [
   {
     id: 'M-36',
     title: 'a follower adopts a configuration when its entry is appended',
-    file: 'src/raft/follower.ts',
+    file: 'src/simulation/raft/follower.ts',
     anchor: 'merge(log, entries);',
     replacement: `merge(log, entries);
     for (const entry of entries) {
@@ -20,28 +20,28 @@ export const members: readonly Mutant[] = [
   {
     id: 'M-37',
     title: 'a second configuration change may be pending',
-    file: 'src/raft/proposal.ts',
+    file: 'src/simulation/raft/proposal.ts',
     anchor: 'if (raft.pendingChangeIndex > raft.log.applied) return false;',
     replacement: '',
   },
   {
     id: 'M-38',
     title: 'a new leader ignores a pending configuration change in its log',
-    file: 'src/raft/role.ts',
+    file: 'src/simulation/raft/role.ts',
     anchor: 'raft.pendingChangeIndex = lastIndex(raft.log);',
     replacement: '',
   },
   {
     id: 'M-39',
     title: 'starts an election before a committed configuration change is applied',
-    file: 'src/raft/election.ts',
+    file: 'src/simulation/raft/election.ts',
     anchor: '&& !hasUnappliedChange(raft.log)',
     replacement: '',
   },
   {
     id: 'M-40',
     title: 'a removed leader still counts itself',
-    file: 'src/raft/membership.ts',
+    file: 'src/simulation/raft/membership.ts',
     anchor: `const progress = allMembers(configuration).map((id) => findProgress(known, id) ?? newProgress(id, last));
   for (const member of progress) {
     member.voter = configuration.voters.includes(member.id);`,
@@ -56,7 +56,7 @@ export const members: readonly Mutant[] = [
   {
     id: 'M-41',
     title: 'a new member counts as up to date',
-    file: 'src/raft/progress.ts',
+    file: 'src/simulation/raft/progress.ts',
     anchor: `match: 0,
     next: Math.max(lastIndex, 1),`,
     replacement: `match: lastIndex,
@@ -65,7 +65,7 @@ export const members: readonly Mutant[] = [
   {
     id: 'M-42',
     title: 'a new member counts as inactive',
-    file: 'src/raft/progress.ts',
+    file: 'src/simulation/raft/progress.ts',
     anchor: 'recentlyActive: true,',
     replacement: 'recentlyActive: false,',
   },

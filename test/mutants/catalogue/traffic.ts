@@ -2,7 +2,7 @@
 
 import type { Mutant } from '../mutant.ts';
 
-const network = 'src/agent/network';
+const network = 'src/simulation/agent/network';
 
 export const traffic: readonly Mutant[] = [
   {
@@ -11,7 +11,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/endpoints.ts`,
     anchor: '  return stopping !== undefined;\n',
     replacement: '  return false;\n',
-    caughtIn: 'test/lab/traffic.test.ts',
+    caughtIn: 'test/lab/api/traffic.test.ts',
   },
   {
     id: 'S-142',
@@ -19,7 +19,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/endpoints.ts`,
     anchor: 'task.status.state === TaskState.Running',
     replacement: 'task.status.state >= TaskState.Starting',
-    caughtIn: 'test/lab/traffic.test.ts',
+    caughtIn: 'test/lab/api/traffic.test.ts',
   },
   {
     id: 'S-143',
@@ -27,7 +27,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/balancers.ts`,
     anchor: 'if (taskId === balancer.turn) next = newest;',
     replacement: 'if (taskId === balancer.turn) next = taskId;',
-    caughtIn: 'test/agent/balancers.test.ts',
+    caughtIn: 'test/simulation/agent/balancers.test.ts',
   },
   {
     id: 'S-144',
@@ -35,7 +35,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/forward.ts`,
     anchor: 'network.addresses.get(networkId) ?? client',
     replacement: 'client',
-    caughtIn: 'test/lab/traffic.test.ts',
+    caughtIn: 'test/lab/api/traffic.test.ts',
   },
   {
     id: 'S-145',
@@ -43,7 +43,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/members.ts`,
     anchor: "  storeRecord(context, state, { ...known, state: 'failed' });\n",
     replacement: '',
-    caughtIn: 'test/cluster/gossip.test.ts',
+    caughtIn: 'test/simulation/cluster/gossip.test.ts',
   },
   {
     id: 'S-146',
@@ -51,7 +51,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/members.ts`,
     anchor: '    old.by.add(from);\n',
     replacement: '',
-    caughtIn: 'test/cluster/gossip.test.ts',
+    caughtIn: 'test/simulation/cluster/gossip.test.ts',
   },
   {
     id: 'S-147',
@@ -59,7 +59,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/members.ts`,
     anchor: 'suspected.since + wait - context.now()',
     replacement: 'suspected.since - context.now()',
-    caughtIn: 'test/cluster/gossip.test.ts',
+    caughtIn: 'test/simulation/cluster/gossip.test.ts',
   },
   {
     id: 'S-148',
@@ -67,7 +67,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/gossip.ts`,
     anchor: '  if (version < (own?.version ?? 0)) return;\n',
     replacement: '  return;\n',
-    caughtIn: 'test/cluster/gossip.test.ts',
+    caughtIn: 'test/simulation/cluster/gossip.test.ts',
   },
   {
     id: 'S-149',
@@ -75,7 +75,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/outgoing.ts`,
     anchor: '    if (alone) {\n',
     replacement: '    if (alone && false) {\n',
-    caughtIn: 'test/lab/traffic.test.ts',
+    caughtIn: 'test/lab/api/traffic.test.ts',
   },
   {
     id: 'S-150',
@@ -83,6 +83,6 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/names.ts`,
     anchor: 'task.networks.filter(({ networkId }) => networkId !== ingress)',
     replacement: '[...task.networks]',
-    caughtIn: 'test/lab/names.test.ts',
+    caughtIn: 'test/lab/api/names.test.ts',
   },
 ];

@@ -2,7 +2,7 @@
 
 import type { Mutant } from '../mutant.ts';
 
-const scheduler = 'src/manager/scheduler/volumes.ts';
+const scheduler = 'src/simulation/manager/scheduler/volumes.ts';
 
 export const volumes: readonly Mutant[] = [
   {
@@ -36,7 +36,7 @@ export const volumes: readonly Mutant[] = [
   {
     id: 'S-115',
     title: 'a volume stays reserved after its task ends',
-    file: 'src/manager/scheduler/state.ts',
+    file: 'src/simulation/manager/scheduler/state.ts',
     anchor: 'releaseVolumes(state.volumes, taskId);',
     replacement: '',
   },
@@ -59,36 +59,36 @@ export const volumes: readonly Mutant[] = [
   {
     id: 'S-118',
     title: 'a container starts before its volume is ready',
-    file: 'src/agent/volumes.ts',
+    file: 'src/simulation/agent/volumes.ts',
     anchor: "return volumes.every(({ volumeId }) => state.volumes.get(volumeId)?.phase === 'ready');",
     replacement: 'return volumes.every(({ volumeId }) => state.volumes.get(volumeId) !== null);',
   },
   {
     id: 'S-119',
     title: 'a node does not report that it released a volume',
-    file: 'src/agent/volumes.ts',
+    file: 'src/simulation/agent/volumes.ts',
     anchor: 'state.volumes.delete(volumeId);\n  state.unpublished.add(volumeId);',
     replacement: 'state.volumes.delete(volumeId);',
   },
   {
     id: 'S-120',
     title: 'a volume that is in use can be removed',
-    file: 'src/manager/control/volume.ts',
+    file: 'src/simulation/manager/control/volume.ts',
     anchor: 'if (volume.publish.length > 0) throw',
     replacement: 'if (volume.publish.length > 99) throw',
-    caughtIn: 'test/manager/volumes/volumes.test.ts',
+    caughtIn: 'test/simulation/manager/volumes/volumes.test.ts',
   },
   {
     id: 'S-121',
     title: 'a paused volume loses its tasks',
-    file: 'src/manager/volumes/enforcer.ts',
+    file: 'src/simulation/manager/volumes/enforcer.ts',
     anchor: "if (spec.availability === 'drain') state.drained.add(id);",
     replacement: "if (spec.availability !== 'active') state.drained.add(id);",
   },
   {
     id: 'S-122',
     title: 'draining a volume also affects finished tasks',
-    file: 'src/manager/volumes/enforcer.ts',
+    file: 'src/simulation/manager/volumes/enforcer.ts',
     anchor: 'if (desiredState > TaskState.Complete || status.state >= TaskState.Complete) continue;',
     replacement: 'if (desiredState > TaskState.Complete) continue;',
   },

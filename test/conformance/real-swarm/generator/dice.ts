@@ -1,6 +1,6 @@
 // Seeded random choices.
 
-import { type Stream, Streams } from '../../../../src/sim/random.ts';
+import { type Stream, Streams } from '../../../../src/simulation/sim/random.ts';
 
 export class Dice {
   readonly #stream: Stream;

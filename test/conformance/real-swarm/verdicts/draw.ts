@@ -1,8 +1,8 @@
 // Generated tests: a layout, one property and a fault schedule, from a number. README.md has the rule by which 30 are drawn.
 
-import { type ExportedTest, exportTest } from '../../../../src/export/script.ts';
-import { scriptWorkload } from '../../../../src/run/script-workload.ts';
-import { parseSchedule } from '../../../../src/session/faults/schedule.ts';
+import { parseSchedule } from '../../../../src/lab/session/faults/schedule.ts';
+import { type ExportedTest, exportTest } from '../../../../src/tools/export/script.ts';
+import { scriptWorkload } from '../../../../src/tools/run/script-workload.ts';
 import { Dice } from '../generator/dice.ts';
 
 export const patterns = ['machine', 'zone', 'reboot', 'sequence', 'update'] as const;

@@ -1,8 +1,8 @@
 // Reads what the exported tests printed on the rig, sums it up, and compares it with today's simulator.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { second } from '../../../../src/model/duration.ts';
-import { parseSchedule, scheduleText } from '../../../../src/session/faults/schedule.ts';
+import { parseSchedule, scheduleText } from '../../../../src/lab/session/faults/schedule.ts';
+import { second } from '../../../../src/simulation/model/duration.ts';
 import { exportGenerated, generateTest } from './draw.ts';
 
 interface Result {

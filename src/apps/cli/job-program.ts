@@ -1,0 +1,31 @@
+// The entry point of the child processes of `jobs/job-process.ts`: runs each job that it is sent, in order.
+
+import process from 'node:process';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { type CampaignSpec, runJob } from '../../tools/campaign/spec.ts';
+import type { Job } from '../../tools/jobs/job.ts';
+import type { JobReply } from '../../tools/jobs/job-process.ts';
+import type { SearchSpec } from '../../tools/tolerance/runs.ts';
+
+async function replyTo(job: Job<CampaignSpec | SearchSpec>): Promise<JobReply<unknown>> {
+  try {
+    const { spec } = job;
+    if (!('added' in spec)) return { outcomes: await runJob({ ...job, spec }) };
+    const { runSearchJob } = await import('../../tools/tolerance/runs.ts');
+    return { outcomes: await runSearchJob({ ...job, spec }) };
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return { error: error.message };
+    throw error;
+  }
+}
+
+let previous = Promise.resolve();
+process.on('message', (job: Job<CampaignSpec | SearchSpec>) => {
+  previous = previous.then(async () => {
+    const reply = await replyTo(job);
+    // The parent process may be gone.
+    if (process.connected) process.send?.(reply, undefined, undefined, () => {});
+  });
+});
+// A signal may reach every process of a terminal or a service. The parent ends this one after the run in progress.
+process.on('SIGINT', () => {}).on('SIGTERM', () => {});

@@ -1,0 +1,154 @@
+// `swarmlab serve`: serves the engines of a simulated swarm to real docker clients.
+
+import { once } from 'node:events';
+import { exitCodes } from '../../lab/base/exit-codes.ts';
+import { asUsageError, ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
+import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { propertyFailureText } from '../../lab/properties/failure.ts';
+import { Session } from '../../lab/session/session.ts';
+import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
+import { print, printError } from '../../tools/io/output.ts';
+import { checkWritable, loadSession, messageOf, saveSession } from '../../tools/io/session-file.ts';
+import { clusterFromFile } from '../../tools/io/swarm-file.ts';
+import type { EngineAddress } from '../../tools/run/client.ts';
+import type { Speed } from '../serve/pacer.ts';
+import { dockerHost, SwarmServer } from '../serve/swarm-server.ts';
+import { giveVerdicts } from '../serve/verdicts.ts';
+import { createStopControl } from './stop.ts';
+
+export interface ServeFlags {
+  readonly port: number;
+  /** The address to listen on. Default: loopback. */
+  readonly host: string;
+  readonly managers: number;
+  readonly workers: number;
+  readonly fresh?: boolean;
+  /** The file of docker output that describes a real swarm. It replaces `managers` and `workers`. */
+  readonly from?: string;
+  readonly seed: string;
+  /** 0 holds time. */
+  readonly speed: Speed;
+  readonly backToBack?: boolean;
+  readonly property?: readonly string[];
+  readonly machinePorts?: boolean;
+  readonly json?: boolean;
+  readonly load?: string;
+  readonly save?: string;
+}
+
+interface Addresses {
+  readonly main: EngineAddress;
+  /** The `DOCKER_HOST` of each machine that has a port of its own. */
+  readonly machines: Readonly<Record<string, string>>;
+}
+
+/** Serves until SIGINT or SIGTERM, and returns the exit code. */
+export async function serveCommand(flags: ServeFlags): Promise<number> {
+  let session: Session;
+  try {
+    if (flags.save !== undefined) checkWritable(flags.save);
+    session = openSession(flags);
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    printError(error.message);
+    return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
+  }
+  const { speed, host, json = false } = flags;
+  const server = new SwarmServer(session, {
+    speed,
+    backToBack: flags.backToBack,
+    stallRemedy: 'Let it pass by sending `sleep 10` to POST /lab/shell, or serve with --speed 1.',
+    host,
+    hasMachinePorts: json || flags.machinePorts === true,
+  });
+  let addresses: Addresses;
+  try {
+    addresses = { main: await server.listen(flags.port), machines: await server.hosts() };
+  } catch (error) {
+    await server.close();
+    printError(listenFailure(flags, error));
+    return 1;
+  }
+  // A program may send its signal as soon as it has read the addresses.
+  const stop = createStopControl();
+  if (json) printAddresses(addresses);
+  else announce(session, addresses, flags);
+  const failure = await Promise.race([server.failure, once(stop.signal, 'abort').then(() => undefined)]);
+  stop.end();
+  await server.close();
+  if (failure !== undefined) printBug(failure.error, session);
+  // The verdicts let time pass and repair faults, so the session is saved before them.
+  if (flags.save !== undefined && !json) print('');
+  const isSaved =
+    flags.save === undefined || saveSession(session, flags.save, 'serve', json ? printError : print);
+  const isPassed = failure === undefined && reportVerdicts(session, json);
+  return isSaved && isPassed ? exitCodes.passed : exitCodes.failed;
+}
+
+function printBug(error: unknown, session: Session): void {
+  printError(
+    simulatorErrorText(error, session) ?? `internal error, which is a bug in swarmlab: ${messageOf(error)}`,
+  );
+}
+
+/** @returns whether every property held */
+function reportVerdicts(session: Session, json: boolean): boolean {
+  const { digest } = session.swarm.world;
+  const verdicts = giveVerdicts(session);
+  const passed = !session.properties.hasFailed;
+  for (const failure of session.properties.failures) printError(propertyFailureText(failure));
+  if (json) print(JSON.stringify({ passed, verdicts, digest }));
+  else
+    for (const { property, verdict } of verdicts)
+      if (verdict === 'held') print(`the property ${JSON.stringify(property)} held`);
+  return passed;
+}
+
+function openSession({
+  seed,
+  managers,
+  workers,
+  from,
+  fresh = false,
+  load,
+  property = [],
+}: ServeFlags): Session {
+  const properties = property.map((line) => asUsageError(() => parseProperty(line)));
+  const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
+  const session = new Session({ seed, cluster, fresh });
+  if (load !== undefined) loadSession(session, load);
+  for (const each of properties) session.properties.add(each, true);
+  return session;
+}
+
+function listenFailure({ host, port }: ServeFlags, error: unknown): string {
+  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  if (code === 'EADDRINUSE') return `port ${port} on ${host} is already in use: choose another with --port`;
+  if (code === 'EACCES')
+    return `permission denied for port ${port} on ${host}: choose 1024 or higher with --port`;
+  return `${host}:${port}: ${messageOf(error)}`;
+}
+
+function printAddresses({ main, machines }: Addresses): void {
+  const host = dockerHost(main);
+  print(JSON.stringify({ host, url: host.replace(/^tcp/, 'http'), machines }));
+}
+
+function announce({ swarm }: Session, { main, machines }: Addresses, flags: ServeFlags): void {
+  const names = swarm.machines.map(({ name }) => name);
+  const host = dockerHost(main);
+  const address = host.replace('tcp://', '');
+  const [first = ''] = names;
+  const other = names.includes('worker1') ? 'worker1' : (names.at(-1) ?? first);
+  print(`${names.length} engines, ${flags.fresh ? 'in no swarm yet' : 'one swarm'}: ${names.join(', ')}`);
+  print(`\nTo talk to ${first} with docker:\n`);
+  print(`    export DOCKER_HOST=${host}`);
+  print(`\nTo create a context for each machine, as in \`docker --context ${other} ps\`:\n`);
+  for (const name of names)
+    print(`    docker context create ${name} --docker host=${machines[name] ?? `${host}/${name}`}`);
+  print(`\nTo inject a fault: curl -d 'crash ${other}' ${address}/lab/command`);
+  print(`To follow events:  curl -N ${address}/lab/story`);
+  const pace =
+    flags.speed === 0 ? 'Time is held' : `Speed: ${flags.speed === 'max' ? 'max' : `${flags.speed}x`}`;
+  print(`\n${pace}. Press Ctrl-C to stop${flags.save === undefined ? '' : ` and save to ${flags.save}`}.`);
+}

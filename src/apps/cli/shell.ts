@@ -1,0 +1,113 @@
+// `swarmlab shell`: an interactive bash on a simulated swarm, with access to the current folder.
+
+import process from 'node:process';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { languageOf } from '../../lab/base/language.ts';
+import { wrapped } from '../../lab/base/wrap.ts';
+import { propertyFailureText } from '../../lab/properties/failure.ts';
+import { type Beginning, Session } from '../../lab/session/session.ts';
+import { greeting } from '../../lab/shell/greeting.ts';
+import { InteractiveShell } from '../../lab/shell/shell-loop.ts';
+import { mirrorFolder } from '../../tools/io/folder.ts';
+import { HistoryFile } from '../../tools/io/history-file.ts';
+import { printError } from '../../tools/io/output.ts';
+import { PipedConsole } from '../../tools/io/piped-console.ts';
+import { withRealFolder } from '../../tools/io/save-folder.ts';
+import { checkWritable, loadSession, saveSession } from '../../tools/io/session-file.ts';
+import { clusterFromFile } from '../../tools/io/swarm-file.ts';
+import { TerminalConsole } from '../../tools/io/terminal-console.ts';
+import { writePlan } from '../../tools/io/write-plan.ts';
+
+export interface ShellFlags {
+  /** Virtual seconds per real second; Infinity for no limit. */
+  readonly rate: number;
+  /** Start with time paused at the prompt. */
+  readonly paused?: boolean;
+  /** The file of docker output that describes a real swarm. Its machines replace the default ones. */
+  readonly from?: string;
+  readonly load?: string;
+  readonly save?: string;
+  /** The file to write the commands to, as a plan. */
+  readonly plan?: string;
+}
+
+/**
+ * Runs the shell until `exit` or the end of its input.
+ *
+ * @returns the exit code
+ */
+export async function runShell(
+  beginning: Beginning,
+  { rate, paused = false, from, load, save, plan }: ShellFlags,
+): Promise<number> {
+  let session: Session;
+  try {
+    session = new Session(from === undefined ? beginning : { ...beginning, cluster: clusterFromFile(from) });
+    if (save !== undefined) checkWritable(save);
+    if (load !== undefined) loadSession(session, load);
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    printError(error.message);
+    return 1;
+  }
+  const console = process.stdin.isTTY
+    ? new TerminalConsole((line) => shell.complete(line), new HistoryFile())
+    : new PipedConsole();
+  const folder = process.cwd();
+  const language = languageOf((name) => process.env[name]) ?? 'en';
+  const shell = new InteractiveShell({
+    session,
+    console,
+    rate,
+    language,
+    isPaused: paused,
+    withRealFiles: (terminal) => withRealFolder(terminal, folder),
+    fill: mirrorFolder(folder),
+  });
+  if (console.screen !== undefined)
+    console.out(
+      wrapped(
+        greeting(session, { rate, language, isLoaded: load !== undefined, isPaused: paused }),
+        console.screen.columns(),
+      ),
+    );
+  if (save !== undefined) saveWhenKilled(session, save);
+  const exitCode = await shell.run();
+  const isSaved = save === undefined || saveSession(session, save, 'shell');
+  const isWritten = plan === undefined || tryWritePlan(plan, session);
+  const isPassed = reportProperties(session, exitCode);
+  return isSaved && isWritten && isPassed ? exitCode : exitCode || 1;
+}
+
+/** Prints the properties that did not hold, and returns whether all held. */
+function reportProperties({ properties }: Session, exitCode: number): boolean {
+  if (exitCode === 0) properties.finish();
+  for (const failure of properties.failures) printError(propertyFailureText(failure));
+  return !properties.hasFailed;
+}
+
+/** Writes the session's commands as a plan. On failure, prints the error and returns false. */
+function tryWritePlan(file: string, session: Session): boolean {
+  try {
+    writePlan(file, session.plan);
+    return true;
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    printError(error.message);
+    return false;
+  }
+}
+
+/** Saves the session when the terminal is closed or the host shuts down. */
+function saveWhenKilled(session: Session, save: string): void {
+  for (const [signal, number] of [
+    ['SIGHUP', 1],
+    ['SIGTERM', 15],
+  ] as const) {
+    // Not `once`: a second signal would then end the process in the middle of the save.
+    process.on(signal, () => {
+      saveSession(session, save, 'shell');
+      process.exit(128 + number);
+    });
+  }
+}

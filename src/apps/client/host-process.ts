@@ -1,0 +1,92 @@
+// A process of the host, with all that it starts. Nothing else in swarmlab runs a user's command.
+
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import process from 'node:process';
+import { setTimeout } from 'node:timers/promises';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+
+/** An exit code, or the name of a signal. */
+export type ExitStatus = number | NodeJS.Signals;
+
+const isWindows = process.platform === 'win32';
+
+/**
+ * Kills the processes of a session and their descendants as soon as its input closes, which the system also does when
+ * swarmlab is killed. Tools such as `timeout` leave the process group, and `setsid` leaves the session. A process is
+ * stopped first, so that its children are still known as its own. The pgrep of macOS has no -s.
+ */
+const reaper = `
+  end() { kill -s STOP "$1" || return; for child in $(pgrep -P "$1"); do end "$child"; done; kill -s KILL "$1"; }
+  read -r _
+  kill -s STOP -- "-$1"
+  for pid in $(pgrep -s "$1" || pgrep -g "$1"); do end "$pid"; done
+  kill -s KILL -- "-$1"`;
+
+/** How long output is still read after the end, in milliseconds. A process that has left the session may keep the pipes open. */
+const drainTime = 500;
+
+export class HostProcess {
+  /** Resolves once its other processes are ended too. Rejects with a ScenarioFailure if it cannot be started. */
+  readonly ended: Promise<ExitStatus>;
+  /** Resolves as soon as the first process has ended. */
+  readonly exited: Promise<unknown>;
+  readonly #child: ChildProcess;
+  readonly #reaper: ChildProcess | undefined;
+
+  /** @param onOutput gets standard output and standard error */
+  constructor(
+    [file = '', ...args]: readonly string[],
+    env: NodeJS.ProcessEnv,
+    onOutput: (text: string) => void,
+  ) {
+    const child = spawn(file, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: !isWindows });
+    this.#child = child;
+    if (!isWindows && child.pid !== undefined)
+      this.#reaper = spawn('/bin/sh', ['-c', reaper, 'swarmlab', String(child.pid)], {
+        stdio: ['pipe', 'ignore', 'ignore'],
+        detached: true,
+      });
+    for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', onOutput);
+    this.exited = new Promise((resolve) => child.on('exit', resolve).on('error', resolve));
+    this.ended = this.#watch(file);
+  }
+
+  /** Signals the first process only, as Docker does when it stops a container. */
+  terminate(): void {
+    if (isWindows) this.kill();
+    else this.#child.kill('SIGTERM');
+  }
+
+  kill(): void {
+    const { pid, exitCode } = this.#child;
+    if (!isWindows) this.#reaper?.stdin?.destroy();
+    else if (exitCode === null) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
+  }
+
+  async #watch(file: string): Promise<ExitStatus> {
+    const child = this.#child;
+    const closed = new Promise((resolve) => child.on('close', resolve));
+    // Also if the reaper has been killed, or could not be started.
+    const killFirst = (): boolean => child.kill('SIGKILL');
+    const reaped = this.#reaper && once(this.#reaper, 'exit').then(killFirst, killFirst);
+    await once(child, 'exit').catch((error: NodeJS.ErrnoException) => {
+      throw new ScenarioFailure(`${file} cannot be started: ${startProblem(file, error)}`);
+    });
+    this.#reaper?.stdin?.destroy();
+    await reaped;
+    await Promise.race([closed, setTimeout(drainTime, undefined, { ref: false })]);
+    for (const stream of [child.stdout, child.stderr]) stream?.destroy();
+    return child.signalCode ?? child.exitCode ?? 1;
+  }
+}
+
+function startProblem(file: string, { code, message }: NodeJS.ErrnoException): string {
+  if (code === 'EACCES') return 'it is not executable. Use chmod +x, or put its interpreter first';
+  if (code !== 'ENOENT') return message;
+  if (/\s/.test(file))
+    return 'there is no such program. Give each argument as a word of its own, or use sh -c';
+  return /[/\\]/.test(file)
+    ? 'there is no such file, or its first line names a missing interpreter'
+    : `it is not on the PATH. For a file of this folder, write ./${file}`;
+}

@@ -1,0 +1,104 @@
+// Which requests of a run without faults become places for faults, and which faults each gets.
+
+import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
+import type { Layout } from '../../lab/session/faults/layout.ts';
+import { isVersioned, type RequestName, type RequestPlace } from '../../lab/session/faults/request-place.ts';
+import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
+import { lasts } from '../../simulation/faults/inject.ts';
+import { type FaultKind, kindOf } from '../../simulation/faults/kinds.ts';
+import { second } from '../../simulation/model/duration.ts';
+import type { FaultOptions } from '../../tools/campaign/fault-options.ts';
+import { parseDurationRange } from '../../tools/campaign/fault-options.ts';
+import { allowedMachines } from '../../tools/campaign/fault-targets.ts';
+
+export function isWrite({ method }: SeenRequest): boolean {
+  return method !== 'GET' && method !== 'HEAD';
+}
+
+/** The docker client sends one before each command, and ignores its failure. */
+export function isPing({ route }: SeenRequest): boolean {
+  return route.endsWith(' /_ping');
+}
+
+export interface Places {
+  /** The requests that get faults, in order. */
+  readonly chosen: readonly SeenRequest[];
+  /** The polls that get none. */
+  readonly folded: readonly SeenRequest[];
+}
+
+/** Of identical reads between two writes, only the first two and the last are chosen. */
+export function placesAmong(seen: readonly SeenRequest[]): Places {
+  const requests = seen.filter((request) => !isPing(request));
+  const polls = new Map<string, SeenRequest[]>();
+  let writes = 0;
+  for (const request of requests) {
+    if (isWrite(request)) writes += 1;
+    // A poll may carry the time.
+    const key = `${writes} ${request.machine} ${request.method} ${request.target.replace(/=[\d.]{10,}/g, '=')}`;
+    if (!polls.get(key)?.push(request)) polls.set(key, [request]);
+  }
+  const folded = new Set([...polls.values()].flatMap((same) => same.slice(2, -1)));
+  return {
+    chosen: requests.filter((request) => !folded.has(request)),
+    folded: requests.filter((request) => folded.has(request)),
+  };
+}
+
+/** In paced time the number of polls and the order of concurrent requests vary, so a request is counted within its route. */
+export function nameOf({ number, route, numberInRoute }: SeenRequest, isPaced: boolean): RequestName {
+  return isPaced ? { number: numberInRoute, route } : { number };
+}
+
+/** A machine is lost in both ways: the connection to a crashed one fails, and an isolated leader answers from stale data. */
+const defaultKinds: readonly FaultKind[] = ['crash', 'cut'];
+/** Long enough for an election, and for a call to time out. */
+const defaultDuration = 30 * second;
+/** After a read, a fault has the same place as one before the next request, unless this much time lies between them. */
+const shortestGap = second;
+
+export interface PlacedFault {
+  readonly schedule: FaultSchedule;
+  readonly request: SeenRequest;
+}
+
+/** One schedule for each fault at each chosen request. The writes come first. */
+export function faultsAt(
+  seen: readonly SeenRequest[],
+  layout: Layout,
+  options: FaultOptions,
+  isPaced: boolean,
+): readonly PlacedFault[] {
+  const { chosen } = placesAmong(seen);
+  const kinds = [...new Set(options.kinds?.map(kindOf) ?? defaultKinds)];
+  const range = options.duration === undefined ? undefined : parseDurationRange('duration', options.duration);
+  const durations = range === undefined ? [defaultDuration] : [...new Set([range.max, range.min])];
+  const schedulesAt = (request: SeenRequest, next: SeenRequest | undefined): readonly FaultSchedule[] => {
+    const name = nameOf(request, isPaced);
+    const { machine, leader, route } = request;
+    const allowed = allowedMachines({ ...layout, leader }, options).map((each) => each.name);
+    const losses = (when: RequestPlace['when'], machines: readonly (string | undefined)[]): FaultSchedule[] =>
+      allowed
+        .filter((target) => machines.includes(target))
+        .flatMap((target) =>
+          kinds.map((kind) => ({ kind, targets: [target], start: 0, request: { ...name, when } })),
+        )
+        .flatMap((fault) =>
+          lasts(fault.kind) ? durations.map((duration) => ({ ...fault, duration })) : fault,
+        )
+        .map((fault) => ({ faults: [fault] }));
+    const hasOwnAfter = isWrite(request) || next === undefined || next.at - request.at >= shortestGap;
+    return [
+      ...losses('before', [machine, leader]),
+      { faults: [], requestFaults: [{ kind: 'lost-response', request: name }] },
+      ...(hasOwnAfter ? losses('after', [leader]) : []),
+      ...(isVersioned(route)
+        ? [{ faults: [], requestFaults: [{ kind: 'conflict', request: name } as const] }]
+        : []),
+    ];
+  };
+  const all = chosen.flatMap((request, i) =>
+    schedulesAt(request, chosen[i + 1]).map((schedule) => ({ schedule, request })),
+  );
+  return all.toSorted((one, other) => Number(isWrite(other.request)) - Number(isWrite(one.request)));
+}

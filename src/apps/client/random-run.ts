@@ -1,0 +1,52 @@
+// One run of a client under random faults. In half of the runs, the first round begins at one of its requests.
+
+import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
+import type { RequestPlace } from '../../lab/session/faults/request-place.ts';
+import { emptySchedule } from '../../lab/session/faults/schedule.ts';
+import { Streams } from '../../simulation/sim/random.ts';
+import type { FaultOptions } from '../../tools/campaign/fault-options.ts';
+import { type Round, randomRounds } from '../../tools/campaign/fault-rounds.ts';
+import { fromRounds } from '../../tools/campaign/fault-source.ts';
+import { runUnderFaults } from '../../tools/campaign/random-run.ts';
+import { type CheckedRun, checkSubject, type Subject } from '../../tools/run/check-test.ts';
+import { isWrite, nameOf, placesAmong } from './places.ts';
+
+export interface ClientTest {
+  readonly subject: Subject;
+  readonly seed: string;
+  readonly faults: FaultOptions;
+  /** Whether time follows the wall clock, so that no two runs are quite the same. */
+  readonly isPaced: boolean;
+}
+
+/** @param given the rounds of faults. Default: those of the seed */
+export async function runClientUnderFaults(
+  { subject, seed, faults: options, isPaced }: ClientTest,
+  given?: readonly Round[],
+): Promise<CheckedRun> {
+  const random = new Streams(seed, () => {}).stream('request');
+  if (random.draw(2) === 0) return await runUnderFaults(subject, seed, options, given);
+  const first = await checkSubject(subject, { seed, faults: fromSchedule(emptySchedule) });
+  if (first.broken !== undefined) return first;
+  const { chosen } = placesAmong(first.run.session.faults.requests.seen);
+  const writes = chosen.filter(isWrite);
+  const isAfterWrite = writes.length > 0 && random.draw(2) === 0;
+  const among = isAfterWrite ? writes : chosen;
+  const request = among[random.draw(among.length || 1)];
+  if (request === undefined) return await runUnderFaults(subject, seed, options, given);
+  const when = isAfterWrite || random.draw(2) === 0 ? 'after' : 'before';
+  const place: RequestPlace = { ...nameOf(request, isPaced), when };
+  const rounds = (maxPicks: number): readonly Round[] =>
+    (given ?? randomRounds(seed, options, maxPicks)).map((round, i) => ({
+      ...round,
+      // A worker has no part in a request.
+      picks: round.picks.map((pick, j) => (i + j === 0 ? { ...pick, aim: 'leader' } : pick)),
+      moment: 0,
+    }));
+  const faults: FaultSource = function* (injector, session) {
+    // If the request does not come this time, the faults follow the client.
+    yield* injector.requests.waitFor(place);
+    yield* fromRounds(rounds, options, { length: 0, commands: [injector.elapsed] })(injector, session);
+  };
+  return await checkSubject(subject, { seed, faults });
+}

@@ -1,0 +1,231 @@
+// The strategy of a client's sweep: a run without faults, from which it learns the requests, and then one run for
+// each fault at each of them.
+
+import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
+import { count, listOf } from '../../lab/base/wording.ts';
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { layoutOf } from '../../lab/session/faults/layout.ts';
+import { emptySchedule, type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
+import { usualName } from '../../simulation/faults/kinds.ts';
+import { checkTargets } from '../../tools/campaign/fault-targets.ts';
+import { type CheckedRun, checkSubject } from '../../tools/run/check-test.ts';
+import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
+import { type Gap, type Judgement, judge } from '../../tools/sweep/judge.ts';
+import { type Outcome, outcomeOf } from '../../tools/sweep/outcome.ts';
+import type { Strategy } from '../../tools/sweep/sweep.ts';
+import { faultsAt, isPing, isWrite, placesAmong } from './places.ts';
+import { type ClientTest, runClientUnderFaults } from './random-run.ts';
+
+/** A line of the `--json` output, so the keys are fixed. */
+export interface ClientOutcome extends Outcome {
+  readonly seed: string;
+  readonly passed: boolean;
+  /** The faults that were injected, as `--faults` takes them. */
+  readonly schedule: string;
+  /** As in `Execution`. */
+  readonly remarks: readonly string[];
+  /** Only for a run that failed: its first failure, and the lines of its report. */
+  readonly broken?: PropertyFailure;
+  readonly requests?: readonly string[] | undefined;
+  readonly output?: readonly string[] | undefined;
+}
+
+interface PlannedRun {
+  readonly seed: string;
+  /** Absent for random faults. */
+  readonly schedule?: FaultSchedule;
+  /** The request of the first run at which its fault is aimed. */
+  readonly request?: SeenRequest;
+}
+
+/** The first run that has failed in one way. */
+export interface Finding {
+  readonly outcome: ClientOutcome;
+  readonly failure: PropertyFailure;
+  readonly checked: CheckedRun;
+  /** The number of that run, from 1. */
+  readonly position: number;
+  /** The names of the later runs that have failed in that way. */
+  readonly others: readonly string[];
+}
+
+export interface SearchResult extends Judgement<ClientOutcome> {
+  readonly findings: readonly Finding[];
+  /** The requests of the run without faults. Undefined if the schedule was given. */
+  readonly requests: { readonly sent: number; readonly writes: number; readonly tried: number } | undefined;
+}
+
+export class ClientSearch implements Strategy<ClientOutcome> {
+  readonly #test: ClientTest;
+  readonly #planned = new Map<string, PlannedRun>();
+  /** By the way of failing. The other runs are not kept, because each holds its world. */
+  readonly #findings = new Map<string, Omit<Finding, 'others'>>();
+  /** The way in which each run has failed. */
+  readonly #ways = new Map<string, string>();
+  #baseline: CheckedRun | undefined;
+
+  private constructor(test: ClientTest) {
+    this.#test = test;
+  }
+
+  /**
+   * Makes the run without faults. If that fails, it is the only one.
+   * @param randomSeeds each adds a run under random faults
+   * @throws ScenarioFailure if the setup fails, or the client sends no request
+   */
+  static async atEveryRequest(test: ClientTest, randomSeeds: readonly string[] = []): Promise<ClientSearch> {
+    const { seed, faults, isPaced } = test;
+    const search = new ClientSearch(test);
+    const baseline = await search.#check({ seed, schedule: emptySchedule });
+    const { run, broken } = baseline;
+    search.#baseline = baseline;
+    search.#planned.set(baselineName, { seed, schedule: emptySchedule });
+    if (broken !== undefined) return search;
+    const { seen } = run.session.faults.requests;
+    if (seen.every(isPing))
+      throw new ScenarioFailure(
+        'not tested: the client sent no request to the simulated swarm. A program has to use the engine that DOCKER_HOST names',
+      );
+    const layout = layoutOf(run.session.swarm);
+    asUsageError(() => checkTargets(layout, faults));
+    for (const { schedule, request } of faultsAt(seen, layout, faults, isPaced))
+      search.#planned.set(scheduleText(schedule, usualName), { seed, schedule, request });
+    for (const each of randomSeeds) search.#planned.set(`random faults of seed ${each}`, { seed: each });
+    return search;
+  }
+
+  /** Only runs a schedule, once for each seed. */
+  static underSchedule(test: ClientTest, schedule: FaultSchedule, seeds: readonly string[]): ClientSearch {
+    const search = new ClientSearch(test);
+    for (const seed of seeds) search.#planned.set(`seed ${seed}`, { seed, schedule });
+    return search;
+  }
+
+  runs(): readonly string[] {
+    return [...this.#planned.keys()];
+  }
+
+  async run(name: string): Promise<ClientOutcome> {
+    const planned = this.#planned.get(name) ?? { seed: name };
+    const checked = (name === baselineName && this.#baseline) || (await this.#check(planned));
+    const { broken, run } = checked;
+    const outcome = {
+      ...{ seed: planned.seed, passed: broken === undefined, remarks: run.remarks },
+      schedule: scheduleText(run.session.faults.schedule, usualName),
+      ...outcomeOf(name, checked),
+      ...(broken && { broken, requests: run.requests, output: run.output }),
+    };
+    if (broken === undefined) return outcome;
+    const position = this.runs().indexOf(name) + 1;
+    const way = wayOf(checked);
+    this.#ways.set(name, way);
+    if (position < (this.#findings.get(way)?.position ?? Number.POSITIVE_INFINITY))
+      this.#findings.set(way, { outcome, failure: broken, checked, position });
+    return outcome;
+  }
+
+  /** Whether no earlier run has failed in the same way. Ask when all earlier runs have ended. */
+  isNewFailure(outcome: ClientOutcome): boolean {
+    return [...this.#findings.values()].some((finding) => finding.outcome === outcome);
+  }
+
+  /** Runs the schedule of a finding once more, and says whether the result differs. A timeout would take too long. */
+  async isFlaky({ outcome: { seed }, checked }: Finding): Promise<boolean> {
+    if (checked.run.failure?.hasTimedOut) return false;
+    const again = await this.#check({ seed, schedule: checked.run.session.faults.schedule });
+    return wayOf(again) !== wayOf(checked);
+  }
+
+  /** @param problems why runs are missing */
+  result(outcomes: readonly ClientOutcome[], problems: readonly Gap[] = []): SearchResult {
+    const planned = [...this.#planned.values()];
+    const isUnderFaults = planned.some(
+      ({ schedule }) => schedule === undefined || scheduleText(schedule) !== 'none',
+    );
+    const missed = outcomes.filter(
+      ({ run, passed, schedule }) => passed && schedule === 'none' && this.#planned.get(run)?.request,
+    );
+    const isAtWrite = ({ run }: Outcome): boolean => {
+      const request = this.#planned.get(run)?.request;
+      return request !== undefined && isWrite(request);
+    };
+    // The number of polls may vary from run to run. A write that does not come again leaves a hole.
+    const holes = missedGap(missed.filter(isAtWrite), 'not tested: ');
+    const judgement = judge(
+      { runs: this.runs(), isUnderFaults, problems: [...problems, ...holes] },
+      outcomes,
+    );
+    const seen = this.#baseline?.run.session.faults.requests.seen;
+    const tried = new Set(planned.flatMap(({ request }) => request ?? []));
+    const notes = [
+      ...judgement.notes,
+      ...(tried.size > 0 && seen !== undefined ? leftOut(seen) : []),
+      ...missedGap(missed.filter((outcome) => !isAtWrite(outcome))),
+    ];
+    return {
+      ...judgement,
+      notes,
+      findings: judgement.failed.flatMap((outcome) => {
+        const way = this.#ways.get(outcome.run) ?? '';
+        const first = this.#findings.get(way);
+        const same = judgement.failed.filter(
+          (other) => other !== outcome && this.#ways.get(other.run) === way,
+        );
+        return first?.outcome === outcome ? { ...first, others: same.map(({ run }) => run) } : [];
+      }),
+      requests: seen && { sent: seen.length, writes: seen.filter(isWrite).length, tried: tried.size },
+    };
+  }
+
+  /** @throws ScenarioFailure if a command of the setup fails, or the program cannot be started */
+  async #check({ seed, schedule, request }: PlannedRun): Promise<CheckedRun> {
+    if (schedule === undefined) return await runClientUnderFaults({ ...this.#test, seed });
+    const { subject } = this.#test;
+    const faults = fromSchedule(schedule, { mayMiss: request !== undefined });
+    const checked = await checkSubject(subject, { seed, faults });
+    if (request !== undefined) return checked;
+    const command = await firstUnexplained({ workload: subject.workload, seed, faults }, checked.failed);
+    if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
+    if (checked.run.error instanceof ScenarioFailure) throw checked.run.error;
+    return checked;
+  }
+}
+
+const baselineName = 'no fault';
+
+/** Runs fail in the same way if this is equal: the property, and the client's line, exit status, false condition or failed check. */
+function wayOf({ broken, run: { failure } }: CheckedRun): string {
+  const own =
+    failure?.cause === undefined
+      ? failure?.message.replace(/(?<=" (?:is false|fails)): .*/s, '')
+      : failure.location;
+  return [broken?.promise, broken?.location, own].join('\n');
+}
+
+function missedGap(missed: readonly Outcome[], prefix = ''): readonly Gap[] {
+  if (missed.length === 0) return [];
+  const names = listOf(
+    missed.map(({ run }) => JSON.stringify(run)),
+    2,
+  );
+  const message = `${prefix}${count(missed.length, 'fault')} hit nothing, as when a request does not come again: ${names}`;
+  return [{ subject: 'fault injection', message }];
+}
+
+function leftOut(seen: readonly SeenRequest[]): readonly Gap[] {
+  const { chosen, folded } = placesAmong(seen);
+  const routes = listOf([...new Set(folded.map(({ route }) => route))]);
+  const messages = [
+    ...(folded.length === 0
+      ? []
+      : [
+          `${count(folded.length, 'repeated poll')} (${routes}): of identical reads between two writes, the first two and the last get faults`,
+        ]),
+    ...(chosen.every(({ machine, leader }) => machine === leader)
+      ? ['a manager that does not lead: every request went to the leader']
+      : []),
+  ];
+  return messages.map((message) => ({ subject: 'the requests', message }));
+}

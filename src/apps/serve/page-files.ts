@@ -1,0 +1,54 @@
+// Serves the playground's static files from the output of `npm run build`.
+
+import { existsSync, readFileSync } from 'node:fs';
+import type { ServerResponse } from 'node:http';
+import { fileURLToPath } from 'node:url';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+
+const contentTypes: ReadonlyMap<string, string> = new Map([
+  ['html', 'text/html; charset=utf-8'],
+  ['js', 'text/javascript; charset=utf-8'],
+  ['css', 'text/css; charset=utf-8'],
+  ['svg', 'image/svg+xml'],
+  ['md', 'text/plain; charset=utf-8'],
+]);
+
+/** Next to the bundled program, or in the `dist` folder of a checkout. */
+const folder = ['./web/', '../../../dist/web/']
+  .map((path) => fileURLToPath(new URL(path, import.meta.url)))
+  .find((path) => existsSync(`${path}index.html`));
+
+/** What the page opens on load. Passed as attributes of its root element. */
+export interface PageStart {
+  /** The URL of a file. */
+  readonly open?: string;
+  /** The URL of this server's run stream. */
+  readonly live?: string;
+}
+
+/** @throws ScenarioFailure when the page was not built */
+export function checkPage(): void {
+  if (folder === undefined) {
+    throw new ScenarioFailure('the playground has not been built: run `npm run build`');
+  }
+}
+
+/** Responds with a file of the page. Returns false, without responding, if there is no such file. */
+export function servePage(path: string, start: PageStart, response: ServerResponse): boolean {
+  const [, name = '', extension = ''] =
+    /^\/((?:assets\/)?[\w.-]+\.(\w+))$/.exec(path === '/' ? '/index.html' : path) ?? [];
+  const type = contentTypes.get(extension);
+  if (folder === undefined || type === undefined || !existsSync(folder + name)) return false;
+  const content = readFileSync(folder + name);
+  response.writeHead(200, { 'content-type': type, 'cache-control': 'no-cache' });
+  response.end(extension === 'html' ? withStart(content.toString('utf8'), start) : content);
+  return true;
+}
+
+function withStart(html: string, { open, live }: PageStart): string {
+  const attributes = [
+    ...(open === undefined ? [] : [`data-open="${open}"`]),
+    ...(live === undefined ? [] : [`data-live="${live}"`]),
+  ];
+  return html.replace('<div id="page"', `<div id="page" ${attributes.join(' ')}`);
+}

@@ -1,0 +1,247 @@
+// A session that is served to real clients: its ports, its time and its shell. `startSwarm`, client workloads and
+// `swarmlab serve` differ only in how they begin and end.
+
+import { once } from 'node:events';
+import type { Server } from 'node:http';
+import { setImmediate } from 'node:timers/promises';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { duration, options, text } from '../../lab/base/validate.ts';
+import { recordedEngine } from '../../lab/session/plan/request-line.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { sleepUntil } from '../../simulation/engine/fiber.ts';
+import type { Endpoint } from '../../simulation/engine/http.ts';
+import { millisecond } from '../../simulation/model/duration.ts';
+import { printError } from '../../tools/io/output.ts';
+import type { EngineAddress, LineOptions, LineResult, ServedSwarm } from '../../tools/run/client.ts';
+import { afterFollowUps } from './follow-ups.ts';
+import { HeldTime } from './held-time.ts';
+import { LabRoutes } from './lab-routes.ts';
+import { Pacer, realWall, type Speed, type WallClock } from './pacer.ts';
+import { RequestLog } from './request-log.ts';
+import { createEngineServer } from './server.ts';
+import { ShellLines } from './shell-lines.ts';
+import { StallWatch } from './stall-watch.ts';
+
+export interface ServerOptions {
+  /** Default: 0, which holds time. */
+  readonly speed?: Speed | undefined;
+  /** In held time, a request does not wait for the leader's follow-up writes. Default: false. */
+  readonly backToBack?: boolean | undefined;
+  /** What to tell the user of a client that waits while time is held. */
+  readonly stallRemedy?: string;
+  /** Default: the real one. */
+  readonly wall?: WallClock;
+  /** The address to listen on. Default: loopback. */
+  readonly host?: string;
+  /** Whether each machine has a port of its own. Default: true. */
+  readonly hasMachinePorts?: boolean;
+  /** Called after every step of the simulation. What it throws is a failure of the server. */
+  readonly onStep?: () => void;
+}
+
+const checkLineOptions = options<LineOptions>({ input: text });
+
+export class SwarmServer {
+  /** Resolves with what the simulation has thrown. Time has then stopped. */
+  readonly failure: Promise<{ readonly error: unknown }>;
+  readonly #session: Session;
+  readonly #host: string;
+  readonly #hasMachinePorts: boolean;
+  readonly #shell: ShellLines;
+  /** With a pacer, it only skips time for lines and sleeps. */
+  readonly #held: HeldTime;
+  readonly #pacer: Pacer | undefined;
+  readonly #awaitsFollowUps: boolean;
+  /** Only in held time. */
+  readonly #stalls: StallWatch | undefined;
+  readonly #labRoutes: LabRoutes;
+  readonly #log: RequestLog;
+  readonly #servers: Server[] = [];
+  readonly #machinePorts = new Map<string, number>();
+  /** The latest call of `openMachinePorts`. */
+  #opening: Promise<unknown> = Promise.resolve();
+  #onFailure: (failure: { readonly error: unknown }) => void = () => {};
+  #isClosed = false;
+
+  constructor(
+    session: Session,
+    {
+      speed = 0,
+      backToBack = false,
+      stallRemedy = 'Let it pass with swarm.sleep().',
+      wall = realWall,
+      host = '127.0.0.1',
+      hasMachinePorts = true,
+      onStep,
+    }: ServerOptions = {},
+  ) {
+    this.#session = session;
+    this.#host = host;
+    this.#hasMachinePorts = hasMachinePorts;
+    this.#shell = new ShellLines(session);
+    this.#log = new RequestLog(session);
+    this.failure = new Promise((resolve) => {
+      this.#onFailure = resolve;
+    });
+    const step = (limit: number): boolean => {
+      const isBeforeLimit = this.#shell.step(limit);
+      onStep?.();
+      return isBeforeLimit;
+    };
+    const fail = (error: unknown): void => {
+      this.#stop(error);
+      this.#onFailure({ error });
+    };
+    this.#held = new HeldTime(session, step, fail, () => this.#shell.isReady);
+    this.#pacer = speed === 0 ? undefined : new Pacer(session, speed, wall, step);
+    this.#pacer?.run().catch(fail);
+    this.#awaitsFollowUps = speed === 0 && !backToBack;
+    const onStall = (activity: string): void =>
+      printError(
+        `swarmlab: a client ${activity}, but time is held, so the swarm stands still. ${stallRemedy}`,
+      );
+    this.#stalls = speed === 0 ? new StallWatch(session, wall, onStall) : undefined;
+    this.#labRoutes = new LabRoutes(session, this.#pacer ?? this.#held, {
+      run: (line, signal) => this.#run(line, {}, signal),
+      hosts: () => this.hosts(),
+    });
+  }
+
+  /** The swarm for a test in this process. */
+  get swarm(): ServedSwarm {
+    const [session, log] = [this.#session, this.#log];
+    return {
+      get machines() {
+        return session.swarm.machines.map(({ name }) => name);
+      },
+      get digest() {
+        return session.swarm.world.digest;
+      },
+      get requests() {
+        return log.entries;
+      },
+      host: (machine) => dockerHost(this.#addressOf(machine)),
+      address: (machine) => this.#addressOf(machine),
+      run: (line, given) => this.#run(line, given),
+      sleep: (time) => this.#sleep(time),
+      now: () => Math.floor(this.#date / millisecond),
+    };
+  }
+
+  get #date(): number {
+    return this.#pacer?.calendar.dateOf(this.#session.swarm.world.now) ?? this.#session.date;
+  }
+
+  /**
+   * Opens a port.
+   * @param port 0 for a free one
+   * @param machine the machine of paths without a machine name. Default: the first one
+   */
+  async listen(port: number, machine?: string): Promise<EngineAddress> {
+    const server = createEngineServer(this.#session, this.#pacer ?? this.#held, {
+      machine,
+      labRoutes: this.#labRoutes,
+      engineOf: (name, view) =>
+        this.#timed(this.#log.watching(name, recordedEngine(this.#session, name, view))),
+    });
+    await once(server.listen(port, this.#host), 'listening');
+    this.#servers.push(server);
+    const address = server.address();
+    return this.#addressAt(typeof address === 'object' && address !== null ? address.port : port);
+  }
+
+  /** Gives a free port to each machine that has none yet. A machine keeps its port when the world is replaced. */
+  async openMachinePorts(): Promise<void> {
+    const open = async (): Promise<void> => {
+      for (const { name } of this.#session.swarm.machines) {
+        if (this.#hasMachinePorts && !this.#isClosed && !this.#machinePorts.has(name))
+          this.#machinePorts.set(name, (await this.listen(0, name)).port);
+      }
+    };
+    this.#opening = this.#opening.then(open, open);
+    await this.#opening;
+  }
+
+  /** The `DOCKER_HOST` of each machine that has a port of its own. */
+  async hosts(): Promise<Readonly<Record<string, string>>> {
+    await this.openMachinePorts();
+    const names = this.#hasMachinePorts ? this.swarm.machines : [];
+    return Object.fromEntries(names.map((name) => [name, dockerHost(this.#addressOf(name))]));
+  }
+
+  /** Ends the requests, lines, background jobs and sleeps that are pending. The ports stay open. */
+  abort(reason: Error): void {
+    this.#held.abort(reason);
+    this.#shell.stopAll(reason.message);
+  }
+
+  /** Stops time and closes the ports. The session stays as it is. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#stop(new ScenarioFailure('the swarm is closed'));
+    this.#shell.stopAll('the swarm is closed');
+    await Promise.allSettled([this.#opening]);
+    const closing = this.#servers.splice(0).map((server) => {
+      server.close().closeAllConnections();
+      return once(server, 'close');
+    });
+    await Promise.all(closing);
+    // A stream tells its engine that it has ended only after its socket has closed.
+    await setImmediate();
+  }
+
+  /** Adds what held time does around a request. */
+  #timed(engine: Endpoint): Endpoint {
+    const delayed = this.#awaitsFollowUps ? afterFollowUps(this.#session, engine) : engine;
+    return this.#stalls?.watching(delayed) ?? delayed;
+  }
+
+  #stop(reason: unknown): void {
+    this.#stalls?.stop();
+    this.#pacer?.stop();
+    this.#held.stop(reason);
+  }
+
+  async #run(line: string, given: LineOptions = {}, signal?: AbortSignal): Promise<LineResult> {
+    text('run: the line', line);
+    checkLineOptions('run', given);
+    this.#pacer?.meetWallClock();
+    this.#stalls?.noteRead(`with \`${line.trim().split('\n')[0]}\``);
+    const running = this.#shell.start(line, given.input);
+    signal?.addEventListener('abort', running.kill);
+    await this.#held.passUntil(running.isOver);
+    this.#pacer?.calendar.mark();
+    const result = running.result();
+    // The line may have added machines.
+    await this.openMachinePorts();
+    return result;
+  }
+
+  async #sleep(time: number | string): Promise<void> {
+    const length = typeof time === 'number' ? Math.round(time * millisecond) : duration('sleep', time);
+    if (!(Number.isSafeInteger(length) && length >= 0))
+      throw new ScenarioFailure(`sleep: give 0 or more milliseconds, or a duration like 1m30s, not ${time}`);
+    this.#pacer?.meetWallClock();
+    this.#stalls?.noteProgress();
+    const { fibers, swarm } = this.#session;
+    const timer = fibers.start(sleepUntil(swarm.world.now + length));
+    await this.#held.passUntil(() => timer.end !== undefined).finally(() => timer.cancel());
+    this.#pacer?.calendar.mark();
+  }
+
+  #addressOf(machine = this.#session.swarm.machines[0]?.name ?? ''): EngineAddress {
+    const port = this.#machinePorts.get(this.#session.machine(machine));
+    if (port !== undefined) return this.#addressAt(port);
+    throw new ScenarioFailure(`${machine} has no port yet: add machines with swarm.run, and await it`);
+  }
+
+  #addressAt(port: number): EngineAddress {
+    const isEveryAddress = this.#host === '0.0.0.0' || this.#host === '::';
+    return { protocol: 'http', host: isEveryAddress ? '127.0.0.1' : this.#host, port };
+  }
+}
+
+/** An address as a value of `DOCKER_HOST`. */
+export function dockerHost({ host, port }: EngineAddress): string {
+  return `tcp://${host.includes(':') ? `[${host}]` : host}:${port}`;
+}

@@ -1,0 +1,93 @@
+// Properties whose condition is a TypeScript function.
+
+import { Lab } from '../../lab/api/lab.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { oneOf, text } from '../../lab/base/validate.ts';
+import { parseWithin } from '../../lab/properties/conditions/parse.ts';
+import type { Probe } from '../../lab/properties/conditions/probe.ts';
+import type { PropertyHost } from '../../lab/properties/host.ts';
+import { InvalidCondition } from '../../lab/properties/monitor.ts';
+import type { CustomProperty } from '../../lab/properties/properties.ts';
+
+/** A property written in TypeScript. */
+export interface LabProperty {
+  /** Names the property in reports. */
+  readonly name: string;
+  /** `in the end` is an alias of `eventually`. */
+  readonly when: 'always' | 'never' | 'eventually' | 'in the end' | 'sometimes';
+  /**
+   * How long the condition may be false (for `never`: true), such as `30s`. Default: `5m` for `eventually`, otherwise `0s`.
+   */
+  readonly within?: string;
+  /** The condition. It is called after every event, must return a boolean, and may only read from `lab`. */
+  readonly holds: (lab: Lab) => boolean;
+  /** Describes the state while the property is violated. */
+  readonly found?: (lab: Lab) => string;
+}
+
+/** @throws ScenarioFailure if a field is missing or malformed */
+export function customProperty(property: LabProperty): CustomProperty {
+  const { name, when, within, holds } = property;
+  text('the name of a property', name);
+  oneOf('always', 'never', 'eventually', 'in the end', 'sometimes')(`"when" of the property "${name}"`, when);
+  if (typeof holds !== 'function')
+    throw new ScenarioFailure(`"holds" of the property "${name}" must be a function`);
+  if (when === 'sometimes' && within !== undefined)
+    throw new ScenarioFailure(`the property "${name}": "sometimes" covers the whole run, so remove "within"`);
+  return {
+    text: name,
+    operator: when === 'in the end' ? 'eventually' : when,
+    within: within === undefined ? undefined : parseWithin(`"within" of the property "${name}"`, within),
+    createProbe: (session) => functionProbe(property, session),
+  };
+}
+
+const changedSwarm = 'its condition changed the swarm, and may only read';
+
+function functionProbe({ holds, found }: LabProperty, { lab, swarm: { world } }: PropertyHost): Probe {
+  let value = false;
+  let isRunning = false;
+  /** Calls the condition once, for both `unavailable` and `holds`, which are always asked in this order. */
+  const evaluate = (): string | undefined => {
+    // A condition that injects a fault causes an event, after which it would be called again.
+    if (isRunning) throw new InvalidCondition(changedSwarm);
+    const inputs = world.journal.length;
+    isRunning = true;
+    try {
+      value = Lab.readOnly(lab, () => requireBoolean(holds(lab)));
+    } catch (error) {
+      // There may be nothing to inspect yet, such as a service that is created later.
+      if (error instanceof ScenarioFailure) return error.message.replace(/^at [\d:.]+: /, '');
+      if (error instanceof InvalidCondition) throw error;
+      throw new InvalidCondition(`its condition threw ${String(error)}`);
+    } finally {
+      isRunning = false;
+    }
+    if (world.journal.length !== inputs) throw new InvalidCondition(changedSwarm);
+    return undefined;
+  };
+  return {
+    unavailable: evaluate,
+    holds: () => value,
+    found: () => found?.(lab) ?? `its condition is ${value}`,
+  };
+}
+
+/** A Promise, an empty array and a count are all truthy, so they would hold by accident. */
+function requireBoolean(result: unknown): boolean {
+  if (typeof result === 'boolean') return result;
+  const isThenable = typeof result === 'object' && result !== null && 'then' in result;
+  if (!isThenable) {
+    const type = Array.isArray(result)
+      ? 'an array'
+      : result === null || result === undefined
+        ? result
+        : `a value of type ${typeof result}`;
+    throw new InvalidCondition(`its condition returned ${type}; it must return true or false`);
+  }
+  // The failure is reported here; a rejection must not also crash the test runner.
+  Promise.resolve(result).catch(() => {});
+  throw new InvalidCondition(
+    'its condition returned a Promise; remove "async", because every method of lab is synchronous',
+  );
+}

@@ -1,0 +1,46 @@
+// Highlights the tasks that have just changed.
+
+import { effect, signal } from '@preact/signals';
+import type { MachineViewModel } from '../../../../lab/observe/view-model.ts';
+import { prefersReducedMotion } from '../state/preferences.ts';
+import { machines, now } from '../state/world.ts';
+
+/** How long a card is highlighted, in wall-clock milliseconds. */
+const glow = 1_200;
+/** If more tasks than this change at once, none is highlighted. */
+const most = 10;
+
+export const changedTasks = signal<ReadonlySet<string>>(new Set());
+
+/** Starts highlighting the tasks that change. */
+export function watchChanges(): void {
+  let before: readonly MachineViewModel[] = [];
+  let at = 0;
+  let timer = 0;
+  effect(() => {
+    const after = machines.value;
+    const moment = now.peek();
+    const forward = moment >= at && moment - at < 60_000_000 && before.length > 0;
+    const changed = forward ? differing(before, after) : [];
+    before = after;
+    at = moment;
+    if (changed.length === 0 || changed.length > most) return;
+    changedTasks.value = new Set(changed);
+    clearTimeout(timer);
+    // With reduced motion, the highlight stays until the next change.
+    if (!prefersReducedMotion.peek())
+      timer = window.setTimeout(() => {
+        changedTasks.value = new Set();
+      }, glow);
+  });
+}
+
+/** The IDs of tasks that are new or have changed their state. */
+function differing(before: readonly MachineViewModel[], after: readonly MachineViewModel[]): string[] {
+  return after.flatMap((machine, i) => {
+    const former = before[i];
+    if (former === machine || former === undefined) return [];
+    const states = new Map(former.tasks.map(({ id, state }) => [id, state]));
+    return machine.tasks.filter(({ id, state }) => states.get(id) !== state).map(({ id }) => id);
+  });
+}

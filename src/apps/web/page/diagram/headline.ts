@@ -1,0 +1,230 @@
+// The headline: the first of these facts that is true. The order is fixed, with the most serious first.
+
+import {
+  hasQuorum,
+  type MachineViewModel,
+  type Outage,
+  outagesOf,
+  type ServiceViewModel,
+  type Share,
+  type Shortage,
+  type SplitVote,
+  type SwarmView,
+  swarmsOf,
+  totalTasks,
+  type ViewModel,
+} from '../../../../lab/observe/view-model.ts';
+import type { Marks, TimelineEvent } from '../../protocol.ts';
+import { second } from '../timeline/format-time.ts';
+
+export type Discard = Extract<TimelineEvent, { readonly what: 'discarded' }>;
+
+/** How long discarded entries make the headline. */
+const discardShown = 15 * second;
+
+interface Count {
+  readonly running: number;
+  readonly wanted: number;
+}
+
+/** The nodes of a swarm. */
+export interface Members {
+  /** How many have no outage, and how many of those are managers. */
+  readonly machines: number;
+  readonly managers: number;
+  readonly outages: readonly Outage[];
+  /** The hostnames of node records that belong to no machine any more. */
+  readonly oldNodes: readonly string[];
+}
+
+export type Headline =
+  | { readonly what: 'no swarm'; readonly machines: number }
+  /** Machines are still in a swarm, but all its managers have left or are locked. */
+  | { readonly what: 'no manager' }
+  | { readonly what: 'swarms'; readonly count: number; readonly withoutQuorum: number }
+  | ({ readonly what: 'no quorum'; readonly reachable: number; readonly needed: number } & Count)
+  | { readonly what: 'asks'; readonly machine: string; readonly silent: number | undefined }
+  | { readonly what: 'no leader'; readonly silent: number | undefined }
+  | ({ readonly what: 'split' } & SplitVote)
+  | Discard
+  /** It has won, and leads once an entry of its term is committed. */
+  | { readonly what: 'elected'; readonly machine: string }
+  /** The leader cannot act, and the other managers have not replaced it yet. */
+  | { readonly what: 'leader lost'; readonly outage: Outage }
+  | ({
+      readonly what: 'paused';
+      readonly service: string;
+      readonly isRollback: boolean;
+      readonly shortage: Shortage | undefined;
+    } & Count)
+  /** Services without any healthy container. The shortage is that of the first. */
+  | ({ readonly what: 'down'; readonly services: readonly string[]; readonly shortage: Shortage } & Count)
+  | { readonly what: 'twice'; readonly tasks: readonly string[]; readonly machines: readonly string[] }
+  | ({
+      readonly what: 'updating';
+      readonly service: string;
+      readonly isRollback: boolean;
+      readonly updated: number;
+    } & Count)
+  | ({ readonly what: 'missing'; readonly shortage: Shortage } & Count)
+  | ({ readonly what: 'well'; readonly tasks: number } & Members)
+  /** There are only jobs. */
+  | ({ readonly what: 'jobs'; readonly jobs: readonly string[]; readonly completed: Share } & Members)
+  | ({ readonly what: 'outside'; readonly members: number; readonly outside: number } & Members)
+  /** No task should run. `isIdle`: and none does. */
+  | ({ readonly what: 'empty'; readonly isIdle: boolean } & Members);
+
+export function headlineOf(
+  picture: Omit<ViewModel, 'machines'>,
+  machines: readonly MachineViewModel[],
+  marks: Pick<Marks, 'terms' | 'timelineEvents'>,
+  now: number,
+): Headline {
+  const swarms = swarmsOf(picture);
+  if (swarms.length === 0) {
+    return machines.some(({ role }) => role !== 'none')
+      ? { what: 'no manager' }
+      : { what: 'no swarm', machines: machines.length };
+  }
+  if (swarms.length > 1) {
+    return {
+      what: 'swarms',
+      count: swarms.length,
+      withoutQuorum: swarms.filter((each) => !hasQuorum(each)).length,
+    };
+  }
+  const count = totalTasks(picture);
+  if (!hasQuorum(picture)) return { what: 'no quorum', ...picture.quorum, ...count };
+  const members = machines.filter(({ swarm }) => swarm !== undefined);
+  const trouble =
+    leaderHeadline(picture, members, timeWithoutLeader(marks, now)) ??
+    serviceHeadline(picture, members, count) ??
+    recentDiscard(marks.timelineEvents, now, discardShown);
+  if (trouble !== undefined) return trouble;
+  const nodes = membersOf(picture, members);
+  if (count.wanted > 0) return { what: 'well', tasks: count.wanted, ...nodes };
+  const jobs = picture.services.filter(({ completed }) => completed !== undefined);
+  if (jobs.length > 0) {
+    const sum = (i: 0 | 1) => jobs.reduce((total, { completed }) => total + (completed?.[i] ?? 0), 0);
+    return { what: 'jobs', jobs: jobs.map(({ name }) => name), completed: [sum(0), sum(1)], ...nodes };
+  }
+  const outside = machines.filter(({ role }) => role === 'none').length;
+  if (outside > 0) return { what: 'outside', members: members.length, outside, ...nodes };
+  const isIdle = !machines.some(({ tasks }) => tasks.some((task) => isRunning(task) || task.health));
+  return { what: 'empty', isIdle, ...nodes };
+}
+
+/** The last discarding of entries within `period` before `now`. */
+export function recentDiscard(
+  events: readonly TimelineEvent[],
+  now: number,
+  period: number,
+): Discard | undefined {
+  const last = events.findLast((event): event is Discard => event.what === 'discarded' && event.at <= now);
+  return last !== undefined && now - last.at < period ? last : undefined;
+}
+
+function membersOf({ oldNodes = [] }: SwarmView, machines: readonly MachineViewModel[]): Members {
+  const outages = outagesOf(machines);
+  const lost = new Set(outages.flatMap((outage) => outage.machines));
+  const up = machines.filter(({ name }) => !lost.has(name));
+  return {
+    machines: up.length,
+    managers: up.filter(({ role }) => role === 'manager').length,
+    outages,
+    oldNodes: [...new Set(oldNodes.map(({ name }) => name))],
+  };
+}
+
+/** For a swarm that has a quorum. @param silent how long there has been no leader */
+function leaderHeadline(
+  { leader, managers, split }: SwarmView,
+  machines: readonly MachineViewModel[],
+  silent: number | undefined,
+): Headline | undefined {
+  const lost = machines.filter(({ truth }) => truth !== 'on');
+  const able = managers.filter(({ name }) => !lost.some((machine) => machine.name === name));
+  if (able.some(({ name }) => name === leader)) return undefined;
+  const winner = able.find(({ state }) => state === 'leads');
+  if (winner !== undefined) return { what: 'elected', machine: winner.name };
+  if (split !== undefined) return { what: 'split', ...split };
+  const leaders = managers.filter(({ state }) => state === 'leads').map(({ name }) => name);
+  const [outage] = outagesOf(lost.filter(({ name }) => leaders.includes(name)));
+  if (outage !== undefined) return { what: 'leader lost', outage };
+  const candidate = able.find(({ state }) => state === 'asks');
+  return candidate === undefined
+    ? { what: 'no leader', silent }
+    : { what: 'asks', machine: candidate.name, silent };
+}
+
+function serviceHeadline(
+  picture: SwarmView,
+  machines: readonly MachineViewModel[],
+  count: Count,
+): Headline | undefined {
+  const services = picture.services.filter(({ completed }) => completed === undefined);
+  const about = ({ name, update, running, wanted }: ServiceViewModel) => ({
+    service: name,
+    isRollback: update?.startsWith('rollback') === true,
+    running,
+    wanted,
+  });
+  const paused = services.find(({ update }) => update === 'paused' || update === 'rollback_paused');
+  if (paused !== undefined) return { what: 'paused', ...about(paused), shortage: paused.shortage };
+  const troubled = services.filter(({ shortage }) => shortage !== undefined && !isStarting(shortage));
+  const down = troubled.filter(
+    ({ id, running }) =>
+      running === 0 &&
+      !machines.some(({ tasks }) => tasks.some((task) => task.service === id && isRunning(task))),
+  );
+  const cause = down[0]?.shortage;
+  if (cause !== undefined)
+    return { what: 'down', services: down.map(({ name }) => name), shortage: cause, ...count };
+  const duplicates = duplicatesOf(machines);
+  if (duplicates !== undefined) return { what: 'twice', ...duplicates };
+  const updating = services.find(({ updated }) => updated !== undefined);
+  if (updating !== undefined && troubled.length === 0)
+    return { what: 'updating', ...about(updating), updated: updating.updated ?? 0 };
+  const shortage = mainShortage(troubled.length > 0 ? troubled : services);
+  return shortage && { what: 'missing', shortage, ...count };
+}
+
+function isRunning({ state }: MachineViewModel['tasks'][number]): boolean {
+  return state === 'running' || state === 'stopping';
+}
+
+function isStarting({ why }: Shortage): boolean {
+  return why === 'starting' || why === 'checking';
+}
+
+/** The pending tasks of all services, or else the first shortage. */
+function mainShortage(services: readonly ServiceViewModel[]): Shortage | undefined {
+  const shortages = services.flatMap(({ shortage }) => shortage ?? []);
+  const tasks = shortages.reduce((sum, each) => sum + (each.why === 'pending' ? each.tasks : 0), 0);
+  return tasks > 0 ? { why: 'pending', tasks } : shortages[0];
+}
+
+function timeWithoutLeader({ terms }: Pick<Marks, 'terms'>, now: number): number | undefined {
+  const last = terms.findLast(({ from }) => from <= now);
+  return last?.to === undefined || last.to > now ? undefined : now - last.to;
+}
+
+/** Tasks that still run on a machine that cannot be told to stop them, while their replacements run elsewhere. */
+function duplicatesOf(
+  machines: readonly MachineViewModel[],
+): { readonly tasks: readonly string[]; readonly machines: readonly string[] } | undefined {
+  const cut = machines.filter(({ truth }) => truth === 'cut');
+  if (cut.length === 0) return undefined;
+  const elsewhere = new Set(
+    machines
+      .filter(({ truth }) => truth === 'on')
+      .flatMap(({ tasks }) => tasks.filter(({ state }) => state === 'running').map(({ name }) => name)),
+  );
+  // The tasks of a global service have no slot number, and are not replaced on other machines.
+  const isTwice = ({ name, state, wanted }: MachineViewModel['tasks'][number]) =>
+    state === 'running' && wanted === 'stop' && /\.\d+$/.test(name) && elsewhere.has(name);
+  const holders = cut.filter(({ tasks }) => tasks.some(isTwice));
+  if (holders.length === 0) return undefined;
+  const names = holders.flatMap(({ tasks }) => tasks.filter(isTwice).map(({ name }) => name));
+  return { tasks: [...new Set(names)].sort(), machines: holders.map(({ name }) => name) };
+}

@@ -1,0 +1,204 @@
+// The Raft logs of one swarm's managers, side by side.
+
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type {
+  LogCopy,
+  ManagerState,
+  ManagerViewModel,
+  SwarmView,
+} from '../../../../lab/observe/view-model.ts';
+import { Term } from '../panels/term.tsx';
+import { machines, marks, now } from '../state/world.ts';
+import { plain } from '../texts/sentence.tsx';
+import { texts } from '../texts/texts.ts';
+import { second } from '../timeline/format-time.ts';
+import { type Discard, recentDiscard } from './headline.ts';
+
+interface SwarmProps {
+  readonly swarm: SwarmView;
+}
+
+export function isCrossedOut(state: ManagerState): boolean {
+  return state === 'off' || state === 'stopped' || state === 'left';
+}
+
+/** How long the log points at the place of discarded entries. */
+const discardShown = 60 * second;
+
+function discardIn({ managers }: SwarmView): Discard | undefined {
+  const discard = recentDiscard(marks.value.timelineEvents, now.value, discardShown);
+  return managers.some(({ name }) => name === discard?.machine) ? discard : undefined;
+}
+
+type Conflict = Extract<LogCopy, { readonly state: 'conflict' }> & {
+  readonly machine: string;
+  readonly index: number;
+};
+
+/** The first entry that conflicts, with its manager. */
+function conflictIn({ managers, log }: SwarmView): Conflict | undefined {
+  for (const [i, { index }] of log.entries()) {
+    for (const { name, copies } of managers) {
+      const copy = copies[i];
+      if (copy?.state === 'conflict') return { machine: name, index, ...copy };
+    }
+  }
+  return undefined;
+}
+
+/** @param showsProgress adds the leader's match and next index of each follower */
+export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgress: boolean }): JSX.Element {
+  const t = texts.value;
+  const { log, managers } = swarm;
+  const discard = discardIn(swarm);
+  const focus = conflictIn(swarm)?.index ?? discard?.first ?? log.at(-1)?.index;
+  const box = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const element = box.current;
+    const column = element?.querySelector<HTMLElement>('.in-focus');
+    // The user may be reading older entries.
+    if (!element || !column || element.matches(':hover, :focus-visible')) return;
+    element.scrollLeft = column.offsetLeft + 2 * column.offsetWidth - element.clientWidth;
+  }, [focus, log.length, log[0]?.index]);
+  return (
+    <div class="logs">
+      <h2 class="label">
+        <Term of="log">{t.logs}</Term>
+      </h2>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it */}
+      <section ref={box} class="log-box" tabIndex={0} aria-label={t.logsOf(managers.map(({ name }) => name))}>
+        <table class="log">
+          <thead>
+            <tr>
+              <th scope="col" class="owner">
+                <span class="unseen">{t.manager}</span>
+                <span class="figures">
+                  {showsProgress && <span title={t.progressMore}>{t.progress}</span>}
+                  <span title={t.commitMore}>{t.commit}</span>
+                </span>
+              </th>
+              {log.map(({ index, text, command }, i) => (
+                <th
+                  key={index}
+                  scope="col"
+                  class={`${index === focus ? 'in-focus' : ''} ${(log[i - 1]?.index ?? index) < index - 1 ? 'gap' : ''}`}
+                  title={command ?? text}
+                >
+                  <b>
+                    {index}
+                    {command !== undefined && <code> $ docker</code>}
+                  </b>
+                  {summaryLines(text).map((line) => (
+                    <span key={line} class="entry">
+                      {line}
+                    </span>
+                  ))}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {managers.map((manager) => (
+              <tr key={manager.name} class={isCrossedOut(manager.state) ? 'off' : ''}>
+                <Owner manager={manager} showsProgress={showsProgress} />
+                {log.map(({ index }, i) => (
+                  <Cell
+                    key={index}
+                    copy={manager.copies[i] ?? { state: 'absent' }}
+                    isReplaced={
+                      discard?.machine === manager.name && discard.first <= index && index <= discard.last
+                    }
+                  />
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </section>
+      <ul class="legend" aria-label={t.legend}>
+        {(['committed', 'uncommitted', 'conflict', 'absent'] as const).map((state) => (
+          <li key={state}>
+            <i class={`copy ${state}`} />
+            {t.copyStates[state]}
+          </li>
+        ))}
+        <li>{t.numberIsTerm}</li>
+      </ul>
+    </div>
+  );
+}
+
+interface OwnerProps {
+  readonly manager: ManagerViewModel;
+  readonly showsProgress: boolean;
+}
+
+function Owner({ manager: { name, indexes, progress }, showsProgress }: OwnerProps): JSX.Element {
+  return (
+    <th scope="row" class="owner">
+      <span class="figures">
+        <b>{name}</b>
+        {showsProgress && <span>{progress && `${progress.match}/${progress.next}`}</span>}
+        <span>{indexes?.commit}</span>
+      </span>
+    </th>
+  );
+}
+
+function Cell({ copy, isReplaced }: { readonly copy: LogCopy; readonly isReplaced: boolean }): JSX.Element {
+  const t = texts.value;
+  const term = 'term' in copy ? copy.term : undefined;
+  const own = copy.state === 'conflict' ? copy : undefined;
+  return (
+    <td title={own?.command ?? own?.text}>
+      <i class={`copy ${copy.state} ${(term ?? 0) % 2 === 1 ? 'odd' : ''} ${isReplaced ? 'replaced' : ''}`}>
+        {term}
+        {own && ` ✕ ${summaryLines(own.text)[0]}`}
+        {isReplaced && ` ${t.replaced}`}
+        {copy.state === 'compacted' || copy.state === 'unknown' ? (
+          t.copyStates[copy.state]
+        ) : (
+          <span class="unseen"> {t.copyStates[copy.state]}</span>
+        )}
+      </i>
+    </td>
+  );
+}
+
+/** `task web.1: running` as `web.1` and `running`, in the page's language. */
+function summaryLines(text: string): readonly string[] {
+  const { logWords, taskStates } = texts.value;
+  const [, name, word = ''] = /^(?:task )?(.+): (\S+)$/.exec(text) ?? [];
+  const states: Readonly<Record<string, string>> = taskStates;
+  return name === undefined ? [logWords[text] ?? text] : [name, logWords[word] ?? states[word] ?? word];
+}
+
+/** One sentence about what is worth seeing here now. */
+export function LogNote({ swarm }: SwarmProps): JSX.Element {
+  return <p class="log-note">{noteOf(swarm)}</p>;
+}
+
+function noteOf(swarm: SwarmView): string {
+  const t = texts.value;
+  const { managers, log, split } = swarm;
+  if (managers.length === 1) return t.noteOne;
+  if (split !== undefined) return t.splitMore(split.term);
+  const conflict = conflictIn(swarm);
+  if (conflict !== undefined)
+    return t.noteConflict(conflict.machine, conflict.index, conflict.term, conflict.command);
+  const discard = discardIn(swarm);
+  if (discard !== undefined) return plain(t.timelineEvent(discard));
+  const cut = machines.value.find(
+    ({ name, truth }) => truth === 'cut' && managers.some((each) => each.name === name),
+  );
+  if (cut !== undefined) return t.noteCut(cut.name);
+  if (managers.some(({ state }) => state === 'asks')) return t.noteVotes;
+  const last = log.at(-1);
+  const lacking = managers.filter(({ copies }) => copies.at(-1)?.state === 'absent');
+  const lags = lacking.find(({ state }) => state === 'follows');
+  if (lags !== undefined && last !== undefined)
+    return t.noteLags(lags.name, last.index, managers.length - lacking.length, managers.length);
+  const off = managers.find(({ state }) => state === 'off' || state === 'stopped');
+  return off === undefined ? t.noteClocks : t.noteDisk(off.name);
+}

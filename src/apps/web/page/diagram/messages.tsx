@@ -1,0 +1,346 @@
+// Messages in flight between managers. In slow motion a message is drawn at its real position. At 1x it would be
+// too fast to see, so its flight is stretched. Above 10x each link shows a count.
+
+import { effect, signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import type {
+  Flight,
+  FlightKind,
+  RaftMessageFields,
+  RaftMessageViewModel,
+  SwarmView,
+} from '../../../../lab/observe/view-model.ts';
+import type { Frame } from '../../protocol.ts';
+import { explainFlight } from '../state/explanation.ts';
+import { prefersReducedMotion } from '../state/preferences.ts';
+import { speed } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { isCrossedOut } from './log.tsx';
+import { drawn, type Instant, useMotion } from './motion.ts';
+import { between, type Place, type RingShape } from './ring-layout.ts';
+
+/** How long a message is shown at 1x, in wall-clock milliseconds. */
+const stretched = 450;
+/** A reply that would have to wait longer than this for its request's animation is not drawn. */
+const longestWait = 1_500;
+/** Above this speed, messages are counted instead of drawn. */
+const counted = 10;
+
+interface Seen {
+  readonly flight: Flight;
+  /** When its animation starts, in wall-clock milliseconds; undefined if it is drawn at its real position. */
+  readonly begins: number | undefined;
+}
+
+/** The number of messages on each link, by its two ends. */
+type Counts = ReadonlyMap<string, number>;
+
+const noCounts: Counts = new Map();
+
+const seen = signal<readonly Seen[]>([]);
+/** Counts of the last wall-clock second. */
+const counts = signal(noCounts);
+let counting = { since: 0, messages: noCounts };
+
+/** Receives the messages of a frame. @param at wall-clock time @param isBack whether virtual time has moved backwards */
+export function takeFlights({ now, speed, flights }: Frame, at: number, isBack: boolean): void {
+  if (speed > counted) {
+    if (at - counting.since > 1_000) {
+      counts.value = counting.messages;
+      counting = { since: at, messages: noCounts };
+    }
+    counting = { ...counting, messages: countAll(flights, counting.messages) };
+    seen.value = [];
+  } else {
+    counts.value = noCounts;
+    const before = isBack ? [] : seen.value.filter((each) => isUnderWay(each, { now, at }));
+    seen.value = flights.reduce<readonly Seen[]>((all, flight) => admit(all, flight, { speed, at }), before);
+  }
+}
+
+/** Removes the messages that have arrived. */
+effect(() => {
+  const instant = drawn.value;
+  const all = seen.peek();
+  if (all.some((each) => !isUnderWay(each, instant))) {
+    seen.value = all.filter((each) => isUnderWay(each, instant));
+  }
+});
+
+function countAll(flights: readonly Flight[], before: Counts): Counts {
+  const counts = new Map(before);
+  for (const { from, to } of flights) {
+    const way = from < to ? `${from}/${to}` : `${to}/${from}`;
+    counts.set(way, (counts.get(way) ?? 0) + 1);
+  }
+  return counts;
+}
+
+function admit(
+  all: readonly Seen[],
+  flight: Flight,
+  { speed, at }: { readonly speed: number; readonly at: number },
+): readonly Seen[] {
+  if (all.some((each) => each.flight.id === flight.id)) return all;
+  // Time is paused, or slow enough to draw real positions.
+  if (speed < slowSpeed) return [...all, { flight, begins: undefined }];
+  const asked = all.findLast((each) => each.flight.from === flight.to && each.flight.to === flight.from);
+  const begins = Math.max(at, asked?.begins === undefined ? 0 : asked.begins + stretched);
+  return begins - at > longestWait ? all : [...all, { flight, begins }];
+}
+
+function isUnderWay({ flight, begins }: Seen, { now, at }: Instant): boolean {
+  return begins === undefined ? now <= (flight.due ?? flight.sent + lostAfter) : at < begins + stretched;
+}
+
+/** The duration with which a lost message is drawn, in virtual microseconds. */
+const lostAfter = 500;
+
+/** The progress of a message from 0 to 1; negative while it waits to be drawn. */
+function wayOf({ flight, begins }: Seen, { now, at }: Instant): number {
+  if (begins !== undefined) return (at - begins) / stretched;
+  return (now - flight.sent) / Math.max(1, (flight.due ?? flight.sent + lostAfter) - flight.sent);
+}
+
+const answers: ReadonlySet<FlightKind> = new Set([
+  'heartbeat-answer',
+  'entries-taken',
+  'entries-refused',
+  'yes',
+  'no',
+  'report',
+]);
+
+/** The kind by which a Raft message is drawn and explained. */
+export function kindOf(message: RaftMessageFields): FlightKind {
+  switch (message.type) {
+    case 'vote-request':
+      return 'vote?';
+    case 'vote-response':
+      return message.isAccepted ? 'yes' : 'no';
+    case 'append':
+      return 'entries';
+    case 'append-response':
+      return message.isAccepted ? 'entries-taken' : 'entries-refused';
+    case 'heartbeat-response':
+      return 'heartbeat-answer';
+    case 'timeout-now':
+      return 'other';
+    default:
+      return message.type;
+  }
+}
+
+/** Below this speed, messages are drawn at their real positions. */
+export const slowSpeed = 0.1;
+
+const otherKinds: ReadonlySet<FlightKind> = new Set(['tasks', 'report', 'other']);
+
+interface Dot {
+  readonly flight: Pick<Flight, 'event' | 'from' | 'to' | 'kind'>;
+  readonly key: string;
+  /** From 0 to 1. */
+  readonly way: number;
+  readonly isSlow: boolean;
+  readonly isLost: boolean;
+  /** Its place in the list of Raft messages, from 1. */
+  readonly number?: number;
+}
+
+/** In slow motion, the world says which Raft messages are in flight: one may have been dropped or delayed. */
+function dotsOf(flights: readonly Seen[], { managers, messages }: SwarmView): readonly Dot[] {
+  // Messages to a manager that does not run are lost.
+  const dead = managers.filter(({ state }) => isCrossedOut(state)).map(({ name }) => name);
+  const pending = speed.value < slowSpeed ? messages : [];
+  const isSame = ({ flight }: Seen, { event, to, due }: RaftMessageViewModel) =>
+    flight.event === event && flight.to === to && flight.due === due;
+  const others = flights.flatMap((each): Dot[] => {
+    const { flight, begins } = each;
+    const isLost = flight.due === undefined || dead.includes(flight.to);
+    const isSlow = begins === undefined;
+    const isListed = isSlow
+      ? !isLost && !otherKinds.has(flight.kind)
+      : pending.some((one) => isSame(each, one));
+    return isListed ? [] : [{ flight, key: `${flight.id}`, way: wayOf(each, drawn.value), isSlow, isLost }];
+  });
+  const listed = pending.map((message, i): Dot => {
+    const sent = flights.find((each) => each.begins === undefined && isSame(each, message));
+    const way = sent === undefined ? 0.5 : Math.min(1, wayOf(sent, drawn.value));
+    const flight = { ...message, kind: kindOf(message) };
+    return { flight, key: `raft ${message.seq}`, way, isSlow: true, isLost: false, number: i + 1 };
+  });
+  return [...others, ...listed];
+}
+
+interface MessagesProps {
+  readonly shape: RingShape;
+  readonly swarm: SwarmView;
+  /** Raft messages show their numbers in the list, in place of labels. */
+  readonly isNumbered: boolean;
+}
+
+export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Element {
+  const flights = seen.value;
+  useMotion(flights.length > 0 && !prefersReducedMotion.value);
+  const placeOf = (name: string) =>
+    shape.places[swarm.managers.findIndex((manager) => manager.name === name)];
+  const middle = shape.places.reduce((sum, { x }) => sum + x, 0) / shape.places.length;
+  const dots = dotsOf(flights, swarm);
+  if ((prefersReducedMotion.value && !(isNumbered && speed.value === 0)) || dots.length === 0)
+    return <Counted placeOf={placeOf} flights={flights} radius={shape.radius} />;
+  return (
+    <>
+      {dots.map(({ flight, key, way, isSlow, isLost, number }) => {
+        const [from, to] = [placeOf(flight.from), placeOf(flight.to)];
+        if (from === undefined || to === undefined || way < 0 || way > 1) return null;
+        const hasNumber = isNumbered && number !== undefined;
+        // Messages that leave a manager together would hide each other at its edge.
+        const shown = isNumbered && isSlow ? 0.3 + 0.55 * way : way;
+        const start = between(from, to, shape.radius, 0);
+        const { x, y } = between(from, to, shape.radius, isLost ? shown * 0.75 : shown);
+        const finish = between(from, to, shape.radius, 1);
+        const size = hasNumber ? 9 : shape.small || isNumbered ? 3.5 : isSlow ? 6 : 3.5;
+        // Labels are placed outside the ring, where they cover no manager.
+        const isLevel = Math.abs(to.y - from.y) < shape.radius;
+        const side = isLevel ? 0 : from.x + to.x < 2 * middle ? -1 : 1;
+        return (
+          <g key={key}>
+            {isSlow && (
+              <path class={`trail ${isLost ? 'lost' : ''}`} d={`M${start.x} ${start.y}L${x} ${y}`} />
+            )}
+            {isLost && <path class="end" d={`M${finish.x - 4} ${finish.y - 4}l8 8m0-8l-8 8`} />}
+            <circle
+              class={isLost ? 'doomed' : isAnswer(flight.kind) ? 'reply' : 'ask'}
+              cx={x}
+              cy={y}
+              r={size}
+            />
+            {hasNumber && (
+              <text class="number" x={x} y={y + 4}>
+                {number}
+              </text>
+            )}
+            {isSlow && !shape.small && !isNumbered && (
+              <Pill
+                x={x}
+                y={isLevel ? y - 24 : y + 4}
+                side={side}
+                words={texts.value.messages[flight.kind]}
+                lost={isLost}
+              />
+            )}
+            <HitArea x={x} y={y} act={() => explainFlight(flight)} />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+export function isAnswer(kind: FlightKind): boolean {
+  return answers.has(kind);
+}
+
+interface HitProps {
+  readonly x: number;
+  readonly y: number;
+  readonly act: () => void;
+}
+
+/** A larger click target for a message, which is small and moves. Keyboard users get a list instead. */
+export function HitArea({ x, y, act }: HitProps): JSX.Element {
+  return (
+    <foreignObject x={x - 14} y={y - 14} width={28} height={28}>
+      <button type="button" class="hit" tabIndex={-1} onClick={act} />
+    </foreignObject>
+  );
+}
+
+interface PillProps {
+  readonly x: number;
+  readonly y: number;
+  /** Whether it is left or right of that point; 0 centres it. */
+  readonly side?: -1 | 0 | 1;
+  readonly words: string;
+  readonly lost: boolean;
+}
+
+export function Pill({ x, y, side = 0, words, lost }: PillProps): JSX.Element {
+  // Chinese characters are as wide as they are high.
+  const width = [...words].reduce((sum, char) => sum + (char > '\u2e80' ? 12.5 : 6.7), 18);
+  const middle = x + side * (width / 2 + 10);
+  return (
+    <>
+      <rect
+        class={`pill ${lost ? 'lost' : ''}`}
+        x={middle - width / 2}
+        y={y - 11}
+        width={width}
+        height={22}
+        rx={11}
+      />
+      <text x={middle} y={y + 4}>
+        {words}
+      </text>
+    </>
+  );
+}
+
+/** The messages in flight as a list, for users without a pointer. */
+export function MessagesInFlight(): JSX.Element | null {
+  const t = texts.value;
+  const flights = seen.value.filter(({ begins }) => begins === undefined);
+  if (flights.length === 0) return null;
+  return (
+    <div class="stack tight">
+      <h3 class="label">{t.underWay}</h3>
+      <ul class="stack tight">
+        {flights.slice(0, mostListed).map(({ flight }) => (
+          <li key={flight.id}>
+            <button type="button" class="go" onClick={() => explainFlight(flight)}>
+              {flight.from} → {flight.to}: {t.messages[flight.kind]}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+const mostListed = 12;
+
+interface CountedProps {
+  readonly placeOf: (name: string) => Place | undefined;
+  readonly flights: readonly Seen[];
+  readonly radius: number;
+}
+
+/** Links with message counts, for high speeds and reduced motion. */
+function Counted({ placeOf, flights, radius }: CountedProps): JSX.Element {
+  const messages = countAll(
+    flights.map(({ flight }) => flight),
+    counts.value,
+  );
+  return (
+    <>
+      {[...messages].map(([way, count]) => {
+        const [a, b] = way.split('/').map(placeOf);
+        if (a === undefined || b === undefined) return null;
+        const [start, finish] = [between(a, b, radius, 0), between(a, b, radius, 1)];
+        const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
+        return (
+          <g key={way}>
+            <path
+              class="busy-wire"
+              d={`M${start.x} ${start.y}L${finish.x} ${finish.y}`}
+              stroke-width={Math.min(6, 1.5 + count / 8)}
+            />
+            <text class="count" x={x} y={y + 4}>
+              {count}
+            </text>
+          </g>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+// Names in little room: the stack prefix is dropped first, then the middle. A trailing number always stays.
+
+import type { JSX } from 'preact';
+import type { ServiceViewModel } from '../../../../lab/observe/view-model.ts';
+
+/** Names up to this length are never cut. */
+const short = 10;
+
+/** `shop_db.1` as `db.1`. @param name of the service or one of its tasks */
+export function withoutStack(name: string, service: ServiceViewModel | undefined): string {
+  return service?.stack === undefined ? name : name.slice(service.stack.length + 1);
+}
+
+export function Name({ text }: { readonly text: string }): JSX.Element {
+  if (text.length <= short) return <bdi>{text}</bdi>;
+  const number = /[.\-_]?\d+$/.exec(text)?.index ?? text.length;
+  return (
+    <bdi class="middle" title={text}>
+      <bdi>{text.slice(0, number)}</bdi>
+      <bdi>{text.slice(number)}</bdi>
+    </bdi>
+  );
+}

@@ -1,0 +1,90 @@
+// The paths of requests in the diagram: from a published port to a machine, and on to a task.
+
+import type { RequestLeg, Stop } from '../../../../lab/observe/view-model.ts';
+import type { Place } from './ring-layout.ts';
+
+/** The position of a stop in the diagram. */
+export type StopPlaces = (stop: Stop) => Place | undefined;
+
+/** How long positions are cached, in milliseconds. They seldom change, and reading them forces a layout. */
+const lasting = 300;
+const last = new Map<string, { readonly at: number; readonly places: StopPlaces }>();
+
+/** The positions of a diagram's elements. @param at wall-clock time @param picture a selector for the diagram */
+export function stopsAt(at: number, picture: string): StopPlaces {
+  const known = last.get(picture);
+  if (known !== undefined && at >= known.at && at - known.at <= lasting) return known.places;
+  const places = findStops(picture);
+  last.set(picture, { at, places });
+  return places;
+}
+
+function findStops(picture: string): StopPlaces {
+  const stage = document.getElementById('stage');
+  const corner = stage?.getBoundingClientRect();
+  const known = new Map<string, Place | undefined>();
+  const find = (selector: string, across: number, down: number): Place | undefined => {
+    const box = stage?.querySelector(`${picture} ${selector}`)?.getBoundingClientRect();
+    if (stage === null || corner === undefined || box === undefined) return undefined;
+    return {
+      x: box.left - corner.left + stage.scrollLeft + box.width * across,
+      y: box.top - corner.top + stage.scrollTop + box.height * down,
+    };
+  };
+  return ({ machine, task, port, balancer }) => {
+    const key = JSON.stringify([machine, task, port, balancer]);
+    if (known.has(key)) return known.get(key);
+    const card = `[data-machine="${CSS.escape(machine)}"]`;
+    const place =
+      machine === ''
+        ? find(
+            balancer === undefined ? `[data-port="${port}"]` : `[data-balancer="${CSS.escape(balancer)}"]`,
+            0.5,
+            1,
+          )
+        : ((task === undefined
+            ? undefined
+            : find(`${card} [data-task="${CSS.escape(task)}"] .tile`, 0.5, 0.5)) ?? find(card, 0.5, 0));
+    known.set(key, place);
+    return place;
+  };
+}
+
+/** A path as a curve that avoids the elements between its ends. */
+export interface RequestPath {
+  readonly path: string;
+  readonly points: readonly [from: Place, over: Place, to: Place];
+}
+
+/** How far a path rises above its ends. Longer paths rise more. */
+function riseOf(from: Place, to: Place): number {
+  return 14 + Math.abs(to.x - from.x) / 16;
+}
+
+/** Undefined if one of its ends is not in the diagram. */
+export function pathBetween(
+  places: StopPlaces,
+  { from, to, kind, due }: RequestLeg,
+): RequestPath | undefined {
+  // A lost request does not reach a task.
+  const [start, end] = [places(from), places(due === undefined ? { machine: to.machine } : to)];
+  const known = start ?? end;
+  if (known === undefined) return undefined;
+  // An outside client whose port no service shows is placed above the machine.
+  const above = { x: known.x, y: known.y - 34 };
+  const [a, b] = [start ?? above, end ?? above];
+  const isInside = from.machine === to.machine || from.machine === '' || to.machine === '';
+  const over = {
+    x: (a.x + b.x) / 2,
+    y: isInside ? (a.y + b.y) / 2 : Math.min(a.y, b.y) - riseOf(a, b),
+  };
+  const path = `M${a.x} ${a.y}Q${over.x} ${over.y} ${b.x} ${b.y}`;
+  return { path, points: kind === 'silence' ? [b, b, b] : [a, over, b] };
+}
+
+/** The point at `part` of a path, from 0 to 1. */
+export function pointOnPath({ points: [from, over, to] }: RequestPath, part: number): Place {
+  const at = (a: number, b: number, c: number) =>
+    (1 - part) ** 2 * a + 2 * (1 - part) * part * b + part ** 2 * c;
+  return { x: at(from.x, over.x, to.x), y: at(from.y, over.y, to.y) };
+}

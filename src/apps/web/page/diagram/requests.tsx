@@ -1,0 +1,287 @@
+// Requests in flight: from the published port to a machine, on to the task that it chooses, and back. They are drawn
+// in an overlay, between the positions of the diagram's elements.
+
+import { effect, type Signal, signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { RequestLeg } from '../../../../lab/observe/view-model.ts';
+import type { Frame } from '../../protocol.ts';
+import { BranchBeside, explainLeg } from '../state/explanation.ts';
+import { prefersReducedMotion } from '../state/preferences.ts';
+import { texts } from '../texts/texts.ts';
+import { second } from '../timeline/format-time.ts';
+import { HitArea, Pill } from './messages.tsx';
+import { drawn, type Instant, useMotion } from './motion.ts';
+import { pathBetween, pointOnPath, type StopPlaces, stopsAt } from './request-paths.ts';
+
+/** How long one hop is shown at 1x, in wall-clock milliseconds. */
+const stretched = 320;
+/** How long the end of a lost request is shown: in wall-clock milliseconds, and in slow motion in virtual microseconds. */
+const lasting = 1_400;
+/** The maximum number of requests drawn at once. Lost requests are always drawn. */
+const mostDrawn = 30;
+const mostLost = 60;
+/** Above this speed, requests are counted instead of drawn. */
+const counted = 10;
+/** Below this speed, a request is drawn at its real position. */
+const slow = 0.1;
+/** The duration with which a lost message is drawn, in virtual microseconds. */
+const lostAfter = 500;
+/** A request is forgotten after this long without a hop, in virtual microseconds. */
+const longestRest = 30_000_000;
+
+interface Part {
+  readonly leg: RequestLeg;
+  /** When its animation starts, in wall-clock milliseconds; undefined if it is drawn at its real position. */
+  readonly begins: number | undefined;
+}
+
+/** A request with its hops so far. */
+type Trip = readonly Part[];
+
+const noTrips: ReadonlyMap<string, Trip> = new Map();
+
+/** The number of requests on a path, and how many failed there. */
+interface Count {
+  readonly leg: RequestLeg;
+  readonly all: number;
+  readonly lost: number;
+}
+
+const noCounts: ReadonlyMap<string, Count> = new Map();
+
+/** The requests of a branch. */
+interface Traffic {
+  readonly trips: Signal<ReadonlyMap<string, Trip>>;
+  /** Counts of the last wall-clock second. */
+  readonly counts: Signal<ReadonlyMap<string, Count>>;
+  counting: { readonly since: number; readonly ways: ReadonlyMap<string, Count> };
+}
+
+function noTraffic(): Traffic {
+  return { trips: signal(noTrips), counts: signal(noCounts), counting: { since: 0, ways: noCounts } };
+}
+
+const traffic = { shown: noTraffic(), beside: noTraffic() };
+
+/** Receives the requests of a frame. @param at wall-clock time @param isBack whether virtual time has moved backwards */
+export function takeRequests({ now, speed, requests, beside }: Frame, at: number, isBack: boolean): void {
+  // After a jump in time, as when a lesson opens at a later step, older requests do not belong to the picture.
+  const since = now - Math.max(1, speed) * second;
+  const recent = (legs: readonly RequestLeg[] = []) => legs.filter(({ sent }) => sent >= since);
+  takeLegs(traffic.shown, recent(requests), speed, at, isBack);
+  takeLegs(traffic.beside, recent(beside?.requests), speed, at, isBack || beside === undefined);
+  if (speed > 0) return;
+  for (const { counts } of Object.values(traffic)) {
+    const all = [...counts.peek()];
+    if (all.some(([, { leg }]) => leg.sent < since))
+      counts.value = new Map(all.filter(([, { leg }]) => leg.sent >= since));
+  }
+}
+
+function takeLegs(
+  to: Traffic,
+  legs: readonly RequestLeg[],
+  speed: number,
+  at: number,
+  isRestart: boolean,
+): void {
+  const { trips, counts, counting } = to;
+  if (speed > counted || prefersReducedMotion.peek()) {
+    trips.value = noTrips;
+    if (isRestart || at - counting.since > 1_000) {
+      counts.value = isRestart ? noCounts : counting.ways;
+      to.counting = { since: at, ways: noCounts };
+    }
+    if (legs.length > 0) to.counting = { ...to.counting, ways: countAll(legs, to.counting.ways) };
+    return;
+  }
+  if (counts.peek().size > 0) counts.value = noCounts;
+  if (isRestart) trips.value = noTrips;
+  if (legs.length > 0) trips.value = legs.reduce((all, leg) => admit(all, leg, speed, at), trips.peek());
+}
+
+function isLost({ due, kind }: RequestLeg): boolean {
+  return due === undefined || kind === 'failure' || kind === 'silence';
+}
+
+function countAll(
+  legs: readonly RequestLeg[],
+  before: ReadonlyMap<string, Count>,
+): ReadonlyMap<string, Count> {
+  const next = new Map(before);
+  for (const leg of legs) {
+    // A response belongs to a request that was already counted.
+    if (leg.kind !== 'request' && !isLost(leg)) continue;
+    const way = JSON.stringify(leg.kind === 'request' ? [leg.from, leg.to] : [leg.to, leg.from]);
+    const { all, lost } = next.get(way) ?? { all: 0, lost: 0 };
+    next.set(way, { leg, all: all + (leg.kind === 'request' ? 1 : 0), lost: lost + (isLost(leg) ? 1 : 0) });
+  }
+  return next;
+}
+
+function admit(
+  all: ReadonlyMap<string, Trip>,
+  leg: RequestLeg,
+  speed: number,
+  at: number,
+): ReadonlyMap<string, Trip> {
+  const trip = all.get(leg.request) ?? [];
+  if (trip.length === 0 && (leg.kind === 'silence' || all.size >= (isLost(leg) ? mostLost : mostDrawn))) {
+    return all;
+  }
+  const start = trip[0]?.leg.from;
+  // Outside the swarm, a response returns to where its request came from.
+  const to = leg.to.machine === '' && start !== undefined ? start : leg.to;
+  const last = trip.at(-1);
+  // It was already shown as lost.
+  if (leg.kind === 'silence' && last !== undefined && isLost(last.leg)) return all;
+  const after = last?.begins === undefined ? at : Math.max(at, last.begins + timeOf(last.leg));
+  return new Map(all).set(leg.request, [
+    ...trip,
+    { leg: { ...leg, to }, begins: speed < slow ? undefined : after },
+  ]);
+}
+
+/** In wall-clock milliseconds. A hop to a task on the same machine is short. */
+function timeOf({ from, to }: RequestLeg): number {
+  return from.machine === to.machine ? stretched / 2 : stretched;
+}
+
+/** The progress of a hop: below 0 before it starts, above 1 after it ends. */
+function doneOf({ leg, begins }: Part, { now, at }: Instant): number {
+  if (begins !== undefined) return (at - begins) / timeOf(leg);
+  const { sent, due = sent + lostAfter } = leg;
+  return due === sent ? (now < sent ? -1 : 1) : (now - sent) / (due - sent);
+}
+
+/** How long ago a hop ended, as a fraction of the time for which its end is shown. */
+function endedFor(part: Part, { now, at }: Instant): number {
+  const { leg, begins } = part;
+  if (begins !== undefined) return (at - begins - timeOf(leg)) / lasting;
+  return (now - (leg.due ?? leg.sent + lostAfter)) / lasting;
+}
+
+/** Whether it has returned to its client. */
+function isHome(trip: Trip, { kind, to }: RequestLeg): boolean {
+  return kind !== 'request' && to.task === undefined && to.machine === (trip[0]?.leg.from.machine ?? '');
+}
+
+function isOver(trip: Trip, instant: Instant): boolean {
+  const last = trip.at(-1);
+  if (last === undefined) return true;
+  const ended = endedFor(last, instant);
+  if (ended < 0) return false;
+  if (isLost(last.leg) && (isHome(trip, last.leg) || last.leg.kind !== 'failure')) return ended > 1;
+  return isHome(trip, last.leg) || instant.now - last.leg.sent > longestRest;
+}
+
+/** Removes the requests that have ended. */
+effect(() => {
+  const instant = drawn.value;
+  for (const { trips } of Object.values(traffic)) {
+    const all = trips.peek();
+    if ([...all.values()].some((trip) => isOver(trip, instant))) {
+      trips.value = new Map([...all].filter(([, trip]) => !isOver(trip, instant)));
+    }
+  }
+});
+
+/** @param picture a selector for the diagram to draw in, if the stage has several */
+export function Requests({
+  of = 'shown',
+  picture = '',
+}: {
+  readonly of?: keyof typeof traffic;
+  readonly picture?: string;
+}): JSX.Element | null {
+  const { trips, counts } = traffic[of];
+  const all = trips.value;
+  useMotion(all.size > 0);
+  if (all.size === 0 && counts.value.size === 0) return null;
+  const places = stopsAt(drawn.value.at, picture);
+  return (
+    <svg class="ring requests" aria-hidden="true">
+      {[...counts.value].map(([way, count]) => (
+        <CountedWay key={way} count={count} places={places} />
+      ))}
+      {[...all].map(([request, trip]) => (
+        <OnItsWay key={request} trip={trip} places={places} alone={all.size < 3} />
+      ))}
+    </svg>
+  );
+}
+
+interface OnItsWayProps {
+  readonly trip: Trip;
+  readonly places: StopPlaces;
+  /** Whether there is room for labels. */
+  readonly alone: boolean;
+}
+
+function OnItsWay({ trip, places, alone }: OnItsWayProps): JSX.Element | null {
+  const instant = drawn.value;
+  const branch = useContext(BranchBeside);
+  const part = trip.findLast((each) => doneOf(each, instant) >= 0);
+  if (part === undefined) return null;
+  const { leg, begins } = part;
+  const lost = isLost(leg);
+  const done = Math.min(1, doneOf(part, instant));
+  // A client that times out does not know where its request is.
+  const at = leg.kind === 'silence' ? trip.at(-2)?.leg : leg;
+  const way = at && pathBetween(places, at);
+  if (at === undefined || way === undefined) return null;
+  // The label of a lost request is in the free corner of a machine's card, where it covers no name or port.
+  const card = places({
+    machine: (at.kind === 'request' ? at.to.machine : at.from.machine) || at.to.machine,
+  });
+  const inSlowMotion = begins === undefined;
+  const { x, y } = pointOnPath(way, leg.kind === 'silence' ? 1 : done);
+  const words = texts.value.requests[leg.due === undefined ? 'lost' : leg.kind];
+  return (
+    <g>
+      <path class={`trail ${lost ? 'lost' : ''}`} d={way.path} />
+      {lost && (done === 1 || leg.kind === 'silence') ? (
+        <path class="end" d={`M${x - 4} ${y - 4}l8 8m0-8l-8 8`} />
+      ) : (
+        <circle
+          class={lost ? 'doomed' : leg.kind === 'answer' ? 'reply' : 'ask'}
+          cx={x}
+          cy={y}
+          r={inSlowMotion ? 5 : 3.5}
+        />
+      )}
+      {(inSlowMotion || lost) && <HitArea x={x} y={y} act={() => explainLeg(leg, branch)} />}
+      {lost && card !== undefined && <Pill x={card.x} y={card.y + 15} side={1} words={words} lost />}
+      {!lost && inSlowMotion && alone && <Pill x={x} y={y - 20} words={words} lost={false} />}
+    </g>
+  );
+}
+
+/** A path with too many requests to draw them one by one. */
+function CountedWay({
+  count: { leg, all, lost },
+  places,
+}: {
+  readonly count: Count;
+  readonly places: StopPlaces;
+}): JSX.Element | null {
+  const way = pathBetween(places, leg);
+  if (way === undefined) return null;
+  const { x, y } = pointOnPath(way, 0.5);
+  return (
+    <g>
+      <path
+        class={`busy-wire ${lost > 0 ? 'lost' : ''}`}
+        d={way.path}
+        stroke-width={Math.min(6, 1.5 + all / 8)}
+      />
+      {(leg.from.machine === '' || lost > 0) && (
+        <text class={`count ${lost > 0 ? 'lost' : ''}`} x={x} y={y + 4}>
+          {/* A request may have been sent before this count began. */}
+          {lost > 0 ? texts.value.lostOf(lost, Math.max(lost, all)) : all}
+        </text>
+      )}
+    </g>
+  );
+}

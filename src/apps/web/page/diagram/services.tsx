@@ -1,0 +1,171 @@
+// The services: how many tasks really run, what Docker reports where it differs, and the progress of updates.
+
+import type { JSX } from 'preact';
+import type { ServiceViewModel } from '../../../../lab/observe/view-model.ts';
+import { serviceActions } from '../panels/actions.ts';
+import { openMenu } from '../panels/menu.tsx';
+import { Term } from '../panels/term.tsx';
+import { namedClass } from '../state/lesson.ts';
+import { phone } from '../state/preferences.ts';
+import { marks, now } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { second } from '../timeline/format-time.ts';
+import { Name, withoutStack } from './name.tsx';
+import { Version } from './registry.tsx';
+import { colourOf, serviceMarks } from './service-colours.ts';
+import { services as allServices } from './swarms.ts';
+
+/** `shop/api:4.1 → 4.2` while an update is in progress. */
+function imagesOf({ image, formerImage }: ServiceViewModel): string {
+  const short = (text: string) => text.replace(/@sha256:.*/, '');
+  if (formerImage === undefined || short(formerImage) === short(image)) return short(image);
+  const name = short(image).slice(0, short(image).lastIndexOf(':') + 1);
+  const after =
+    name !== '' && short(formerImage).startsWith(name) ? short(image).slice(name.length) : short(image);
+  return `${short(formerImage)} → ${after}`;
+}
+
+/** With more services than this, or with many machines, they are a table in the side panel. */
+export const maxInline = 8;
+/** With more services than this, an image is shown only while it is being replaced. */
+const maxWithImages = 3;
+
+export function Services({
+  services,
+}: {
+  readonly services: readonly ServiceViewModel[];
+}): JSX.Element | null {
+  const t = texts.value;
+  if (services.length === 0 || (allServices.value.length > maxInline && !phone.value)) return null;
+  const sorted = services.toSorted(
+    (a, b) => (a.stack ?? '').localeCompare(b.stack ?? '') || a.name.localeCompare(b.name),
+  );
+  return (
+    <ul class="services" aria-label={t.services}>
+      {sorted.map((service, i) => {
+        const mark = serviceMarks.value.get(service.id);
+        const { stack } = service;
+        const showsImage =
+          !phone.value && (services.length <= maxWithImages || service.formerImage !== undefined);
+        return (
+          <li key={service.id}>
+            {(i === 0 || stack !== sorted[i - 1]?.stack) && (
+              <span class="group">
+                {stack === undefined ? (
+                  <Term of="service">{t.services}</Term>
+                ) : (
+                  <Term of="stack">{t.stackNamed(stack)}</Term>
+                )}
+              </span>
+            )}
+            <button
+              type="button"
+              class={`svc ${colourOf(mark)} ${namedClass(service.name)}`}
+              title={`${service.name}, ${imagesOf(service)}`}
+              aria-haspopup="menu"
+              onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
+            >
+              <b class={`tile ${mark?.hatched === true ? 'hatched' : ''}`} aria-hidden="true">
+                {mark?.letter}
+              </b>
+              <b>{withoutStack(service.name, service)}</b> <Count service={service} />{' '}
+              {service.mode === 'global' && services.length <= maxWithImages && <span>{t.global}</span>}
+              {showsImage && <span class="image">{imagesOf(service)}</span>}
+              <Version image={service.image} digest={service.digest} />
+              {service.ports.map((port) => (
+                <span key={port} class="port" data-port={port}>
+                  :{port}
+                </span>
+              ))}{' '}
+              <Update service={service} />
+              <LastDowntime service={service} />
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function Count({ service }: { readonly service: ServiceViewModel }): JSX.Element {
+  const t = texts.value;
+  const { running, wanted, believed, completed } = service;
+  if (completed !== undefined) return <span>{t.completed(...completed)}</span>;
+  return (
+    <>
+      <span class={running === 0 && wanted > 0 ? 'alarm' : ''}>{t.count(running, wanted)}</span>{' '}
+      {believed !== undefined && <span class="belief">{t.managersBelieve(...believed)}</span>}
+    </>
+  );
+}
+
+/** How long a downtime is shown after it has ended. */
+const downtimeShown = 30 * second;
+
+/** A short downtime is easy to miss, and leaves no other trace in the picture. */
+function LastDowntime({ service }: { readonly service: ServiceViewModel }): JSX.Element | null {
+  const last = marks.value.downtimes?.findLast(
+    (each) => each.service === service.name && each.to <= now.value,
+  );
+  if (last === undefined || service.running === 0 || now.value - last.to > downtimeShown) return null;
+  return <span class="downtime">{texts.value.wasDown(last.to - last.from)}</span>;
+}
+
+function Update({
+  service: { update, updated, wanted },
+}: {
+  readonly service: ServiceViewModel;
+}): JSX.Element | null {
+  const t = texts.value;
+  if (update === undefined || update === 'completed') return null;
+  return (
+    <span class={`update ${update.endsWith('paused') ? 'alarm' : ''}`}>
+      {updated !== undefined && (
+        <i class="meter" style={{ '--done': Math.min(1, updated / Math.max(1, wanted)) }} />
+      )}
+      {t.updateStates[update]}
+      {updated !== undefined &&
+        `${t.comma}${(update.startsWith('rollback') ? t.rolledBackCount : t.updatedCount)(updated, wanted)}`}
+    </span>
+  );
+}
+
+export function ServiceTable(): JSX.Element {
+  const t = texts.value;
+  return (
+    <table class="counts">
+      <caption class="label">{t.services}</caption>
+      <tbody>
+        {allServices.value.map((service) => {
+          const mark = serviceMarks.value.get(service.id);
+          const isUpdating = service.update !== undefined && service.update !== 'completed';
+          return (
+            <tr key={service.id}>
+              <td>
+                <span class={`tile ${colourOf(mark)}`} aria-hidden="true">
+                  {mark?.letter}
+                </span>
+              </td>
+              <td>
+                <button
+                  type="button"
+                  class="of-machine"
+                  aria-haspopup="menu"
+                  onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
+                >
+                  <Name text={service.name} />
+                </button>
+              </td>
+              <td>
+                <Count service={service} />
+              </td>
+              <td>
+                <span class="image">{isUpdating ? <Update service={service} /> : imagesOf(service)}</span>
+              </td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}

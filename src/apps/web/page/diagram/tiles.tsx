@@ -1,0 +1,63 @@
+// Many machines: a small tile each, with a letter for each task.
+
+import type { JSX } from 'preact';
+import type { MachineViewModel, TaskViewModel } from '../../../../lab/observe/view-model.ts';
+import { openMachine } from '../panels/machine-menu.ts';
+import { texts } from '../texts/texts.ts';
+import { colourOf, serviceMarks } from './service-colours.ts';
+import { reportedOf } from './task-card.tsx';
+
+export function Plates({ machines }: { readonly machines: readonly MachineViewModel[] }): JSX.Element {
+  return (
+    <section class="nodes plates" aria-label={texts.value.machines}>
+      {machines.map((machine) => (
+        <Plate key={machine.name} machine={machine} />
+      ))}
+    </section>
+  );
+}
+
+function Plate({
+  machine: { name, truth, leads, tasks },
+}: {
+  readonly machine: MachineViewModel;
+}): JSX.Element {
+  const t = texts.value;
+  const word = truth === 'on' ? '' : `, ${t.truths[truth]}`;
+  return (
+    <button
+      type="button"
+      class={`mini ${truth === 'on' ? '' : 'off'}`}
+      data-machine={name}
+      aria-haspopup="menu"
+      onClick={(event) => openMachine(event.currentTarget, name)}
+    >
+      <span class="of-plate">
+        {name}
+        {leads && <i class="lead" />}
+        <span class="unseen">{`${t.tasksOf('', tasks.length)}${word}`}</span>
+      </span>
+      <span class="letters" aria-hidden="true">
+        {tasks.map((task) => (
+          <Letter key={task.id} task={task} />
+        ))}
+      </span>
+    </button>
+  );
+}
+
+function Letter({ task }: { readonly task: TaskViewModel }): JSX.Element {
+  const mark = serviceMarks.value.get(task.service);
+  const reported = reportedOf(task.state);
+  const look =
+    task.wanted === 'stop' ? 'stop' : reported === 'early' ? 'early' : reported === 'failed' ? 'failed' : '';
+  return (
+    <span
+      class={`tile ${colourOf(mark)} ${look}`}
+      data-task={task.id}
+      title={`${task.name}: ${texts.value.taskStates[task.state]}`}
+    >
+      {mark?.letter.charAt(0)}
+    </span>
+  );
+}

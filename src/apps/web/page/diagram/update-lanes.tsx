@@ -1,0 +1,140 @@
+// The slots of an update on a time axis: old tasks above, new tasks below, with batches, delays and monitor periods.
+
+import type { JSX } from 'preact';
+import type { SlotLane, TaskBar, UpdateViewModel } from '../../../../lab/observe/update-view.ts';
+import { phone } from '../state/preferences.ts';
+import { texts } from '../texts/texts.ts';
+import { second } from '../timeline/format-time.ts';
+
+/** The seconds between two ticks of the axis. */
+const tickSteps = [2, 5, 10, 15, 30, 60, 120, 300, 600, 1_800, 3_600];
+const maxTicks = 8;
+
+/** The position of a period on the axis. */
+type Place = (from: number, to: number) => { readonly left: string; readonly width: string };
+
+export function Lanes({ update }: { readonly update: UpdateViewModel }): JSX.Element {
+  const t = texts.value;
+  const { from, to, lanes, transitions, otherSlots } = update;
+  // The axis grows a whole tick at a time, so that the bars stand still. The rest is room for the last label.
+  const seconds = Math.max(12, ((to - from) / second) * 1.12);
+  const step =
+    tickSteps.find((each) => each * maxTicks >= seconds) ?? 3_600 * Math.ceil(seconds / 3_600 / maxTicks);
+  const ticks = Array.from({ length: Math.ceil(seconds / step) }, (_, i) => i * step);
+  const length = ticks.length * step * second;
+  const place: Place = (start, end) => ({
+    left: `${(100 * (start - from)) / length}%`,
+    width: `${(100 * Math.max(0, Math.min(end, from + length) - start)) / length}%`,
+  });
+  const tasks = lanes.flatMap((lane) => lane.tasks);
+  const oldImages = [...new Set(tasks.filter(({ isNew }) => !isNew).map(({ image }) => image))];
+  const uncounted = lanes
+    .flatMap((lane) => lane.tasks.map((task) => ({ name: lane.name, task })))
+    .filter(
+      ({ task }) => task.verdict !== undefined && task.verdict !== 'counted' && task.verdict !== 'unwatched',
+    )
+    .sort((a, b) => (a.task.ended ?? 0) - (b.task.ended ?? 0))[0];
+  return (
+    <>
+      <div class="lanes">
+        <ul aria-label={t.slots}>
+          {lanes.map((lane) => (
+            <Lane key={lane.name} lane={lane} now={to} place={place} />
+          ))}
+        </ul>
+        <div class="axis" aria-hidden="true" style={{ '--lanes': lanes.length }}>
+          {transitions
+            .slice(1)
+            .map(({ at, to: state }) => at <= to && <i key={`${at} ${state}`} style={place(at, at)} />)}
+          {ticks.map((tick) => (
+            <span key={tick} style={{ left: `${(100 * tick * second) / length}%` }}>
+              {t.tick(tick)}
+            </span>
+          ))}
+        </div>
+      </div>
+      <ul class="legend" aria-label={t.legend}>
+        <li>
+          <i class="bar" />
+          {t.oldTasks(oldImages)}
+        </li>
+        <li>
+          <i class="bar new" />
+          {t.newTasks(update.image)}
+        </li>
+        <li>
+          <i class="bar new starting" />
+          {t.lanes.starting}
+        </li>
+        <li>
+          <i class="monitor" />
+          {t.lanes.monitor}
+        </li>
+        <li>
+          <i class="rest" />
+          {t.lanes.delay}
+        </li>
+        <li>
+          <i class="batch">1</i>
+          {t.lanes.batch}
+        </li>
+        {otherSlots > 0 && <li>{t.otherSlots(otherSlots)}</li>}
+      </ul>
+      {uncounted !== undefined && <p class="verdict-note">{t.notCounted(uncounted.name, uncounted.task)}</p>}
+    </>
+  );
+}
+
+interface LaneProps {
+  readonly lane: SlotLane;
+  readonly now: number;
+  readonly place: Place;
+}
+
+function Lane({ lane: { name, batches, delays, tasks }, now, place }: LaneProps): JSX.Element {
+  const t = texts.value;
+  return (
+    <li>
+      <b>{name}</b>
+      <div class="lane" role="img" aria-label={tasks.map(t.taskBar).join(' ')}>
+        {tasks.map(
+          ({ id, monitor }) =>
+            monitor && <i key={id} class="monitor" style={place(monitor.from, monitor.to)} />,
+        )}
+        {delays.map(({ from, to }) => (
+          <i key={from} class="rest" style={place(from, to)} />
+        ))}
+        {tasks.map((task) => (
+          <Task key={task.id} task={task} now={now} place={place} />
+        ))}
+        {batches.map(({ at, number }) => (
+          <i key={at} class="batch" style={{ left: place(at, at).left }}>
+            {number}
+          </i>
+        ))}
+      </div>
+    </li>
+  );
+}
+
+function Task({ task, now, place }: Omit<LaneProps, 'lane'> & { readonly task: TaskBar }): JSX.Element {
+  const t = texts.value;
+  const { created, running, ended = now, verdict } = task;
+  const row = task.isNew ? 'new' : '';
+  const title = t.taskBar(task);
+  const { left } = place(ended, ended);
+  const words = verdict === undefined || verdict === 'unwatched' ? '' : t.verdicts[verdict];
+  // Where there is room, the words cover the task that has ended, and not its replacement.
+  const isBefore = Number.parseFloat(left) > (phone.value ? 35 : 14);
+  return (
+    <>
+      <i class={`bar starting ${row}`} title={title} style={place(created, running ?? ended)} />
+      {running !== undefined && <i class={`bar ${row}`} title={title} style={place(running, ended)} />}
+      {verdict !== undefined && (
+        <span class={`verdict ${verdict} ${row} ${isBefore ? 'before' : ''}`} title={title} style={{ left }}>
+          {isBefore ? `${words} ✕` : `✕ ${words}`}
+        </span>
+      )}
+    </>
+  );
+}

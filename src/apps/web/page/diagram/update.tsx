@@ -1,0 +1,105 @@
+// The update view: the state machine of a service's update, the reason for each transition, and a lane for each slot.
+
+import type { JSX } from 'preact';
+import type { UpdateViewModel } from '../../../../lab/observe/update-view.ts';
+import type { ServiceViewModel } from '../../../../lab/observe/view-model.ts';
+import type { UpdateState } from '../../../../simulation/model/state.ts';
+import { shownUpdate, updateChoice } from '../state/views.ts';
+import { texts } from '../texts/texts.ts';
+import { moment } from '../timeline/format-time.ts';
+import { colourOf, serviceMarks } from './service-colours.ts';
+import { Lanes } from './update-lanes.tsx';
+
+/** Shows the update that is open, if it is of one of these services. */
+export function UpdateView({
+  services,
+}: {
+  readonly services: readonly ServiceViewModel[];
+}): JSX.Element | null {
+  const t = texts.value;
+  const update = shownUpdate.value;
+  if (update === undefined || !services.some(({ id }) => id === update.serviceId)) return null;
+  const { service, serviceId, transitions, pass } = update;
+  return (
+    <section
+      class={`update-view ${colourOf(serviceMarks.value.get(serviceId))}`}
+      aria-label={t.updateOf(service)}
+    >
+      <div class="update-head">
+        <States update={update} />
+        <ol class="reasons" aria-label={t.transitions}>
+          {transitions.map((transition) => (
+            <li key={`${transition.at} ${transition.to}`}>
+              <time>{moment(transition.at)}</time>
+              <span>{t.transition(transition, update)}</span>
+            </li>
+          ))}
+        </ol>
+        <button
+          type="button"
+          class="quiet close"
+          aria-label={t.closeUpdate}
+          title={t.closeUpdate}
+          onClick={() => {
+            updateChoice.value = { serviceId: undefined };
+          }}
+        >
+          ✕
+        </button>
+      </div>
+      <Lanes update={update} />
+      {pass !== undefined && (
+        <p class="settings">
+          <b class={pass.failed > 0 ? 'alarm' : ''}>{t.failures(pass)}</b> {t.settings(pass)}
+        </p>
+      )}
+    </section>
+  );
+}
+
+/** Rows and columns of a grid with a track for the arrows between any two states. */
+const places: Readonly<Record<UpdateState, string>> = {
+  paused: '1 / 1',
+  updating: '1 / 3',
+  completed: '1 / 5',
+  rollback_paused: '3 / 1',
+  rollback_started: '3 / 3',
+  rollback_completed: '3 / 5',
+};
+
+/** The transitions that the updater makes. A command can lead from any state to the two in the middle. */
+const arrows = [
+  { from: 'updating', to: 'paused', place: '1 / 2', way: 'left', label: 'pause' },
+  { from: 'updating', to: 'completed', place: '1 / 4', way: 'right', label: 'done' },
+  { from: 'updating', to: 'rollback_started', place: '2 / 3', way: 'down', label: 'rollback' },
+  { from: 'rollback_started', to: 'rollback_paused', place: '3 / 2', way: 'left', label: 'pause' },
+  { from: 'rollback_started', to: 'rollback_completed', place: '3 / 4', way: 'right', label: 'done' },
+] as const;
+
+function States({ update: { transitions } }: { readonly update: UpdateViewModel }): JSX.Element {
+  const t = texts.value;
+  const path: readonly (string | undefined)[] = transitions.map(({ to }) => to);
+  const present = path.at(-1);
+  return (
+    <div class="states" role="img" aria-label={t.presentState(present)}>
+      {Object.entries(places).map(([state, gridArea]) => (
+        <code
+          key={state}
+          class={state === present ? 'present' : path.includes(state) ? 'passed' : ''}
+          style={{ gridArea }}
+        >
+          {state.replace('_', '_\u200b')}
+        </code>
+      ))}
+      {arrows.map(({ from, to, place, way, label }) => (
+        <span
+          key={place}
+          class={`arrow ${way} ${path.some((state, i) => state === from && path[i + 1] === to) ? 'passed' : ''}`}
+          style={{ gridArea: place }}
+        >
+          <small>{t.arrows[label]}</small>
+        </span>
+      ))}
+    </div>
+  );
+}

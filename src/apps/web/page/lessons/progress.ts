@@ -1,0 +1,31 @@
+// The learner's progress in localStorage. If storage is blocked, or holds a later version, progress lasts until
+// the page is closed.
+
+import { signal } from '@preact/signals';
+import {
+  isNewerProgress,
+  type Progress,
+  parseProgress,
+  progressText,
+} from '../../../../tools/lessons/progress.ts';
+import { download } from '../state/files.ts';
+import { progressKey } from '../state/lesson.ts';
+import { load, store } from '../state/preferences.ts';
+
+/** What storage held when this page last read or wrote it. */
+let known = load(progressKey) ?? '';
+
+export const progress = signal<Progress>(parseProgress(known));
+
+export function updateProgress(change: (progress: Progress) => Progress): void {
+  const stored = load(progressKey) ?? '';
+  const isNewer = isNewerProgress(stored);
+  // Another tab may have stored progress since.
+  progress.value = change(stored === known || isNewer ? progress.peek() : parseProgress(stored));
+  if (!isNewer) store(progressKey, progressText(progress.peek()));
+  known = load(progressKey) ?? '';
+}
+
+export function exportProgress(): void {
+  download('swarmlab-progress.json', new Blob([progressText(progress.value)], { type: 'application/json' }));
+}

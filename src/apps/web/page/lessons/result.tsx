@@ -1,0 +1,184 @@
+// The outcome of a step: what it still needs, the grade with its proof, and the end of the lesson.
+
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Grade } from '../../../../tools/lessons/grade.ts';
+import { questionOf, whatIfsOf } from '../../../../tools/lessons/lesson.ts';
+import { pace, part } from '../state/preferences.ts';
+import { seek } from '../state/seek.ts';
+import { tell } from '../state/worker-link.ts';
+import { end, now } from '../state/world.ts';
+import { focusTerminal } from '../terminal/input.ts';
+import { moment } from '../timeline/format-time.ts';
+import { Output, type StepProps } from './blocks.tsx';
+import { InlineText, ProseText } from './prose.tsx';
+import { openNextVariant, replay } from './state.ts';
+import { words } from './words.ts';
+
+export function Missing({
+  view: { unmet, reason, isDriving, isStuck, isRepair, state },
+}: StepProps): JSX.Element | null {
+  const w = words.value;
+  if (unmet === undefined) return null;
+  const { expected, found, isInvalid } = unmet;
+  return (
+    <div class="box unmet">
+      <b>{isRepair ? w.notRepaired : w.notDone}</b>
+      <dl>
+        <dt>{w.expected}</dt>
+        <dd>
+          <InlineText content={expected} />
+        </dd>
+        <dt>{w.found}</dt>
+        <dd class={found.kind === 'output' ? 'commands' : ''}>
+          {found.kind === 'output' ? <Output text={found.text} expected={[]} /> : found.text}
+        </dd>
+        {reason !== undefined && (
+          <>
+            <dt>{w.reason}</dt>
+            <dd>{reason}</dd>
+          </>
+        )}
+      </dl>
+      {isInvalid && <p>{w.invalid}</p>}
+      {!isDriving && !isStuck && !isRepair && (
+        <button
+          type="button"
+          class="button second"
+          onClick={() => replay({ kind: 'go-to-step', position: state.position })}
+        >
+          {w.restart}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** Why the prediction is not graded. */
+export function Differences({ view: { differences = [] } }: StepProps): JSX.Element {
+  const w = words.value;
+  return (
+    <div class="box differs">
+      <b>{w.differs}</b>
+      <p>{w.differsMore}</p>
+      <ul class="items">
+        {differences.map((sentence, i) => (
+          <li key={i}>
+            <InlineText content={sentence} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** That the step is done, and how the prediction was graded. */
+export function Verdict({ view: { state, isRepair }, section }: StepProps): JSX.Element {
+  const w = words.value;
+  const { grade, answer } = state;
+  if (grade === undefined) return <p class="done">✓ {isRepair ? w.repaired : w.stepDone}</p>;
+  const right = grade.isCorrect === true && typeof answer === 'number' ? answer : grade.right[0];
+  const content = right === undefined ? undefined : questionOf(section)?.choices[right]?.content;
+  if (content === undefined) return <p class="box">{w.noOutcome}</p>;
+  return (
+    <div class={`box grade ${grade.isCorrect === false ? 'wrong' : ''}`}>
+      <b>{grade.isCorrect === undefined ? w.stepDone : grade.isCorrect ? w.correct : w.incorrect}</b>
+      <p>
+        <span class="note">{w.outcome}</span>
+        <br />
+        <InlineText content={content} />
+      </p>
+    </div>
+  );
+}
+
+/** The kind of cause that ends some lines of `lab explain`, such as `[fault]`. */
+const causeTag = / \[\p{L}+\]$/u;
+
+/** The events that prove the answer. Each links to its moment. */
+export function Proof({ grade: { moments, at } }: { readonly grade: Grade }): JSX.Element {
+  const w = words.value;
+  const decisive = moments.at(-1);
+  return (
+    <div class="proof">
+      {now.value === Math.min(at, end.value) ? (
+        <p>{w.proof(moment(at, 3))}</p>
+      ) : (
+        <button type="button" class="button second" onClick={() => seek(at)}>
+          {w.showProof(moment(at, 3))}
+        </button>
+      )}
+      {decisive !== undefined && (
+        <p>
+          <button type="button" class="decisive" onClick={() => seek(decisive.at)}>
+            {w.decidedAt(moment(decisive.at, 3))}
+          </button>{' '}
+          <b>{decisive.text.replace(causeTag, '')}</b>
+        </p>
+      )}
+      {moments.length > 0 && (
+        <details>
+          <summary>{w.causes}</summary>
+          <ol class="story fine">
+            {moments.map((each, i) => (
+              <li key={i} class={each.at === now.value ? 'now' : ''}>
+                <button
+                  type="button"
+                  class="when"
+                  aria-label={w.showMoment(moment(each.at, 3))}
+                  onClick={() => seek(each.at)}
+                >
+                  <time>{moment(each.at, 3)}</time>
+                </button>
+                <span>{each.text}</span>
+              </li>
+            ))}
+          </ol>
+        </details>
+      )}
+    </div>
+  );
+}
+
+function playFreely(): void {
+  seek(end.value);
+  tell({ kind: 'speed', speed: pace.value });
+  part.value = 'terminal';
+  focusTerminal();
+}
+
+/** The takeaway, the what-if branches and free play. */
+export function Ending({ view: { lesson, state, seed, hasVariants } }: Pick<StepProps, 'view'>): JSX.Element {
+  const w = words.value;
+  const [isFree, setIsFree] = useState(false);
+  const start = (): void => {
+    setIsFree(true);
+    playFreely();
+  };
+  return (
+    <>
+      {state.position.whatIf === undefined && lesson.takeaway.length > 0 && (
+        <div class="box takeaway">
+          <b>{w.takeaway}</b>
+          <ProseText content={lesson.takeaway} />
+        </div>
+      )}
+      <div class="what-ifs">
+        <h3 class="label">{w.tryMore}</h3>
+        {hasVariants && (
+          <button type="button" onClick={() => openNextVariant(seed)}>
+            {w.anotherVariant}
+          </button>
+        )}
+        {whatIfsOf(lesson).map(({ position, section }) => (
+          <button key={section.line} type="button" onClick={() => replay({ kind: 'go-to-step', position })}>
+            <InlineText content={section.title} />
+          </button>
+        ))}
+        <button type="button" class={isFree ? 'started' : ''} onClick={start}>
+          {w.freePlay} <span class="soft">{isFree ? w.freePlayStarted : w.freePlayMore}</span>
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,249 @@
+// Opens lessons, and keeps the progress, the address, the language and the highlights in step with the open one.
+
+import { computed, effect, signal } from '@preact/signals';
+import { packText } from '../../../../lab/session/plan/link.ts';
+import { courseName, isNamedBy } from '../../../../tools/lessons/course.ts';
+import { drawTest, nextItem, resultOf, withResult } from '../../../../tools/lessons/final-test.ts';
+import { isExercise, type Position } from '../../../../tools/lessons/lesson.ts';
+import {
+  nextTestSeed,
+  openTest,
+  progressAt,
+  withLesson,
+  withTest,
+} from '../../../../tools/lessons/progress.ts';
+import { nextSeed } from '../../../../tools/lessons/seeds.ts';
+import type { LessonAction, LessonMessage, LessonView, UserFile } from '../../protocol.ts';
+import { forget } from '../state/explanation.ts';
+import {
+  awaitsExercise,
+  isLessonLink,
+  isRepairing,
+  lessonToShare,
+  lessonView,
+  namedInLesson,
+  showLessons,
+} from '../state/lesson.ts';
+import { notices, notify } from '../state/notices.ts';
+import { language, pace, prefersReducedMotion, terminal } from '../state/preferences.ts';
+import { tell } from '../state/worker-link.ts';
+import { branches, shown } from '../state/world.ts';
+import { type CourseLesson, loadCourse } from './course.ts';
+import { type LessonLink, linkFragment, readFragment, testLink } from './link.ts';
+import { namesIn } from './named.ts';
+import { readOwnLesson } from './own-lesson.ts';
+import { progress, updateProgress } from './progress.ts';
+
+/** In the page's language; empty until it is loaded. */
+export const course = signal<readonly CourseLesson[]>([]);
+/** The worker is replaying a lesson up to a step. */
+export const isPreparing = signal(false);
+
+/** How a link names the teacher's lesson that was opened last. */
+const ownLesson = signal<(Pick<LessonLink, 'lesson' | 'data'> & { readonly name: string }) | undefined>(
+  undefined,
+);
+/** The final test has just ended, so the list shows its score first. */
+export const showsScore = signal(false);
+
+/** The open lesson; undefined for a teacher's lesson. */
+export const current = computed(() => course.value.find(({ name }) => name === lessonView.value?.name));
+
+/** The link to the current step. */
+export const fragment = computed(() => {
+  const view = lessonView.value;
+  if (view === undefined) return undefined;
+  if (view.isTest) return testLink;
+  const own = ownLesson.value?.name === view.name ? ownLesson.value : undefined;
+  const source = current.value === undefined ? own : { lesson: current.value.id };
+  const hasSeed = view.seed !== '1' || isExercise(view.lesson);
+  return (
+    source && linkFragment({ ...source, position: view.state.position, ...(hasSeed && { seed: view.seed }) })
+  );
+});
+
+/** Sends a message that replaces the lesson's world. */
+export function replay(message: LessonMessage): void {
+  forget();
+  showLessons();
+  isPreparing.value = true;
+  tell(message);
+}
+
+export function act(action: LessonAction): void {
+  const view = lessonView.value;
+  if (view !== undefined && action.do === 'run') terminal.value = view.machine;
+  tell({ kind: 'lesson-action', action });
+}
+
+export function openLesson({ name, text }: UserFile, position: Position | 'test', seed = '1'): void {
+  showsScore.value = false;
+  replay({
+    kind: 'open-lesson',
+    file: { name, text },
+    position,
+    seed,
+    skipsWaits: prefersReducedMotion.value,
+  });
+}
+
+/** Opens a teacher's lesson from this computer. Its link holds its text. */
+export async function openFile(file: UserFile): Promise<void> {
+  // The worker rejects a text that is too long for this.
+  const data = await packText(file.text).catch(() => '');
+  openOwn(file, { lesson: 'text', data, position: { step: 0 } });
+}
+
+/** The teacher's lesson that the worker is opening. It may turn out to be malformed. */
+let openingOwn: typeof ownLesson.value;
+let ownFile: UserFile | undefined;
+
+function openOwn(file: UserFile, { position, seed, ...source }: LessonLink): void {
+  openingOwn = { ...source, name: file.name };
+  ownFile = file;
+  openLesson(file, position, seed);
+}
+
+/** Opens a lesson at the step where the learner left it, and an exercise with the seed of the next attempt. */
+export function resume(lesson: CourseLesson): void {
+  const { step = 1, seed } = progress.value.lessons.get(lesson.name) ?? {};
+  openLesson(lesson, { step: step - 1 }, seed);
+}
+
+/** Starts the open exercise again with the next seed. */
+export function openNextVariant(seed: string): void {
+  const file = current.value ?? ownFile;
+  if (file !== undefined) openLesson(file, { step: 0 }, nextSeed(seed));
+}
+
+/** Opens the next item of the open test. Without one, or for another `seed`, it draws a new test. */
+export function continueTest(lessons: readonly CourseLesson[], seed?: string): void {
+  const open = openTest(progress.value);
+  const isComplete = open?.items.every((item) => lessons.some(({ name }) => name === item.name));
+  const test =
+    open !== undefined && isComplete && (seed ?? open.seed) === open.seed
+      ? open
+      : drawTest(lessons, seed ?? nextTestSeed(progress.value));
+  const item = nextItem(test);
+  const lesson = lessons.find(({ name }) => name === item?.name);
+  updateProgress((before) => withTest(before, test));
+  if (lesson !== undefined) openLesson(lesson, 'test', item?.seed);
+}
+
+/** Leaves an item of the final test for the next, or for the score. */
+export function leaveTestItem(): void {
+  if (openTest(progress.value) !== undefined) continueTest(course.value);
+  else {
+    showsScore.value = true;
+    closeLesson();
+  }
+}
+
+export async function openLink(text: string): Promise<void> {
+  const link = readFragment(text);
+  showLessons();
+  const lessons = await loadCourse(language.value);
+  const lesson = lessons.find((each) => isNamedBy(each, link.lesson));
+  if (lesson !== undefined) openLesson(lesson, link.position, link.seed);
+  else if (link.lesson === 'test') continueTest(lessons, link.seed);
+  else if (link.lesson === '') closeLesson();
+  else {
+    const file = await readOwnLesson(link);
+    if (typeof file === 'string') notify({ what: 'damaged', reason: file });
+    else openOwn(file, link);
+  }
+}
+
+export function closeLesson(): void {
+  tell({ kind: 'close-lesson' });
+  tell({ kind: 'speed', speed: pace.value });
+}
+
+effect(() => {
+  const wanted = language.value;
+  loadCourse(wanted).then(
+    (lessons) => {
+      if (language.peek() === wanted) course.value = lessons;
+    },
+    () => notify({ what: 'no lessons' }),
+  );
+});
+
+effect(() => {
+  const lesson = current.value;
+  if (lesson !== undefined)
+    tell({ kind: 'translate-lesson', file: { name: lesson.name, text: lesson.text } });
+});
+
+// The worker answers a replay with a view, or with a notice if it fails.
+function onAnswer(own: typeof openingOwn): void {
+  if (own !== undefined) ownLesson.value = own;
+  openingOwn = undefined;
+  isPreparing.value = false;
+  awaitsExercise.value = false;
+}
+effect(() => {
+  const view = lessonView.value;
+  if (view === undefined) isPreparing.value = false;
+  else if (view.name === (openingOwn?.name ?? view.name)) onAnswer(openingOwn);
+});
+effect(() => {
+  if (notices.value.length > 0) onAnswer(undefined);
+});
+
+const machine = computed(() => lessonView.value?.machine);
+effect(() => {
+  if (machine.value !== undefined) terminal.value = machine.value;
+});
+
+/** A string, so that the diagram is redrawn only when the names change. */
+const names = computed(() => (lessonView.value === undefined ? '' : namesIn(lessonView.value).join(' ')));
+effect(() => {
+  namedInLesson.value = new Set(names.value.split(' '));
+});
+
+// The address is the link to the current step, so a reload continues there.
+effect(() => {
+  if (fragment.value === undefined && !isLessonLink(location.hash)) return;
+  history.replaceState(null, '', location.href.replace(/#.*/, '') + (fragment.value ?? ''));
+});
+
+// The repair is made in the terminal, which on a phone hides the lesson.
+const isRepaired = computed(
+  () => lessonView.value?.isRepair === true && lessonView.value.state.phase === 'done',
+);
+effect(() => {
+  if (isRepaired.value) showLessons();
+});
+
+// When a lesson is over, its swarm is the learner's to share.
+effect(() => {
+  const view = lessonView.value;
+  const isOver = view?.state.phase === 'done' && isLastStep(view);
+  const isShown = branches.value[shown.value]?.isLesson === true;
+  lessonToShare.value = isRepairing.value || (isShown && !isOver) ? fragment.value : undefined;
+});
+
+export function isLastStep({ lesson, state }: LessonView): boolean {
+  return state.position.whatIf !== undefined || state.position.step + 1 === lesson.steps.length;
+}
+
+/** The progress that was last stored for the open lesson. Most changes of the view leave it as it is. */
+let recorded = '';
+effect(() => {
+  const view = lessonView.value;
+  if (view === undefined) return;
+  const { name, lesson, state, seed, isTest } = view;
+  const result = isTest ? resultOf(name, lesson, state) : undefined;
+  const reached = isTest ? undefined : progressAt(lesson, state, seed);
+  const text = JSON.stringify([name, lesson.title, result, reached]);
+  if (text === recorded) return;
+  recorded = text;
+  const key = courseName(name) === undefined || name.includes('.') ? lesson.title : name;
+  if (reached !== undefined) updateProgress((before) => withLesson(before, key, reached));
+  if (result === undefined) return;
+  updateProgress((before) => {
+    const test = openTest(before);
+    return test === undefined ? before : withTest(before, withResult(test, name, result));
+  });
+});

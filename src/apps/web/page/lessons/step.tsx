@@ -1,0 +1,241 @@
+// The current step of the open lesson, with its buttons.
+
+import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { questionOf, solutionOf } from '../../../../tools/lessons/lesson.ts';
+import { openTest } from '../../../../tools/lessons/progress.ts';
+import type { LessonView } from '../../protocol.ts';
+import { type Choice, openMenu } from '../panels/menu.tsx';
+import { copyLink } from '../state/files.ts';
+import { tell } from '../state/worker-link.ts';
+import { branches, shown } from '../state/world.ts';
+import { Blocks, nextBlockOf, Solution, type StepProps } from './blocks.tsx';
+import { progress } from './progress.ts';
+import { InlineText, ProseText } from './prose.tsx';
+import { Differences, Ending, Missing, Proof, Verdict } from './result.tsx';
+import {
+  act,
+  closeLesson,
+  course,
+  current,
+  fragment,
+  isLastStep,
+  isPreparing,
+  leaveTestItem,
+  replay,
+  resume,
+} from './state.ts';
+import { words } from './words.ts';
+
+export function Step(step: StepProps): JSX.Element {
+  const w = words.value;
+  const { view, section } = step;
+  const { lesson, state } = view;
+  const { position, phase, grade, hintsShown } = state;
+  const isFirst = view.isTest || (position.step === 0 && position.whatIf === undefined);
+  const isTask = solutionOf(section).length > 0;
+  const text = useRef<HTMLElement>(null);
+  const seenHints = useRef(0);
+  // Scroll to the newest part: the result, what is missing, a hint, the next commands, or else the top.
+  useEffect(() => {
+    const box = text.current;
+    const find = (selector: string) => [...(box?.querySelectorAll(selector) ?? [])].at(-1);
+    const next = state.commandsRun > 0 ? find('button.typed') : undefined;
+    if (phase !== 'working') find('.result')?.scrollIntoView({ block: 'start' });
+    else
+      (
+        find(view.unmet !== undefined && hintsShown === seenHints.current ? '.unmet' : '.hint, .solution') ??
+        next
+      )?.scrollIntoView({ block: 'nearest' });
+    seenHints.current = hintsShown;
+  }, [phase, hintsShown, state.showsSolution, view.unmet === undefined, view.isDriving]);
+  useEffect(() => text.current?.scrollTo({ top: 0 }), [position.step, position.whatIf, view.name, view.seed]);
+  return (
+    <div class="lesson" data-phase={isPreparing.value ? 'preparing' : phase}>
+      <Heading {...step} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard user has to be able to scroll it */}
+      <section class="text" ref={text} tabIndex={0} aria-labelledby="step-title">
+        <div class="part" lang={lesson.language === 'zh' ? 'zh-CN' : 'en'}>
+          {isFirst && <Blocks {...step} blocks={lesson.intro.filter(({ kind }) => kind === 'prose')} />}
+          <h2 id="step-title" aria-live="polite">
+            <InlineText content={section.title} />
+          </h2>
+          {position.whatIf !== undefined && <p class="note">{w.rewound(position.step + 1)}</p>}
+          <Blocks {...step} blocks={section.before} />
+        </div>
+        {(isFirst || isTask) && phase === 'working' && !view.hasDetour && (
+          <p class="note">{view.isRepair ? w.exerciseUsage : isTask ? w.taskUsage : w.usage}</p>
+        )}
+        <div class="part" aria-live="polite">
+          {phase === 'working' &&
+            section.hints.slice(0, hintsShown).map((hint, i) => (
+              <div key={i} class="box hint">
+                <b>{w.hint}</b>
+                <ProseText content={hint} />
+              </div>
+            ))}
+          {phase === 'working' && state.showsSolution && <Solution {...step} />}
+          {phase === 'differs' && (
+            <div class="part result">
+              <Differences {...step} />
+            </div>
+          )}
+          {(phase === 'showing' || phase === 'done') && (
+            <div class="part result">
+              <Verdict {...step} />
+              {view.hasDetour && !isTask && <p class="note">{w.detour}</p>}
+              {phase === 'done' && grade !== undefined && <Proof grade={grade} />}
+              {phase === 'done' && <Blocks {...step} blocks={section.after} />}
+              {phase === 'done' && <Solution {...step} />}
+              {phase === 'done' && isLastStep(view) && !view.isTest && <Ending view={view} />}
+            </div>
+          )}
+        </div>
+        <Missing {...step} />
+      </section>
+      <Buttons {...step} />
+    </div>
+  );
+}
+
+function titleOf({ name, lesson, isTest }: LessonView): string {
+  const w = words.value;
+  const items = progress.value.tests.at(-1)?.items ?? [];
+  if (isTest)
+    return w.testItem(items.findIndex((item) => item.name === name) + 1, items.length, lesson.title);
+  if (current.value === undefined) return lesson.title;
+  return (current.value.isExercise ? w.exerciseTitle : w.lessonTitle)(current.value.number, lesson.title);
+}
+
+function Heading({ view }: StepProps): JSX.Element {
+  const w = words.value;
+  const { lesson, state } = view;
+  const { step, whatIf } = state.position;
+  const hasSteps = !view.isTest && !(view.isRepair && lesson.steps.length === 1);
+  return (
+    <div class="heading">
+      <b>{titleOf(view)}</b>
+      <button type="button" class="quiet" onClick={closeLesson}>
+        {w.allLessons}
+      </button>
+      {hasSteps && (
+        <div class="steps">
+          {lesson.steps.map(({ line }, i) => (
+            <button
+              key={line}
+              type="button"
+              class={i < step || whatIf !== undefined ? 'passed' : ''}
+              aria-label={w.goToStep(i + 1)}
+              title={w.goToStep(i + 1)}
+              aria-current={i === step && whatIf === undefined ? 'step' : undefined}
+              onClick={() => replay({ kind: 'go-to-step', position: { step: i } })}
+            />
+          ))}
+          <span>{whatIf === undefined ? w.stepOf(step + 1, lesson.steps.length) : w.whatIf}</span>
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** What the main button does. It has no action while the lesson is at work. */
+function mainAction(step: StepProps): readonly [label: string, action?: () => void] {
+  const w = words.value;
+  const { state, isDriving, isBusy, isStuck, isRepair, isTest } = step.view;
+  const restart = (): void => replay({ kind: 'go-to-step', position: state.position });
+  if (isPreparing.value) return [w.preparing];
+  if (state.phase === 'differs') return [w.repeatExperiment, restart];
+  if (isStuck) return [isRepair ? w.restartExercise : w.restart, restart];
+  if (state.phase === 'done') {
+    if (isTest) return [openTest(progress.value) ? w.nextItem : w.showScore, leaveTestItem];
+    if (!isLastStep(step.view)) return [w.nextStep, () => act({ do: 'next' })];
+    const next = current.value && course.value[course.value.indexOf(current.value) + 1];
+    if (next === undefined) return [w.allLessons, closeLesson];
+    return [next.isExercise ? w.nextExercise : w.nextLesson, () => resume(next)];
+  }
+  if (isDriving) return [isBusy ? w.running : w.waiting];
+  const block = nextBlockOf(step);
+  if (block === undefined || isBusy) return [waitLabel(step), () => act({ do: 'wait' })];
+  // A double click on "Next step" must not skip the prediction.
+  if (isAsking(step))
+    return [w.choose, () => document.querySelector<HTMLElement>('.choices button')?.focus()];
+  return [w.runCommands(block.commands.length), () => act({ do: 'run' })];
+}
+
+function waitLabel({ view: { isBusy, isRepair, state }, section }: StepProps): string {
+  const w = words.value;
+  if (isBusy || solutionOf(section).length === 0 || state.showsSolution) return w.wait;
+  return isRepair ? w.checkRepair : w.checkResult;
+}
+
+function isAsking({ view: { state }, section }: StepProps): boolean {
+  return state.phase === 'working' && state.answer === undefined && questionOf(section) !== undefined;
+}
+
+function Buttons(step: StepProps): JSX.Element {
+  const w = words.value;
+  const { view, section } = step;
+  const { phase, position, hintsShown } = view.state;
+  const [label, action] = mainAction(step);
+  const main = useRef<HTMLButtonElement>(null);
+  // A button that disappears when it is pressed hands the focus to the main button.
+  useEffect(() => {
+    if (document.activeElement === document.body) main.current?.focus({ preventScroll: true });
+  }, [label, hintsShown]);
+  const home = branches.value.find(({ isLesson }) => isLesson);
+  const link = fragment.value;
+  const choices: readonly Choice[] = [
+    ...(phase === 'working' ? [{ what: w.check, choose: () => act({ do: 'check' }) }] : []),
+    ...(isAsking(step) && nextBlockOf(step)
+      ? [{ what: w.runWithoutAnswer, choose: () => act({ do: 'run' }) }]
+      : []),
+    {
+      what: view.isRepair ? w.restartExercise : w.restart,
+      choose: () => replay({ kind: 'go-to-step', position }),
+    },
+    ...(phase === 'working' && solutionOf(section).length > 0 && !view.state.showsSolution
+      ? [{ what: w.showSolution, choose: () => act({ do: 'solution' }) }]
+      : []),
+    { what: w.solve, more: w.solveMore, choose: () => replay({ kind: 'solve-step' }) },
+    ...(link === undefined ? [] : [{ what: w.copyLink, choose: () => void copyLink(link) }]),
+  ];
+  return (
+    <div class="buttons">
+      {home !== undefined && home.id !== shown.value && (
+        <p>
+          {w.otherBranch}{' '}
+          <button
+            type="button"
+            class="button second"
+            onClick={() => tell({ kind: 'branch', branch: home.id })}
+          >
+            {w.backToLesson}
+          </button>
+        </p>
+      )}
+      {view.isBusy && !view.isDriving && <p>{w.busy}</p>}
+      <button
+        ref={main}
+        type="button"
+        class={`button main ${action === undefined || isAsking(step) ? 'second' : ''}`}
+        aria-disabled={action === undefined}
+        onClick={action}
+      >
+        {label}
+      </button>
+      {phase === 'working' && hintsShown < section.hints.length && (view.isRepair || !view.isTest) && (
+        <button type="button" class="quiet" onClick={() => act({ do: 'hint' })}>
+          {view.isRepair && hintsShown + 1 === section.hints.length ? w.lastHint : w.hint}
+        </button>
+      )}
+      <button
+        type="button"
+        class="quiet"
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(event.currentTarget, w.more, choices)}
+      >
+        {w.more}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,200 @@
+// The actions in the menus of machines, services and tasks, each with the command that performs it.
+
+import {
+  isDaemonDown,
+  type MachineViewModel,
+  type ServiceViewModel,
+  type SwarmView,
+} from '../../../../lab/observe/view-model.ts';
+import { servicesById, swarms } from '../diagram/swarms.ts';
+import { explain } from '../state/explanation.ts';
+import { showsRaft } from '../state/lesson.ts';
+import { raftStage, updateChoice } from '../state/views.ts';
+import { machines, updates } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import type { Choice } from './menu.tsx';
+
+export interface Action {
+  readonly what: string;
+  readonly line: string;
+  /** The machine to type it on. Default: any that can run it. */
+  readonly at?: string;
+  /** Whether it is destructive. */
+  readonly breaks?: boolean;
+}
+
+/** With several swarms, a docker command must go to a manager of the right one. */
+export function inSwarm(swarm: SwarmView | undefined, action: Action): Action {
+  const at =
+    swarm?.leader ?? swarm?.managers.find(({ state }) => state === 'follows' || state === 'asks')?.name;
+  return swarms.value.length > 1 && at !== undefined && action.line.includes('docker ')
+    ? { ...action, at }
+    : action;
+}
+
+export function swarmOfService(service: ServiceViewModel): SwarmView | undefined {
+  return swarms.value.find(({ services }) => services.includes(service));
+}
+
+function whyChoice(name: string): Choice {
+  return { what: texts.value.actions.why(name), choose: () => void explain({ name }) };
+}
+
+export function machineActions(name: string): readonly (Action | Choice)[] {
+  const { actions } = texts.value;
+  const machine = machines.value.find((each) => each.name === name);
+  if (machine === undefined) return [];
+  const { truth, role, availability } = machine;
+  if (isDaemonDown(truth)) return [...recoveryAction(machine), whyChoice(name)];
+  const swarm = swarms.value[machine.swarm ?? -1];
+  return [
+    ...(role === 'none'
+      ? [...joinActions(machine), { what: actions.initSwarm, line: 'docker swarm init', at: name }]
+      : []),
+    ...(swarm === undefined ? [] : raftActions(swarm, name)),
+    { what: actions.crash, line: `lab crash ${name}`, breaks: true },
+    ...(truth === 'cut'
+      ? recoveryAction(machine)
+      : [{ what: actions.isolate, line: `lab isolate ${name}`, breaks: true }]),
+    { what: actions.freeze, line: `lab pause ${name}`, breaks: true },
+    ...(swarm === undefined ? [] : [inSwarm(swarm, availabilityAction(name, availability))]),
+    whyChoice(name),
+  ];
+}
+
+/** Experiments for a manager. A leader can be given a change, and a follower can start an election. */
+function raftActions({ managers, log }: SwarmView, name: string): readonly Action[] {
+  const { actions } = texts.value;
+  const state = managers.find((each) => each.name === name)?.state;
+  if (!showsRaft.value || managers.length < 2) return [];
+  if (state === 'leads') {
+    const config = `note${(log.at(-1)?.index ?? 0) + 1}`;
+    return raftStage.value === undefined
+      ? []
+      : [{ what: actions.write, line: `echo hello | docker config create ${config} - &`, at: name }];
+  }
+  if (state !== 'follows' && state !== 'asks') return [];
+  const rivals = managers.filter((each) => each.state === 'follows' || each.state === 'asks');
+  return [
+    { what: actions.timeOut, line: `lab timeout ${name}` },
+    ...(raftStage.value === undefined || rivals.length < 2
+      ? []
+      : [{ what: actions.timeOutAll, line: `lab timeout ${rivals.map((each) => each.name).join(' ')}` }]),
+  ];
+}
+
+/** What ends the fault of a machine; empty if it has none. */
+export function recoveryAction(machine: MachineViewModel | undefined): readonly Action[] {
+  const { actions } = texts.value;
+  switch (machine?.truth) {
+    case 'off':
+      return [{ what: actions.restart(machine.name), line: `lab restart ${machine.name}` }];
+    case 'stopped':
+      return [{ what: actions.startDocker(machine.name), line: 'systemctl start docker', at: machine.name }];
+    case 'frozen':
+      return [{ what: actions.resume(machine.name), line: `lab resume ${machine.name}` }];
+    case 'cut':
+      return [{ what: actions.heal, line: 'lab heal' }];
+    default:
+      return [];
+  }
+}
+
+/** Joining the largest swarm in either role, first in the one that the machine's name suggests. */
+export function joinActions({ name }: MachineViewModel): readonly Action[] {
+  const join = swarms.value[0]?.join;
+  if (join === undefined) return [];
+  const roles = name.startsWith('manager')
+    ? (['manager', 'worker'] as const)
+    : (['worker', 'manager'] as const);
+  return roles.map((role) => ({
+    what: texts.value.actions.join(name, role),
+    line: `docker swarm join --token ${join[role]} ${join.address}`,
+    at: name,
+  }));
+}
+
+/** @param id the ID of a task */
+export function taskActions(id: string): readonly Action[] {
+  const { actions } = texts.value;
+  for (const { name: at, swarm, tasks, truth } of machines.value) {
+    const task = tasks.find((each) => each.id === id);
+    if (task === undefined) continue;
+    return [
+      ...(task.state === 'running' && truth === 'on'
+        ? [{ what: actions.kill, line: `docker kill $(docker ps -q -f name=${task.name})`, at, breaks: true }]
+        : []),
+      inSwarm(swarms.value[swarm ?? -1], {
+        what: actions.logs,
+        line: `docker service logs ${servicesById.value.get(task.service)?.name ?? task.service}`,
+      }),
+    ];
+  }
+  return [];
+}
+
+function availabilityAction(name: string, availability: MachineViewModel['availability']): Action {
+  const { actions } = texts.value;
+  return availability === 'active'
+    ? { what: actions.drain, line: `docker node update --availability drain ${name}` }
+    : { what: actions.activate(name), line: `docker node update --availability active ${name}` };
+}
+
+export function serviceActions(service: ServiceViewModel): readonly (Action | Choice)[] {
+  const { actions } = texts.value;
+  const { name, mode, wanted, image, update } = service;
+  const more = wanted < 5 ? wanted + 2 : wanted + 5;
+  const commands = [
+    ...(mode === 'replicated'
+      ? [
+          { what: actions.scale(name, more), line: `docker service scale ${name}=${more}` },
+          ...(wanted > 1
+            ? [{ what: actions.scale(name, wanted - 1), line: `docker service scale ${name}=${wanted - 1}` }]
+            : []),
+        ]
+      : []),
+    update === undefined
+      ? { what: actions.update, line: `docker service update --image ${nextImage(image)} ${name}` }
+      : { what: actions.rollback(name), line: `docker service rollback ${name}` },
+    ...loadActions(service),
+    { what: actions.tasks, line: `docker service ps ${name}` },
+    { what: actions.logs, line: `docker service logs ${name}` },
+    { what: actions.remove(name), line: `docker service rm ${name}`, breaks: true },
+  ];
+  const view: Choice = {
+    what: actions.showUpdate,
+    choose: () => {
+      updateChoice.value = { serviceId: service.id };
+    },
+  };
+  const hasView = updates.value.some(({ serviceId }) => serviceId === service.id);
+  return [
+    whyChoice(name),
+    ...(hasView ? [view] : []),
+    ...commands.map((action) => inSwarm(swarmOfService(service), action)),
+  ];
+}
+
+/** Requests from outside. Every node accepts them, which shows best on one that has no task of the service. */
+export function loadActions(service: ServiceViewModel): readonly Action[] {
+  const {
+    id,
+    name,
+    ports: [port],
+  } = service;
+  const able = machines.value.filter(
+    ({ truth, swarm }) => truth === 'on' && swarms.value[swarm ?? -1] === swarmOfService(service),
+  );
+  const machine = able.find(({ tasks }) => !tasks.some((task) => task.service === id)) ?? able.at(-1);
+  if (port === undefined || machine === undefined) return [];
+  const line = `lab load ${machine.name}:${port} --rate 5 --for 1m`;
+  return [{ what: texts.value.actions.load(name), line }];
+}
+
+/** An image with the tag after this one: `nginx:1.28` is followed by `nginx:1.29`. */
+export function nextImage(image: string): string {
+  const tag = /^(.*:)(.*?)(\d+)(\D*)$/.exec(image.replace(/@.*/, ''));
+  if (tag === null || tag[1]?.includes('/') === undefined) return `${image.replace(/[@:][^/]*$/, '')}:2`;
+  const [, name = '', before = '', number = '0', after = ''] = tag;
+  return `${name}${before}${Number(number) + 1}${after}`;
+}

@@ -1,0 +1,181 @@
+// The Why panel: a summary line, then the chain of causes from the user's action to the outcome.
+
+import type { JSX } from 'preact';
+import type { ExplanationLink, NodeRow } from '../../../../lab/explain/explanation.ts';
+import type { PageExplanation } from '../../protocol.ts';
+import { MessagesInFlight } from '../diagram/messages.tsx';
+import { BranchBeside, chosen, explain, explanation } from '../state/explanation.ts';
+import { seek } from '../state/seek.ts';
+import { branches, now } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { moment, second } from '../timeline/format-time.ts';
+import { taskActions } from './actions.ts';
+import { Advice } from './advice.tsx';
+import { ActionButton } from './menu.tsx';
+import { RuleLink } from './rule-link.tsx';
+import { WhatIfs, whatIfsOf } from './what-if.tsx';
+
+export function Why(): JSX.Element {
+  const t = texts.value;
+  const answer = explanation.value;
+  if (chosen.value === undefined) {
+    return (
+      <>
+        <p class="soft">{t.nothingChosen}</p>
+        <MessagesInFlight />
+      </>
+    );
+  }
+  if (answer === undefined) return <p class="soft">{t.thinking}</p>;
+  if ('refused' in answer) {
+    return (
+      <div class="stack">
+        <h2>{chosen.value.name}</h2>
+        <p>{t.cannotExplain}</p>
+        <p class="soft" lang="en">
+          {answer.refused}
+        </p>
+      </div>
+    );
+  }
+  const subject = chosen.value;
+  const { task, at, branch } = subject;
+  return (
+    <BranchBeside.Provider value={branch}>
+      {branch !== undefined && (
+        <p class="row as-of">
+          <span class="ab b">B</span> {branches.value[branch]?.name}
+        </p>
+      )}
+      {at !== undefined && (
+        <p class="soft as-of">
+          <button type="button" class="go" onClick={() => seek(at)}>
+            {t.asOf(at)}
+          </button>
+        </p>
+      )}
+      <ExplanationView explanation={answer} />
+      {task !== undefined && answer.nodes === undefined && (
+        <button type="button" class="quiet" onClick={() => void explain(subject, `placement ${task}`)}>
+          {t.whereElse}
+        </button>
+      )}
+      {task !== undefined && branch === undefined && (
+        <div class="actions">
+          {taskActions(task).map((action) => (
+            <ActionButton key={action.line} action={action} />
+          ))}
+        </div>
+      )}
+      {branch === undefined && <WhatIfs whatIfs={whatIfsOf(answer, task)} />}
+    </BranchBeside.Provider>
+  );
+}
+
+export function ExplanationView({
+  explanation: explained,
+  isHeaded = true,
+}: {
+  readonly explanation: PageExplanation;
+  /** Whether to show the summary line as a heading; default: true. */
+  readonly isHeaded?: boolean;
+}): JSX.Element {
+  const t = texts.value;
+  const { line, chain, faults, rule, next, ifOnly, suggestions, nodes } = t.localize(explained);
+  return (
+    <div class="stack wide">
+      {isHeaded && <h2>{line}</h2>}
+      <Chain chain={chain} />
+      {faults !== undefined && (
+        <>
+          <h3 class="label">{t.faultsInForce}</h3>
+          <Chain chain={faults} />
+        </>
+      )}
+      {suggestions !== undefined && <Advice suggestions={suggestions} />}
+      <dl class="facts">
+        {next !== undefined && (
+          <>
+            <dt>{t.nextFact}</dt>
+            <dd>{next}</dd>
+          </>
+        )}
+        {ifOnly !== undefined && (
+          <>
+            <dt>{t.ifOnly}</dt>
+            <dd>{ifOnly}</dd>
+          </>
+        )}
+        {rule !== undefined && (
+          <>
+            <dt>{t.rule}</dt>
+            <dd>
+              {rule.text} <RuleLink key={rule.reference} reference={rule.reference} />
+            </dd>
+          </>
+        )}
+      </dl>
+      {nodes !== undefined && nodes.length > 1 && <Nodes nodes={nodes} />}
+    </div>
+  );
+}
+
+/** The scheduler's verdict on each node. Clicking a node explains why it was not chosen. */
+function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
+  const t = texts.value;
+  const subject = chosen.value;
+  return (
+    <table class="diff places">
+      <caption class="label">{t.whereElse}</caption>
+      <tbody>
+        {nodes.map(({ node, chosen: isHere, rejected, ifOnly }) => (
+          <tr key={node}>
+            <th scope="row">
+              {subject === undefined || isHere ? (
+                node
+              ) : (
+                <button
+                  type="button"
+                  class="go"
+                  onClick={() => void explain(subject, `why-not ${node} for ${subject.task ?? subject.name}`)}
+                >
+                  {node}
+                </button>
+              )}
+            </th>
+            <td>
+              {rejected.length > 0 && !isHere ? rejected.join('; ') : isHere ? t.chosenNode : t.fits}
+              {ifOnly !== undefined && <span class="soft">{t.would[ifOnly.outcome](ifOnly.changes)}</span>}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** The chain of causes, root first. Clicking a link seeks to its time. */
+function Chain({ chain }: { readonly chain: readonly ExplanationLink[] }): JSX.Element {
+  const t = texts.value;
+  const here = chain.findLastIndex(({ at }) => at <= now.value);
+  // Links that are less than 0.1 s apart need times with more digits.
+  const isQuick = chain.some(({ at }, i) => i > 0 && at - (chain[i - 1]?.at ?? 0) < second / 10);
+  return (
+    <ol class="why">
+      {chain.map(({ at, actor, sentence, root, event }, i) => (
+        <li
+          key={`${event} ${sentence}`}
+          class={`${root === undefined ? '' : 'root'} ${i === here ? 'here' : ''}`}
+        >
+          <span class="who">
+            <span>{root === undefined ? actor : t.roots[root]}</span>
+            <time>{moment(at, isQuick ? 3 : 1)}</time>
+          </span>
+          <button type="button" class="go" onClick={() => seek(at)}>
+            {i === here ? <b>{sentence}</b> : sentence}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,136 @@
+// Saving, sharing and opening worlds and files.
+
+import { fileText } from '../../../../lab/base/file-text.ts';
+import { maxFileLength, type UserFile } from '../../protocol.ts';
+import { pictureSvg, toPng } from '../diagram/export-image.ts';
+import { showLink } from '../panels/dialogs.tsx';
+import { texts } from '../texts/texts.ts';
+import { begin } from './begin.ts';
+import { draft, editPasted, kindOf, write } from './editor.ts';
+import { isLessonLink, lessonToShare, withLessons } from './lesson.ts';
+import { notify } from './notices.ts';
+import { terminal } from './preferences.ts';
+import { isIdle } from './terminals.ts';
+import { askFile } from './worker-link.ts';
+
+/** Larger files are not read. */
+const maxMegabytes = 200;
+
+const extensions = { plan: 'json', script: 'sh', session: 'session' } as const;
+
+export function download(name: string, content: Blob): void {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(content);
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
+}
+
+export async function save(as: keyof typeof extensions): Promise<void> {
+  const file = await askFile(as);
+  if ('refused' in file) notify({ what: 'refused', why: file.refused });
+  else download(`swarm.${extensions[as]}`, new Blob([file.text], { type: 'text/plain' }));
+}
+
+export function saveSession(): Promise<void> {
+  return save('session');
+}
+
+export async function savePicture(as: 'svg' | 'png'): Promise<void> {
+  const svg = pictureSvg();
+  if (svg === undefined) return;
+  download(`swarm.${as}`, as === 'svg' ? new Blob([svg.text], { type: 'image/svg+xml' }) : await toPng(svg));
+}
+
+/** Copies a link to the lesson that is being played, or else to the world as it is now. */
+export async function share(): Promise<void> {
+  if (lessonToShare.value !== undefined) return await copyLink(lessonToShare.value);
+  const file = await askFile('link');
+  if ('refused' in file) {
+    notify({ what: 'refused', why: file.refused });
+    return;
+  }
+  await copyLink(`#${file.text}`);
+}
+
+/** Copies the page's address with another fragment. */
+export async function copyLink(fragment: string): Promise<void> {
+  const link = location.href.replace(/#.*/, '') + fragment;
+  try {
+    await navigator.clipboard.writeText(link);
+    notify({ what: 'copied', isLesson: isLessonLink(fragment) });
+  } catch {
+    // The clipboard is not available in some frames or without HTTPS, so the user copies the link.
+    showLink(link);
+  }
+}
+
+/** Plans, sessions and the output of `docker inspect` are JSON. They replace the world. */
+function isWorld({ name, text }: UserFile): boolean {
+  if (/\.ya?ml$/i.test(name)) return false;
+  return /\.(?:json|session)$/i.test(name) || /^\s*(?:\{|\[\s*\{)/.test(text);
+}
+
+/** Opens a world or a lesson, or writes the files to the machines and shows the first stack file or script. */
+async function open(chosen: Iterable<File>): Promise<void> {
+  const t = texts.value;
+  const written: UserFile[] = [];
+  for (const each of [...chosen]) {
+    const { name } = each;
+    if (each.size > maxMegabytes * 1_000_000) {
+      notify({ what: 'damaged', reason: t.tooLarge(name, maxMegabytes) });
+      continue;
+    }
+    const text = fileText(new Uint8Array(await each.arrayBuffer()));
+    if (/\.(?:md|markdown)$/i.test(name)) withLessons(({ openFile }) => openFile({ name, text }));
+    else if (isWorld({ name, text })) begin({ kind: 'file', name, text });
+    else if (text.length > maxFileLength || text.includes('\0')) {
+      notify({ what: 'damaged', reason: t.notEditable(name, maxFileLength / 1_000) });
+    } else written.push({ name, text: text.replaceAll('\r\n', '\n') });
+  }
+  for (const file of written) write(file);
+  draft.value = written.find((file) => kindOf(file) !== 'other') ?? written[0] ?? draft.value;
+}
+
+export function chooseFile(): void {
+  const input = document.createElement('input');
+  input.type = 'file';
+  input.multiple = true;
+  input.addEventListener('change', () => void open(input.files ?? []));
+  input.click();
+}
+
+/** Opens a stack file or script that is pasted on the page, or at an idle prompt. */
+export function openPasted(): void {
+  const onPaste = (event: ClipboardEvent) => {
+    const within = (selector: string) =>
+      event.target instanceof Element && event.target.closest(selector) !== null;
+    if (within('.xterm') ? !isIdle(terminal.value) : within('input, textarea, dialog')) return;
+    if (!editPasted(event.clipboardData?.getData('text/plain') ?? '')) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  addEventListener('paste', onPaste, { capture: true });
+}
+
+/** Opens files that are dropped on the page. */
+export function openDropped(): void {
+  const over = (isOver: boolean) => {
+    document.documentElement.classList.toggle('dropping', isOver);
+  };
+  addEventListener('dragover', (event) => {
+    if (event.dataTransfer?.types.includes('Files') !== true) return;
+    event.preventDefault();
+    over(true);
+  });
+  addEventListener('dragleave', (event) => {
+    if (event.relatedTarget === null) over(false);
+  });
+  addEventListener('drop', (event) => {
+    over(false);
+    const files = event.dataTransfer?.files ?? [];
+    if (files.length === 0) return;
+    event.preventDefault();
+    void open(files);
+  });
+}

@@ -1,0 +1,55 @@
+// English texts of the Raft view.
+
+import { fieldsText } from '../../../../../lab/observe/raft-text.ts';
+import type { RaftMessageFields } from '../../../../../lab/observe/view-model.ts';
+import { capital, list, many, seconds } from './format.ts';
+
+export const raftTexts = {
+  wholeStage: 'Messages and logs',
+  backToMachines: 'Back to the machines',
+  candidateIn: (term: number) => `candidate, term ${term}`,
+  votesShort: (got: number, needed: number) => `has ${got}, needs ${needed}`,
+  /** @param other undefined for itself */
+  votedFor: (other: string | undefined) => `voted for ${other ?? 'itself'}`,
+  splitTitle: (term: number) => `The vote of term ${term} is split.`,
+  splitMore: (term: number) =>
+    `A manager votes once per term, so nobody can win term ${term}. Each waits for a new random timeout, and the first asks again.`,
+
+  logs: 'Raft log of each manager',
+  logsOf: (managers: readonly string[]) => `Raft logs of ${list(managers)}`,
+  commit: 'commit',
+  commitMore: 'The commit index: the last entry that this manager knows to be committed',
+  progress: 'match/next',
+  progressMore: 'The last entry that the leader knows it to have, and the next that the leader sends it',
+  legend: 'Legend',
+  copyStates: {
+    committed: 'committed',
+    uncommitted: 'not committed',
+    conflict: 'conflicts',
+    absent: 'missing',
+    compacted: 'snapshot',
+    unknown: 'unreadable',
+  },
+  numberIsTerm: 'number: term',
+  replaced: 'replaced',
+  noteConflict: (machine: string, index: number, term: number, command: string | undefined) =>
+    `${machine} has entry ${index} of term ${term}${command ? `, from “${command}”` : ''}. It conflicts with a newer log, whose leader will overwrite it.`,
+
+  nextMessage: 'Next message',
+  tooFast: 'Step through the messages to read, drop or delay them.',
+  inFlight: (count: number) => `${capital(many(count, 'Raft message'))} in flight.`,
+  messageTypes: {
+    'vote-request': 'vote request',
+    'vote-response': 'vote',
+    append: 'append',
+    'append-response': 'append response',
+    heartbeat: 'heartbeat',
+    'heartbeat-response': 'heartbeat response',
+    snapshot: 'snapshot',
+    'timeout-now': 'start an election',
+  } satisfies Record<RaftMessageFields['type'], string>,
+  messageFields: fieldsText,
+  arrivesIn: (time: number) => `arrives in ${seconds(time)}`,
+  drop: 'Drop',
+  delay: 'Delay',
+};

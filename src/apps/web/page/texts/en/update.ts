@@ -1,0 +1,81 @@
+// English texts of the update view.
+
+import type {
+  TaskBar,
+  Transition,
+  UpdateViewModel,
+  Verdict,
+} from '../../../../../lab/observe/update-view.ts';
+import { moment } from '../../timeline/format-time.ts';
+import { list, many, seconds } from './format.ts';
+
+type Pass = NonNullable<UpdateViewModel['pass']>;
+
+/** At most three digits, so that 1 of 3 differs from a limit of 0.33. */
+export function ratio(share: number): number {
+  return Number(share.toFixed(3));
+}
+
+const verdicts: Readonly<Record<Verdict, string>> = {
+  counted: 'counts',
+  late: 'too late',
+  queued: 'not evaluated yet',
+  missed: 'not counted',
+  ignored: 'ignored',
+  unwatched: 'not monitored',
+};
+
+function transition(step: Transition, { service, image }: UpdateViewModel): string {
+  switch (step.cause) {
+    case 'update':
+      return `You updated ${service} to ${image}.`;
+    case 'rollback':
+      return `You rolled ${service} back to ${image}.`;
+    case 'change':
+      return `You changed ${service}, which cleared its update status.`;
+    case 'failures': {
+      const { task, failed, slots, maxFailureRatio, to } = step;
+      const action = to === 'rollback_started' ? 'rolls back' : 'pauses';
+      return `The updater ${action}: ${task} failed, and ${failed} of ${slots} (${ratio(failed / slots)}) is more than the allowed ${ratio(maxFailureRatio)}.`;
+    }
+    case 'done':
+      return `The updater ${step.to === 'completed' ? 'completes' : 'completes the rollback'}: no slot is left, and it counted ${step.failed === 0 ? 'no failure' : `only ${many(step.failed, 'failure')}`}.`;
+  }
+}
+
+function notCounted(name: string, { verdict, running, ended = 0 }: TaskBar): string {
+  const when = running === undefined ? 'before it ran' : `after ${seconds(ended - running)}`;
+  switch (verdict) {
+    case 'late':
+      return `${name} ended ${when}, outside its monitor period. That does not count, so it causes no pause or rollback.`;
+    case 'queued':
+      return `${name} ended ${when}. The updater evaluates that once the last slots and their delay are done.`;
+    case 'ignored':
+      return `${name} ended ${when}. With the failure action continue, the updater counts no failures.`;
+    default:
+      return `${name} ended ${when}. The updater had already stopped, or saw it only after the monitor period.`;
+  }
+}
+
+export const updateTexts = {
+  updateOf: (service: string) => `Update of ${service}`,
+  closeUpdate: 'Close the update view',
+  presentState: (state: string | undefined) => `The update status is ${state ?? 'empty'}.`,
+  arrows: { pause: 'failures', rollback: 'failures, action rollback', done: 'all done' },
+  transitions: 'Transitions',
+  transition,
+  failures: ({ failed, slots, maxFailureRatio }: Pass) =>
+    `Failures: ${failed} of ${slots} (${ratio(failed / slots)}), allowed ${ratio(maxFailureRatio)}.`,
+  settings: ({ isRollback, parallelism, delay, monitor, failureAction }: Pass) =>
+    `${isRollback ? 'Rollback' : 'Update'} settings: ${parallelism === 0 ? 'all' : parallelism} at a time, delay ${seconds(delay)}, monitor ${seconds(monitor)}, failure action ${failureAction}.`,
+  slots: 'Slots',
+  tick: (time: number) => (time < 120 ? `${time} s` : moment(time * 1_000_000)),
+  oldTasks: (images: readonly string[]) => `old ${list(images)}`,
+  newTasks: (image: string) => `new ${image}`,
+  lanes: { starting: 'not running yet', monitor: 'monitor period', delay: 'delay', batch: 'batch' },
+  otherSlots: (count: number) => `${count} more ${count === 1 ? 'slot' : 'slots'}`,
+  verdicts,
+  notCounted,
+  taskBar: ({ image, running, ended, verdict }: TaskBar) =>
+    `${image}: ${running === undefined ? 'has not run' : `running at ${moment(running)}`}${ended === undefined ? '' : `, ended at ${moment(ended)}`}${verdict ? `, ${verdicts[verdict]}` : ''}.`,
+};

@@ -1,0 +1,102 @@
+// Chinese texts of the Raft view.
+
+import type { RaftMessageFields, SplitVote } from '../../../../../lab/observe/view-model.ts';
+import type { LogEnd, VoteRefusal } from '../../../../../simulation/manager/context.ts';
+import type { raftTexts as english } from '../en/raft.ts';
+import { list, seconds } from './format.ts';
+
+export function entryRange(first: number, last: number): string {
+  return first === last ? `条目 ${first}` : `条目 ${first} 至 ${last}`;
+}
+
+export function votesText({ candidates, needed }: SplitVote): string {
+  return `${candidates.map(({ name, votes }) => `${name} 得 ${votes} 票`).join('，')}，当选需要 ${needed} 票`;
+}
+
+export function refusalReason(voter: string, refusal: VoteRefusal): string {
+  const end = ({ index, term }: LogEnd): string => `条目 ${index}（任期 ${term}）`;
+  switch (refusal.reason) {
+    case 'voted':
+      return `它已投给${refusal.for === voter ? '自己' : ` ${refusal.for}`}`;
+    case 'old log':
+      return `对方的日志止于${end(refusal.candidate)}，自己的止于${end(refusal.own)}`;
+    case 'has leader':
+      return `${refusal.leader} 已赢得该任期`;
+    case 'lease':
+      return refusal.leader === voter ? '它仍是领导者' : `它在 10 秒内收到过 ${refusal.leader} 的消息`;
+    case 'later term':
+      return `它已在任期 ${refusal.term}`;
+  }
+}
+
+function details(fields: RaftMessageFields): readonly string[] {
+  switch (fields.type) {
+    case 'vote-request':
+      return [`日志止于条目 ${fields.index}（任期 ${fields.indexTerm}）`];
+    case 'vote-response':
+      return [fields.isAccepted ? '同意' : '拒绝'];
+    case 'append': {
+      const { index, indexTerm, entries, commit } = fields;
+      const what = entries === 0 ? '没有条目' : entryRange(index + 1, index + entries);
+      return [what, `接在条目 ${index}（任期 ${indexTerm}）之后`, `提交索引 ${commit}`];
+    }
+    case 'append-response':
+      if (fields.isAccepted && fields.index === 0) return ['领导者已过时'];
+      return [fields.isAccepted ? `已接受到条目 ${fields.index}` : `拒绝：条目 ${fields.index} 不匹配`];
+    case 'heartbeat':
+      return [`提交索引 ${fields.commit}`];
+    case 'snapshot':
+      return [`到条目 ${fields.index}（任期 ${fields.indexTerm}）为止`];
+    default:
+      return [];
+  }
+}
+
+export const raftTexts: typeof english = {
+  wholeStage: '消息与日志',
+  backToMachines: '返回机器视图',
+  candidateIn: (term) => `候选者，任期 ${term}`,
+  votesShort: (got, needed) => `已有 ${got} 票，需 ${needed} 票`,
+  votedFor: (other) => (other === undefined ? '已投给自己' : `已投给 ${other}`),
+  splitTitle: (term) => `任期 ${term} 的选票被瓜分。`,
+  splitMore: (term) =>
+    `管理节点每个任期只投一票，所以没有谁能赢得任期 ${term}。每个节点重新等待一个随机的超时，最先超时的再次请求投票。`,
+
+  logs: '各管理节点的 Raft 日志',
+  logsOf: (managers) => `${list(managers)} 的 Raft 日志`,
+  commit: '提交',
+  commitMore: '提交索引：这个管理节点所知的最后一个已提交条目',
+  progress: '匹配/下一个',
+  progressMore: '领导者确认它已有的最后一个条目，以及领导者接下来发给它的条目',
+  legend: '图例',
+  copyStates: {
+    committed: '已提交',
+    uncommitted: '未提交',
+    conflict: '冲突',
+    absent: '缺少',
+    compacted: '快照',
+    unknown: '无法读取',
+  },
+  numberIsTerm: '数字：任期',
+  replaced: '已替换',
+  noteConflict: (machine, index, term, command) =>
+    `${machine} 有条目 ${index}（任期 ${term}）${command ? `，来自“${command}”` : ''}。它与较新的日志冲突，会被那份日志的领导者覆盖。`,
+
+  nextMessage: '下一条消息',
+  tooFast: '逐条查看消息，可以阅读、丢弃或延迟它们。',
+  inFlight: (count) => (count === 0 ? '没有 Raft 消息在途中。' : `有 ${count} 条 Raft 消息在途中。`),
+  messageTypes: {
+    'vote-request': '投票请求',
+    'vote-response': '投票',
+    append: '追加',
+    'append-response': '追加应答',
+    heartbeat: '心跳',
+    'heartbeat-response': '心跳应答',
+    snapshot: '快照',
+    'timeout-now': '立即选举',
+  },
+  messageFields: (fields) => [`任期 ${fields.term}`, ...details(fields)].join('，'),
+  arrivesIn: (time) => `${seconds(time)}后到达`,
+  drop: '丢弃',
+  delay: '延迟',
+};

@@ -1,0 +1,39 @@
+// Chinese texts of the Why panel.
+
+import { chinese } from '../../../../../lab/explain/catalogue/chinese.ts';
+import { zh } from '../../../../../lab/explain/catalogue/zh/spacing.ts';
+import { localize } from '../../../../../lab/explain/diagnosis.ts';
+import { moment } from '../../timeline/format-time.ts';
+import type { whyTexts as english } from '../en/why.ts';
+
+const refusals: ReadonlyMap<string, string> = new Map([
+  [
+    'this swarm did not begin in this page, so its past can only be looked at',
+    '这个集群不是在本页面创建的，所以它的过去只能查看',
+  ],
+  ['one of these branches is gone', '其中一个分支已不存在'],
+]);
+
+export const whyTexts: typeof english = {
+  nothingChosen: '点任务、消息或经过中的一行，就能看到它为什么是这样。',
+  underWay: '正在途中',
+  asOf: (at) => `${moment(at, 1)} 时`,
+  localize: (explanation) => (explanation.diagnosis ? localize(explanation.diagnosis, chinese) : explanation),
+  refusal: (reason) => refusals.get(reason) ?? reason,
+  cannotExplain: '此刻没有关于它的解释。',
+  thinking: '正在寻找原因……',
+  roots: { command: '你', fault: '故障', image: '镜像', timer: '定时器', draw: '偶然' },
+  rule: '规则',
+  ruleUnavailable: '无法加载这条规则。',
+  faultsInForce: '仍在生效的故障',
+  nextFact: '接下来',
+  ifOnly: '如果',
+  youCan: '你可以',
+  whereElse: '为什么不在别的机器上？',
+  chosenNode: '选中',
+  fits: '合适',
+  would: {
+    qualifies: (changes) => zh`如果${changes.join('，并且')}，就合适`,
+    'comes first': (changes) => zh`如果${changes.join('，并且')}，就排在最前`,
+  },
+};

@@ -1,0 +1,440 @@
+// The messages between the page and its worker. The worker runs the world; the page draws it.
+
+import type { Diagnosis } from '../../lab/explain/diagnosis.ts';
+import type { Explanation } from '../../lab/explain/explanation.ts';
+import type { DiscardedEntries } from '../../lab/observe/entry-summary.ts';
+import type { ContainerChange } from '../../lab/observe/plain-containers.ts';
+import type { UpdateViewModel } from '../../lab/observe/update-view.ts';
+import type {
+  Flight,
+  MachineViewModel,
+  RequestLeg,
+  SplitVote,
+  ViewModel,
+} from '../../lab/observe/view-model.ts';
+import type { Plan } from '../../lab/session/plan/plan.ts';
+import type { VoteRefusal } from '../../simulation/manager/context.ts';
+import type { Fault } from '../../simulation/sim/fault.ts';
+import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
+import type { PlayerState } from '../../tools/lessons/player.ts';
+import type { UnmetText } from '../../tools/lessons/unmet-text.ts';
+
+/** Messages from the page. All times are virtual, in microseconds. */
+export type ToWorker =
+  | { readonly kind: 'begin'; readonly world: WorldSource }
+  /** The user typed a line at a machine. In the past, a line that is not read-only starts a branch. */
+  | {
+      readonly kind: 'line';
+      readonly machine: string;
+      readonly text: string;
+      /** Whether a click typed it. */
+      readonly clicked: boolean;
+      /** Fallback machines, in case a command is running at `machine` at the moment that is shown. */
+      readonly others?: readonly string[];
+    }
+  | { readonly kind: 'interrupt'; readonly machine: string }
+  /** Virtual seconds per second, 0.001 to 600; 0 pauses. */
+  | { readonly kind: 'speed'; readonly speed: number }
+  | { readonly kind: 'seek'; readonly to: number }
+  /** Moves to the next or previous event, to the next one that the timeline marks, or until a Raft message is sent or arrives. */
+  | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'timelineEvent' | 'message' }
+  /** Shows a branch, at its end. */
+  | { readonly kind: 'branch'; readonly branch: number }
+  | { readonly kind: 'rename'; readonly branch: number; readonly name: string }
+  /** Shows another branch beside this one, at the same moment; undefined ends the comparison. */
+  | { readonly kind: 'beside'; readonly branch: number | undefined }
+  /** Whether elections are shown in slow motion. */
+  | { readonly kind: 'slow-elections'; readonly on: boolean }
+  /** Cancels the what-if branch that is being computed. */
+  | { readonly kind: 'cancel-what-if' }
+  | LessonMessage
+  /** Answered by `answer` with the same `id`. */
+  | { readonly kind: 'ask'; readonly id: number; readonly question: Question };
+
+export type LessonMessage =
+  /** Starts a lesson on the lesson branch, in place of an earlier one. The other branches stay. */
+  | {
+      readonly kind: 'open-lesson';
+      readonly file: UserFile;
+      /** `test` is the step that the final test plays. */
+      readonly position: Position | 'test';
+      /** Default: 1. */
+      readonly seed?: string;
+      /** For reduced motion: waits run at full speed. */
+      readonly skipsWaits: boolean;
+    }
+  /** The open lesson in another language. */
+  | { readonly kind: 'translate-lesson'; readonly file: UserFile }
+  /** Replays the lesson up to the start of a step or what-if branch. */
+  | { readonly kind: 'go-to-step'; readonly position: Position }
+  /** Restarts the step and plays it with the suggested commands. */
+  | { readonly kind: 'solve-step' }
+  | { readonly kind: 'lesson-action'; readonly action: LessonAction }
+  /** Its branch stays, as an ordinary one. */
+  | { readonly kind: 'close-lesson' };
+
+export type LessonAction =
+  | { readonly do: 'answer'; readonly choice: number }
+  /** `run` types the next block, `wait` runs the clock until the goal is reached, and `check` asks what it lacks. */
+  | { readonly do: 'run' | 'wait' | 'check' | 'hint' | 'solution' | 'next' };
+
+/** The open lesson, and the learner's progress in its current step. */
+export interface LessonView {
+  /** The name of its file. */
+  readonly name: string;
+  /** The variant for `seed`. */
+  readonly lesson: Lesson;
+  readonly seed: string;
+  /** Whether other seeds give other faults. */
+  readonly hasVariants: boolean;
+  /** The step is an item of the final test. */
+  readonly isTest: boolean;
+  /** The step is the repair of an exercise. */
+  readonly isRepair: boolean;
+  /** Nothing may show the cause of the exercise yet. */
+  readonly isCauseHidden: boolean;
+  readonly state: PlayerState;
+  /** The machine at which the lesson types. */
+  readonly machine: string;
+  /** The lesson is running the clock, until its commands have ended or the goal is reached. */
+  readonly isDriving: boolean;
+  /** A command is running or incomplete, so the goal is not evaluated. */
+  readonly isBusy: boolean;
+  /** The output of the step's command blocks, by index. */
+  readonly outputs: readonly (string | undefined)[];
+  /** Whether a choice is accepted. */
+  readonly isQuestionOpen: boolean;
+  /** The learner has run commands that the lesson did not suggest, so the swarm may differ from the text. */
+  readonly hasDetour: boolean;
+  readonly unmet?: UnmetText;
+  /** What `lab explain` knows about `unmet`. */
+  readonly reason?: string;
+  /** Waiting cannot reach the goal. */
+  readonly isStuck: boolean;
+  /** In the phase `differs`, sentences that say how. */
+  readonly differences?: readonly (readonly Inline[])[];
+}
+
+/** Where a world comes from. */
+export type WorldSource =
+  | { readonly kind: 'plan'; readonly plan: Plan }
+  /** The fragment of a share link. */
+  | { readonly kind: 'link'; readonly text: string }
+  /** The live run of a server. */
+  | { readonly kind: 'live'; readonly address: string }
+  /** A plan, a saved session, the output of `docker inspect`, or a stored page. */
+  | { readonly kind: 'file'; readonly name: string; readonly text: string };
+
+export type Question =
+  | { readonly about: 'completion'; readonly machine: string; readonly line: string }
+  /** A task's ID, a service, a machine, `leader`, a message: whatever the lab explains. In the branch and at the moment that are shown, if it says nothing else. */
+  | { readonly about: 'why'; readonly subject: string; readonly branch?: number; readonly at?: number }
+  | { readonly about: 'compare'; readonly a: number; readonly b: number }
+  /** Computes a variation of the shown branch up to the shown moment, as a new branch. */
+  | { readonly about: 'what-if'; readonly name: string; readonly variation: Variation }
+  /** Exports the shown branch, with its digest. `page` exports all branches, for a reload. */
+  | { readonly about: 'file'; readonly as: 'plan' | 'script' | 'link' | 'session' | 'page' };
+
+/** How a what-if branch differs from its parent. */
+export type Variation =
+  /** This line is typed at the moment that is shown. */
+  | { readonly kind: 'line'; readonly machine: string; readonly text: string }
+  /** A typed line is replaced by `text`, or left out. */
+  | {
+      readonly kind: 'instead';
+      readonly at: number;
+      readonly machine: string;
+      readonly line: string;
+      readonly text?: string;
+    }
+  /** The swarm starts with this number of managers. */
+  | { readonly kind: 'managers'; readonly managers: number };
+
+export interface Answers {
+  readonly completion: { readonly word: string; readonly candidates: readonly string[] };
+  readonly why: PageExplanation;
+  readonly compare: Comparison;
+  readonly 'what-if': { readonly branch: number };
+  readonly file: { readonly text: string; readonly digest: string };
+}
+
+/** Messages to the page. */
+export type ToPage =
+  | { readonly kind: 'frame'; readonly frame: Frame }
+  /**
+   * Terminal output of the shown branch. With `all` it replaces the earlier output. It includes submitted lines
+   * with their prompts, so the page adds only the line being typed. `clickMark` precedes the prompt of a line that
+   * a click typed.
+   */
+  | { readonly kind: 'output'; readonly machine: string; readonly text: string; readonly all: boolean }
+  /** A terminal's prompt; undefined while a command runs there. */
+  | { readonly kind: 'prompt'; readonly machine: string; readonly prompt: string | undefined }
+  /** The files in the folder that all machines share. */
+  | { readonly kind: 'files'; readonly files: readonly UserFile[] }
+  /** The line was typed at a fallback machine. */
+  | { readonly kind: 'typed'; readonly machine: string }
+  | { readonly kind: 'branches'; readonly branches: readonly Branch[]; readonly shown: number }
+  | {
+      readonly kind: 'answer';
+      readonly id: number;
+      readonly answer: Answers[keyof Answers] | { readonly refused: string };
+    }
+  /** The progress of a what-if branch, from 0 to 1. */
+  | { readonly kind: 'what-if-progress'; readonly part: number }
+  /** Undefined when the lesson is closed. */
+  | { readonly kind: 'lesson'; readonly view: LessonView | undefined }
+  | { readonly kind: 'notice'; readonly notice: Notice };
+
+export interface UserFile {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Characters. Larger files are not offered for editing. */
+export const maxFileLength = 256_000;
+
+/** The name of the worker that checks one stack file. It receives a `CheckRequest` and sends `CheckProgress`. */
+export const checkerName = 'checker';
+
+export interface CheckRequest extends UserFile {
+  readonly stack: string;
+}
+
+export type CheckProgress =
+  | { readonly kind: 'trial'; readonly trial: string }
+  /** `fixed` is the file with all suggested fixes applied. */
+  | { readonly kind: 'report'; readonly report: string; readonly fixed: string }
+  | { readonly kind: 'failed'; readonly reason: string };
+
+/** An escape sequence that terminals do not display. */
+export const clickMark = '\u001b]7700;click\u0007';
+
+/** What the page draws. Sent about 30 times per second while something changes. */
+export interface Frame {
+  readonly now: number;
+  /** The last moment of the branch; `now` is less when the past is shown. */
+  readonly end: number;
+  /** The current speed in virtual seconds per second; 0 while paused. */
+  readonly speed: number;
+  /** The simulation cannot keep up with the chosen speed. */
+  readonly behind: boolean;
+  /** Everything but the machines; absent if nothing has changed. */
+  readonly picture?: Omit<ViewModel, 'machines'>;
+  /** Machines that have changed, with their indexes. */
+  readonly machines?: readonly (readonly [place: number, machine: MachineViewModel])[];
+  readonly machineCount: number;
+  /** Messages that were sent since the last frame. */
+  readonly flights: readonly Flight[];
+  /** Request legs since the last frame; absent if there were none. */
+  readonly requests?: readonly RequestLeg[];
+  /** Links that are cut or slow. */
+  readonly links?: readonly LinkViewModel[];
+  /** The latest update of each service, newest first; absent if they have not changed. */
+  readonly updates?: readonly UpdateViewModel[];
+  /** The timeline of the branch; absent if it has not changed. */
+  readonly marks?: Marks;
+  /** The branch that is shown beside this one, at the same moment. */
+  readonly beside?: {
+    readonly picture: ViewModel;
+    readonly marks: Marks;
+    /** Its request legs since the last frame; absent if there were none. */
+    readonly requests?: readonly RequestLeg[];
+  };
+}
+
+export interface LinkViewModel {
+  readonly from: string;
+  readonly to: string;
+  readonly state: 'cut' | 'slow';
+}
+
+/** The timeline of a branch. */
+export interface Marks {
+  /** Terms with their leaders, oldest first. Between two terms there was no leader. */
+  readonly terms: readonly {
+    readonly from: number;
+    readonly to?: number;
+    readonly term: number;
+    readonly leader: string;
+  }[];
+  readonly timelineEvents: readonly TimelineEvent[];
+  /** Periods in which an update is in progress or tasks are starting. */
+  readonly busy: readonly Span[];
+  /** Periods in which fewer tasks run than desired. */
+  readonly missing: readonly Span[];
+  /** Those that have ended, oldest first. Default: none. */
+  readonly downtimes?: readonly Downtime[];
+}
+
+/** A period in which a service had no healthy container. */
+export interface Downtime extends Required<Span> {
+  readonly service: string;
+}
+
+export interface Span {
+  readonly from: number;
+  readonly to?: number;
+}
+
+/** An event for the timeline and the story. The page turns it into text. */
+export type TimelineEvent = { readonly at: number } & (
+  | { readonly what: 'line'; readonly machine: string; readonly line: string; readonly clicked: boolean }
+  | {
+      readonly what: 'created' | 'removed';
+      readonly service: string;
+      readonly wanted: number;
+      readonly stack?: string;
+    }
+  /** Several services of a stack that were created or removed at once. Only the page combines them. */
+  | {
+      readonly what: 'stack';
+      readonly stack: string;
+      readonly change: 'created' | 'removed';
+      readonly services: number;
+    }
+  /** A change of a service other than its image or its replicas. */
+  | { readonly what: 'reconfigured'; readonly service: string }
+  /** The scheduler finds no node for a task of the service. */
+  | { readonly what: 'pending'; readonly service: string }
+  /** Tasks that ran on a machine when it lost power. */
+  | { readonly what: 'tasks-lost'; readonly machine: string; readonly tasks: readonly string[] }
+  /** Tasks of a node that is down or drained run again on other machines. */
+  | {
+      readonly what: 'moved';
+      readonly from: string;
+      readonly to: readonly string[];
+      readonly tasks: readonly string[];
+    }
+  | { readonly what: 'initialized' | 'joined' | 'left' | 'node-removed'; readonly machine: string }
+  | {
+      readonly what: 'availability';
+      readonly machine: string;
+      readonly availability: MachineViewModel['availability'];
+    }
+  | { readonly what: 'role'; readonly machine: string; readonly role: 'manager' | 'worker' }
+  | { readonly what: 'labels'; readonly machine: string; readonly labels: readonly string[] }
+  | {
+      readonly what: 'object';
+      readonly action: 'create' | 'remove';
+      readonly kind: 'network' | 'secret' | 'config' | 'volume';
+      readonly name: string;
+    }
+  | { readonly what: 'quorum-lost' | 'quorum-back' }
+  | { readonly what: 'scaled'; readonly service: string; readonly from: number; readonly to: number }
+  | { readonly what: 'updated'; readonly service: string; readonly image: string }
+  | {
+      readonly what: 'rolled-back';
+      readonly service: string;
+      readonly image: string;
+      readonly by: 'user' | 'updater';
+    }
+  /** All tasks of a service run. */
+  | { readonly what: 'whole'; readonly service: string; readonly running: number; readonly wanted: number }
+  | {
+      readonly what: 'update-ended';
+      readonly service: string;
+      readonly how: 'completed' | 'paused' | 'rollback_paused' | 'rollback_completed';
+    }
+  | { readonly what: 'task-failed'; readonly task: string; readonly machine: string; readonly error: string }
+  | { readonly what: 'power-lost' | 'power-back' | 'cut-off'; readonly machine: string }
+  | { readonly what: 'daemon-stopped' | 'daemon-started'; readonly machine: string }
+  | ({ readonly what: 'container' } & ContainerChange)
+  /** The first use of an image that exists only because the registry has one for every name. */
+  | { readonly what: 'unknown-image'; readonly image: string }
+  /** All links are restored. */
+  | { readonly what: 'mended' }
+  /** Any other fault, as `lab` describes it. */
+  | { readonly what: 'fault'; readonly text: string; readonly fault: Fault }
+  /** The managers' view of a node has changed. */
+  | { readonly what: 'believed'; readonly machine: string; readonly belief: 'ready' | 'down' | 'unknown' }
+  | { readonly what: 'asks'; readonly machine: string; readonly term: number }
+  | { readonly what: 'leads'; readonly machine: string; readonly term: number }
+  | { readonly what: 'no-leader' }
+  /** By `lab timeout`. */
+  | { readonly what: 'timed-out'; readonly machine: string }
+  | {
+      readonly what: 'refused';
+      readonly machine: string;
+      readonly candidate: string;
+      readonly term: number;
+      readonly refusal: VoteRefusal;
+    }
+  | ({ readonly what: 'split' } & SplitVote)
+  | ({ readonly what: 'discarded'; readonly machine: string; readonly leader: string } & DiscardedEntries)
+);
+
+export interface Branch {
+  readonly id: number;
+  readonly name: string;
+  /** The parent branch and the time of branching; absent for the first branch. */
+  readonly parted?: { readonly from: number; readonly at: number };
+  /** The command that distinguishes it from its parent. */
+  readonly line?: string;
+  /** Whether lessons are played on it. */
+  readonly isLesson?: boolean;
+  readonly end: number;
+}
+
+/** Two branches at the same moment, at most the end of the shorter one. */
+export interface Comparison {
+  readonly at: number;
+  readonly parted: number;
+  /** The first line that was typed in only one of them. Both are undefined if they started differently. */
+  readonly lines: readonly [a: string | undefined, b: string | undefined];
+  readonly rows: readonly ComparisonRow[];
+  /** The subject to explain in each branch, so that the causes show why they differ. */
+  readonly subjects: readonly [a: string | undefined, b: string | undefined];
+}
+
+export type ComparisonRow = { readonly same: boolean } & (
+  | {
+      readonly what: 'tasks';
+      readonly a: readonly [running: number, wanted: number];
+      readonly b: readonly [running: number, wanted: number];
+    }
+  | {
+      readonly what: 'managers';
+      readonly a: readonly [up: number, all: number];
+      readonly b: readonly [up: number, all: number];
+    }
+  | {
+      readonly what: 'leader';
+      readonly a: LeadershipSummary | undefined;
+      readonly b: LeadershipSummary | undefined;
+    }
+  /** Time without a leader since branching, in microseconds. */
+  | { readonly what: 'leaderless'; readonly a: number; readonly b: number }
+  /** Time from a power loss until the managers detected it, in microseconds. */
+  | { readonly what: 'noticed'; readonly a: DetectionTime; readonly b: DetectionTime }
+  | { readonly what: 'moved'; readonly a: readonly string[]; readonly b: readonly string[] }
+  /** Counted since branching. */
+  | {
+      readonly what: 'requests';
+      readonly a: readonly [lost: number, ended: number];
+      readonly b: readonly [lost: number, ended: number];
+    }
+);
+
+export type DetectionTime = number | 'not yet' | 'no loss';
+
+export interface LeadershipSummary {
+  readonly machine: string;
+  readonly term: number;
+}
+
+/** A problem to report to the user. The current world is kept. */
+export type Notice =
+  /** A link or file cannot be read. `reason` gives the place and the remedy, in English. */
+  | { readonly what: 'damaged'; readonly reason: string }
+  | { readonly what: 'newer'; readonly release: string }
+  /** This release replays the plan differently, starting at `at` if that is known. */
+  | { readonly what: 'differs'; readonly release: string; readonly at?: number }
+  /** The world is too large for the memory of a tab. */
+  | { readonly what: 'full' }
+  /** A bug in swarmlab. */
+  | { readonly what: 'broken'; readonly text: string };
+
+/** An explanation in English, with the messages from which other languages are rendered. */
+export interface PageExplanation extends Explanation {
+  readonly diagnosis?: Diagnosis;
+}

@@ -1,0 +1,405 @@
+// A lesson on a branch of its own. Loaded on demand. The lesson controls the clock: time stands still while the
+// learner reads, and runs while a command or the step's goal needs it.
+
+import { second } from '../../../simulation/model/duration.ts';
+import { differenceText } from '../../../tools/lessons/difference-text.ts';
+import { testPosition } from '../../../tools/lessons/final-test.ts';
+import { firstMachine, lessonWorld } from '../../../tools/lessons/host.ts';
+import {
+  type CommandBlock,
+  commandBlocks,
+  type Lesson,
+  type Position,
+  sectionAt,
+} from '../../../tools/lessons/lesson.ts';
+import { LessonError, parseLesson } from '../../../tools/lessons/parse.ts';
+import { LessonPlayer, stepTimeout, type Unmet } from '../../../tools/lessons/player.ts';
+import { type UnmetText, unmetText } from '../../../tools/lessons/unmet-text.ts';
+import { hasVariants, variantOf } from '../../../tools/lessons/variant.ts';
+import type { LessonAction, LessonView, UserFile } from '../protocol.ts';
+import { Run } from './run.ts';
+
+/** What a lesson needs from the playground. */
+export interface LessonControls {
+  /** Wall-clock time in milliseconds. */
+  readonly clock: () => number;
+  readonly setSpeed: (speed: number) => void;
+  readonly seek: (to: number) => void;
+  /** Whether waits run at full speed from their start. */
+  readonly skipsWaits: boolean;
+  readonly onView: (view: LessonView) => void;
+}
+
+/** A wait gets faster the longer it lasts: each of these speeds applies for `speedUpInterval`. */
+const speeds = [2, 2, 5, 5, 10, 60, 60, 60];
+/** The speed after those. */
+const fullSpeed = 600;
+/** Wall-clock milliseconds. */
+const speedUpInterval = 1_000;
+/** Virtual time between two evaluations of the goal. The checker uses the same, so both see the same run. */
+const pollInterval = second;
+/** Wall-clock milliseconds between two updates of what a step still needs. */
+const unmetInterval = 500;
+/** Characters of output that are kept for each block. */
+const maxOutputLength = 8_000;
+/** How deeply quotes, lists and emphasis may be nested, in levels of the parsed data. */
+const maxDepth = 60;
+
+/** What is played. */
+export interface LessonChoice {
+  /** The name of its file. */
+  readonly name: string;
+  readonly lesson: Lesson;
+  readonly seed: string;
+  readonly isTest: boolean;
+}
+
+/** The lesson is running the clock. */
+interface Drive {
+  /** `block` stops before the next block, `goal` does not, and `solution` also runs the remaining blocks. */
+  readonly until: 'block' | 'goal' | 'solution';
+  /** Wall-clock time. */
+  readonly startedAt: number;
+  /** Virtual time. */
+  readonly deadline: number;
+  /** Whether the commands have ended, and the deadline is that of the wait for the goal. */
+  readonly isWaiting: boolean;
+}
+
+export function readLesson({ name, text }: UserFile): Lesson | { readonly error: string } {
+  const isTooDeep = (value: unknown, depth: number): boolean =>
+    typeof value === 'object' &&
+    value !== null &&
+    (depth > maxDepth || Object.values(value).some((each) => isTooDeep(each, depth + 1)));
+  try {
+    const lesson = parseLesson(name, text);
+    if (!isTooDeep(lesson, 0)) return lesson;
+  } catch (error) {
+    if (error instanceof LessonError) return { error: `${error.message}.` };
+    // The parser is recursive, so anything else is a stack overflow.
+  }
+  return { error: `${name}: quotes or lists are nested too deeply; use fewer levels.` };
+}
+
+export class LessonRun {
+  readonly run: Run;
+  readonly #player: LessonPlayer;
+  readonly #controls: LessonControls;
+  /** Its lesson is the player's, or a translation. */
+  #choice: LessonChoice;
+  #drive: Drive | undefined;
+  #pollAt = 0;
+  #outputs: string[] = [];
+  /** The index in `#outputs` of the block that is running. */
+  #outputIndex: number | undefined;
+  /** The lines of the command that the learner is entering. */
+  #command = '';
+  /** The learner's own command has not ended yet. */
+  #awaitsOwnCommand = false;
+  #hasDetour = false;
+  #showsUnmet = false;
+  #unmet: { readonly value: Unmet | undefined; readonly at: number } | undefined;
+  #reason: { readonly of: string; readonly text: string | undefined } | undefined;
+  #isStuck = false;
+  #sent = '';
+
+  private constructor(choice: LessonChoice, controls: LessonControls) {
+    const { lesson, seed } = choice;
+    this.#choice = choice;
+    this.#controls = controls;
+    const run = new Run({ kind: 'cluster', beginning: lessonWorld(lesson, seed) });
+    this.run = run;
+    this.#player = new LessonPlayer(lesson, {
+      session: run.session,
+      terminals: run.terminals,
+      type: (command, isHidden) =>
+        run.type(firstMachine(run.session), command, true, isHidden ? 'command' : undefined),
+      concealPast: () => run.type(firstMachine(run.session), '', false, 'end'),
+      advance: (limit, mayContinue) => run.advance(limit, mayContinue),
+    });
+    run.onOutput = (text) => this.#record(text);
+    run.onFailure = (failure) => this.#player.onFailure(failure);
+  }
+
+  /** Runs the setup and the earlier steps at full speed. A position that the lesson lacks opens its first step. */
+  static async open(
+    choice: LessonChoice,
+    at: Position | 'test',
+    controls: LessonControls,
+  ): Promise<LessonRun> {
+    const opened = new LessonRun(choice, controls);
+    const position = at === 'test' ? testPosition(choice.lesson) : at;
+    await opened.#player.open(sectionAt(choice.lesson, position) === undefined ? { step: 0 } : position);
+    return opened;
+  }
+
+  /** Whether elections run in slow motion: only where they are the subject, because each takes 15 s. */
+  get showsElections(): boolean {
+    const { lesson, section } = this.#player;
+    return lesson.showsRaft && /\belect|选举/i.test(JSON.stringify([lesson.title, section.title]));
+  }
+
+  /** The virtual time that proves the answer to the step's question, once it is graded. */
+  get provedAt(): number | undefined {
+    const { phase, grade } = this.#player.state;
+    return phase === 'done' ? grade?.at : undefined;
+  }
+
+  /** The same lesson in a new world, at the start of a step or what-if branch. */
+  goTo(position: Position): Promise<LessonRun> {
+    return LessonRun.open(this.#choice, position, this.#controls);
+  }
+
+  /** Plays the step from its start, because the learner's commands may have put its goal out of reach. */
+  async solve(): Promise<LessonRun> {
+    const { position, answer = 'skipped' } = this.#player.state;
+    const restarted = await this.goTo(position);
+    restarted.#player.answer(answer);
+    restarted.#player.revealSolution();
+    restarted.#startDrive('solution');
+    return restarted;
+  }
+
+  /** Shows another language. Translations have the same structure, so the world and the progress stay. */
+  translate(name: string, lesson: Lesson): void {
+    if (name !== this.#choice.name || lesson.language === this.#choice.lesson.language) return;
+    this.#choice = { ...this.#choice, lesson };
+    const command = lesson.language === 'zh' ? 'export LANG=zh_CN.UTF-8' : 'unset LANG';
+    this.run.type(firstMachine(this.run.session), command, true);
+    this.sendView();
+  }
+
+  /** The branch becomes an ordinary one. */
+  close(): void {
+    this.run.session.explanations.refusal = undefined;
+  }
+
+  act(action: LessonAction): void {
+    const player = this.#player;
+    switch (action.do) {
+      case 'answer':
+        player.answer(action.choice);
+        this.#pollAt = this.run.now;
+        break;
+      case 'run':
+        if (this.#drive !== undefined || player.state.phase !== 'working' || player.nextBlock === undefined)
+          break;
+        player.answer('skipped');
+        this.#showsUnmet = false;
+        this.#runNext();
+        this.#startDrive('block');
+        break;
+      case 'wait':
+        player.answer('skipped');
+        if (!this.#hasEnded) this.#startDrive('goal');
+        break;
+      case 'hint':
+        player.hint();
+        break;
+      case 'solution':
+        player.revealSolution();
+        this.#showsUnmet = false;
+        break;
+      case 'check':
+        this.#showUnmet();
+        break;
+      case 'next':
+        if (player.state.phase !== 'done' || !player.next()) break;
+        this.#outputs = [];
+        this.#showsUnmet = false;
+        this.#pollAt = this.run.now;
+        this.#stop();
+        break;
+    }
+    this.sendView();
+  }
+
+  /**
+   * The learner has entered a line. Call it before the line runs.
+   * @param queryOutput its output, if it was answered without virtual time
+   */
+  onLine(machine: string, text: string, queryOutput: string | undefined): void {
+    const player = this.#player;
+    const { nextBlock, state } = player;
+    const isContinued = this.run.terminals.promptOf(machine) === '> ';
+    this.#command = isContinued ? `${this.#command}\n${text}` : text;
+    player.onCommand(this.#command);
+    this.#pollAt = this.run.now;
+    this.#unmet = undefined;
+    this.#isStuck = false;
+    if (player.state.commandsRun > state.commandsRun) {
+      this.#showsUnmet = false;
+      this.#recordFor(nextBlock);
+      this.#record(queryOutput ?? '');
+      this.#startDrive('block');
+    } else if (queryOutput === undefined && text.trim() !== '' && this.#drive === undefined) {
+      this.#awaitsOwnCommand = state.phase === 'working';
+      this.#hasDetour ||= state.phase === 'working';
+      this.#controls.setSpeed(1);
+    }
+  }
+
+  /** The learner has taken over the clock. */
+  releaseClock(): void {
+    this.#drive = undefined;
+    this.sendView();
+  }
+
+  /** Like `Run.advance`, but stops early to evaluate the goal. */
+  async advance(limit: number, mayContinue: () => boolean): Promise<boolean> {
+    const { run } = this;
+    const { terminals } = run;
+    if (this.#hasEnded) return await run.advance(limit, mayContinue);
+    const wasBusy = terminals.isBusy;
+    const isReached = wasBusy
+      ? await run.advance(limit, () => terminals.isBusy && mayContinue())
+      : await run.advance(Math.min(limit, this.#pollAt), mayContinue);
+    if (!terminals.isBusy && (wasBusy || run.now >= this.#pollAt)) await this.#poll();
+    this.#steer();
+    this.sendView();
+    return isReached;
+  }
+
+  /** Sends the view if it has changed. */
+  sendView(): void {
+    const { name, lesson, seed, isTest } = this.#choice;
+    const { state, isRepair, isCauseHidden, ownCommands } = this.#player;
+    const unmet = this.#currentUnmet();
+    const reason = unmet && this.#currentReason(unmet);
+    const view = {
+      name,
+      seed,
+      hasVariants: hasVariants(lesson),
+      isTest,
+      isRepair,
+      isCauseHidden,
+      isStuck: this.#isStuck && state.phase === 'working',
+      machine: firstMachine(this.run.session),
+      state,
+      isDriving: this.#drive !== undefined,
+      isBusy: !this.#hasEnded && !this.#player.isAtPrompt,
+      isQuestionOpen: this.#player.isQuestionOpen && this.#drive === undefined,
+      hasDetour: this.#hasDetour,
+      outputs: [...this.#outputs],
+      ...(unmet && { unmet }),
+      ...(reason !== undefined && { reason }),
+      ...(state.phase === 'differs' && {
+        differences: differenceText(this.#player.lesson, state.position, ownCommands, lesson.language),
+      }),
+    };
+    const text = JSON.stringify([view, lesson.language]);
+    if (text === this.#sent) return;
+    this.#sent = text;
+    this.#controls.onView({ ...view, lesson: variantOf(lesson, seed) });
+  }
+
+  get #hasEnded(): boolean {
+    const { phase } = this.#player.state;
+    return phase === 'done' || phase === 'differs';
+  }
+
+  /** It takes a replay, so it is found once for each unmet condition, when a wait for the goal has given up. */
+  #currentReason({ expected }: UnmetText): string | undefined {
+    return this.#reason?.of === JSON.stringify(expected) ? this.#reason.text : undefined;
+  }
+
+  #showUnmet(): void {
+    this.#showsUnmet = true;
+    this.#unmet = undefined;
+    this.#isStuck = this.#player.isStuck;
+    const text = this.#currentUnmet();
+    const unmet = this.#player.unmet();
+    this.#reason = text &&
+      unmet && {
+        of: JSON.stringify(text.expected),
+        text: this.#player.reason(unmet, this.#choice.lesson.language),
+      };
+  }
+
+  #currentUnmet(): UnmetText | undefined {
+    if (!this.#showsUnmet || this.#player.state.phase !== 'working') return undefined;
+    const at = this.#controls.clock();
+    if (this.#player.isAtPrompt && (this.#unmet === undefined || at - this.#unmet.at >= unmetInterval))
+      this.#unmet = { value: this.#player.unmet(), at };
+    const unmet = this.#unmet?.value;
+    return unmet && unmetText(unmet, this.#player.section.until.length > 0, this.#choice.lesson.language);
+  }
+
+  async #poll(): Promise<void> {
+    const player = this.#player;
+    // While the result is shown, each poll runs one block.
+    this.#recordFor(player.state.phase === 'showing' ? player.nextBlock : undefined);
+    const hasChanged = await player.poll();
+    this.#pollAt = this.run.now + (hasChanged ? 0 : pollInterval);
+    if (this.#hasEnded) {
+      this.#stop();
+      if (this.provedAt !== undefined) this.#controls.seek(this.provedAt);
+    } else if (hasChanged) this.#startDrive('goal');
+    else if (this.#awaitsOwnCommand && player.isAtPrompt) this.#afterOwnCommand();
+    else if (this.#drive?.isWaiting === false && player.isAtPrompt) this.#afterCommands(this.#drive);
+  }
+
+  /** Goes on with the next block, stops before it, or starts to wait for the goal. */
+  #afterCommands(drive: Drive): void {
+    const { nextBlock, waitLimit, isSolutionHidden } = this.#player;
+    if ((nextBlock === undefined && !isSolutionHidden) || drive.until === 'goal' || waitLimit === 0)
+      this.#drive = { ...drive, deadline: this.run.now + waitLimit, isWaiting: true };
+    else if (drive.until === 'solution') this.#runNext();
+    else this.#stop();
+  }
+
+  /** Waits for the goal if the learner's commands will reach it, and otherwise shows what is missing. */
+  #afterOwnCommand(): void {
+    this.#awaitsOwnCommand = false;
+    const isOnItsWay = this.#player.isOnItsWay();
+    // The goal would give the answer away.
+    this.#showsUnmet = false;
+    if (isOnItsWay) this.#startDrive('goal');
+    else if (!this.#player.isAsking) this.#showUnmet();
+  }
+
+  #steer(): void {
+    if (this.#drive === undefined) return;
+    const { clock, setSpeed, skipsWaits } = this.#controls;
+    const level = Math.floor((clock() - this.#drive.startedAt) / speedUpInterval);
+    if (this.run.now < this.#drive.deadline) setSpeed(skipsWaits ? fullSpeed : (speeds[level] ?? fullSpeed));
+    else {
+      this.#showUnmet();
+      this.#stop();
+    }
+  }
+
+  #startDrive(until: Drive['until']): void {
+    this.#drive = {
+      until,
+      startedAt: this.#controls.clock(),
+      deadline: this.run.now + stepTimeout,
+      isWaiting: false,
+    };
+    this.#awaitsOwnCommand = false;
+    this.#isStuck = false;
+    this.#pollAt = this.run.now;
+  }
+
+  #stop(): void {
+    this.#drive = undefined;
+    this.#controls.setSpeed(0);
+  }
+
+  #runNext(): void {
+    this.#recordFor(this.#player.nextBlock);
+    this.#player.runNext();
+  }
+
+  #recordFor(block: CommandBlock | undefined): void {
+    const { before, after } = this.#player.section;
+    this.#outputIndex = block && commandBlocks([...before, ...after]).indexOf(block);
+  }
+
+  #record(text: string): void {
+    this.#player.onOutput(text);
+    const index = this.#outputIndex;
+    if (index === undefined) return;
+    this.#outputs[index] = ((this.#outputs[index] ?? '') + text).slice(-maxOutputLength);
+  }
+}

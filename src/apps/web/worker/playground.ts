@@ -1,0 +1,404 @@
+// The worker's side of the page: takes its messages, advances the branch that is shown, and sends frames. The
+// caller owns the clock and calls `turn` repeatedly.
+
+import { formatTime } from '../../../lab/base/time.ts';
+import { ViewModelBuilder } from '../../../lab/observe/build-view-model.ts';
+import type { ViewModel } from '../../../lab/observe/view-model.ts';
+import {
+  clickMark,
+  type Frame,
+  type LessonMessage,
+  type ToPage,
+  type ToWorker,
+  type WorldSource,
+} from '../protocol.ts';
+import { nameAfterFirstChange } from './branch-name.ts';
+import { Branches } from './branches.ts';
+import { bugText } from './bug-text.ts';
+import { ComparisonBranch } from './comparison-branch.ts';
+import type { LessonControls, LessonRun } from './lesson-run.ts';
+import { linksOf } from './links.ts';
+import { Pace } from './pace.ts';
+import { query } from './query.ts';
+import { Questions } from './questions.ts';
+import { Run } from './run.ts';
+import { SentState } from './sent-state.ts';
+import { follow } from './server-run.ts';
+import { TerminalFeed } from './terminal-feed.ts';
+import { type Why, whyHere } from './why.ts';
+import { openWorld, type PageBranch } from './worlds.ts';
+
+export { Explainer, whyThere } from './why.ts';
+
+/** The minimum time between two frames, in milliseconds. */
+const minFrameGap = 12;
+/** Below this speed, a read-only command is answered without waiting for virtual time. */
+const querySpeed = 0.1;
+
+/** An estimate of how many machines and tasks fit into the memory of a tab. Browsers do not report the limit. */
+const defaultMaxObjects = 60_000;
+
+type Line = Extract<ToWorker, { readonly kind: 'line' }>;
+
+export class Playground {
+  readonly #post: (message: ToPage) => void;
+  /** Wall-clock time in milliseconds. */
+  readonly #clock: () => number;
+  readonly #maxObjects: number;
+  readonly #branches: Branches;
+  readonly #pace: Pace;
+  readonly #questions: Questions;
+  #beside: ComparisonBranch | undefined;
+  #lesson: LessonRun | undefined;
+  /** The wall-clock time of the last turn. */
+  #last: number;
+  #behind = false;
+  /** A frame of thousands of machines is slow to build, so the simulation gets as much time between two frames. */
+  #nextFrame = 0;
+  #viewBuilder = new ViewModelBuilder();
+  readonly #sent = new SentState();
+  readonly #terminals: TerminalFeed;
+
+  constructor(
+    post: (message: ToPage) => void,
+    clock: () => number,
+    why: Why = whyHere,
+    maxObjects = defaultMaxObjects,
+  ) {
+    this.#post = post;
+    this.#clock = clock;
+    this.#branches = new Branches(post);
+    this.#pace = new Pace(clock);
+    this.#questions = new Questions(this.#branches, post, clock, why);
+    this.#terminals = new TerminalFeed(post);
+    this.#maxObjects = maxObjects;
+    this.#last = clock();
+  }
+
+  /** The open lesson, if its branch is shown. */
+  get #shownLesson(): LessonRun | undefined {
+    return this.#lesson?.run === this.#branches.run ? this.#lesson : undefined;
+  }
+
+  /** Whether the past moment that proves a lesson's answer is shown. The terminals stay in the present there. */
+  get #showsProof(): boolean {
+    return this.#branches.past !== undefined && this.#branches.now === this.#shownLesson?.provedAt;
+  }
+
+  /** The past is never slowed down. */
+  get #actualSpeed(): number {
+    return this.#branches.past === undefined ? this.#pace.slowedSpeed : this.#pace.speed;
+  }
+
+  async take(message: ToWorker): Promise<void> {
+    if (message.kind === 'begin') {
+      if (message.world.kind === 'live') this.#follow(message.world.address);
+      else await this.#begin(message.world);
+      return;
+    }
+    // The speed may be set before there is a world.
+    if (message.kind === 'speed') this.#pace.speed = message.speed;
+    if (message.kind === 'slow-elections') this.#pace.slowsElections = message.on;
+    if (this.#branches.all.length === 0) return;
+    if (message.kind === 'speed' || message.kind === 'step') this.#lesson?.releaseClock();
+    switch (message.kind) {
+      case 'line':
+        await this.#type(message);
+        break;
+      case 'interrupt':
+        if (this.#branches.past === undefined) this.#branches.run.type(message.machine, '^C', false);
+        break;
+      case 'speed':
+        this.#pace.endSlowMotion();
+        // A served run cannot be paused, so the page stays at this moment.
+        if (message.speed === 0 && this.#branches.run.served !== undefined) this.#branches.freeze();
+        break;
+      case 'slow-elections':
+        break;
+      case 'seek':
+        this.#seek(message.to);
+        break;
+      case 'step':
+        this.#pace.speed = 0;
+        this.#terminals.dropQueries();
+        await this.#branches.step(message.by);
+        break;
+      case 'branch':
+        this.#show(message.branch);
+        break;
+      case 'rename': {
+        const branch = this.#branches.all[message.branch];
+        if (branch !== undefined) Object.assign(branch, { name: message.name, unchangedUntil: undefined });
+        this.#branches.send();
+        break;
+      }
+      case 'beside': {
+        const branch = message.branch === undefined ? undefined : this.#branches.all[message.branch];
+        this.#beside = branch && new ComparisonBranch(branch.run);
+        this.#sent.forget();
+        break;
+      }
+      case 'cancel-what-if':
+        this.#questions.cancelWhatIf();
+        break;
+      case 'ask': {
+        const { id, question } = message;
+        const answered = this.#questions
+          .answer(question)
+          .then((answer) => this.#post({ kind: 'answer', id, answer }));
+        // Explanations and what-if branches are computed while time continues.
+        if (question.about === 'why' || question.about === 'what-if') answered.catch(this.#reportBug);
+        else await answered;
+        return;
+      }
+      default:
+        await this.#takeLesson(message);
+    }
+    this.#frame();
+  }
+
+  /** Advances virtual time by what is due, for at most `budget` milliseconds, and sends a frame. */
+  async turn(budget: number): Promise<void> {
+    const started = this.#clock();
+    const elapsed = started - this.#last;
+    this.#last = started;
+    if (this.#branches.all.length === 0) return;
+    const { served } = this.#branches.run;
+    const player = this.#shownLesson ?? this.#branches.run;
+    // Compared branches advance together.
+    const waits = this.#beside?.isBehind(this.#branches.now) ?? false;
+    if (served !== undefined) this.#branches.run.follow(served, () => this.#clock() - started < budget);
+    if (served !== undefined && this.#branches.past === undefined) {
+      // The server sets the speed.
+    } else if (waits) {
+      this.#behind = this.#pace.speed > 0;
+    } else if (this.#pace.speed > 0) {
+      const due = this.#pace.takeDue(elapsed, this.#actualSpeed);
+      if (this.#branches.past !== undefined) this.#branches.playPast(this.#branches.now + due);
+      else {
+        const showsRaft = this.#shownLesson?.showsElections ?? true;
+        const isDone = await player.advance(
+          this.#branches.run.now + due,
+          () =>
+            this.#clock() - started < budget &&
+            !this.#pace.detectElection(this.#branches.run.timeline, showsRaft),
+        );
+        // Time that did not fit into this turn is dropped.
+        this.#behind = !isDone && this.#clock() - started >= budget;
+      }
+    } else if (this.#branches.past === undefined)
+      await player.advance(this.#branches.run.now, () => this.#clock() - started < budget);
+    await this.#followBeside(budget);
+    await this.#questions.advanceWhatIf(budget);
+    if (this.#clock() >= this.#nextFrame) this.#frame();
+  }
+
+  /** Follows the live run of a server. */
+  #follow(address: string): void {
+    const served = follow(address, (news) => {
+      const run = new Run(news.base);
+      run.served = news;
+      this.#replace([{ name: 'live', run }], 0);
+    });
+    served.catch((error: unknown) => {
+      const reason = error instanceof Error ? error.message : String(error);
+      this.#post({ kind: 'notice', notice: { what: 'damaged', reason } });
+    });
+  }
+
+  async #begin(source: Exclude<WorldSource, { kind: 'live' }>): Promise<void> {
+    const { notice, branches, shown = 0 } = await openWorld(source);
+    if (notice !== undefined) this.#post({ kind: 'notice', notice });
+    // If nothing could be opened, the current world is kept.
+    if (branches === undefined) return;
+    this.#replace(branches, shown);
+    this.#frame();
+  }
+
+  async #takeLesson(message: LessonMessage): Promise<void> {
+    const lesson = this.#lesson;
+    switch (message.kind) {
+      case 'open-lesson':
+      case 'translate-lesson': {
+        const { LessonRun, readLesson } = await import('./lesson-run.ts');
+        const { file } = message;
+        const read = readLesson(file);
+        if ('error' in read) this.#post({ kind: 'notice', notice: { what: 'damaged', reason: read.error } });
+        else if (message.kind === 'translate-lesson') lesson?.translate(file.name, read);
+        else
+          this.#showLesson(
+            await LessonRun.open(
+              {
+                name: file.name,
+                lesson: read,
+                seed: message.seed ?? '1',
+                isTest: message.position === 'test',
+              },
+              message.position,
+              {
+                ...this.#lessonControls,
+                skipsWaits: message.skipsWaits,
+              },
+            ),
+          );
+        return;
+      }
+      case 'go-to-step':
+        if (lesson !== undefined) this.#showLesson(await lesson.goTo(message.position));
+        return;
+      case 'solve-step':
+        if (lesson !== undefined) this.#showLesson(await lesson.solve());
+        return;
+      case 'lesson-action':
+        if (lesson === undefined) return;
+        if (this.#shownLesson === undefined) this.#showLesson(lesson);
+        if (this.#branches.past !== undefined) this.#seek(lesson.run.now);
+        lesson.act(message.action);
+        return;
+      case 'close-lesson':
+        this.#closeLesson();
+    }
+  }
+
+  readonly #lessonControls: Omit<LessonControls, 'skipsWaits'> = {
+    clock: () => this.#clock(),
+    setSpeed: (speed) => {
+      this.#pace.speed = speed;
+    },
+    seek: (to) => this.#seek(to),
+    onView: (view) => this.#post({ kind: 'lesson', view }),
+  };
+
+  #showLesson(lesson: LessonRun): void {
+    const found = this.#branches.all.findIndex(({ isLesson }) => isLesson);
+    const index = found < 0 ? this.#branches.all.length : found;
+    this.#questions.cancelWhatIf();
+    this.#branches.all[index] = { name: 'lesson', run: lesson.run, isLesson: true };
+    this.#lesson = lesson;
+    this.#beside = undefined;
+    this.#pace.speed = 0;
+    this.#show(index);
+    lesson.sendView();
+  }
+
+  #closeLesson(): void {
+    if (this.#lesson === undefined) return;
+    this.#lesson.close();
+    this.#lesson = undefined;
+    this.#post({ kind: 'lesson', view: undefined });
+  }
+
+  async #type({ machine: requested, text, clicked, others = [] }: Line): Promise<void> {
+    if (this.#showsProof) this.#seek(this.#branches.run.now);
+    const isPresent = this.#branches.past === undefined && this.#branches.run.served === undefined;
+    const run = isPresent ? this.#branches.run : await this.#branches.replayToNow();
+    const machine =
+      [requested, ...others].find((name) => run.terminals.promptOf(name) !== undefined) ?? requested;
+    if (machine !== requested) this.#post({ kind: 'typed', machine });
+    const prompt = run.terminals.promptOf(machine);
+    const mayQuery = !isPresent || (this.#actualSpeed < querySpeed && prompt?.endsWith('$ ') === true);
+    const output = mayQuery ? query(run, machine, text) : undefined;
+    const lesson = isPresent ? this.#shownLesson : undefined;
+    lesson?.onLine(machine, text, output);
+    if (output === undefined) {
+      if (!isPresent) this.#startBranch(run, text);
+      run.type(machine, text, clicked);
+      // A campaign goes on in the next turns, so that the page shows its line and can interrupt it.
+      await (lesson ?? run).advance(run.now, () => !run.terminals.isComputing);
+      return;
+    }
+    const echo = `${clicked ? clickMark : ''}${formatTime(run.now)} ${prompt ?? `${machine}:~$ `}${text}\n`;
+    if (isPresent) run.print(machine, echo + output);
+    else this.#terminals.showQuery(machine, echo + output);
+  }
+
+  #startBranch(run: Run, text: string): void {
+    const [line = ''] = text.split('\n');
+    const parted = { from: this.#branches.shown, at: run.now };
+    this.#branches.all.push({
+      name: line,
+      run,
+      parted,
+      line,
+      unchangedUntil: run.swarm.world.journal.length,
+    });
+    this.#show(this.#branches.all.length - 1);
+  }
+
+  #show(branch: number): void {
+    if (this.#branches.all[branch] === undefined) return;
+    this.#branches.show(branch);
+    this.#pace.switchTo(this.#branches.run.timeline);
+    this.#viewBuilder = new ViewModelBuilder();
+    this.#sent.forget();
+  }
+
+  /** Replaces all branches. */
+  #replace(branches: readonly PageBranch[], shown: number): void {
+    this.#questions.cancelWhatIf();
+    this.#closeLesson();
+    this.#branches.all = [...branches];
+    this.#beside = undefined;
+    this.#show(shown);
+  }
+
+  #seek(to: number): void {
+    this.#terminals.dropQueries();
+    this.#branches.seek(to);
+  }
+
+  /** Advances the comparison branch to the moment that is shown. */
+  async #followBeside(budget: number): Promise<void> {
+    const started = this.#clock();
+    if (this.#beside?.isBehind(this.#branches.now))
+      await this.#beside.run.advance(this.#branches.now, () => this.#clock() - started < budget);
+  }
+
+  readonly #reportBug = (error: unknown): void => {
+    this.#post({ kind: 'notice', notice: { what: 'broken', text: bugText(error) } });
+  };
+
+  #frame(): void {
+    const started = this.#clock();
+    const run = this.#branches.run;
+    const swarm = this.#branches.swarm;
+    if (nameAfterFirstChange(this.#branches.branch)) this.#branches.send();
+    this.#terminals.update(run, this.#showsProof ? run.now : this.#branches.now);
+    const { machines, ...picture } = this.#viewBuilder.take(swarm);
+    if (
+      this.#branches.past === undefined &&
+      this.#pace.speed > 0 &&
+      objectCount(machines, picture) > this.#maxObjects
+    ) {
+      this.#pace.speed = 0;
+      this.#post({ kind: 'notice', notice: { what: 'full' } });
+    }
+    const { flights, requests } = this.#branches.past ?? run;
+    const legs = requests.take();
+    const frame: Frame = {
+      now: swarm.world.now,
+      end: run.now,
+      speed: this.#actualSpeed,
+      behind: this.#behind,
+      ...this.#sent.news(
+        swarm.world,
+        picture,
+        machines,
+        run.timeline.marks,
+        linksOf(swarm),
+        run.updates.at(swarm.world.now),
+      ),
+      machineCount: machines.length,
+      flights: flights.take(),
+      ...(legs.length > 0 && { requests: legs }),
+      ...(this.#beside && { beside: this.#beside.frameAt(this.#branches.now) }),
+    };
+    if (this.#sent.isNew(frame)) this.#post({ kind: 'frame', frame });
+    const end = this.#clock();
+    this.#nextFrame = end + Math.max(minFrameGap, end - started);
+  }
+}
+
+function objectCount(machines: ViewModel['machines'], { waiting }: Pick<ViewModel, 'waiting'>): number {
+  return machines.reduce((sum, { tasks }) => sum + 1 + tasks.length, waiting.length);
+}

@@ -1,0 +1,44 @@
+// Counts the outcomes of requests, so that two branches can be compared at any time.
+
+import { isFailedRequest } from '../../../lab/observe/client.ts';
+import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { millisecond } from '../../../simulation/model/duration.ts';
+import type { Watcher } from '../../../simulation/sim/world.ts';
+
+/** Requests that end within this time are counted together. */
+const step = 10 * millisecond;
+
+/** How many requests have ended by a time, and how many of them failed. */
+interface Count {
+  readonly at: number;
+  lost: number;
+  ended: number;
+}
+
+export class RequestCounter implements Watcher<SwarmTypes> {
+  readonly #world: SwarmWorld;
+  readonly #counts: Count[] = [];
+
+  constructor(world: SwarmWorld) {
+    this.#world = world;
+  }
+
+  note(_host: string, note: SwarmTypes['note']): void {
+    if (note.kind !== 'request.ended') return;
+    const { now } = this.#world;
+    let count = this.#counts.at(-1);
+    if (count === undefined || now - count.at >= step) {
+      count = { at: now, lost: count?.lost ?? 0, ended: count?.ended ?? 0 };
+      this.#counts.push(count);
+    }
+    count.ended += 1;
+    if (isFailedRequest(note.ending)) count.lost += 1;
+  }
+
+  /** The counts between two times. */
+  between(from: number, to: number): readonly [lost: number, ended: number] {
+    const upTo = (time: number) => this.#counts.findLast(({ at }) => at <= time) ?? { lost: 0, ended: 0 };
+    const [before, after] = [upTo(from), upTo(to)];
+    return [after.lost - before.lost, after.ended - before.ended];
+  }
+}

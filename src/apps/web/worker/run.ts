@@ -1,0 +1,238 @@
+// One branch: a session, its terminals, the lines typed there, and its past.
+
+import type { WorldSetup } from '../../../lab/api/world-setup.ts';
+import type { Screen } from '../../../lab/base/screen.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import type { CommandFailure } from '../../../lab/bash/shell.ts';
+import { UpdateHistory } from '../../../lab/observe/update-history.ts';
+import { withInput } from '../../../lab/session/plan/input.ts';
+import { Session } from '../../../lab/session/session.ts';
+import type { AsyncProgram } from '../../../lab/shell/async-programs.ts';
+import { scriptFolder } from '../../../lab/shell/machine-files.ts';
+import { Terminals } from '../../../lab/shell/terminals.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { clickMark, maxFileLength, type UserFile } from '../protocol.ts';
+import { Flights } from './messages.ts';
+import { Past } from './past.ts';
+import { RequestCounter } from './request-counts.ts';
+import { Requests } from './requests.ts';
+import type { ServerRun } from './server-run.ts';
+import { Timeline } from './timeline.ts';
+import { Transcript } from './transcript.ts';
+
+/** The starting point of a run. */
+export type Base =
+  | { readonly kind: 'cluster'; readonly beginning: WorldSetup }
+  /** The text of a saved session. */
+  | { readonly kind: 'session'; readonly text: string };
+
+/** A typed line. `at` is virtual time in microseconds. */
+export interface TypedLine {
+  readonly at: number;
+  readonly machine: string;
+  readonly text: string;
+  readonly clicked: boolean;
+  /** A `command` of a lesson is not shown, nor is its output. `end` is no command: it ends a hidden setup. */
+  readonly hidden?: 'command' | 'end';
+}
+
+const runsScript = /^\s*(?:(?:bash|sh|source|\.)\s+\S|\.\/)/;
+/** Captures the rest of the line. */
+const loadsWorld = /\blab\s+load-world\s+\S+\s*(?:;|&&)(.*)$/s;
+
+/** Independent of the page's width, so that a run has the same output everywhere. */
+export const screen: Screen = { columns: () => 120, rows: () => 24, paint: (_colour, text) => text };
+
+/** `swarmlab check`, which lessons use. Every run has it, so that their branches and links replay. */
+const swarmlab: AsyncProgram = async function* (call) {
+  const { campaignProgram } = await import('../../../tools/lessons/campaign-program.ts');
+  return yield* campaignProgram(call);
+};
+
+export class Run {
+  readonly session: Session;
+  readonly terminals: Terminals;
+  /** By machine. */
+  readonly transcripts = new Map<string, Transcript>();
+  readonly flights = new Flights();
+  base: Base;
+  lines: TypedLine[] = [];
+  /** Set if this run only mirrors the run of a server. */
+  served: ServerRun | undefined;
+  /** Receives the output of commands, without the typed lines. */
+  onOutput: ((text: string) => void) | undefined;
+  /** Receives each failure that a command line does not handle. */
+  onFailure: ((failure: CommandFailure) => void) | undefined;
+  /** The length of the world's journal before the server's first input. */
+  #journalOffset: number | undefined;
+  /** The last line was a hidden one. */
+  #isMuted = false;
+  timeline: Timeline;
+  updates: UpdateHistory;
+  requests: Requests;
+  tally: RequestCounter;
+  past: Past;
+
+  constructor(base: Base) {
+    this.base = base;
+    const first: WorldSetup = { seed: '1', cluster: { managers: 1 }, fresh: true };
+    this.session = new Session(base.kind === 'cluster' ? base.beginning : first);
+    if (base.kind === 'session') this.session.load(base.text);
+    this.terminals = new Terminals({
+      session: this.session,
+      print: (machine, text, isTyped) => {
+        if (!this.#isMuted) this.print(machine, text);
+        if (!isTyped) this.onOutput?.(text);
+      },
+      onFailure: (_machine, failure) => this.onFailure?.(failure),
+      screen,
+      programs: { swarmlab },
+    });
+    [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();
+    // `lab cluster` and similar commands switch to another world, whose time starts again.
+    this.session.onWorldReplaced(() => {
+      const { session } = this;
+      this.base =
+        session.swarm.world.origin === undefined
+          ? { kind: 'cluster', beginning: session.beginning }
+          : { kind: 'session', text: session.save() };
+      this.lines = [...this.#linesThatWriteFiles(), ...this.#restOfLine()];
+      for (const transcript of this.transcripts.values()) transcript.restartClock();
+      [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();
+    });
+  }
+
+  /**
+   * The lines that replay the rest of the command that started this world. `lab cluster 5; docker node ls` is
+   * typed again in full: it starts the same world and continues. What preceded `lab load-world` cannot be
+   * replayed.
+   */
+  #restOfLine(): TypedLine[] {
+    const { now } = this;
+    if (this.base.kind === 'cluster') {
+      const begun = this.session.history?.until(now) ?? [];
+      const machine = this.#firstMachine;
+      const last = this.lines.at(-1);
+      // A script has started the world, so the script is run again.
+      if (last !== undefined && runsScript.test(last.text)) return [{ ...last, at: now, machine }];
+      return begun.map(({ on = machine, type }) => ({ at: now, machine: on, text: type, clicked: false }));
+    }
+    const line = this.lines.findLast(({ text }) => loadsWorld.test(text));
+    const rest = line && loadsWorld.exec(line.text)?.[1]?.trim();
+    return line === undefined || !rest ? [] : [{ ...line, at: now, text: rest }];
+  }
+
+  /** Files outlive their world, so a replay of the new world has to write them first. */
+  #linesThatWriteFiles(): TypedLine[] {
+    return this.files.map(({ name, text }) => ({
+      at: this.now,
+      machine: this.#firstMachine,
+      text: withInput(`cat > ${quoted(name)}`, text),
+      clicked: false,
+    }));
+  }
+
+  get #firstMachine(): string {
+    return this.swarm.machines[0]?.name ?? '';
+  }
+
+  /** The files at the top of the folder that all machines share. */
+  get files(): readonly UserFile[] {
+    const folder = this.terminals.filesOf(this.#firstMachine).find(scriptFolder);
+    if (folder?.kind !== 'folder') return [];
+    return [...folder.entries].flatMap(([name, node]) =>
+      node.kind === 'file' && node.text.length <= maxFileLength ? [{ name, text: node.text }] : [],
+    );
+  }
+
+  get swarm(): Swarm {
+    return this.session.swarm;
+  }
+
+  get now(): number {
+    return this.session.swarm.world.now;
+  }
+
+  type(machine: string, text: string, clicked: boolean, hidden?: TypedLine['hidden']): void {
+    this.lines.push({ at: this.now, machine, text, clicked, ...(hidden && { hidden }) });
+    this.#isMuted = hidden !== undefined;
+    if (hidden === undefined) {
+      this.timeline.typed(machine, text, clicked);
+      if (clicked && this.terminals.promptOf(machine) !== undefined) this.print(machine, clickMark);
+    }
+    if (hidden === 'end') this.#concealPast();
+    else this.terminals.type(machine, text);
+  }
+
+  /** The story, the timeline and the past start here. */
+  #concealPast(): void {
+    this.session.concealPast();
+    this.timeline = new Timeline(this.swarm);
+    this.swarm.watch(this.timeline);
+    this.past = new Past(this.swarm.world);
+  }
+
+  /** Advances to `limit`, or until `shouldContinue` returns false. @returns whether `limit` was reached */
+  advance(limit: number, shouldContinue: () => boolean = () => true): Promise<boolean> {
+    return this.terminals.advance(limit, () => {
+      this.past.keep(this.session.swarm.world);
+      return shouldContinue();
+    });
+  }
+
+  /** Catches up with the server's run, or stops when `shouldContinue` returns false. */
+  follow({ base, entries, machines, now }: ServerRun, shouldContinue: () => boolean): void {
+    const { swarm } = this.session;
+    const { world } = swarm;
+    this.#journalOffset ??= base.kind === 'cluster' ? 0 : world.journal.length;
+    swarm.registerMachines(machines);
+    while (shouldContinue()) {
+      const entry = entries[world.journal.length - this.#journalOffset];
+      if (entry !== undefined) world.repeat(entry);
+      else if (!world.step(now)) {
+        world.runUntil(now);
+        return;
+      }
+      this.past.keep(world);
+    }
+  }
+
+  /** Types lines at their times and advances to `end`. */
+  async repeat(lines: readonly TypedLine[], end: number): Promise<void> {
+    await this.play(lines, end, () => true).next();
+  }
+
+  /** Like `repeat`, but yields whenever `shouldContinue` returns false. */
+  async *play(
+    lines: readonly TypedLine[],
+    end: number,
+    shouldContinue: () => boolean,
+  ): AsyncGenerator<undefined, void, void> {
+    for (const { at, machine, text, clicked, hidden } of lines) {
+      if (at > end) break;
+      while (!(await this.advance(at, shouldContinue))) yield;
+      this.type(machine, text, clicked, hidden);
+    }
+    while (!(await this.advance(end, shouldContinue))) yield;
+  }
+
+  /** Attaches the observers to the world that the session has just entered. */
+  #observe(): readonly [Timeline, UpdateHistory, Requests, RequestCounter, Past] {
+    const { swarm } = this.session;
+    const watchers = [
+      new Timeline(swarm),
+      new UpdateHistory(swarm),
+      new Requests(swarm.world),
+      new RequestCounter(swarm.world),
+    ] as const;
+    for (const watcher of [...watchers, this.flights]) swarm.watch(watcher);
+    return [...watchers, new Past(swarm.world)];
+  }
+
+  /** Adds text to a machine's transcript. */
+  print(machine: string, text: string): void {
+    const transcript = this.transcripts.get(machine) ?? new Transcript();
+    this.transcripts.set(machine, transcript);
+    transcript.append(this.now, text);
+  }
+}

@@ -1,0 +1,53 @@
+// Changes of nodes and other cluster objects, as entries of the timeline.
+
+import type { Node } from '../../../simulation/model/objects.ts';
+import { predefinedLabel } from '../../../simulation/model/validate.ts';
+import type { StoreEvent } from '../../../simulation/store/event.ts';
+import type { TimelineEvent } from '../protocol.ts';
+
+/** An entry of the timeline without its time. */
+export type UntimedEvent = TimelineEvent extends infer H
+  ? H extends TimelineEvent
+    ? Omit<H, 'at'>
+    : never
+  : never;
+
+const implicitLabels = ['com.docker.stack.namespace', predefinedLabel];
+
+export function nodeChanges(event: StoreEvent<'node'>): readonly UntimedEvent[] {
+  if (event.action === 'create') return [];
+  if (event.action === 'remove') return [{ what: 'node-removed', machine: hostnameOf(event.before) }];
+  const { before, after } = event;
+  const machine = hostnameOf(after);
+  const changes: UntimedEvent[] = [];
+  const { state } = after.status;
+  // After every election all nodes are unknown for some seconds, which is not worth an entry.
+  const isNotable = state === 'down' || (state === 'ready' && before.status.state === 'down');
+  if (before.status.state !== state && isNotable) changes.push({ what: 'believed', machine, belief: state });
+  const { availability, role } = after.spec;
+  if (before.spec.availability !== availability)
+    changes.push({ what: 'availability', machine, availability });
+  if (before.spec.role !== role) changes.push({ what: 'role', machine, role });
+  const labels = labelsOf(after);
+  if (labelsOf(before).join() !== labels.join()) changes.push({ what: 'labels', machine, labels });
+  return changes;
+}
+
+export function objectChanges(
+  event: StoreEvent<'network' | 'secret' | 'config' | 'volume'>,
+): readonly UntimedEvent[] {
+  if (event.action === 'update') return [];
+  const { spec } = event.action === 'create' ? event.after : event.before;
+  // These come with `docker swarm init` or with a stack, which have their own entries.
+  if (('ingress' in spec && spec.ingress) || spec.labels.some(([key]) => implicitLabels.includes(key)))
+    return [];
+  return [{ what: 'object', action: event.action, kind: event.kind, name: spec.name }];
+}
+
+function hostnameOf({ description, id }: Node): string {
+  return description?.hostname ?? id;
+}
+
+function labelsOf({ spec }: Node): readonly string[] {
+  return spec.labels.map(([key, value]) => `${key}=${value}`);
+}

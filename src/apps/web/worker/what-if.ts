@@ -1,0 +1,71 @@
+// Derives a run from an existing one: the same up to a moment, or with a variation.
+
+import { resized } from '../../../lab/api/cluster.ts';
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { Variation } from '../protocol.ts';
+import { type Base, Run, type TypedLine } from './run.ts';
+
+/**
+ * Replays a run up to a moment. @param swarm the swarm at that moment. A served run starts from it, because other
+ * clients' commands cannot be typed again.
+ */
+export async function sameUntil(run: Run, at: number, swarm: Swarm): Promise<Run> {
+  const same = beginSame(run, at, swarm);
+  await same.repeat(run.lines, at);
+  return same;
+}
+
+function beginSame(run: Run, at: number, swarm: Swarm): Run {
+  const base: Base =
+    run.served === undefined ? run.base : { kind: 'session', text: run.session.saveAt(swarm) };
+  const same = new Run(base);
+  same.session.explanations = run.session.explanations;
+  if (run.served !== undefined) same.timeline.recall(run.timeline.marks, at);
+  return same;
+}
+
+/** A run with a variation that has not been replayed yet. */
+export interface PreparedRun {
+  readonly run: Run;
+  /** The lines to type. */
+  readonly lines: readonly TypedLine[];
+  /** The time at which it starts to differ. */
+  readonly at: number;
+  /** The line that only this run has. */
+  readonly line?: string;
+}
+
+/** Prepares a variation of a run, to be replayed up to `now`. @throws ScenarioFailure if the run's start is unknown */
+export function prepareVariation(run: Run, now: number, swarm: Swarm, variation: Variation): PreparedRun {
+  if (variation.kind === 'line') {
+    const { machine, text } = variation;
+    const lines = run.lines.filter(({ at }) => at <= now);
+    const own = { at: now, machine, text, clicked: true };
+    return { run: beginSame(run, now, swarm), lines: [...lines, own], at: now, line: text };
+  }
+  if (run.served !== undefined || (variation.kind === 'managers' && run.base.kind === 'session')) {
+    throw new ScenarioFailure('this swarm did not begin in this page, so its past can only be looked at');
+  }
+  if (variation.kind === 'managers') {
+    return { run: new Run(withManagers(run.base, variation.managers)), lines: [...run.lines], at: 0 };
+  }
+  const { at, machine, line, text } = variation;
+  const isIt = (typed: TypedLine): boolean =>
+    typed.at === at && typed.machine === machine && typed.text === line;
+  const lines = run.lines.flatMap((typed): readonly TypedLine[] => {
+    if (!isIt(typed)) return [typed];
+    return text === undefined ? [] : [{ ...typed, text }];
+  });
+  return { run: new Run(run.base), lines, at };
+}
+
+function withManagers(base: Base, managers: number): Base {
+  if (base.kind === 'session') return base;
+  const { beginning } = base;
+  const { cluster } = beginning;
+  return {
+    kind: 'cluster',
+    beginning: { ...beginning, cluster: resized(cluster, managers, cluster.workers ?? 0) },
+  };
+}

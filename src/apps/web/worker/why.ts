@@ -1,0 +1,117 @@
+// Computes explanations for the page. Each replays the whole run, so it runs in a separate thread while the
+// simulation continues.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { english } from '../../../lab/explain/catalogue/english.ts';
+import { localize } from '../../../lab/explain/diagnosis.ts';
+import { diagnose } from '../../../lab/explain/explain.ts';
+import { RunRecord } from '../../../lab/explain/record.ts';
+import type { ReplayableRun } from '../../../lab/explain/replay.ts';
+import type { TypedCommand } from '../../../lab/explain/typed-commands.ts';
+import type { PageExplanation } from '../protocol.ts';
+import { bugText } from './bug-text.ts';
+
+/** Explains a subject at the run's current time. Rejects with a `ScenarioFailure` if the subject is unknown. */
+export type Why = (
+  run: ReplayableRun,
+  subject: string,
+  typed: readonly TypedCommand[],
+) => Promise<PageExplanation>;
+
+/** A request to the explainer thread. */
+export interface ExplainRequest {
+  readonly id: number;
+  readonly subject: string;
+  readonly typed: readonly TypedCommand[];
+  /** The run's origin is large, so it is sent only when it changes. */
+  readonly run: Omit<ReplayableRun, 'origin'> & { readonly origin: ReplayableRun['origin'] | 'as before' };
+}
+
+export type Finding = { readonly id: number } & (
+  | { readonly explanation: PageExplanation }
+  | { readonly refused: string }
+  | { readonly broken: string }
+);
+
+/** Explains in the calling thread. */
+export async function whyHere(
+  run: ReplayableRun,
+  subject: string,
+  typed: readonly TypedCommand[],
+): Promise<PageExplanation> {
+  return answerFrom(RunRecord.of(run, typed), subject);
+}
+
+function answerFrom(record: RunRecord, subject: string): PageExplanation {
+  const diagnosis = diagnose(record, subject);
+  return { ...localize(diagnosis, english), diagnosis };
+}
+
+/** The sending side of the explainer thread. */
+export interface Thread {
+  postMessage(question: ExplainRequest): void;
+}
+
+/** Explains in another thread. @param start starts it at the first request, with a callback for its responses */
+export function whyThere(start: (onFinding: (finding: Finding) => void) => Thread): Why {
+  const waiting = new Map<number, (finding: Finding) => void>();
+  let asked = 0;
+  let sentOrigin: ReplayableRun['origin'];
+  let thread: Thread | undefined;
+  const onFinding = (finding: Finding): void => {
+    waiting.get(finding.id)?.(finding);
+    waiting.delete(finding.id);
+  };
+  return async ({ seed, journal, handled, now, digest, origin }, subject, typed) => {
+    asked += 1;
+    const inquiry: ExplainRequest = {
+      id: asked,
+      subject,
+      typed,
+      run: {
+        seed,
+        journal,
+        handled,
+        now,
+        digest,
+        origin: origin !== undefined && origin === sentOrigin ? 'as before' : origin,
+      },
+    };
+    sentOrigin = origin;
+    thread ??= start(onFinding);
+    thread.postMessage(inquiry);
+    const finding = await new Promise<Finding>((resolve) => waiting.set(inquiry.id, resolve));
+    if ('refused' in finding) throw new ScenarioFailure(finding.refused);
+    if ('broken' in finding) throw new Error(finding.broken);
+    return finding.explanation;
+  };
+}
+
+/** Handles requests in the explainer thread. */
+export class Explainer {
+  #origin: ReplayableRun['origin'];
+  /** Caches the last record, because the next request is usually about the same moment. */
+  #last: { readonly key: string; readonly record: RunRecord } | undefined;
+
+  answer({ id, subject, typed, run }: ExplainRequest): Finding {
+    try {
+      if (run.origin !== 'as before') this.#origin = run.origin;
+      return {
+        id,
+        explanation: answerFrom(this.#recordOf({ ...run, origin: this.#origin }, typed), subject),
+      };
+    } catch (error) {
+      if (error instanceof ScenarioFailure) return { id, refused: error.message };
+      return { id, broken: bugText(error) };
+    }
+  }
+
+  #recordOf(run: ReplayableRun, typed: readonly TypedCommand[]): RunRecord {
+    const key = [run.seed, run.digest, run.handled, run.now].join();
+    if (this.#last?.key !== key) {
+      this.#last = undefined;
+      this.#last = { key, record: RunRecord.of(run, typed) };
+    }
+    return this.#last.record;
+  }
+}

@@ -1,0 +1,183 @@
+// Opens and saves worlds: plans, links, sessions, and all branches of a page.
+
+import { readRealSwarm } from '../../../lab/api/real-swarm/cluster.ts';
+import { isInspectOutput } from '../../../lab/api/real-swarm/read.ts';
+import type { WorldSetup } from '../../../lab/api/world-setup.ts';
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { release } from '../../../lab/base/release.ts';
+import { scriptText } from '../../../lab/session/export/script-text.ts';
+import { linkText, NewerLink, readLink } from '../../../lab/session/plan/link.ts';
+import type { Plan } from '../../../lab/session/plan/plan.ts';
+import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../../lab/session/plan/read.ts';
+import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import type { Answers, Notice, Question, WorldSource } from '../protocol.ts';
+import { type Base, Run, type TypedLine } from './run.ts';
+
+/** A run with its name and origin. */
+export interface PageBranch {
+  name: string;
+  readonly run: Run;
+  readonly parted?: { readonly from: number; readonly at: number };
+  line?: string;
+  /** Whether lessons are played on it. The next lesson replaces it. */
+  readonly isLesson?: boolean;
+  /** The journal length up to which the branch has changed nothing. Absent once it has its final name. */
+  unchangedUntil?: number | undefined;
+}
+
+/** All branches of a page, as they are stored for a reload. */
+interface SavedPage {
+  readonly swarmlab: 'page';
+  readonly version: 1;
+  readonly shown: number;
+  readonly branches: readonly (Omit<PageBranch, 'run'> & {
+    readonly base: Base;
+    readonly lines: readonly TypedLine[];
+    readonly end: number;
+  })[];
+}
+
+export interface OpenedWorld {
+  readonly branches?: readonly PageBranch[];
+  readonly shown?: number;
+  readonly notice?: Notice;
+}
+
+export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>): Promise<OpenedWorld> {
+  try {
+    switch (source.kind) {
+      case 'plan':
+        return await openPlan(checkPlan(source.plan));
+      case 'link': {
+        const { plan, digest, release: by } = await readLink(source.text);
+        const opened = await openPlan(checkPlan(plan));
+        const isSame = opened.branches?.[0]?.run.swarm.world.digest === digest;
+        return isSame ? opened : { ...opened, notice: { what: 'differs', release: by } };
+      }
+      case 'file':
+        return await openFile(source.text);
+    }
+  } catch (error) {
+    if (error instanceof NewerLink) return { notice: { what: 'newer', release: error.release } };
+    if (!(error instanceof Error)) throw error;
+    const place = source.kind === 'file' ? `${source.name}: ` : '';
+    const bug = error instanceof ScenarioFailure ? '' : 'replaying it failed with an internal error: ';
+    return { notice: { what: 'damaged', reason: place + bug + error.message } };
+  }
+}
+
+async function openFile(text: string): Promise<OpenedWorld> {
+  if (isPlan(text)) return await openPlan(readPlan(text));
+  const page = pageIn(text);
+  if (page !== undefined) return await openPage(page);
+  if (isInspectOutput(text)) {
+    const { cluster } = readRealSwarm(text);
+    return await openPlan({ swarmlab: 'plan', version: 1, seed: '1', cluster, lines: [] });
+  }
+  return { branches: [{ name: 'main', run: new Run({ kind: 'session', text }) }] };
+}
+
+async function openPlan(plan: Plan): Promise<OpenedWorld> {
+  const { seed, cluster, fresh = false, until } = plan;
+  const run = new Run({ kind: 'cluster', beginning: { seed, cluster, fresh } });
+  const first = run.swarm.machines[0]?.name ?? '';
+  const lines = timedLines(plan, first).map(({ at, on, type }) => ({
+    at: Math.max(at, run.now),
+    machine: on,
+    text: type,
+    clicked: false,
+  }));
+  const end = until === undefined ? (lines.at(-1)?.at ?? 0) : parseDuration(until);
+  await run.repeat(lines, Math.max(end, run.now));
+  return { branches: [{ name: 'main', run }] };
+}
+
+async function openPage({ branches, shown }: SavedPage): Promise<OpenedWorld> {
+  if (branches[shown] === undefined) throw new ScenarioFailure('the stored world has no branch to show.');
+  const opened: PageBranch[] = [];
+  for (const { base, lines, end, ...branch } of branches) {
+    const run = new Run(base);
+    await run.repeat(lines, end);
+    opened.push({ ...branch, run });
+  }
+  return { branches: opened, shown };
+}
+
+/** The page wrote this text to the browser's storage, so checking the version is enough. */
+function pageIn(text: string): SavedPage | undefined {
+  if (!text.startsWith('{"swarmlab":"page"')) return undefined;
+  try {
+    const content: unknown = JSON.parse(text);
+    return isPage(content) ? content : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isPage(content: unknown): content is SavedPage {
+  return (
+    typeof content === 'object' &&
+    content !== null &&
+    'swarmlab' in content &&
+    content.swarmlab === 'page' &&
+    'version' in content &&
+    content.version === 1
+  );
+}
+
+export async function saveWorld(
+  as: Extract<Question, { readonly about: 'file' }>['as'],
+  branches: readonly PageBranch[],
+  shown: number,
+): Promise<Answers['file']> {
+  const run = branches[shown]?.run;
+  if (run === undefined) throw new ScenarioFailure('no branch is shown');
+  const { digest } = run.swarm.world;
+  switch (as) {
+    case 'session':
+      return { text: run.session.save(), digest };
+    case 'page':
+      return { text: JSON.stringify(savedPage(branches, shown)), digest };
+    case 'plan':
+      return { text: planText(planOf(run)), digest };
+    case 'link':
+      return { text: await linkText({ plan: planOf(run), digest, release }), digest };
+    case 'script':
+      return { text: scriptText(planOf(run)), digest };
+  }
+}
+
+function savedPage(branches: readonly PageBranch[], shown: number): SavedPage {
+  return {
+    swarmlab: 'page',
+    version: 1,
+    shown,
+    branches: branches.map(({ run, ...branch }) => ({
+      ...branch,
+      base: run.base,
+      lines: run.lines,
+      end: run.now,
+    })),
+  };
+}
+
+/** @throws ScenarioFailure if the run started from a saved session, which a plan cannot contain */
+function planOf({ base, lines, now, session }: Run): Plan {
+  if (session.explanations.refusal !== undefined)
+    throw new ScenarioFailure('it would show the hidden setup of the exercise: finish the exercise first');
+  if (base.kind === 'session') {
+    throw new ScenarioFailure(
+      'this world began with a saved session, which is too large for a link or a plan: save it as a session',
+    );
+  }
+  const { seed, cluster, fresh }: WorldSetup = base.beginning;
+  return {
+    swarmlab: 'plan',
+    version: 1,
+    seed,
+    cluster,
+    ...(fresh && { fresh }),
+    lines: lines.map(({ at, machine, text }) => ({ at: formatDuration(at), on: machine, type: text })),
+    until: formatDuration(now),
+  };
+}

@@ -1,0 +1,220 @@
+// The `cluster` option of a scenario: its types, its validation, and its conversion to machines.
+
+import {
+  type ClusterShape,
+  clientName,
+  type MachineShape,
+  registryHost,
+} from '../../simulation/cluster/shape.ts';
+import { parseGenericResources } from '../../simulation/model/generic-resources.ts';
+import { makeLabels } from '../../simulation/model/labels.ts';
+import { sizeLimits } from '../../simulation/model/limits.ts';
+import { parseBytes } from '../../simulation/model/size.ts';
+import type { Availability, NodeRole } from '../../simulation/model/state.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { boolean, isRecord, list, mapOf, number, oneOf, options, parsed, text } from '../base/validate.ts';
+import { parseTopology } from './cluster-volume.ts';
+
+/** The settings in which one machine differs from the defaults. */
+export interface MachineRequest {
+  /** Node labels, as `docker node update --label-add` sets them. */
+  readonly labels?: Readonly<Record<string, string>>;
+  /** Engine labels, as the daemon's configuration sets them. */
+  readonly engineLabels?: Readonly<Record<string, string>>;
+  /** Default 4. */
+  readonly cpus?: number;
+  /** Default: `8g`. */
+  readonly memory?: string;
+  /** Default: `linux/x86_64`. */
+  readonly platform?: string;
+  /** Generic resources: a count (`gpu=2`) or named ones (`fpga=x,fpga=y`). */
+  readonly generic?: string;
+  /** The machine's topology for each CSI plugin, such as `zone=east,rack=1`. */
+  readonly csi?: Readonly<Record<string, string>>;
+  /** As `docker node update --availability` sets it; default `active`. */
+  readonly availability?: Availability;
+  /** The version that its engine reports. Default: the simulated version. */
+  readonly engine?: string;
+  /** Plugins besides the built-in ones, such as `Volume/rexray` or `Log/loki`. */
+  readonly plugins?: readonly string[];
+  /** The machine joins the swarm and is powered off before the script starts. */
+  readonly off?: boolean;
+}
+
+/** The initial objects of a swarm, in the format of the Engine API. */
+export interface SwarmContent {
+  /** As `docker network inspect` shows them. */
+  readonly networks?: readonly ApiObject[];
+  /** Names only. Secrets and configs get placeholder content. */
+  readonly secrets?: readonly string[];
+  readonly configs?: readonly string[];
+  /**
+   * Service specs as `docker service inspect` shows them, referring to networks, secrets and configs by name.
+   */
+  readonly services?: readonly ApiObject[];
+}
+
+export type ApiObject = Readonly<Record<string, unknown>>;
+
+export interface ClusterRequest {
+  /** `manager1`, `manager2` ...: at least 1. */
+  readonly managers: number;
+  /** `worker1`, `worker2` ...; default 0. */
+  readonly workers?: number;
+  /** Enables Raft pre-vote (thesis 9.6). Default: false, as in SwarmKit. */
+  readonly preVote?: boolean;
+  /** By machine name. */
+  readonly nodes?: Readonly<Record<string, MachineRequest>>;
+  /**
+   * Names to use instead of `manager1`, `worker1` and so on. Machines beyond the lists keep their default
+   * names.
+   */
+  readonly names?: { readonly managers?: readonly string[]; readonly workers?: readonly string[] };
+  /**
+   * Objects that exist before the script starts. `readRealSwarm` builds them from docker's inspect output.
+   */
+  readonly content?: SwarmContent;
+}
+
+const check = options<ClusterRequest>({
+  managers: number,
+  workers: number,
+  preVote: boolean,
+  nodes: mapOf(
+    options<MachineRequest>({
+      labels: mapOf(text),
+      engineLabels: mapOf(text),
+      cpus: number,
+      memory: text,
+      platform: text,
+      generic: text,
+      csi: mapOf(text),
+      availability: oneOf('active', 'pause', 'drain'),
+      engine: text,
+      plugins: list(text),
+      off: boolean,
+    }),
+  ),
+  names: options<NonNullable<ClusterRequest['names']>>({ managers: list(text), workers: list(text) }),
+  content: options<SwarmContent>({
+    networks: list(apiObject),
+    secrets: list(text),
+    configs: list(text),
+    services: list(apiObject),
+  }),
+});
+
+function apiObject(what: string, value: unknown): void {
+  if (!isRecord(value)) throw new ScenarioFailure(`${what} must be an object of the Engine API`);
+}
+
+/** @throws ScenarioFailure for an invalid cluster */
+export function clusterShape(request: ClusterRequest): ClusterShape {
+  check('cluster', request);
+  const { managers, workers = 0, nodes = {} } = request;
+  for (const [what, count] of [
+    ['managers', managers],
+    ['workers', workers],
+  ] as const) {
+    if (!Number.isSafeInteger(count) || count < 0 || count > sizeLimits[what]) {
+      throw new ScenarioFailure(
+        `cluster.${what} must be a whole number from 0 to ${sizeLimits[what]}, not ${count}`,
+      );
+    }
+  }
+  if (managers === 0) {
+    throw new ScenarioFailure(
+      'cluster.managers is 0, but a swarm needs at least one manager: set it to 1 or more',
+    );
+  }
+  const names = namesOf(request);
+  const known = new Set(names.map(({ name }) => name));
+  if (request.names !== undefined) checkNames(names.map(({ name }) => name));
+  for (const name of Object.keys(nodes)) {
+    if (known.has(name)) continue;
+    const list = [...known].join(', ');
+    throw new ScenarioFailure(`cluster.nodes names ${name}, but the machines of this cluster are ${list}`);
+  }
+  const requests = new Map(Object.entries(nodes));
+  return {
+    machines: names.map((machine) => ({ ...machine, ...machineShape(machine.name, requests) })),
+    preVote: request.preVote ?? false,
+  };
+}
+
+/** The names and roles of a cluster's machines, managers first. Commands run on the first by default. */
+export function namesOf({
+  managers,
+  workers = 0,
+  names = {},
+}: ClusterRequest): readonly Pick<MachineShape, 'name' | 'role'>[] {
+  const named = (role: NodeRole, count: number, own: readonly string[] = []) =>
+    Array.from({ length: count }, (_, i) => ({ name: own[i] ?? `${role}${i + 1}`, role }));
+  return [...named('manager', managers, names.managers), ...named('worker', workers, names.workers)];
+}
+
+/** Changes the number of managers and workers, and drops the settings of machines that no longer exist. */
+export function resized(cluster: ClusterRequest, managers: number, workers: number): ClusterRequest {
+  const { nodes = {}, ...rest } = cluster;
+  const remaining = new Set(namesOf({ ...rest, managers, workers }).map(({ name }) => name));
+  const left = Object.entries(nodes).filter(([name]) => remaining.has(name));
+  return { ...rest, managers, workers, ...(left.length > 0 && { nodes: Object.fromEntries(left) }) };
+}
+
+/** Names reserved for machines outside the swarm. */
+export const reservedNames: readonly string[] = [registryHost, clientName];
+
+function checkNames(names: readonly string[]): void {
+  const wrong = names.find((name, i) => !isMachineName(name) || names.indexOf(name) !== i);
+  if (wrong === undefined) return;
+  const why = isMachineName(wrong)
+    ? 'two machines cannot have one name'
+    : reservedNames.includes(wrong)
+      ? 'that name is taken'
+      : 'a name is letters, digits, dots, dashes and underscores';
+  throw new ScenarioFailure(`cluster.names has ${JSON.stringify(wrong)}: ${why}`);
+}
+
+export function isMachineName(name: string): boolean {
+  return /^[A-Za-z0-9][\w.-]*$/.test(name) && !reservedNames.includes(name);
+}
+
+function machineShape(name: string, requests: ReadonlyMap<string, MachineRequest>): Partial<MachineShape> {
+  const { labels, engineLabels, cpus, memory, platform, generic, csi, ...more } = requests.get(name) ?? {};
+  const { availability, engine, plugins } = more;
+  if (cpus !== undefined && !(cpus > 0)) {
+    throw new ScenarioFailure(`cluster.nodes.${name}.cpus must be more than 0, not ${cpus}`);
+  }
+  const [os = '', architecture = ''] = platform?.split('/') ?? [];
+  if (platform !== undefined && architecture === '') {
+    throw new ScenarioFailure(
+      `cluster.nodes.${name}.platform must be like linux/x86_64, not ${JSON.stringify(platform)}`,
+    );
+  }
+  return {
+    ...(labels && { labels: makeLabels(Object.entries(labels)) }),
+    ...(engineLabels && { engineLabels: makeLabels(Object.entries(engineLabels)) }),
+    ...(cpus !== undefined && { cpus }),
+    ...(memory !== undefined && { memoryBytes: parsed(`cluster.nodes.${name}.memory`, memory, parseBytes) }),
+    ...(generic !== undefined && {
+      generic: parsed(`cluster.nodes.${name}.generic`, generic, parseGenericResources),
+    }),
+    ...(csi && {
+      csi: Object.entries(csi)
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([plugin, place]) => ({ plugin, topology: parseTopology(place) })),
+    }),
+    ...(platform !== undefined && { platform: { os, architecture } }),
+    ...(availability !== undefined && { availability }),
+    ...(engine !== undefined && { engineVersion: engine }),
+    ...(plugins && { plugins: plugins.map((plugin) => pluginOf(name, plugin)) }),
+  };
+}
+
+function pluginOf(machine: string, text: string): { readonly type: string; readonly name: string } {
+  const [, type, name] = /^(\w+)\/(.+)$/.exec(text) ?? [];
+  if (type !== undefined && name !== undefined) return { type, name };
+  throw new ScenarioFailure(
+    `cluster.nodes.${machine}.plugins must be like Volume/rexray, not ${JSON.stringify(text)}`,
+  );
+}

@@ -1,0 +1,230 @@
+// Runs a scenario's docker commands: the simulated docker client talks to a machine's engine, and the world
+// advances until the command exits. Inside a condition of `lab.until`, commands are read-only, take no
+// virtual time and do not appear in the story.
+
+import { noDaemonMessage } from '../../simulation/cluster/node-commands.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { defaultAddress } from '../../simulation/docker/address.ts';
+import { type Client, createClient } from '../../simulation/docker/client.ts';
+import { docker } from '../../simulation/docker/docker.ts';
+import { failureText } from '../../simulation/docker/failure.ts';
+import { emptyConfig, FileError } from '../../simulation/docker/process.ts';
+import { registryOf } from '../../simulation/docker/service/auth.ts';
+import { createEngine, createReadOnlyEngine } from '../../simulation/engine/engine.ts';
+import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
+import type { Endpoint } from '../../simulation/engine/http.ts';
+import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
+import { millisecond, second } from '../../simulation/model/duration.ts';
+import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
+import { Rejection, ScenarioFailure } from '../base/failure.ts';
+import type { Fibers, Limits } from '../base/fibers.ts';
+import { quoted, splitCommandLine } from '../base/shell-words.ts';
+import { formatTime, standardEpoch } from '../base/time.ts';
+import { connect } from './connect.ts';
+import type { LabListener } from './listener.ts';
+
+/** The startup time of the docker client. It spaces a script's commands as a shell would. */
+const clientStartupTime = 50 * millisecond;
+/** A frozen machine accepts a connection but never responds. The command fails after this timeout. */
+const frozenHostTimeout = 21 * second;
+
+export interface Input {
+  /** The command's standard input, such as the content of a config or a stack file. */
+  readonly stdin?: string;
+  /** Sends Ctrl-C after this many microseconds. */
+  readonly interruptAfter?: number;
+}
+
+/** The exit code and output of a command. */
+export interface Output {
+  readonly exitCode: number;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** stdout and stderr, interleaved in the order of writing. */
+  readonly both: string;
+}
+
+export class DockerClients {
+  readonly swarm: Swarm;
+  readonly #listener: LabListener;
+  readonly #fibers: Fibers;
+  readonly #limits: Limits;
+  readonly #checkLimits: () => void;
+  readonly #engines = new Map<string, Endpoint>();
+  /** The client configuration (`~/.docker`), shared by all machines. */
+  readonly #config = emptyConfig();
+  #isReadOnly = false;
+
+  /** @param checkLimits throws if the scenario has reached its time or event limit */
+  constructor(swarm: Swarm, fibers: Fibers, listener: LabListener, limits: Limits, checkLimits: () => void) {
+    this.swarm = swarm;
+    this.#fibers = fibers;
+    this.#listener = listener;
+    this.#limits = limits;
+    this.#checkLimits = checkLimits;
+  }
+
+  /** Logs in to the registry of an image. */
+  logIn(image: string): void {
+    // An invalid image reference has no registry. The command itself reports the error.
+    const registry = attempt(ParseFailure, () => registryOf(image));
+    if (registry !== undefined)
+      this.#config.credentials.set(registry, { username: 'operator', password: '' });
+  }
+
+  /** Runs a function during which docker commands are read-only. */
+  readOnly(wait: () => boolean): boolean {
+    const before = this.#isReadOnly;
+    this.#isReadOnly = true;
+    try {
+      return wait();
+    } finally {
+      this.#isReadOnly = before;
+    }
+  }
+
+  /**
+   * Runs a docker command, given as a command line or as its arguments.
+   * @returns the standard output, without trailing newlines
+   * @throws Rejection with docker's error message if the command fails
+   */
+  run(host: string, line: string | readonly string[], input?: Input): string {
+    return this.#command(host, textOf(line), input?.stdin, () => {
+      const { exitCode, stdout, stderr } = this.#output(host, wordsOf(line), input);
+      const errorOutput = trimNewlines(stderr);
+      if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
+      if (errorOutput !== '') this.#listener.onStderr(host, errorOutput);
+      return trimNewlines(stdout);
+    });
+  }
+
+  /**
+   * Runs a streaming command, and returns stdout and stderr interleaved.
+   * @throws Rejection if it fails before the stream starts
+   */
+  stream(host: string, line: readonly string[], input?: Input): string {
+    return this.#command(host, textOf(line), undefined, () => {
+      const { exitCode, stderr, both } = this.#output(host, wordsOf(line), input);
+      const isCut = /^error from daemon in stream: /m.test(stderr);
+      if (exitCode === 1 && !isCut) throw new Rejection(trimNewlines(stderr));
+      return trimNewlines(both);
+    });
+  }
+
+  /**
+   * Fetches as data what a command would list. The story shows `line`.
+   * @throws Rejection with docker's error message
+   */
+  read<R>(host: string, line: readonly string[], read: (client: Client) => Fiber<R>): R {
+    return this.#command(host, textOf(line), undefined, () => {
+      const address = { address: defaultAddress, endpoint: this.engine(host), failure: undefined };
+      try {
+        return this.#drive(read(createClient(address, undefined)));
+      } catch (error) {
+        throw new Rejection(failureText(error));
+      }
+    });
+  }
+
+  /** The engine of a machine. */
+  engine(host: string): Endpoint {
+    if (this.#isReadOnly) return createReadOnlyEngine(this.swarm, host);
+    let engine = this.#engines.get(host);
+    if (engine === undefined) {
+      engine = createEngine(this.swarm, host);
+      this.#engines.set(host, engine);
+    }
+    return engine;
+  }
+
+  /** Runs `act` as a command, and reports the command and any error to the listener. */
+  #command<R>(host: string, line: string, stdin: string | undefined, act: () => R): R {
+    if (this.#isReadOnly) return this.#readOnlyCommand(host, line, act);
+    const isFrozen = () => this.swarm.world.isPaused(host);
+    this.#listener.onCommand(host, line, stdin ?? '');
+    this.#fibers.runUntil(() => false, clientStartupTime);
+    try {
+      if (isFrozen() && !this.#fibers.runUntil(() => !isFrozen(), frozenHostTimeout))
+        throw new Rejection(noDaemonMessage);
+      return act();
+    } catch (error) {
+      if (error instanceof Rejection) this.#listener.onStderr(host, error.message);
+      throw error;
+    } finally {
+      this.#checkLimits();
+    }
+  }
+
+  /** @throws ScenarioFailure if the command is not read-only */
+  #readOnlyCommand<R>(host: string, line: string, act: () => R): R {
+    if (this.swarm.world.isPaused(host)) throw new Rejection(noDaemonMessage);
+    try {
+      return act();
+    } catch (error) {
+      if (!(error instanceof ReadOnlyViolation)) throw error;
+      throw new ScenarioFailure(
+        `at ${formatTime(this.swarm.world.now)}: a condition must be read-only, and \`${line}\` is not: run it before or after lab.until`,
+      );
+    }
+  }
+
+  #output(host: string, words: readonly string[], { stdin = '', interruptAfter }: Input = {}): Output {
+    const { world } = this.swarm;
+    const interruptAt = interruptAfter === undefined ? undefined : world.now + interruptAfter;
+    let stdout = '';
+    let stderr = '';
+    let both = '';
+    const exitCode = this.#drive(
+      docker(words, {
+        endpoint: this.engine(host),
+        connect: (address) => connect(this, address),
+        now: () => standardEpoch + world.now,
+        sleep: (microseconds, until) => sleepUntil(world.now + microseconds, until),
+        changes: () => this.swarm.changes,
+        stdin: () => stdin,
+        readFile: (path) => {
+          throw new FileError(`open ${path}: no such file or directory`);
+        },
+        env: new Map(),
+        cwd: '/',
+        out: (text) => {
+          stdout += text;
+          both += text;
+        },
+        err: (text) => {
+          stderr += text;
+          both += text;
+        },
+        interrupted: () => interruptAt !== undefined && world.now >= interruptAt,
+        config: this.#config,
+      }),
+      interruptAt,
+    );
+    return { exitCode, stdout, stderr, both };
+  }
+
+  /** @param wake virtual time at which the fiber's wait is polled even if no event is due */
+  #drive<R>(fiber: Fiber<R>, wake?: number): R {
+    if (!this.#isReadOnly) return this.#fibers.drive(fiber, this.#limits, wake);
+    const { done, value } = fiber.next();
+    if (done !== true) throw new ReadOnlyViolation('this takes time');
+    return value;
+  }
+}
+
+function wordsOf(line: string | readonly string[]): readonly string[] {
+  if (typeof line !== 'string') return line;
+  const words = splitCommandLine(line);
+  return words[0] === 'docker' ? words.slice(1) : words;
+}
+
+/** The command line as the story shows it. */
+function textOf(line: string | readonly string[]): string {
+  return typeof line === 'string'
+    ? `docker ${line.trim().replace(/^docker\s+/, '')}`
+    : ['docker', ...line.map(quoted)].join(' ');
+}
+
+function trimNewlines(text: string): string {
+  return text.replace(/\n+$/, '');
+}

@@ -1,0 +1,129 @@
+// Forms a swarm from the machines of a cluster, and creates its initial networks, secrets, configs and
+// services.
+
+import { assembleSwarm } from '../../simulation/cluster/bootstrap.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { defaultAddress } from '../../simulation/docker/address.ts';
+import { type Client, createClient, postJson } from '../../simulation/docker/client.ts';
+import { CommandFailure } from '../../simulation/docker/failure.ts';
+import { decode } from '../../simulation/engine/api/schema.ts';
+import { serviceSpec } from '../../simulation/engine/api/service.ts';
+import type * as api from '../../simulation/engine/api.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { parseJson } from '../../simulation/engine/parse.ts';
+import { encodeBase64 } from '../../simulation/model/base64.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
+import { ParseFailure } from '../../simulation/model/failure.ts';
+import { tryParseImage } from '../../simulation/model/image.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { Fibers } from '../base/fibers.ts';
+import { areAllConverged, ConvergenceCache } from '../observe/converged.ts';
+import type { ApiObject, ClusterRequest, SwarmContent } from './cluster.ts';
+
+/** The content of secrets and configs, whose real content is unknown. */
+const placeholder = 'stand-in';
+/** How long to wait for the initial services. The run starts even if some have not converged. */
+const convergenceTimeout = 2 * minute;
+/** How long to wait for the managers to mark a powered-off machine down. */
+const detectionTimeout = 30 * second;
+
+/** @throws ScenarioFailure if the engine rejects any of the content */
+export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest): void {
+  assembleSwarm(swarm);
+  turnOff(
+    swarm,
+    Object.keys(nodes).filter((name) => nodes[name]?.off === true),
+  );
+  if (content === undefined) return;
+  const services = (content.services ?? []).map(readSpec);
+  scriptJobImages(swarm, services);
+  new Fibers(swarm).drive(createContent(clientOf(swarm), content, services));
+  const blocking = new ConvergenceCache();
+  swarm.runUntil(() => {
+    const state = swarm.state();
+    return state !== undefined && areAllConverged(swarm.world, state, blocking);
+  }, convergenceTimeout);
+}
+
+function turnOff(swarm: Swarm, hosts: readonly string[]): void {
+  if (hosts.length === 0) return;
+  for (const host of hosts) swarm.fault({ kind: 'crash', host });
+  const isDetected = () =>
+    swarm
+      .state()
+      ?.list('node')
+      .every(
+        ({ description, status }) => status.state === 'down' || !hosts.includes(description?.hostname ?? ''),
+      ) ?? false;
+  swarm.runUntil(isDetected, detectionTimeout);
+}
+
+function readSpec(service: ApiObject, index: number): api.ServiceSpec {
+  try {
+    return decode(parseJson(JSON.stringify(service)) ?? null, serviceSpec);
+  } catch (error) {
+    if (!(error instanceof ParseFailure)) throw error;
+    throw new ScenarioFailure(
+      `cluster.content.services[${index}] is not a valid service spec: ${error.message}`,
+    );
+  }
+}
+
+/** Makes the images of jobs exit after 1 s, unless a long-running service uses the same image. */
+function scriptJobImages(swarm: Swarm, services: readonly api.ServiceSpec[]): void {
+  const isJob = ({ Mode }: api.ServiceSpec) => Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
+  const imageOf = ({ TaskTemplate }: api.ServiceSpec) => TaskTemplate.ContainerSpec?.Image ?? '';
+  const others = new Set(services.filter((each) => !isJob(each)).map(imageOf));
+  for (const image of new Set(services.filter(isJob).map(imageOf))) {
+    if (tryParseImage(image) === undefined || others.has(image)) continue;
+    swarm.scriptImage(image, { run: { kind: 'exit', after: second, code: 0 } });
+  }
+}
+
+function clientOf(swarm: Swarm): Client {
+  const [first = { name: '' }] = swarm.machines;
+  const endpoint = createEngine(swarm, first.name);
+  return createClient({ address: defaultAddress, endpoint, failure: undefined }, undefined);
+}
+
+function* createContent(
+  client: Client,
+  content: SwarmContent,
+  services: readonly api.ServiceSpec[],
+): Fiber<void> {
+  const { networks = [], secrets = [], configs = [] } = content;
+  const post = function* (kind: string, body: ApiObject | api.ServiceSpec): Fiber<string> {
+    try {
+      return (yield* postJson<api.IdResponse>(client, `/${kind}s/create`, body)).ID;
+    } catch (error) {
+      if (!(error instanceof CommandFailure)) throw error;
+      const why = error.message.replace(/^Error response from daemon: /, '');
+      throw new ScenarioFailure(`the ${kind} ${String(body.Name)} of the cluster was rejected: ${why}`);
+    }
+  };
+  for (const network of networks) yield* post('network', network);
+  const [secretIds, configIds] = [new Map<string, string>(), new Map<string, string>()];
+  const Data = encodeBase64(placeholder);
+  for (const Name of secrets) secretIds.set(Name, yield* post('secret', { Name, Data }));
+  for (const Name of configs) configIds.set(Name, yield* post('config', { Name, Data }));
+  for (const service of services) yield* post('service', withIds(service, secretIds, configIds));
+}
+
+function withIds(
+  service: api.ServiceSpec,
+  secretIds: ReadonlyMap<string, string>,
+  configIds: ReadonlyMap<string, string>,
+): api.ServiceSpec {
+  const { ContainerSpec: container, ...task } = service.TaskTemplate;
+  if (container === undefined) return service;
+  const Secrets = container.Secrets?.map((each) => ({
+    ...each,
+    SecretID: secretIds.get(each.SecretName) ?? '',
+  }));
+  const Configs = container.Configs?.map((each) => ({
+    ...each,
+    ConfigID: configIds.get(each.ConfigName) ?? '',
+  }));
+  return { ...service, TaskTemplate: { ...task, ContainerSpec: { ...container, Secrets, Configs } } };
+}

@@ -1,0 +1,52 @@
+// Converts the options of `lab.link` to the settings of a simulated link.
+
+import type { LinkSettings } from '../../simulation/sim/fault.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { duration, number, options, time } from '../base/validate.ts';
+
+/** The options of `lab.link`. Durations are strings such as `50ms`. Percentages range from 0 to 100. */
+export interface LinkOptions {
+  readonly latency?: string;
+  readonly jitter?: string;
+  readonly lossPercent?: number;
+  readonly duplicatePercent?: number;
+  readonly reorderPercent?: number;
+  /**
+   * The largest packet that passes, in bytes. Overlay packets have up to 1,500, unless the network's driver
+   * sets another `mtu`.
+   */
+  readonly mtu?: number;
+}
+
+/** The minimum MTU of IPv4, in bytes (RFC 791). */
+const minMtu = 68;
+
+const check = options<LinkOptions>({
+  latency: time,
+  jitter: time,
+  lossPercent: number,
+  duplicatePercent: number,
+  reorderPercent: number,
+  mtu: number,
+});
+
+/** @throws ScenarioFailure for an invalid option */
+export function linkSettings(given: LinkOptions): Partial<LinkSettings> {
+  check('link', given);
+  const { latency, jitter, lossPercent, duplicatePercent, reorderPercent, mtu } = given;
+  if (mtu !== undefined && !(Number.isSafeInteger(mtu) && mtu >= minMtu)) {
+    throw new ScenarioFailure(`link.mtu must be an integer of at least ${minMtu}, not ${mtu}`);
+  }
+  const ratio = (percent: number) => {
+    if (percent >= 0 && percent <= 100) return { num: Math.round(percent * 10), den: 1000 };
+    throw new ScenarioFailure(`link: a percentage must be from 0 to 100, not ${percent}`);
+  };
+  return {
+    ...(latency !== undefined && { latency: duration('link.latency', latency) }),
+    ...(jitter !== undefined && { jitter: duration('link.jitter', jitter) }),
+    ...(lossPercent !== undefined && { loss: ratio(lossPercent) }),
+    ...(duplicatePercent !== undefined && { duplicate: ratio(duplicatePercent) }),
+    ...(reorderPercent !== undefined && { reorder: ratio(reorderPercent) }),
+    ...(mtu !== undefined && { mtu }),
+  };
+}

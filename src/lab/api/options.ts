@@ -1,0 +1,78 @@
+// The options of `lab.service.create` and `lab.service.update`. service-flags.ts converts them to docker
+// flags.
+
+import type { FailureAction, RestartCondition, ServiceMode } from '../../simulation/model/spec.ts';
+
+/** The configuration of an update or a rollback. Durations are strings such as `10s`. */
+export interface UpdateOptions {
+  readonly parallelism?: number;
+  readonly delay?: string;
+  readonly monitor?: string;
+  readonly failureAction?: FailureAction;
+  readonly maxFailureRatio?: number;
+  readonly order?: 'stop-first' | 'start-first';
+}
+
+export interface RestartOptions {
+  readonly condition?: RestartCondition;
+  readonly delay?: string;
+  readonly maxAttempts?: number;
+  readonly window?: string;
+}
+
+/**
+ * A health check command. The defaults are the engine's: interval 30s, timeout 30s, 3 retries, no start
+ * period.
+ */
+export interface HealthOptions {
+  readonly interval?: string;
+  readonly timeout?: string;
+  readonly retries?: number;
+  readonly startPeriod?: string;
+}
+
+/** The options of `docker service create` and `update`. */
+export interface ServiceOptions {
+  readonly image?: string;
+  readonly mode?: ServiceMode['kind'];
+  /** The number of replicas. For a replicated job, the number of tasks that must complete. */
+  readonly replicas?: number;
+  /** The number of tasks of a replicated job that run at the same time. Default: all. */
+  readonly maxConcurrent?: number;
+  readonly labels?: Readonly<Record<string, string>>;
+  /** Such as `SLOT={{.Task.Slot}}`. Templates are expanded on the node. */
+  readonly env?: readonly string[];
+  /** May contain templates. */
+  readonly hostname?: string;
+  /** Names, or `source=db,target=/run/db`. The files are in `/run/secrets` unless a target is given. */
+  readonly secrets?: readonly string[];
+  /** Like `secrets`. The files are in `/` unless a target is given. */
+  readonly configs?: readonly string[];
+  /** `data:/var/lib/data` (a volume), `/srv/www:/www:ro` (a bind mount), or `type=tmpfs,target=/tmp`. */
+  readonly mounts?: readonly string[];
+  /** Such as `node.labels.zone==a`. */
+  readonly constraints?: readonly string[];
+  /** Labels, such as `node.labels.rack`, over whose values the tasks are spread. */
+  readonly spread?: readonly string[];
+  /** 0 = no limit. */
+  readonly maxReplicasPerNode?: number;
+  readonly reserveCpus?: number;
+  /** Such as `512m`. */
+  readonly reserveMemory?: string;
+  /** Generic resources to reserve, such as `gpu=2`. */
+  readonly genericResources?: readonly string[];
+  /** Such as `8080:80` or `8080:80/udp`; ingress mode unless `host` is added, as in `8080:80/tcp/host`. */
+  readonly publish?: readonly string[];
+  /** Names of overlay networks. Only for `create`. */
+  readonly networks?: readonly string[];
+  readonly endpointMode?: 'vip' | 'dnsrr';
+  readonly stopGracePeriod?: string;
+  readonly health?: HealthOptions;
+  readonly restart?: RestartOptions;
+  readonly update?: UpdateOptions;
+  readonly rollback?: UpdateOptions;
+  /** Logs in to the image's registry and sends the credentials with the service, which keeps them. */
+  readonly withRegistryAuth?: boolean;
+  /** Replaces all tasks even when nothing else has changed. */
+  readonly force?: boolean;
+}

@@ -1,0 +1,405 @@
+// Simulated HTTP requests from a script to services: their source and target, their results, and curl's error
+// messages.
+
+import type { RequestOutcome, RequestsNote, Target } from '../../simulation/cluster/requests.ts';
+import { clientName } from '../../simulation/cluster/shape.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { millisecond, second } from '../../simulation/model/duration.ts';
+import type { HttpRequest } from '../../simulation/model/traffic.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { boolean, duration, number, options, type Shape, text, time } from '../base/validate.ts';
+import { containersOn } from '../observe/views.ts';
+import type { LabListener } from './listener.ts';
+
+export interface RequestOptions {
+  /**
+   * The source: a machine, the container of a task (`web.1`), or the first container of a service (`web`).
+   * Default: `client`, a machine outside the swarm.
+   */
+  readonly from?: string;
+  /** How long to wait for a response. Default: `1s`. */
+  readonly timeout?: string;
+}
+
+export interface TrafficOptions extends RequestOptions {
+  /**
+   * A port of a machine, such as `worker2:8080`. From a container, also a name or address in its networks:
+   * `db`, `tasks.db:5432`, `10.0.1.2`.
+   */
+  readonly to: string;
+  /** The interval between requests, such as `10ms`. */
+  readonly every?: string;
+  /** The request rate, if `every` is not given. Default: 10. */
+  readonly perSecond?: number;
+  /** Reuse one connection, as a connection pool does, until a request fails. */
+  readonly keepAlive?: boolean;
+}
+
+/** The result of a request. */
+export interface Reply {
+  /** The task that answered, `web.1`; empty when none did. */
+  readonly task: string;
+  /** The machine that answered; empty when none did. */
+  readonly node: string;
+  /** The source address that the task saw. */
+  readonly client: string;
+  /** curl's error message; empty on success. */
+  readonly error: string;
+  /** The duration of the request, in seconds. */
+  readonly time: number;
+}
+
+type EndedRequest = Pick<Extract<RequestsNote, { readonly kind: 'request.ended' }>, 'ending' | 'time'>;
+
+const requestShape: Shape<RequestOptions> = { from: text, timeout: time };
+const checkRequest = options(requestShape);
+const checkTraffic = options<TrafficOptions>({
+  ...requestShape,
+  to: text,
+  every: time,
+  perSecond: number,
+  keepAlive: boolean,
+});
+
+const defaultTimeout = '1s';
+const defaultPerSecond = 10;
+const defaultPort = 80;
+/** The request count of a stream that runs until it is stopped. */
+const unlimited = Number.MAX_SAFE_INTEGER;
+
+type Until = (what: string, condition: () => boolean, limit: string) => void;
+
+/** Sends single requests and streams of requests. */
+export class RequestSender {
+  readonly #swarm: Swarm;
+  readonly #listener: LabListener;
+  readonly #until: Until;
+
+  constructor(swarm: Swarm, listener: LabListener, until: Until) {
+    this.#swarm = swarm;
+    this.#listener = listener;
+    this.#until = until;
+  }
+
+  traffic(given: TrafficOptions): Traffic {
+    checkTraffic('traffic', given);
+    const { to, from, timeout = defaultTimeout, every, perSecond, keepAlive = false } = given;
+    const interval = intervalOf(every, perSecond);
+    const limit = timeoutOf(timeout);
+    const origin = this.#origin(from, to);
+    const traffic = new Traffic(
+      to,
+      () => this.#swarm.stopRequests(origin.host, started),
+      () => this.#swarm.hasRequestsInFlight(origin.host, started),
+      () => {
+        this.#until(`the requests to ${to} to end`, () => traffic.ended, '1h');
+        this.#listener.onRequest(from ?? clientName, traffic.summary());
+      },
+    );
+    this.#listener.onRequest(
+      from ?? clientName,
+      `sends a request to ${to} every ${interval / millisecond} ms`,
+    );
+    const stream = { target: origin.target, every: interval, timeout: limit, keepAlive };
+    const started = this.#swarm.startRequests(origin.host, stream, unlimited, (note) => traffic.hear(note));
+    return traffic;
+  }
+
+  request(to: string, options: RequestOptions): Reply {
+    const replyTo = this.send(to, options);
+    this.#until(`a request to ${to} to end`, () => replyTo() !== undefined, '1h');
+    const reply = replyTo();
+    if (reply === undefined) throw new Error('a request that has ended has a reply');
+    const answered = `is answered by ${reply.task === '' ? reply.node : `${reply.task} on ${reply.node}`}`;
+    const text = reply.error === '' ? answered : reply.error;
+    this.#listener.onRequest(options.from ?? clientName, `asks ${to}: ${text}`);
+    return reply;
+  }
+
+  /**
+   * Sends one request without waiting. The returned function gives the reply, or undefined until there is
+   * one.
+   */
+  send(to: string, given: RequestOptions): () => Reply | undefined {
+    const ended = this.sendHttp(to, given);
+    return () => {
+      const note = ended();
+      return note && replyOf(note, to);
+    };
+  }
+
+  /** Like `send`, with the outcome as it is. @param http what a request to a port of a machine asks for */
+  sendHttp(to: string, given: RequestOptions, http?: HttpRequest): () => EndedRequest | undefined {
+    checkRequest('request', given);
+    const { from, timeout = defaultTimeout } = given;
+    const { host, target } = this.#origin(from, to);
+    const stream = {
+      target: { ...target, ...(http && { http }) },
+      every: second,
+      timeout: timeoutOf(timeout),
+    };
+    const { world } = this.#swarm;
+    const [sentAt, sender] = [world.now, this.#swarm.memoryOf(host)];
+    let ended: EndedRequest | undefined;
+    this.#swarm.startRequests(host, stream, 1, (note) => {
+      if (note.kind === 'request.ended') ended = note;
+    });
+    // The request is lost if its sender goes down.
+    const isLost = (): boolean => sender !== undefined && this.#swarm.memoryOf(host) !== sender;
+    return () => ended ?? (isLost() ? { ending: { kind: 'closed' }, time: world.now - sentAt } : undefined);
+  }
+
+  #origin(from: string | undefined, to: string): { readonly host: string; readonly target: Target } {
+    const [, name = '', port = String(defaultPort), protocol] =
+      /^([A-Za-z0-9_.-]+)(?::(\d+)(?:\/(tcp|udp|sctp))?)?$/.exec(to) ?? [];
+    if (name === '') {
+      throw new ScenarioFailure(
+        `requests go to something like worker2:8080 or db, not ${JSON.stringify(to)}`,
+      );
+    }
+    const hosts = this.#swarm.world.hostNames();
+    const origin = from ?? clientName;
+    const container = hosts.includes(origin) || from === undefined ? undefined : this.#container(origin);
+    if (hosts.includes(name)) {
+      const target = {
+        kind: 'port',
+        host: name,
+        port: Number(port),
+        protocol: protocol === 'udp' || protocol === 'sctp' ? protocol : 'tcp',
+      } as const;
+      // A machine's clients are simulated by its engine, so the external client stands in while that is stopped.
+      const isExternal = from === undefined || (hosts.includes(from) && this.#swarm.world.hasExited(from));
+      if (isExternal && !hosts.includes(clientName)) this.#swarm.addClient(clientName);
+      return { host: this.#running(isExternal ? clientName : (container?.host ?? origin)), target };
+    }
+    if (container !== undefined) {
+      const { host, taskId } = container;
+      return { host, target: { kind: 'container', taskId, to: name, port: Number(port) } };
+    }
+    throw new ScenarioFailure(
+      `there is no machine ${name}; there are ${hosts.join(', ')}. Service names resolve only inside containers: name one as the source (from: 'web.1')`,
+    );
+  }
+
+  #running(host: string): string {
+    if (!this.#swarm.world.isUp(host)) throw new ScenarioFailure(`${host} is down and sends nothing`);
+    return host;
+  }
+
+  /** The container of a task, or the first of a service. */
+  #container(name: string): { readonly host: string; readonly taskId: string } {
+    for (const { name: host } of this.#swarm.machines) {
+      const found = containersOn(this.#swarm, host).find(
+        (each) => each.name === name || each.name.startsWith(`${name}.`),
+      );
+      if (found !== undefined) return { host, taskId: found.taskId };
+    }
+    throw new ScenarioFailure(`no machine and no container is called ${name}`);
+  }
+}
+
+/** A stream of requests, with counts of their results so far. */
+export class Traffic {
+  readonly #to: string;
+  readonly #halt: () => void;
+  readonly #inFlight: () => boolean;
+  readonly #wait: () => void;
+  readonly #byTask = new Map<string, number>();
+  readonly #byNode = new Map<string, number>();
+  #sent = 0;
+  #answered = 0;
+  #refused = 0;
+  #closed = 0;
+  #timedOut = 0;
+  #unresolved = 0;
+  #httpErrors = 0;
+  #slowest = 0;
+
+  /**
+   * @param halt stops sending
+   * @param inFlight whether any request is unfinished
+   * @param wait runs the world until all requests have finished
+   */
+  constructor(to: string, halt: () => void, inFlight: () => boolean, wait: () => void) {
+    this.#to = to;
+    this.#halt = halt;
+    this.#inFlight = inFlight;
+    this.#wait = wait;
+  }
+
+  get sent(): number {
+    return this.#sent;
+  }
+
+  /** Requests that succeeded. */
+  get answered(): number {
+    return this.#answered;
+  }
+
+  /** Requests whose connection was refused. */
+  get refused(): number {
+    return this.#refused;
+  }
+
+  /** Requests whose connection closed before the response, because the container was killed. */
+  get closed(): number {
+    return this.#closed;
+  }
+
+  /** Requests that got no response in time. */
+  get timedOut(): number {
+    return this.#timedOut;
+  }
+
+  /** Requests whose host name did not resolve. */
+  get unresolved(): number {
+    return this.#unresolved;
+  }
+
+  /** Requests that got an HTTP error status from a task or a load balancer. */
+  get httpErrors(): number {
+    return this.#httpErrors;
+  }
+
+  /** Finished requests that did not succeed, for any reason. */
+  get failed(): number {
+    return this.#refused + this.#closed + this.#timedOut + this.#unresolved + this.#httpErrors;
+  }
+
+  /** Successful responses per task. */
+  get byTask(): ReadonlyMap<string, number> {
+    return this.#byTask;
+  }
+
+  /** Successful responses per machine. */
+  get byNode(): ReadonlyMap<string, number> {
+    return this.#byNode;
+  }
+
+  /** The duration of the slowest successful request, in seconds. */
+  get slowest(): number {
+    return this.#slowest;
+  }
+
+  /** Stops sending, and waits for the requests in flight to finish. */
+  stop(): this {
+    this.halt();
+    this.#wait();
+    return this;
+  }
+
+  /** Stops sending, without waiting. */
+  halt(): void {
+    this.#halt();
+  }
+
+  /** Whether no request is in flight. If the source machine crashed, its last requests have no result. */
+  get ended(): boolean {
+    return !this.#inFlight();
+  }
+
+  /** Counts a request that was sent or has finished. */
+  hear(note: RequestsNote): void {
+    if (note.kind === 'request.sent') {
+      this.#sent += 1;
+      return;
+    }
+    const { task, node, error, time } = replyOf(note, this.#to);
+    if (error === '') {
+      this.#answered += 1;
+      this.#slowest = Math.max(this.#slowest, time);
+      count(this.#byTask, task);
+      count(this.#byNode, node);
+      return;
+    }
+    switch (note.ending.kind) {
+      case 'response':
+        this.#httpErrors += 1;
+        break;
+      case 'refused':
+        this.#refused += 1;
+        break;
+      case 'closed':
+        this.#closed += 1;
+        break;
+      case 'silent':
+        this.#timedOut += 1;
+        break;
+      case 'unknown':
+        this.#unresolved += 1;
+    }
+  }
+
+  /** The counts as one line for the story. */
+  summary(): string {
+    const kinds = [
+      ['refused', this.#refused],
+      ['closed early', this.#closed],
+      ['timed out', this.#timedOut],
+      ['not resolved', this.#unresolved],
+      ['answered with an error', this.httpErrors],
+    ] as const;
+    const failures = kinds.filter(([, number]) => number > 0).map(([what, number]) => `${number} ${what}`);
+    return `has sent ${this.#sent} requests to ${this.#to}: ${[`${this.#answered} answered`, ...failures].join(', ')}`;
+  }
+}
+
+function count(counts: Map<string, number>, key: string): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+}
+
+function replyOf({ ending, time }: EndedRequest, to: string): Reply {
+  const error = errorText(ending, to, Math.floor(time / millisecond));
+  const by = ending.kind === 'response' ? ending.by : undefined;
+  return {
+    task: by === undefined || by.taskId === '' ? '' : by.name,
+    node: by?.host ?? '',
+    client: by?.client ?? '',
+    error,
+    time: time / second,
+  };
+}
+
+/** What `curl --fail` 7.88 prints to standard error. */
+export function errorText(ending: RequestOutcome, to: string, milliseconds: number): string {
+  const [host = '', port = String(defaultPort)] = to.replace(/\/.*$/, '').split(':');
+  switch (ending.kind) {
+    case 'response':
+      return ending.status < 400 ? '' : `curl: (22) The requested URL returned error: ${ending.status}`;
+    case 'refused':
+      return `curl: (7) Failed to connect to ${host} port ${port} after ${milliseconds} ms: Couldn't connect to server`;
+    case 'closed':
+      return 'curl: (52) Empty reply from server';
+    case 'silent':
+      return `curl: (28) Connection timed out after ${milliseconds} milliseconds`;
+    case 'unknown':
+      return `curl: (6) Could not resolve host: ${host}`;
+  }
+}
+
+function intervalOf(every: string | undefined, perSecond = defaultPerSecond): number {
+  if (every !== undefined) {
+    const interval = duration('traffic.every', every);
+    if (interval <= 0) throw new ScenarioFailure(`traffic.every must be greater than 0, not ${every}`);
+    return interval;
+  }
+  if (!Number.isSafeInteger(perSecond) || perSecond < 1 || perSecond > second) {
+    throw new ScenarioFailure(`traffic.perSecond must be a whole number from 1, not ${perSecond}`);
+  }
+  return Math.floor(second / perSecond);
+}
+
+function timeoutOf(text: string): number {
+  const timeout = duration('timeout', text);
+  if (timeout <= 0) throw new ScenarioFailure(`a timeout must be greater than 0, not ${text}`);
+  return timeout;
+}
+
+/** Expands a port without a protocol, such as `7946`, to TCP and UDP. `4789/udp` is returned unchanged. */
+export function firewallPorts(text: string): readonly string[] {
+  const [, port, protocol] = /^(\d+)(?:\/(tcp|udp|sctp))?$/.exec(text) ?? [];
+  if (port === undefined) {
+    throw new ScenarioFailure(`a port must be like 4789/udp or 7946, not ${JSON.stringify(text)}`);
+  }
+  return protocol === undefined ? [`${port}/tcp`, `${port}/udp`] : [`${port}/${protocol}`];
+}

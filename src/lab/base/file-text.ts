@@ -1,0 +1,35 @@
+// Decodes script, plan and session files in the encodings that editors use.
+
+import { bytesOfText, textOfBytes } from '../../simulation/model/bytes.ts';
+
+/**
+ * Decodes UTF-8, or UTF-16 with a byte order mark. Drops the mark, and converts CR-only line endings to LF.
+ */
+export function fileText(bytes: Uint8Array): string {
+  const [first, second] = bytes;
+  const text =
+    first === 0xff && second === 0xfe
+      ? new TextDecoder('utf-16le').decode(bytes)
+      : first === 0xfe && second === 0xff
+        ? new TextDecoder('utf-16be').decode(bytes)
+        : textOfBytes(bytes).replace(/^\ufeff/, '');
+  return text.includes('\n') ? text : text.replaceAll('\r', '\n');
+}
+
+/** Encodes an edited `fileText` with the encoding, byte order mark and line endings of the original. */
+export function encodeLike(original: Uint8Array, text: string): Uint8Array {
+  const [first, second, third] = original;
+  const lines = original.includes(0x0a) || !original.includes(0x0d) ? text : text.replaceAll('\n', '\r');
+  const isLittleEndian = first === 0xff && second === 0xfe;
+  if (!isLittleEndian && !(first === 0xfe && second === 0xff))
+    return bytesOfText(first === 0xef && second === 0xbb && third === 0xbf ? `\ufeff${lines}` : lines);
+  const units = `\ufeff${lines}`;
+  const view = new DataView(new ArrayBuffer(2 * units.length));
+  for (let i = 0; i < units.length; i++) view.setUint16(2 * i, units.charCodeAt(i), isLittleEndian);
+  return new Uint8Array(view.buffer);
+}
+
+/** `fileText` for a file of a simulated machine, whose bytes are held as a string. */
+export function decodeFile(content: string): string {
+  return fileText(bytesOfText(content));
+}

@@ -1,0 +1,183 @@
+// Runtime validation of the options that a script passes to the lab. A `Shape` describes each options object.
+// Unknown keys are rejected with a suggestion, so that a typo is never mistaken for an omitted option.
+
+import { parseDuration } from '../../simulation/model/duration.ts';
+import { ParseFailure } from '../../simulation/model/failure.ts';
+import { ScenarioFailure } from './failure.ts';
+
+/**
+ * Validates a value.
+ * @param what the value's name in messages, such as `cluster.workers`
+ * @throws ScenarioFailure if the value is invalid
+ */
+export type Check = (what: string, value: unknown) => void;
+
+/** One check for each option of `T`. An option set to `undefined` counts as omitted. */
+export type Shape<T> = { readonly [K in keyof T]-?: Check };
+
+/** Accepts an object that has only these options. */
+export function options<T>(shape: Shape<T>): Check {
+  return object(new Map(Object.entries<Check>(shape)));
+}
+
+export function object(checks: ReadonlyMap<string, Check>): Check {
+  return (what, value) => {
+    if (!isRecord(value)) throw invalid(what, `an object with ${listOf([...checks.keys()])}`, value);
+    for (const [key, given] of Object.entries(value)) {
+      const check = checks.get(key);
+      if (check === undefined) throw new ScenarioFailure(unknownText(what, key, [...checks.keys()]));
+      if (given !== undefined) check(`${what}.${key}`, given);
+    }
+  };
+}
+
+/**
+ * Rejects a key that resembles a known one. Other unknown keys are allowed: they are the author's own data.
+ */
+export function rejectMisspelt(what: string, value: object, known: readonly string[]): void {
+  for (const key of Object.keys(value)) {
+    if (!known.includes(key) && nearestWord(key, known) !== undefined) {
+      throw new ScenarioFailure(unknownText(what, key, known));
+    }
+  }
+}
+
+/** Accepts an object with any keys whose values all pass `check`, such as labels. */
+export function mapOf(check: Check): Check {
+  return (what, value) => {
+    if (!isRecord(value)) throw invalid(what, "an object like { key: 'value' }", value);
+    for (const [key, given] of Object.entries(value)) check(`${what}.${key}`, given);
+  };
+}
+
+export function list(check: Check): Check {
+  return (what, value) => {
+    if (!Array.isArray(value)) throw invalid(what, 'an array', value);
+    for (const [index, each] of value.entries()) check(`${what}[${index}]`, each);
+  };
+}
+
+export const text: Check = kind('string', 'a string');
+export const number: Check = kind('number', 'a number');
+export const boolean: Check = kind('boolean', 'true or false');
+export const callback: Check = kind('function', 'a function');
+
+function kind(type: 'string' | 'number' | 'boolean' | 'function', words: string): Check {
+  return (what, value) => {
+    if (typeof value !== type || Number.isNaN(value)) throw invalid(what, words, value);
+  };
+}
+
+/** A seed of the API: a string, or a number that stands for its digits. */
+export type Seed = string | number;
+
+export const seed: Check = (what, value) => {
+  if (typeof value !== 'string' && !Number.isFinite(value))
+    throw invalid(what, 'a string or a number', value);
+};
+
+export const time: Check = (what, value) => void duration(what, value);
+
+/** Accepts a string that `parse` accepts, and reports the parser's message otherwise. */
+export function parsable(parse: (text: string) => unknown): Check {
+  return (what, value) => {
+    if (typeof value !== 'string') throw invalid(what, 'a string', value);
+    parsed(what, value, parse);
+  };
+}
+
+/** Accepts one of the given strings. */
+export function oneOf<T extends string>(...words: readonly T[]): Check {
+  return (what, value) => {
+    if (!words.some((word) => word === value)) throw invalidChoice(what, words, value);
+  };
+}
+
+export function invalidChoice(what: string, words: readonly string[], value: unknown): ScenarioFailure {
+  return invalid(what, listOf(words, 'or'), value, words);
+}
+
+/** Parses a duration such as `10s` into microseconds. */
+export function duration(what: string, value: unknown): number {
+  if (typeof value !== 'string') throw invalid(what, 'a duration like 500ms, 10s or 1m30s', value);
+  return parsed(what, value, parseDuration);
+}
+
+/** Parses a string. A `ParseFailure` becomes a `ScenarioFailure` that names the option. */
+export function parsed<R>(what: string, value: string, parse: (text: string) => R): R {
+  try {
+    return parse(value);
+  } catch (error) {
+    if (!(error instanceof ParseFailure)) throw error;
+    throw new ScenarioFailure(`${what}: ${error.message}`);
+  }
+}
+
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function invalid(
+  what: string,
+  expected: string,
+  value: unknown,
+  words: readonly string[] = [],
+): ScenarioFailure {
+  const suggestion = typeof value === 'string' ? nearestWord(value, words) : undefined;
+  return new ScenarioFailure(
+    `${what} must be ${expected}, not ${describeValue(value)}${suggestionText(suggestion)}`,
+  );
+}
+
+function describeValue(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value);
+  if (Array.isArray(value)) return 'an array';
+  if (typeof value === 'function') return 'a function';
+  return typeof value === 'object' && value !== null ? 'an object' : String(value);
+}
+
+function unknownText(what: string, key: string, known: readonly string[]): string {
+  const suggestion = nearestWord(key, known);
+  const others = suggestion === undefined ? `; it has ${listOf(known)}` : suggestionText(suggestion);
+  return `${what} has no option ${key}${others}`;
+}
+
+function suggestionText(suggestion: string | undefined): string {
+  return suggestion === undefined ? '' : `; did you mean ${suggestion}?`;
+}
+
+function listOf(words: readonly string[], last = 'and'): string {
+  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
+}
+
+/** The known word that a misspelled one most likely stands for; undefined if none is close. */
+export function nearestWord(typed: string, known: readonly string[]): string | undefined {
+  const limit = Math.min(3, Math.max(1, Math.floor(typed.length / 3)));
+  const near = known
+    .map((word) => ({ word, distance: distance(typed.toLowerCase(), word.toLowerCase()) }))
+    .filter(({ word, distance }) => distance <= limit || (typed.length > 2 && word.startsWith(typed)))
+    .sort((a, b) => a.distance - b.distance);
+  return near[0]?.word;
+}
+
+/** The edit distance, in which swapping two neighbouring letters counts as one edit. */
+function distance(from: string, to: string): number {
+  let before: readonly number[] = [];
+  let row = Array.from({ length: to.length + 1 }, (_, index) => index);
+  for (let i = 0; i < from.length; i++) {
+    const next = [i + 1];
+    for (let j = 0; j < to.length; j++) {
+      const replaced = (row[j] ?? 0) + (from[i] === to[j] ? 0 : 1);
+      const isSwap = from[i] === to[j - 1] && from[i - 1] === to[j];
+      const swapped = isSwap ? (before[j - 1] ?? 0) + 1 : replaced;
+      next.push(Math.min(replaced, swapped, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1));
+    }
+    [before, row] = [row, next];
+  }
+  return row.at(-1) ?? 0;
+}
+
+/** Whether a string is a non-negative integer that a number holds exactly. */
+export function isNonNegativeInteger(text: string): boolean {
+  return /^(?:0|[1-9]\d{0,14})$/.test(text);
+}

@@ -1,0 +1,178 @@
+// Processes: fibers that run concurrently in virtual time. Ready processes run one at a time, in the order
+// they were started, so a seed always gives the same run. The caller advances time when none is ready.
+
+import type { Fiber, Wait } from '../../simulation/engine/fiber.ts';
+import { LimitExceeded } from './errors.ts';
+import { ShellMemory } from './memory.ts';
+import { StatusCauses } from './status-causes.ts';
+
+export const signals = {
+  HUP: 1,
+  INT: 2,
+  QUIT: 3,
+  KILL: 9,
+  USR1: 10,
+  USR2: 12,
+  PIPE: 13,
+  ALRM: 14,
+  TERM: 15,
+} as const;
+
+export type Signal = keyof typeof signals;
+
+/** Thrown into a process to kill it. Its descriptors are closed as the stack unwinds. */
+export class Killed extends Error {
+  override readonly name = 'Killed';
+  readonly signal: Signal;
+
+  constructor(signal: Signal) {
+    super(signal);
+    this.signal = signal;
+  }
+
+  /** The exit status that a shell reports. */
+  get status(): number {
+    return 128 + signals[this.signal];
+  }
+}
+
+/** A wait for a condition, without a deadline. */
+export function until(done: () => boolean): Wait {
+  return { until: done, deadline: Number.POSITIVE_INFINITY };
+}
+
+/** Yields to the other processes. */
+export const turn = until(() => true);
+
+export class Process {
+  readonly pid: number;
+  /** The exit status; undefined while the process runs. */
+  status: number | undefined;
+  readonly causes = new StatusCauses();
+  /** Returns true if the process traps the signal. */
+  onSignal: ((signal: Signal) => boolean) | undefined;
+  /** Called however the process ends, to close its descriptors. */
+  onEnd: () => void = () => {};
+  /** Whether a shell already uses this process ID. */
+  hasShell = false;
+  #killed: Signal | undefined;
+  #wait: Wait = turn;
+  readonly #fiber: Fiber<number>;
+
+  constructor(pid: number, body: (self: Process) => Fiber<number>) {
+    this.pid = pid;
+    this.#fiber = body(this);
+  }
+
+  /** Returns the status of a child, for a command that passes it on. */
+  adoptStatus({ status, causes }: Process): number {
+    if (status !== 0) this.causes.adopt(causes);
+    return status ?? 0;
+  }
+
+  /** Does nothing if the process has ended. */
+  kill(signal: Signal): void {
+    if (this.status !== undefined || (signal !== 'KILL' && this.onSignal?.(signal))) return;
+    this.#killed ??= signal;
+  }
+
+  get isReady(): boolean {
+    return this.#killed !== undefined || this.#wait.until();
+  }
+
+  /** Runs until the next wait, or to the end. */
+  advance(): void {
+    const signal = this.#killed;
+    this.#killed = undefined;
+    try {
+      const step = signal === undefined ? this.#fiber.next() : this.#fiber.throw(new Killed(signal));
+      if (step.done === true) this.status = step.value;
+      else this.#wait = step.value;
+    } catch (error) {
+      if (!(error instanceof Killed)) throw error;
+      this.status = error.status;
+    }
+    if (this.status !== undefined) this.onEnd();
+  }
+}
+
+/** Runs a fiber as a process of its own, and waits for it. */
+export function* onNewStack<R>(processes: Processes, fiber: Fiber<R>): Fiber<R> {
+  const ends: ({ readonly result: R } | { readonly error: unknown })[] = [];
+  const proc = processes.start(function* () {
+    try {
+      ends.push({ result: yield* fiber });
+    } catch (error) {
+      ends.push({ error });
+    }
+    return 0;
+  });
+  try {
+    yield until(() => ends.length > 0);
+  } finally {
+    proc.kill('KILL');
+  }
+  const [end] = ends;
+  if (end === undefined || 'error' in end) throw end?.error;
+  return end.result;
+}
+
+/** The maximum number of concurrent processes, similar to a per-user limit on Linux. */
+const maxProcesses = 4_000;
+
+export class Processes {
+  readonly memory = new ShellMemory();
+  readonly #running = new Map<number, Process>();
+  #next = 1_000;
+
+  start(body: (self: Process) => Fiber<number>): Process {
+    if (this.#running.size >= maxProcesses) {
+      throw new LimitExceeded(`stopped: ${maxProcesses} processes are running at the same time`);
+    }
+    const proc = new Process(this.newId(), body);
+    this.#running.set(proc.pid, proc);
+    return proc;
+  }
+
+  /** Allocates an ID for a process, or for a shell within one. */
+  newId(): number {
+    this.#next += 1;
+    return this.#next;
+  }
+
+  find(pid: number): Process | undefined {
+    return this.#running.get(pid);
+  }
+
+  get isEmpty(): boolean {
+    return this.#running.size === 0;
+  }
+
+  killAll(): void {
+    for (const proc of this.#running.values()) proc.kill('KILL');
+  }
+
+  /** Whether any process can run. */
+  get isReady(): boolean {
+    for (const proc of this.#running.values()) if (proc.isReady) return true;
+    return false;
+  }
+
+  /**
+   * Runs each ready process once.
+   * @returns whether there was one
+   */
+  advance(): boolean {
+    // This is called after every event of the world, and mostly all processes wait.
+    if (!this.isReady) return false;
+    let moved = false;
+    for (const proc of [...this.#running.values()]) {
+      if (proc.status === undefined && proc.isReady) {
+        proc.advance();
+        moved = true;
+      }
+      if (proc.status !== undefined) this.#running.delete(proc.pid);
+    }
+    return moved;
+  }
+}

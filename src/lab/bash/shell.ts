@@ -1,0 +1,278 @@
+// The state of a shell that persists between commands. A subshell is a copy of it.
+
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { absolute, type FileTree } from './files.ts';
+import type { Process, Processes, Signal } from './processes.ts';
+import type { Place, StatusCause } from './status-causes.ts';
+import { Descriptors, type Input, Output } from './streams.ts';
+import type { Command, ScriptNode } from './syntax.ts';
+import { Variables } from './variables.ts';
+
+/** What shells need from their host. */
+export interface System {
+  readonly processes: Processes;
+  /** The number of simple commands run so far. A program counts as several. */
+  commands: number;
+  /** The shell that ran the last command. */
+  at?: Shell;
+  readonly filesOf: (host: string) => FileTree;
+  /** The machine that a shell on `host` is now on: `host` may be gone after another world is loaded. */
+  readonly resolveHost: (host: string) => string;
+  /** Microseconds since 1970. */
+  readonly now: () => number;
+  /** The same by a machine's own clock, which may be wrong. */
+  readonly dateOn: (host: string) => number;
+  /** The name of a machine's process that no shell has started, and that `pkill` therefore signals. */
+  readonly serviceOf?: (host: string, pid: number) => string | undefined;
+  /** A seeded random integer in [0, bound). */
+  readonly draw: (bound: number) => number;
+  /** Looks up a program that is not a builtin: `docker`, `ssh`, `grep`. */
+  readonly program: (name: string) => Program | undefined;
+  /** A message to print in place of `command not found`. */
+  readonly whyNotInstalled?: (name: string) => string | undefined;
+  /** Receives each error message of the shell and its builtins, wherever standard error goes. */
+  readonly onErrorText?: (text: string, place: Place | undefined) => void;
+  /** Returns and clears the Ctrl-C flag. If it was set, the rest of the line is skipped. */
+  readonly takeInterrupt: () => boolean;
+  /** The command history, newest first. */
+  readonly history: () => readonly string[];
+  /** Runs a script in an existing shell, and returns its status. */
+  readonly evaluate: (shell: Shell, script: ScriptNode) => Fiber<number>;
+  /**
+   * Set while a condition is evaluated, when programs must be read-only. Called with the reason if one is
+   * rejected.
+   */
+  readonly rejectWrite?: (reason: string) => void;
+  /** Receives each failure that the script does not handle with `||`, `!`, `if`, `while` or `until`. */
+  readonly onFailure?: ((failure: CommandFailure) => void) | undefined;
+  /** Receives the error message of a program that has failed, also if the script handles or hides it. */
+  readonly onError?: ((failure: CommandFailure) => void) | undefined;
+}
+
+export interface CommandFailure {
+  readonly status: number;
+  /** The words of the command. Absent when only the status of a statement is known, as in an ERR trap. */
+  readonly words?: readonly string[];
+  /** What the command wrote to standard error. */
+  readonly message?: string;
+  /** Absent for a line that was typed. */
+  readonly place?: Place | undefined;
+}
+
+/** The invocation of a program. */
+export interface Call {
+  readonly args: readonly string[];
+  readonly env: ReadonlyMap<string, string>;
+  readonly input: Input;
+  readonly output: Output;
+  readonly errors: Output;
+  /** The calling shell, for programs that run other programs. */
+  readonly shell: Shell;
+}
+
+/** @returns its exit code */
+export type Program = (call: Call) => Fiber<number>;
+
+export interface Job {
+  readonly number: number;
+  readonly proc: Process;
+  readonly text: string;
+}
+
+/** A running function or sourced file. */
+export interface Frame {
+  readonly name: string;
+  readonly source: string;
+  /** The line it was called from. */
+  readonly line: number;
+}
+
+interface ShellOptions {
+  readonly host: string;
+  readonly name: string;
+  readonly cwd: string;
+  readonly isInteractive?: boolean;
+  readonly id?: number;
+  readonly mainId?: number;
+}
+
+export class Shell {
+  readonly system: System;
+  readonly #host: string;
+  readonly proc: Process;
+  readonly id: number;
+  /** `$$`: the ID of the top-level shell, also in a subshell. */
+  readonly mainId: number;
+  variables = new Variables();
+  readonly functions: Map<string, Command<'FunctionDef'>>;
+  readonly exportedFunctions: Set<string>;
+  descriptors: Descriptors;
+  /** `$0`. */
+  name: string;
+  positional: readonly string[] = [];
+  cwd: string;
+  readonly options: Set<string>;
+  readonly aliases: Map<string, string>;
+  /** Trap commands by signal name: `EXIT`, `ERR`, `TERM` ... */
+  readonly traps: Map<string, string>;
+  readonly pendingSignals: Signal[] = [];
+  readonly jobs: Job[] = [];
+  lastJob: Process | undefined;
+  status = 0;
+  pipeStatus: readonly number[] = [0];
+  /** The failures that `status` and `pipeStatus` report. */
+  statusCauses: readonly StatusCause[] = [];
+  pipeCauses: readonly StatusCause[] = [];
+  /** The shell that passed this one its commands as a string, with `bash -c` or `ssh`. */
+  caller: Shell | undefined;
+  /** The status of the current command's last command substitution. */
+  substitutionStatus: number | undefined;
+  /** The nesting depth of conditions, in which `set -e` ignores a failure. */
+  conditionDepth = 0;
+  /** Like `tested`, but inherited by child shells, and without `a && b`, which does not handle a failure of `a`. */
+  handledDepth = 0;
+  loops = 0;
+  line = 1;
+  /** The number of lines before the running text, when it is part of a larger script. */
+  lineOffset = 0;
+  frames: readonly Frame[] = [];
+  /** The nesting depth of scripts, functions and subshells. */
+  depth = 0;
+  /** Descriptors opened by the current command's process substitutions. */
+  readonly substitutionDescriptors: number[] = [];
+  lastArgument = '';
+  /** `$BASH_COMMAND`: the simple command that is running, or that triggered the running trap. */
+  command: Command<'SimpleCommand'> | undefined;
+  isInTrap = false;
+  readonly isInteractive: boolean;
+  /** The start time, in microseconds since 1970. */
+  startedAt: number;
+  /** The position of `getopts` within a group of letters such as `-abc`. */
+  optionLetter = 0;
+  /** The index of the argument that `getopts` is reading. */
+  optionWord = 1;
+  /** The directory stack of `pushd`. */
+  readonly directoryStack: string[] = [];
+
+  constructor(system: System, proc: Process, options: ShellOptions) {
+    const { host, name, cwd, isInteractive = false, id = proc.pid, mainId = proc.pid } = options;
+    this.system = system;
+    this.proc = proc;
+    this.id = id;
+    this.mainId = mainId;
+    this.#host = host;
+    this.name = name;
+    this.cwd = cwd;
+    this.isInteractive = isInteractive;
+    this.functions = new Map();
+    this.exportedFunctions = new Set();
+    this.descriptors = new Descriptors();
+    this.options = new Set(isInteractive ? ['braceexpand', 'expand_aliases'] : ['braceexpand']);
+    this.aliases = new Map();
+    this.traps = new Map();
+    this.startedAt = system.now();
+  }
+
+  /** Creates a subshell. The caller must close its descriptors. */
+  copy(proc: Process, descriptors = this.descriptors.copy(), system = this.system): Shell {
+    const id = proc === this.proc ? this.system.processes.newId() : proc.pid;
+    const { host, name, cwd, isInteractive, mainId } = this;
+    const copy = new Shell(system, proc, { host, name, cwd, isInteractive, mainId, id });
+    copy.variables = this.variables.copy();
+    for (const [name, body] of this.functions) copy.functions.set(name, body);
+    for (const name of this.exportedFunctions) copy.exportedFunctions.add(name);
+    copy.descriptors = descriptors;
+    copy.options.clear();
+    for (const option of this.options) copy.options.add(option);
+    for (const [name, text] of this.aliases) copy.aliases.set(name, text);
+    // Ignored signals stay ignored.
+    for (const [name, text] of this.traps) if (text === '') copy.traps.set(name, text);
+    copy.positional = this.positional;
+    copy.status = this.status;
+    copy.pipeStatus = this.pipeStatus;
+    copy.statusCauses = this.statusCauses;
+    copy.pipeCauses = this.pipeCauses;
+    copy.caller = this.caller;
+    copy.conditionDepth = this.conditionDepth;
+    copy.handledDepth = this.handledDepth;
+    copy.line = this.line;
+    copy.lineOffset = this.lineOffset;
+    copy.frames = this.frames;
+    copy.lastJob = this.lastJob;
+    copy.depth = proc === this.proc ? this.depth : 0;
+    copy.startedAt = this.startedAt;
+    return copy;
+  }
+
+  get host(): string {
+    return this.system.resolveHost(this.#host);
+  }
+
+  /** The date on its machine, in microseconds since 1970. */
+  now(): number {
+    return this.system.dateOn(this.host);
+  }
+
+  get files(): FileTree {
+    return this.system.filesOf(this.host);
+  }
+
+  /** The absolute path of a word. */
+  path(word: string): string {
+    return absolute(word, this.cwd);
+  }
+
+  /** Assigns a variable as the script itself does: `set -a` exports it. @throws ShellError if it is read-only */
+  assign(name: string, value: string): void {
+    this.produce(value);
+    this.variables.set(name, value);
+    if (this.options.has('allexport')) this.variables.findOrCreate(name).exported = true;
+  }
+
+  /** Counts a text that it may keep against the limit of memory. @throws LimitExceeded */
+  produce(text: string): void {
+    this.system.processes.memory.produce(this, text);
+  }
+
+  /** Prints an error as bash does, with the file and line. */
+  *printError(message: string): Fiber<void> {
+    this.system.onErrorText?.(message, this.place);
+    const place = this.isInteractive ? 'bash' : `${this.source}: line ${this.line}`;
+    yield* this.write(2, `${place}: ${message}\n`);
+  }
+
+  /** Writes to a descriptor. Does nothing if it is closed. */
+  *write(descriptor: number, text: string): Fiber<void> {
+    const stream = this.descriptors.get(descriptor);
+    if (text !== '' && stream instanceof Output) yield* stream.write(text);
+  }
+
+  /** The file of the code that is running: the script, a sourced file, or the file that defined the current function. */
+  get source(): string {
+    return this.frames[0]?.source ?? this.name;
+  }
+
+  /** The line of a script file that is running; undefined for a line that was typed. */
+  get place(): Place | undefined {
+    if (this.caller !== undefined) return this.caller.place;
+    return this.isInteractive && this.source === this.name
+      ? undefined
+      : { file: this.source, line: this.line };
+  }
+
+  /** Reports a failure to the system, unless the script handles it. */
+  reportFailure(failure: CommandFailure): void {
+    if (failure.words !== undefined) this.reportError(failure);
+    if (this.handledDepth === 0 && this.system.rejectWrite === undefined)
+      this.system.onFailure?.({ ...failure, place: this.place });
+  }
+
+  /** Reports the error message of a program. A trap runs because of another failure, so its own do not count. */
+  reportError(failure: CommandFailure): void {
+    if (!this.isInTrap) this.system.onError?.({ ...failure, place: this.place });
+  }
+
+  get isInFunction(): boolean {
+    return this.frames.some(({ name }) => name !== 'source');
+  }
+}

@@ -1,0 +1,95 @@
+// `lab expect` and `lab property`: the commands that give a run its verdict.
+
+import { atLeast } from '../../simulation/docker/command.ts';
+import { bool, string } from '../../simulation/docker/flag.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { NotTested, ScenarioFailure } from '../base/failure.ts';
+import { formatTime } from '../base/time.ts';
+import { commandProbe } from '../properties/conditions/in-command.ts';
+import { conditionHelp, parseProperty } from '../properties/conditions/parse.ts';
+import type { LabCall, LabCommand } from './command.ts';
+
+export const expect: LabCommand = {
+  name: 'expect',
+  usage: 'CONDITION',
+  short: 'Fail unless a condition is true now',
+  long: `It takes no virtual time, except that \`responds\` waits for one request through each machine, and \`success\` for its window.
+A failure fails the run, unless the script tests the exit status.
+For other checks use bash: test "$(docker service ls -q | wc -l)" = 3.
+
+${conditionHelp}`,
+  arity: atLeast(1),
+  flags: [
+    { name: 'not', kind: bool, usage: 'Fail if the condition is true' },
+    {
+      name: 'message',
+      aliases: ['say'],
+      kind: string,
+      usage: 'Describe the assertion in the story with this text',
+    },
+  ],
+  *run(call) {
+    const description = yield* assertCondition(call);
+    // Inside `lab wait until`, it is only the condition of the wait.
+    if (call.terminal.rejectWrite === undefined) call.session.addStoryLine('kept', '', description);
+  },
+};
+
+/** @returns a description of the assertion */
+function* assertCondition({ args, flags, session, terminal }: LabCall): Fiber<string> {
+  const { world } = session.swarm;
+  const probe = commandProbe(args, session);
+  const { measurement } = probe;
+  try {
+    const until = () => measurement?.incomplete() === undefined || terminal.interrupted();
+    if (!until()) yield { until, deadline: Number.POSITIVE_INFINITY };
+  } finally {
+    measurement?.stop();
+  }
+  const description = flags.text('message') || `${flags.on('not') ? 'not ' : ''}${args.join(' ')}`;
+  const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
+  if (unavailable === undefined && probe.holds() !== flags.on('not')) return description;
+  const message = `at ${formatTime(world.now)}: expected ${description}, but ${unavailable ?? probe.found()}`;
+  throw unavailable === undefined ? new ScenarioFailure(message) : new NotTested(message);
+}
+
+export const property: LabCommand = {
+  name: 'property',
+  aliases: ['promise'],
+  usage: "'[always | never | eventually | sometimes] CONDITION [within DURATION]'",
+  short: 'State a property; the run fails unless it holds',
+  long: `An \`always\` property is enforced from the first time it is true. It may then be false for up to DURATION at a time.
+A \`never\` property is enforced at once. Its condition may be true for up to DURATION at a time.
+An \`eventually\` property is evaluated after the last command: all faults are repaired, and it must become true within DURATION and stay true.
+A \`sometimes\` property must be true at least once; in a campaign, in at least one run.
+
+${conditionHelp}`,
+  arity: atLeast(1),
+  flags: [
+    {
+      name: 'persistent',
+      kind: bool,
+      usage: 'Keep the property when lab cluster, lab seed or lab load-world replaces the world',
+    },
+    {
+      name: 'end',
+      kind: bool,
+      usage:
+        'Stop monitoring this property, or with `all` every one but `eventually`; waits for an outage to end',
+    },
+  ],
+  *run({ args, flags, session: { properties }, terminal }) {
+    try {
+      if (flags.on('end'))
+        yield* properties.end(
+          args.join() === 'all' ? undefined : parseProperty(...args),
+          terminal.interrupted,
+        );
+      else properties.add(parseProperty(...args), flags.on('persistent'));
+    } catch (error) {
+      if (error instanceof ScenarioFailure && !flags.on('end'))
+        properties.reject(args.join(' '), error.message);
+      throw error;
+    }
+  },
+};

@@ -1,0 +1,87 @@
+// Command definitions for `lab`: names, arguments, flags and handlers. Scripts, the shell, the server and
+// docs/reference/commands.md all use the same definitions.
+
+import { type Arity, type Command, flagsOf } from '../../simulation/docker/command.ts';
+import type { Flag } from '../../simulation/docker/flag.ts';
+import type { Flags } from '../../simulation/docker/flags.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import type { Session } from '../session/session.ts';
+import type { Attempt, Terminal } from '../session/terminal.ts';
+
+export interface LabFlag extends Flag {
+  /** Names from earlier releases. They keep working, and help does not list them. */
+  readonly aliases?: readonly string[];
+}
+
+export interface LabCommand {
+  readonly name: string;
+  /** Names from earlier releases. They keep working, and help does not list them. */
+  readonly aliases?: readonly string[];
+  /** The arguments as shown in help, such as `NODE [NODE...]`. Empty for a command group. */
+  readonly usage: string;
+  /** One-line summary. */
+  readonly short: string;
+  /** Further help text, in full sentences. */
+  readonly long?: string;
+  readonly arity?: Arity;
+  readonly flags?: readonly LabFlag[];
+  readonly commands?: readonly LabCommand[];
+  /**
+   * The handler; absent for command groups. It returns a fiber if the command takes virtual time.
+   * @throws ScenarioFailure if the command fails
+   */
+  readonly run?: (call: LabCall) => Fiber<void> | void;
+}
+
+/** A parsed `lab` command line and its context. */
+export interface LabCall {
+  readonly args: readonly string[];
+  readonly flags: Flags;
+  readonly session: Session;
+  readonly terminal: Terminal;
+  /** Runs a command line as a condition, stopping at `deadline` (virtual microseconds). */
+  readonly attempt: (line: string, deadline: number) => Fiber<Attempt>;
+}
+
+/** The argument at `index`. The command's arity must guarantee that it exists. */
+export function argument({ args }: LabCall, index: number): string {
+  return args[index] ?? '';
+}
+
+/**
+ * Parses a comma-separated list of machines, such as `worker1,worker2`.
+ * @throws ScenarioFailure if a name is empty or unknown
+ */
+export function group(text: string, session: Session): readonly string[] {
+  const names = [...new Set(text.split(','))];
+  if (names.includes('')) {
+    throw new ScenarioFailure(
+      `expected a comma-separated list of machines such as worker1,worker2, not ${JSON.stringify(text)}`,
+    );
+  }
+  return names.map((name) => session.host(name));
+}
+
+/**
+ * @param text a string that ends in a port, such as `worker1:8080` or `4789/udp`
+ * @throws ScenarioFailure if the port is out of range
+ */
+export function checkPort(text: string): void {
+  const [, port] = /(?:^|:)(\d+)(?:\/\w+)?$/.exec(text) ?? [];
+  if (port !== undefined && (Number(port) < 1 || Number(port) > 65_535))
+    throw new ScenarioFailure(`a port must be a number from 1 to 65535, not ${port}`);
+}
+
+/** Converts a command to the form that help and completion use. */
+export function asHelp({ name, usage, short, long, flags, commands }: LabCommand): Command {
+  const options = (flags ?? []).length > 0 ? '[OPTIONS] ' : '';
+  return {
+    name,
+    usage: `${options}${usage}`.trim(),
+    short,
+    ...(long !== undefined && { long: `${short}\n\n${long}` }),
+    ...(flags && { flags: flagsOf({ name, short, flags }) }),
+    ...(commands && { commands: commands.map(asHelp) }),
+  };
+}

@@ -1,0 +1,79 @@
+// The `lab explain` and `lab why-not` commands.
+
+import { atLeast, between } from '../../simulation/docker/command.ts';
+import { bool, type Flag } from '../../simulation/docker/flag.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { chinese } from '../explain/catalogue/chinese.ts';
+import { type Catalogue, english } from '../explain/catalogue/english.ts';
+import { explainIn } from '../explain/explain.ts';
+import { RunRecord } from '../explain/record.ts';
+import { localizedText } from '../explain/text.ts';
+import { typedCommands } from '../explain/typed-commands.ts';
+import type { LabCall, LabCommand } from './command.ts';
+import { oneOf } from './flag-types.ts';
+
+const flags: readonly Flag[] = [
+  { name: 'json', kind: bool, usage: 'Print JSON, with virtual times in microseconds' },
+  { name: 'lang', kind: oneOf('en', 'zh'), usage: 'Language: en or zh (default: zh if LANG starts with zh)' },
+];
+
+export const explainCommand: LabCommand = {
+  name: 'explain',
+  usage: 'SUBJECT...',
+  short: 'Explain a state, back to the command, fault or image behaviour that caused it',
+  long: `Subjects:
+  web.3, or a task's ID       a task
+  web, worker1                a service or a node
+  poller, or its ID           a container of docker run or of a task
+  backend, app_v1             where an overlay network exists, or where a config or secret is mounted
+  placement web.3             why a task is on its node, or pending; also for a global service
+  why-not worker2 for web.3   the same, for one node
+  history web.3               how many tasks of a slot are kept
+  request                     the last request that failed, from a machine or a container
+  request route               the way that the last request took
+  leader                      the current leader
+  election, election 2        the last election, or the second
+  vote                        the last vote that was refused
+  discarded                   the last Raft entry that was overwritten, and its command
+  last                        the last committed change
+
+The rule at the end is described in full in docs/rules/, in a checkout of swarmlab or in node_modules/swarmlab/.`,
+  arity: atLeast(1),
+  flags,
+  run: (call) => printExplanation(call, call.args.join(' ')),
+};
+
+export const whyNot: LabCommand = {
+  name: 'why-not',
+  usage: '[NODE] SUBJECT',
+  short: 'Explain why a task or service is not on a node, and what would have to change',
+  long: 'The subject is a task (web.3) or a service. Without a node, the explanation covers all nodes.',
+  arity: between(1, 2),
+  flags,
+  run: (call) => {
+    const [first = '', subject] = call.args;
+    if (subject !== undefined)
+      printExplanation(call, `why-not ${call.session.machine(first)} for ${subject}`);
+    else if (call.session.swarm.machines.some(({ name }) => name === first)) {
+      throw new ScenarioFailure(`say what is not on ${first}: \`lab why-not ${first} web.1\``);
+    } else printExplanation(call, `placement ${first}`);
+  },
+};
+
+function printExplanation(call: LabCall, subject: string): void {
+  const { session, terminal } = call;
+  session.requireExplanations();
+  const catalogue = catalogueOf(call);
+  const record = RunRecord.of(session.swarm.world, typedCommands(session.story));
+  const explanation = explainIn(record, subject, catalogue);
+  const output = call.flags.on('json')
+    ? JSON.stringify(explanation, undefined, 2)
+    : localizedText(explanation, catalogue);
+  terminal.out(`${output}\n`);
+}
+
+/** The language of `--lang`, or else of the shell's locale. */
+function catalogueOf({ flags: given, terminal: { env } }: LabCall): Catalogue {
+  const language = given.text('lang') || env.get('LC_ALL') || env.get('LANG') || '';
+  return language.startsWith('zh') ? chinese : english;
+}

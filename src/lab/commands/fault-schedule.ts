@@ -1,0 +1,34 @@
+// `lab faults`: how a workload takes part in the fault schedule of a campaign.
+
+import { noArguments } from '../../simulation/docker/command.ts';
+import type { LabCommand } from './command.ts';
+
+export const faultSchedule: LabCommand = {
+  name: 'faults',
+  usage: '',
+  short: 'Control when the faults of a test begin and how long they last',
+  commands: [
+    {
+      name: 'begin',
+      usage: '',
+      short: 'Start the fault schedule while the script continues',
+      long: `Without this command, the faults of \`swarmlab campaign\` and \`swarmlab run --faults\` begin when the script ends.
+In a run without a fault schedule, it does nothing.`,
+      arity: noArguments,
+      run: ({ session }) => session.faults.begin(),
+    },
+    {
+      name: 'outlast',
+      usage: '',
+      short: 'Wait for longer than any property allows an outage to last',
+      long: 'It waits 30s longer than the largest `within` of the `always` and `never` properties, and at least 1m.',
+      arity: noArguments,
+      *run({ session, terminal }) {
+        yield {
+          until: terminal.interrupted,
+          deadline: session.swarm.world.now + session.faults.outlastingTime,
+        };
+      },
+    },
+  ],
+};

@@ -1,0 +1,142 @@
+// Read-only commands that inspect the world. These are the only `lab` commands allowed in conditions.
+
+import { between, noArguments } from '../../simulation/docker/command.ts';
+import { bool } from '../../simulation/docker/flag.ts';
+import { alignColumns, listStyle } from '../../simulation/docker/table.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { runsOn } from '../observe/running.ts';
+import { storyFormatter, storyLines } from '../observe/story-text.ts';
+import { expect } from './checks.ts';
+import type { LabCommand } from './command.ts';
+import { explainCommand, whyNot } from './explain.ts';
+import { integerRange } from './flag-types.ts';
+import { messages } from './raft.ts';
+
+const status: LabCommand = {
+  name: 'status',
+  usage: '',
+  short: 'Show the time, the leader, the nodes and the services',
+  arity: noArguments,
+  run: ({ session, terminal }) => {
+    session.requireExplanations();
+    const { lab, swarm } = session;
+    const leader = lab.leader() ?? '(none) Nodes and services are shown as last recorded.';
+    terminal.out(`time    ${lab.time}\nseed    ${session.beginning.seed}\nleader  ${leader}\n\n`);
+    const machines = swarm.machines.map(({ name }) => {
+      const { world } = swarm;
+      const isStopped = world.hasExited(name);
+      const power = world.isPaused(name) ? 'frozen' : world.isUp(name) || isStopped ? 'on' : 'off';
+      const containers = world.isUp(name) ? lab.containers(name).join(', ') : '';
+      return [
+        name,
+        power,
+        ...nodeCells(session.swarm.state() === undefined ? [] : lab.nodes(), name),
+        isStopped ? '(Docker is stopped)' : containers,
+      ];
+    });
+    terminal.out(table([['MACHINE', 'POWER', 'NODE', 'AVAILABILITY', 'MANAGER', 'CONTAINERS'], ...machines]));
+    const services = swarm.state()?.list('service') ?? [];
+    if (services.length === 0) return;
+    const rows = services.map(({ spec: { name }, updateStatus }) => [
+      name,
+      String(lab.running(name).filter(({ id, node }) => runsOn(swarm.world, node, id)).length),
+      lab.converged(name) ? 'yes' : 'no',
+      updateStatus?.state ?? '',
+    ]);
+    terminal.out(`\n${table([['SERVICE', 'RUNNING', 'CONVERGED', 'UPDATE'], ...rows])}`);
+  },
+};
+
+function table(rows: readonly (readonly string[])[]): string {
+  return alignColumns(rows.map((cells) => `${cells.join('\t')}\n`).join(''), listStyle);
+}
+
+function nodeCells(
+  nodes: readonly { name: string; status: string; availability: string; manager: string }[],
+  machine: string,
+): readonly string[] {
+  const node = nodes.find(({ name }) => name === machine);
+  return node === undefined ? ['', '', ''] : [node.status, node.availability, node.manager];
+}
+
+const story: LabCommand = {
+  name: 'story',
+  usage: '',
+  short: 'Show the story: a timeline of what has happened',
+  arity: noArguments,
+  flags: [
+    {
+      name: 'last',
+      shorthand: 'n',
+      kind: integerRange(0, 1_000_000),
+      usage: 'Number of lines to show',
+      defaultValue: '20',
+    },
+    { name: 'all', kind: bool, usage: 'Show all lines' },
+  ],
+  run: ({ flags, session, terminal }) => {
+    const last = flags.number('last');
+    const lines = flags.on('all') ? session.story : last === 0 ? [] : session.story.slice(-last);
+    const { screen } = terminal;
+    if (screen === undefined) terminal.out(storyLines(lines));
+    else {
+      const tell = storyFormatter(screen.paint, session.introduced);
+      terminal.out(lines.map((line) => `${tell(line)}\n`).join(''));
+    }
+  },
+};
+
+const log: LabCommand = {
+  name: 'log',
+  usage: '[MANAGER]',
+  short: 'Show the Raft log of a manager',
+  long: 'Lists the changes in each entry and the managers that store it, including those that are off. Uncommitted entries may still be lost. MANAGER defaults to the leader.',
+  arity: between(0, 1),
+  flags: [
+    {
+      name: 'last',
+      shorthand: 'n',
+      kind: integerRange(0, 1_000_000),
+      usage: 'Number of entries to show',
+      defaultValue: '20',
+    },
+  ],
+  run: ({ args: [name], flags, session, terminal }) => {
+    session.requireExplanations();
+    const { lab, swarm } = session;
+    const manager = name === undefined ? lab.leader() : session.machine(name);
+    if (manager === undefined)
+      throw new ScenarioFailure('there is no leader: specify a manager, as in `lab log manager1`');
+    const last = flags.number('last');
+    const entries = lab.log(manager, last);
+    if (entries.length === 0 && last > 0 && swarm.managerOf(manager) === undefined)
+      throw new ScenarioFailure(`${manager} is not a running manager, so it has no log to show`);
+    const names = new Map(
+      (swarm.state()?.list('node') ?? []).map((node) => [node.id, node.description?.hostname]),
+    );
+    const named = (text: string) => text.replace(/\b[a-z0-9]{25}\b/g, (id) => names.get(id) ?? id);
+    const rows = entries.flatMap(({ index, term, state, holders, onDisk, changes: all }) => {
+      const changes = all.map(named);
+      const shown = changes.length <= maxChangeLines ? changes : changes.slice(0, maxChangeLines - 1);
+      const more = changes.length - shown.length;
+      const [first = '', ...others] = more === 0 ? shown : [...shown, `... and ${more} more`];
+      const held = [...holders, ...onDisk.map((host) => `${host} (off)`)].join(', ');
+      const entry = [String(index), String(term), state, held, first];
+      return [entry, ...others.map((change) => ['', '', '', '', change])];
+    });
+    terminal.out(table([['INDEX', 'TERM', 'STATE', 'HELD BY', 'CHANGES'], ...rows]));
+  },
+};
+
+/** The maximum number of lines per entry. A transaction can have hundreds of changes. */
+const maxChangeLines = 6;
+
+export const readOnlyCommands: readonly LabCommand[] = [
+  status,
+  story,
+  log,
+  messages,
+  explainCommand,
+  whyNot,
+  expect,
+];

@@ -1,0 +1,180 @@
+// Entry point of the `lab` command: parses a command line, runs it and reports errors.
+
+import type { Command } from '../../simulation/docker/command.ts';
+import { readFlags } from '../../simulation/docker/flags.ts';
+import { helpText, usageLine } from '../../simulation/docker/help.ts';
+import { type ParsedArgs, parseCommandLine } from '../../simulation/docker/parse.ts';
+import type { DockerHost } from '../../simulation/docker/process.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { splitCommandLine } from '../base/shell-words.ts';
+import { openCheck } from '../session/checks.ts';
+import type { Session } from '../session/session.ts';
+import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
+import { expect, property } from './checks.ts';
+import { asHelp, type LabCommand, type LabFlag } from './command.ts';
+import { faultSchedule } from './fault-schedule.ts';
+import { faults } from './faults.ts';
+import { image } from './image.ts';
+import { readOnlyCommands } from './inspect.ts';
+import { load } from './load.ts';
+import { raftCommands } from './raft.ts';
+import { readOnlyDocker } from './read-only-docker.ts';
+import { restartCommands } from './restarts.ts';
+import { setupCommands } from './setup.ts';
+import { wait } from './wait.ts';
+import { worlds } from './worlds.ts';
+
+/** All commands, sorted by name. */
+export const labCommands: readonly LabCommand[] = [
+  ...setupCommands,
+  image,
+  wait,
+  property,
+  load,
+  ...faults,
+  ...restartCommands,
+  ...raftCommands,
+  faultSchedule,
+  ...readOnlyCommands,
+  ...worlds,
+].sort((a, b) => (a.name < b.name ? -1 : 1));
+
+const summary = 'Set up the simulated machines, inject faults, advance time and inspect the results';
+
+/** Engine features for help, chosen so that no command or flag is hidden. */
+const features = { version: '1.50', experimental: true, swarm: undefined, osType: undefined };
+
+/**
+ * Runs `lab ...`.
+ * @param words the arguments after `lab`
+ * @returns the exit code: 0 on success, 1 on failure, 2 for a usage error, 130 after Ctrl-C
+ */
+export function* lab(words: readonly string[], session: Session, terminal: Terminal): Fiber<number> {
+  const chain: LabCommand[] = [];
+  let rest = words;
+  for (;;) {
+    const [word = ''] = rest;
+    const next = (chain.length === 0 ? labCommands : chain.at(-1)?.commands)?.find(
+      ({ name, aliases }) => name === word || aliases?.includes(word),
+    );
+    if (next === undefined) break;
+    chain.push(next);
+    rest = rest.slice(1);
+  }
+  const path = ['lab', ...words.slice(0, chain.length)].join(' ');
+  const command = chain.at(-1);
+  if (command?.run === undefined) {
+    const [word = '', ...more] = rest;
+    if (word === 'help' && more.length > 0)
+      return yield* lab([...words.slice(0, -rest.length), ...more, '--help'], session, terminal);
+    const wantsHelp = word === '' || word === '--help' || word === 'help' || word === '-h';
+    if (wantsHelp) terminal.out(labHelp(path, command));
+    else terminal.err(`lab: unknown command: ${path} ${word}; run '${path} --help' for a list\n`);
+    return wantsHelp ? 0 : usageError;
+  }
+  const flags = command.flags ?? [];
+  const parsed = parseWithAliases(rest, flags, dockerHost(session, terminal));
+  if (parsed.help) {
+    terminal.out(labHelp(path, command));
+    return 0;
+  }
+  const usageProblem = parsed.failure ?? arityFailure(command, parsed.args.length);
+  const isAssertion =
+    command === expect || (command === load && rest.some((word) => /^--(?:max|most)-failed\b/.test(word)));
+  // Inside `lab wait until`, a failure only means that the wait continues.
+  const isChecked = terminal.rejectWrite === undefined;
+  const assertion = isAssertion && isChecked ? openCheck(command.name, session, terminal) : undefined;
+  if (usageProblem !== undefined) {
+    // A check that never ran must not let the run pass.
+    if (command === property) session.properties.reject(rest.join(' '), usageProblem);
+    assertion?.fail('not tested', usageProblem);
+    terminal.err(`${path}: ${usageProblem}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
+    return usageError;
+  }
+  try {
+    const { args, given } = parsed;
+    if (terminal.rejectWrite && !readOnlyCommands.includes(command)) {
+      terminal.rejectWrite(`a condition must be read-only, and \`${path}\` is not`);
+      return 1;
+    }
+    const attempt = terminal.attempt ?? ((line: string) => attemptWithoutShell(line, session, terminal));
+    const fiber = command.run({ args, flags: readFlags(flags, given), session, terminal, attempt });
+    if (fiber === undefined) return 0;
+    yield* fiber;
+    assertion?.succeed();
+    return terminal.interrupted() ? interrupted : 0;
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    const hasTimedOut = command === wait && error instanceof WaitFailure && isChecked;
+    (hasTimedOut ? openCheck(command.name, session, terminal) : assertion)?.fail(
+      error instanceof NotTested ? 'not tested' : 'violated',
+      error.message,
+    );
+    terminal.err(`${path}: ${error.message}\n`);
+    return 1;
+  }
+}
+
+/** Parses a command line. Values given under a flag's alias are reported under its current name. */
+function parseWithAliases(words: readonly string[], flags: readonly LabFlag[], host: DockerHost): ParsedArgs {
+  const aliasFlags = flags.flatMap((flag) => (flag.aliases ?? []).map((name) => ({ ...flag, name })));
+  const parsed = parseCommandLine(words, [...flags, ...aliasFlags], true, host);
+  const given = new Map<string, readonly string[]>();
+  for (const [written, values] of parsed.given) {
+    const name = flags.find(({ aliases }) => aliases?.includes(written))?.name ?? written;
+    given.set(name, [...(given.get(name) ?? []), ...values]);
+  }
+  return { ...parsed, given };
+}
+
+/** Runs a condition where there is no shell. It must be a single `docker` or `lab` command. */
+function* attemptWithoutShell(line: string, session: Session, terminal: Terminal): Fiber<Attempt> {
+  const [program, ...words] = splitCommandLine(line);
+  let complaint = '';
+  let rejection: string | undefined;
+  const { attempt: _, ...rest } = terminal;
+  const quiet: Terminal = {
+    ...rest,
+    out: () => {},
+    err: (text) => {
+      complaint += text;
+    },
+    rejectWrite: (why) => {
+      rejection = why;
+    },
+  };
+  let status = 1;
+  if (program === 'docker') status = yield* readOnlyDocker(words, dockerHost(session, quiet), quiet);
+  else if (program === 'lab') status = yield* lab(words, session, quiet);
+  else rejection = `outside swarmlab's shell, a condition must be a docker or lab command, not ${program}`;
+  return { status, errorText: rejection ?? complaint.trim(), isFatal: rejection !== undefined };
+}
+
+const usageError = 2;
+/** Bash's exit code for SIGINT. */
+const interrupted = 130;
+
+/** The help text of a command or group, or of `lab` itself if `command` is undefined. */
+export function labHelp(path: string, command: LabCommand | undefined): string {
+  const shown: Command =
+    command === undefined
+      ? { name: 'lab', short: summary, commands: labCommands.map(asHelp) }
+      : asHelp(command);
+  // `helpText` would print docker's own name and footer for the root command.
+  return command === undefined
+    ? `Usage:  lab COMMAND\n\n${summary}\n\nCommands:\n${commandList(labCommands)}\nRun 'lab COMMAND --help' for more information on a command.\n`
+    : helpText(path, shown, features);
+}
+
+function commandList(commands: readonly LabCommand[]): string {
+  const width = Math.max(...commands.map(({ name }) => name.length)) + 2;
+  return commands.map(({ name, short }) => `  ${name.padEnd(width)}${short}\n`).join('');
+}
+
+function arityFailure({ arity }: LabCommand, count: number): string | undefined {
+  if (arity === undefined || (count >= arity.min && count <= arity.max)) return undefined;
+  const limit = count < arity.min ? arity.min : arity.max;
+  const bound = count < arity.min ? 'at least' : 'at most';
+  return `expected ${arity.min === arity.max ? '' : `${bound} `}${limit} ${limit === 1 ? 'argument' : 'arguments'}, got ${count}`;
+}

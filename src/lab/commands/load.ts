@@ -1,0 +1,109 @@
+// `lab load`: sends requests to services at a fixed rate and reports the results.
+
+import { atLeast } from '../../simulation/docker/command.ts';
+import { bool, string } from '../../simulation/docker/flag.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import type { Traffic } from '../api/traffic.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { duration } from '../base/validate.ts';
+import { checkPort, type LabCall, type LabCommand } from './command.ts';
+import { integerRange, positiveDuration } from './flag-types.ts';
+
+export const load: LabCommand = {
+  name: 'load',
+  usage: 'TARGET [TARGET...]',
+  short: 'Send requests to services and count the results',
+  long: `TARGET is a published port, such as worker2:8080. From a container it can also be a service name, such as db or tasks.db:5432. Multiple targets are loaded concurrently, each at the given rate, and reported separately.`,
+  arity: atLeast(1),
+  flags: [
+    { name: 'rate', kind: integerRange(1, 10_000), usage: 'Requests per second', defaultValue: '10' },
+    { name: 'every', kind: positiveDuration, usage: 'Time between requests, instead of --rate' },
+    { name: 'keep-alive', kind: bool, usage: 'Reuse one connection until it fails' },
+    { name: 'for', kind: positiveDuration, usage: 'How long to send requests', defaultValue: '10s' },
+    {
+      name: 'from',
+      kind: string,
+      usage: 'Send from a machine, a task (web.1) or a service (default: from outside the swarm)',
+    },
+    {
+      name: 'timeout',
+      kind: positiveDuration,
+      usage: 'Maximum time to wait for a response',
+      defaultValue: '1s',
+    },
+    {
+      name: 'max-failed',
+      aliases: ['most-failed'],
+      kind: integerRange(0, 1_000_000_000),
+      usage: 'Fail if more than this number of requests fail',
+    },
+  ],
+  run: (call) => sendLoad(call),
+};
+
+function* sendLoad(call: LabCall): Fiber<void> {
+  const { args, flags, session, terminal } = call;
+  const time = duration('--for', flags.text('for'));
+  for (const to of args) checkTarget(to, call);
+  const from = flags.text('from');
+  const streams: Traffic[] = [];
+  try {
+    for (const to of args) {
+      streams.push(
+        session.outside.traffic({
+          to,
+          ...(flags.changed('every') ? { every: flags.text('every') } : { perSecond: flags.number('rate') }),
+          keepAlive: flags.on('keep-alive'),
+          timeout: flags.text('timeout'),
+          ...(from !== '' && { from }),
+        }),
+      );
+    }
+    yield { until: () => terminal.interrupted(), deadline: session.swarm.world.now + time };
+  } finally {
+    for (const traffic of streams) traffic.halt();
+  }
+  // Wait for requests in flight. After Ctrl-C, report the counts so far.
+  for (const traffic of streams) yield* untilEnded(traffic, terminal.interrupted);
+  const reports = streams.map(report);
+  terminal.out(
+    args.length === 1 ? reports.join('') : reports.map((each, i) => `${args[i]}\n${each}`).join('\n'),
+  );
+  if (!flags.changed('max-failed')) return;
+  const maxFailed = flags.number('max-failed');
+  for (const [i, { failed }] of streams.entries()) {
+    if (failed <= maxFailed) continue;
+    const to = args.length === 1 ? '' : ` to ${args[i]}`;
+    throw new ScenarioFailure(`${failed} requests${to} failed, but at most ${maxFailed} may fail`);
+  }
+}
+
+function checkTarget(to: string, { flags, session }: LabCall): void {
+  checkPort(to);
+  const [, name] = /^([\w.-]+)(?::\d+)?$/.exec(to) ?? [];
+  if (flags.text('from') !== '' || name === undefined) return;
+  if (session.swarm.world.hostNames().includes(name)) return;
+  throw new ScenarioFailure(
+    `there is no machine ${name}: service names resolve only inside containers, so use --from, as in --from web.1`,
+  );
+}
+
+function* untilEnded(traffic: Traffic, interrupted: () => boolean): Fiber<void> {
+  if (!traffic.ended)
+    yield { until: () => traffic.ended || interrupted(), deadline: Number.POSITIVE_INFINITY };
+}
+
+function report(traffic: Traffic): string {
+  const lines = [`sent      ${traffic.sent}`, `answered  ${traffic.answered}`, `failed    ${traffic.failed}`];
+  const kinds: readonly (readonly [string, number])[] = [
+    ['refused', traffic.refused],
+    ['closed early', traffic.closed],
+    ['timed out', traffic.timedOut],
+    ['not resolved', traffic.unresolved],
+    ['HTTP errors', traffic.httpErrors],
+  ];
+  for (const [kind, count] of kinds) if (count > 0) lines.push(`  ${kind}: ${count}`);
+  const tasks = [...traffic.byTask].sort(([a], [b]) => (a < b ? -1 : 1));
+  for (const [task, count] of tasks) lines.push(`  by ${task}: ${count}`);
+  return `${lines.join('\n')}\n`;
+}

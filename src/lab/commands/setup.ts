@@ -1,0 +1,363 @@
+// Commands that set up the world: machines, the registry, volumes, load balancers and the seed.
+
+import { retryPolicies } from '../../simulation/cluster/retries.ts';
+import { atLeast, atMost, between, exactly, noArguments } from '../../simulation/docker/command.ts';
+import { bool, string, strings } from '../../simulation/docker/flag.ts';
+import type { Flags } from '../../simulation/docker/flags.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import type { NodeRole } from '../../simulation/model/state.ts';
+import type { ClusterRequest, MachineRequest } from '../api/cluster.ts';
+import { type RealSwarm, readRealSwarm } from '../api/real-swarm/cluster.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { isNonNegativeInteger } from '../base/validate.ts';
+import { flagLimits } from '../session/export/cluster-line.ts';
+import type { Terminal } from '../session/terminal.ts';
+import { argument, checkPort, type LabCall, type LabCommand } from './command.ts';
+import { readFrom } from './files.ts';
+import { integerRange, oneOf, positiveDuration, seedText } from './flag-types.ts';
+
+const cluster: LabCommand = {
+  name: 'cluster',
+  usage: '',
+  short: 'Start over with a new set of machines',
+  long: 'The current world is discarded. The new machines form a swarm, unless --fresh is given.',
+  arity: noArguments,
+  flags: [
+    {
+      name: 'from',
+      kind: string,
+      usage: 'Import the machines and services of a real swarm from a file of docker inspect output',
+    },
+    {
+      name: 'managers',
+      kind: integerRange(1, flagLimits.managers),
+      usage: 'Number of managers, named manager1, manager2 ...',
+      defaultValue: '3',
+    },
+    {
+      name: 'workers',
+      kind: integerRange(0, flagLimits.workers),
+      usage: 'Number of workers, named worker1, worker2 ...',
+      defaultValue: '3',
+    },
+    { name: 'fresh', kind: bool, usage: 'Do not form a swarm' },
+    { name: 'seed', kind: seedText, usage: 'Seed for all random choices (default: the current seed)' },
+    { name: 'pre-vote', kind: bool, usage: "Enable Raft's pre-vote phase on managers" },
+    { name: 'label', kind: strings, usage: 'Node label: worker1:zone=a' },
+    { name: 'engine-label', kind: strings, usage: 'Engine label: worker1:disk=ssd' },
+    { name: 'cpus', kind: strings, usage: 'CPUs of a machine: worker1=8 (default 4)' },
+    { name: 'memory', kind: strings, usage: 'Memory of a machine: worker1=16g (default 8g)' },
+    { name: 'platform', kind: strings, usage: 'Platform of a machine: worker1=linux/arm64' },
+    { name: 'generic', kind: strings, usage: 'Generic resource of a machine: worker1=gpu=2' },
+    { name: 'csi', kind: strings, usage: 'CSI topology of a machine: worker1=PLUGIN:zone=east' },
+  ],
+  run: ({ flags, session, terminal }) => {
+    const file = flags.ifGiven('from', flags.text);
+    const { cluster, notes } =
+      file === undefined ? { cluster: clusterOf(flags), notes: [] } : realSwarm(file, flags, terminal);
+    session.reset({
+      seed: flags.ifGiven('seed', flags.text) ?? session.beginning.seed,
+      cluster,
+      fresh: flags.on('fresh'),
+    });
+    for (const note of notes) terminal.err(`note: ${note}\n`);
+  },
+};
+
+/** The flags that can be combined with `--from`. */
+const allowedWithFrom = ['from', 'seed', 'fresh'];
+
+function realSwarm(file: string, flags: Flags, terminal: Terminal): RealSwarm {
+  const other = cluster.flags?.find(({ name }) => !allowedWithFrom.includes(name) && flags.changed(name));
+  if (other !== undefined) {
+    throw new ScenarioFailure(`--from already defines the machines: remove --${other.name}`);
+  }
+  const text = readFrom(file, terminal);
+  try {
+    return readRealSwarm(text);
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    throw new ScenarioFailure(`${file}: ${error.message}`);
+  }
+}
+
+function clusterOf(flags: Flags): ClusterRequest {
+  const nodes = new Map<string, MachineRequest>();
+  const change = (name: string, change: MachineRequest): void => {
+    nodes.set(name, { ...nodes.get(name), ...change });
+  };
+  for (const text of flags.slice('label')) {
+    const [name, key, value] = labelParts('--label', text);
+    change(name, { labels: { ...nodes.get(name)?.labels, [key]: value } });
+  }
+  for (const text of flags.slice('engine-label')) {
+    const [name, key, value] = labelParts('--engine-label', text);
+    change(name, { engineLabels: { ...nodes.get(name)?.engineLabels, [key]: value } });
+  }
+  for (const text of flags.slice('cpus')) {
+    const [name, cpus] = pair('--cpus', text, 'worker1=8');
+    if (!isNonNegativeInteger(cpus) || Number(cpus) < 1 || Number(cpus) > flagLimits.cpus) {
+      throw new ScenarioFailure(
+        `--cpus must be like worker1=8, at most ${flagLimits.cpus}, not ${JSON.stringify(text)}`,
+      );
+    }
+    change(name, { cpus: Number(cpus) });
+  }
+  for (const text of flags.slice('memory')) {
+    const [name, memory] = pair('--memory', text, 'worker1=16g');
+    change(name, { memory });
+  }
+  for (const text of flags.slice('platform')) {
+    const [name, platform] = pair('--platform', text, 'worker1=linux/arm64');
+    change(name, { platform });
+  }
+  for (const text of flags.slice('generic')) {
+    const [name, generic] = pair('--generic', text, 'worker1=gpu=2');
+    const before = nodes.get(name)?.generic;
+    change(name, { generic: before === undefined ? generic : `${before},${generic}` });
+  }
+  for (const text of flags.slice('csi')) {
+    const [name, plugin, place] = /^([^=]+)=([^:=]+):(.+)$/.exec(text)?.slice(1) ?? [];
+    if (name === undefined || plugin === undefined || place === undefined) {
+      throw new ScenarioFailure(`--csi must be like worker1=PLUGIN:zone=east, not ${JSON.stringify(text)}`);
+    }
+    change(name, { csi: { ...nodes.get(name)?.csi, [plugin]: place } });
+  }
+  return {
+    managers: flags.number('managers'),
+    workers: flags.number('workers'),
+    ...(flags.on('pre-vote') && { preVote: true }),
+    ...(nodes.size > 0 && { nodes: Object.fromEntries(nodes) }),
+  };
+}
+
+function labelParts(flag: string, text: string): readonly [machine: string, key: string, value: string] {
+  const [, machine, key, value = ''] = /^([^:=]+):([^=]+)(?:=(.*))?$/.exec(text) ?? [];
+  if (machine !== undefined && key !== undefined) return [machine, key, value];
+  throw new ScenarioFailure(`${flag} must be like worker1:zone=a, not ${JSON.stringify(text)}`);
+}
+
+function pair(flag: string, text: string, example: string): readonly [machine: string, value: string] {
+  const [, machine, value] = /^([^=]+)=(.+)$/.exec(text) ?? [];
+  if (machine !== undefined && value !== undefined) return [machine, value];
+  throw new ScenarioFailure(`${flag} must be like ${example}, not ${JSON.stringify(text)}`);
+}
+
+const node: LabCommand = {
+  name: 'node',
+  usage: '',
+  short: 'Add and remove machines',
+  commands: [
+    {
+      name: 'add',
+      usage: 'NODE',
+      short: 'Start a new machine and join it to the swarm',
+      arity: exactly(1),
+      flags: [
+        {
+          name: 'role',
+          kind: string,
+          usage: 'Role in the swarm: worker, manager, or none to not join',
+          defaultValue: 'worker',
+        },
+        { name: 'engine-label', kind: strings, usage: 'Engine label: disk=ssd' },
+      ],
+      run: (call) => addNode(call),
+    },
+    {
+      name: 'remove',
+      usage: 'NODE',
+      short: 'Power off a machine and erase its disk',
+      long: 'The swarm lists the node as down until you remove it with `docker node rm`.',
+      arity: exactly(1),
+      run: (call) => {
+        const { lab, swarm } = call.session;
+        const name = call.session.machine(argument(call, 0));
+        if (swarm.world.isUp(name) || swarm.world.hasExited(name)) lab.crash(name);
+        lab.wipe(name);
+      },
+    },
+  ],
+};
+
+function* addNode(call: LabCall): Fiber<void> {
+  const { session, flags } = call;
+  const name = argument(call, 0);
+  const role = flags.text('role');
+  if (role !== 'worker' && role !== 'manager' && role !== 'none') {
+    throw new ScenarioFailure(`--role must be worker, manager or none, not ${JSON.stringify(role)}`);
+  }
+  if (session.swarm.machines.some((machine) => machine.name === name)) {
+    throw new ScenarioFailure(
+      `machine ${name} already exists: \`lab restart ${name}\` turns it on if it is off`,
+    );
+  }
+  const manager = session.lab.leader();
+  if (role !== 'none' && manager === undefined) {
+    throw new ScenarioFailure(
+      `${name} cannot join because the swarm has no leader: \`lab node add --role none ${name}\` adds it without joining`,
+    );
+  }
+  const labels = flags.slice('engine-label').map((label) => {
+    const [key = '', ...value] = label.split('=');
+    return [key, value.join('=')] as const;
+  });
+  session.lab.addMachine(name, labels.length === 0 ? {} : { engineLabels: Object.fromEntries(labels) });
+  session.machinesChanged();
+  if (role !== 'none' && manager !== undefined) yield* join(call, name, role, manager);
+}
+
+function* join({ session, terminal }: LabCall, name: string, role: NodeRole, manager: string): Fiber<void> {
+  const { swarm } = session;
+  const tokens = swarm.state()?.list('cluster')[0]?.joinTokens;
+  if (tokens === undefined) throw new Error('the leader has no cluster object');
+  const command = swarm.sendCommand(name, {
+    kind: 'node.join',
+    manager,
+    token: tokens[role],
+    availability: 'active',
+  });
+  let answer = swarm.answerTo(command);
+  yield {
+    until: () => {
+      answer ??= swarm.answerTo(command);
+      return answer !== undefined || terminal.interrupted();
+    },
+    deadline: Number.POSITIVE_INFINITY,
+  };
+  if (answer !== undefined && 'error' in answer) {
+    throw new ScenarioFailure(`${name} was started, but did not join the swarm: ${answer.error.message}`);
+  }
+}
+
+const registry: LabCommand = {
+  name: 'registry',
+  usage: 'up | down',
+  short: 'Bring the registry up, or take it down so that every pull fails',
+  arity: exactly(1),
+  run: (call) => {
+    const state = argument(call, 0);
+    if (state !== 'up' && state !== 'down') {
+      throw new ScenarioFailure(`the registry state must be up or down, not ${JSON.stringify(state)}`);
+    }
+    call.session.lab.registry(state);
+  },
+};
+
+const volume: LabCommand = {
+  name: 'volume',
+  usage: 'NODE VOLUME [KEY [VALUE]]',
+  short: "Read from a machine's volume, or write to it as a program would",
+  long: 'VOLUME is a volume name or an absolute directory path. With KEY and VALUE, the value is written. With only KEY, its value is printed. With neither, the name is printed if the volume exists. An NFS or CIFS volume has the same data on every machine that names the same server and export.',
+  arity: between(2, 4),
+  run: (call) => {
+    const [place = '', name = '', key, value] = call.args;
+    const { lab } = call.session;
+    const host = call.session.machine(place);
+    const found = lab.volume(host, name);
+    if (key !== undefined && value !== undefined) {
+      found.write(key, value);
+      return;
+    }
+    if (!found.exists) throw new ScenarioFailure(`${host} has no volume ${name}`);
+    if (key === undefined) {
+      call.terminal.out(`${name}\n`);
+      return;
+    }
+    const text = found.read(key);
+    if (text === undefined) throw new ScenarioFailure(`nothing was written to ${key} of ${name} on ${host}`);
+    call.terminal.out(`${text}\n`);
+  },
+};
+
+const seed: LabCommand = {
+  name: 'seed',
+  usage: '[SEED]',
+  short: 'Print the seed, or start over with the same machines and a new seed',
+  arity: atMost(1),
+  run: ({ args, session, terminal }) => {
+    const [newSeed] = args;
+    if (newSeed === undefined) terminal.out(`${session.beginning.seed}\n`);
+    else if (newSeed === '') throw new ScenarioFailure('the seed must not be empty');
+    else session.reset({ ...session.beginning, seed: newSeed });
+  },
+};
+
+const balancer: LabCommand = {
+  name: 'balancer',
+  usage: 'NAME NODE:PORT [NODE:PORT...]',
+  short: 'Add an external load balancer in front of published ports',
+  long: 'The load balancer runs health checks on its backends. It listens on NAME:80 by default.',
+  arity: atLeast(2),
+  flags: [
+    { name: 'port', kind: integerRange(1, 65_535), usage: 'Port to listen on', defaultValue: '80' },
+    {
+      name: 'health-interval',
+      aliases: ['health-every'],
+      kind: positiveDuration,
+      usage: 'Time between health checks',
+      defaultValue: '2s',
+    },
+    {
+      name: 'timeout',
+      kind: positiveDuration,
+      usage: 'Maximum time to wait for a response',
+      defaultValue: '1s',
+    },
+    {
+      name: 'connect-timeout',
+      kind: positiveDuration,
+      usage: 'Timeout for each connection attempt (default a quarter of --timeout)',
+    },
+    {
+      name: 'rise',
+      kind: integerRange(1, 1_000),
+      usage: 'Consecutive successful health checks before a backend is marked up',
+      defaultValue: '2',
+    },
+    {
+      name: 'fall',
+      kind: integerRange(1, 1_000),
+      usage: 'Consecutive failed health checks before a backend is marked down',
+      defaultValue: '3',
+    },
+    {
+      name: 'retries',
+      kind: oneOf(...retryPolicies),
+      usage:
+        'Retry policy: "same" retries a failed connection to the same backend three times, like HAProxy; "next" sends a failed request to the next backend, like nginx; "none" does not retry',
+      defaultValue: 'same',
+    },
+  ],
+  run: ({ args, flags, session }) => {
+    const [name = '', ...backends] = args;
+    for (const backend of backends) checkPort(backend);
+    const connectTimeout = flags.ifGiven('connect-timeout', flags.text);
+    session.lab.loadBalancer(name, {
+      port: flags.number('port'),
+      backends,
+      healthEvery: flags.text('health-interval'),
+      timeout: flags.text('timeout'),
+      ...(connectTimeout !== undefined && { connectTimeout }),
+      rise: flags.number('rise'),
+      fall: flags.number('fall'),
+      retries: retryPolicies.find((policy) => policy === flags.text('retries')) ?? 'same',
+    });
+  },
+};
+
+const random: LabCommand = {
+  name: 'random',
+  aliases: ['draw'],
+  usage: 'BOUND',
+  short: 'Print a random integer from 0 to BOUND - 1, determined by the seed',
+  arity: exactly(1),
+  run: (call) => {
+    const text = argument(call, 0);
+    const bound = isNonNegativeInteger(text) ? Number(text) : 0;
+    if (bound < 1) throw new ScenarioFailure(`BOUND must be a positive integer, not ${JSON.stringify(text)}`);
+    call.terminal.out(`${call.session.lab.random('script', bound)}\n`);
+  },
+};
+
+export const setupCommands: readonly LabCommand[] = [cluster, node, registry, volume, balancer, seed, random];

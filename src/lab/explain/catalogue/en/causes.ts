@@ -1,0 +1,102 @@
+// English messages for the links of a chain: commands, faults, image behaviour and committed changes.
+
+import { capitalizedFaultText } from '../../../../simulation/faults/records.ts';
+import type { Fault } from '../../../../simulation/sim/fault.ts';
+
+export const causes = {
+  injectedFault: (fault: string) => `${fault}: an injected fault.`,
+  fault: (fault: Fault) => capitalizedFaultText(fault),
+  isolated: (host: string) => `The network cuts off ${host}`,
+  networkSplit: (groups: readonly string[]) => `The network splits: ${groups.join(' | ')}`,
+  programWrites: (host: string, key: string, volume: string) =>
+    `The program on ${host} writes ${key} to ${volume}.`,
+  programHangs: (task: string) => `The program of ${task} hangs.`,
+  clientLooksUpImage: (host: string, image: string) =>
+    `The client on ${host} asks the registry for ${image}.`,
+  clientClosesLogs: (host: string) => `The client on ${host} closes its log stream.`,
+  clientSendsRequests: (host: string, isSingle: boolean, target: string) =>
+    `The client on ${host} sends ${isSingle ? 'a request' : 'requests'} to ${target}.`,
+  operatorRuns: (command: string, host: string) =>
+    `The operator runs the equivalent of ${command} on ${host}.`,
+  operatorTypes: (command: string, host: string) => `The operator types ${command} on ${host}.`,
+  hostAdded: (host: string) => `${host} is added and boots.`,
+  imagesReconfigured: (host: string) => `${host} gets a new behaviour profile for its images.`,
+  swarmFolderChanged: (host: string) => `/var/lib/docker/swarm is removed or restored on ${host}.`,
+  healthChecked: (task: string, host: string) => `${task} has a health check on ${host}.`,
+  heartbeatTimeout: (node: string, silent: string) =>
+    `The dispatcher times out waiting for ${node}: no heartbeat for ${silent}.`,
+  imageOutOfMemory: (task: string, after: string, image: string) =>
+    `${task} runs out of memory after ${after} with image ${image}: the kernel kills it (OOM, exit code 137).`,
+  imageExits: (task: string, image: string, code: number, after: string) =>
+    `${task} runs image ${image}, which exits with code ${code} after ${after}.`,
+  commandExits: (task: string, command: string, code: number) =>
+    `The command of ${task} exits with code ${code}: ${command}`,
+  healthCommandFails: (task: string, command: string, code: number) =>
+    `${task} becomes unhealthy, because its health check exits with code ${code}: ${command}`,
+  healthCommandHangs: (task: string, command: string) =>
+    `${task} becomes unhealthy, because its health check times out or cannot be started: ${command}`,
+  commandNotSimulated: (name: string, what: string) =>
+    `swarmlab does not run the command of ${name}, because it does not simulate ${what}. The container keeps running.`,
+  healthCommandNotSimulated: (name: string, what: string) =>
+    `swarmlab does not run the health check of ${name}, because it does not simulate ${what}. The check passes.`,
+  imageLacksDependency: (task: string, address: string, image: string) =>
+    `${task} cannot reach ${address}, which image ${image} needs at startup.`,
+  imageUnhealthyWhileWaiting: (task: string, image: string, address: string) =>
+    `${task} fails its health check: image ${image} is still waiting for ${address}.`,
+  imageNeverHealthy: (task: string, image: string) =>
+    `${task} runs image ${image}, which never passes its health check.`,
+  imageHangs: (task: string, image: string, after: string) =>
+    `${task} runs image ${image}, which hangs after ${after}: its health check times out.`,
+  imageHealthyLate: (task: string, image: string, after: string) =>
+    `${task} runs image ${image}, which passes its health check only after ${after}.`,
+  imageNeeds: (task: string, address: string) =>
+    `${task} runs an image that needs ${address} before it listens.`,
+  raftTick: (host: string) => `${host}'s Raft clock ticks.`,
+  agentSendsHeartbeat: (host: string) => `The agent of ${host} sends a heartbeat.`,
+  timerFires: (host: string) => `${host} handles a timer that has expired.`,
+  taskDeleted: (component: string, task: string) => `The ${component} deletes ${task}.`,
+  nodeRemovedBy: (manager: string, node: string) => `The manager ${manager} removes ${node}.`,
+  nodeAdmitted: (manager: string, node: string) => `The manager ${manager} admits ${node} to the swarm.`,
+  nodeMarked: (node: string, state: string) => `The dispatcher marks ${node} ${state}.`,
+  nodeUpdated: (node: string) => `The control API updates the node ${node}.`,
+  serviceRemoved: (service: string) => `The control API removes the service ${service}.`,
+  serviceCreated: (service: string) => `The control API creates the service ${service}.`,
+  updateStatusWritten: (state: string, service: string, message: string) =>
+    `The updater sets the update status of ${service} to ${state}: ${message}.`,
+  serviceSpecWritten: (service: string) => `The control API writes the new spec of ${service}.`,
+  taskCreated: (task: string, image: string) => `The orchestrator creates ${task} with ${image}.`,
+  taskMayStart: (task: string) => `The restart supervisor lets ${task} start.`,
+  taskStopRequested: (task: string, node: string) => `The orchestrator tells ${task} on ${node} to stop.`,
+  noNode: () => 'no node',
+  noSuitableNode: (task: string, error: string) => `The scheduler finds no node for ${task}: ${error}.`,
+  taskAssigned: (task: string, node: string) => `The scheduler puts ${task} on ${node}.`,
+  taskRuns: (node: string, task: string) => `The agent of ${node} runs ${task}.`,
+  taskRejectedBy: (component: string, task: string, error: string) =>
+    `The ${component} rejects ${task}: ${error}.`,
+  unassignedTaskShutDown: (task: string) =>
+    `The scheduler shuts down ${task}: it should stop and has no node.`,
+  taskReported: (node: string, task: string, state: string, error: string) =>
+    `The agent of ${node} reports ${task} as ${state}${error && `: ${error}`}.`,
+  taskOrphanedByRemoval: (task: string) =>
+    `The control API marks ${task} as orphaned, because its node was removed.`,
+  taskOrphaned: (manager: string, task: string) => `The dispatcher of ${manager} marks ${task} as orphaned.`,
+  pullFailed: (error: string) => `The pull failed: ${error}.`,
+  theLeave: () => 'leaving the swarm',
+  theCrash: () => 'the crash',
+  theStop: () => 'the engine stop',
+  theShutdown: () => 'the shutdown',
+  killedDaemonReplaced: (host: string) =>
+    `The daemon of ${host} was killed, and its successor has stopped all containers.`,
+  thePause: () => 'the pause',
+  theCut: () => 'the network cut',
+  thePartition: () => 'the partition',
+  theClosing: () => 'the port closure',
+  theRestart: () => 'the restart',
+  theResume: () => 'the resume',
+  theRepair: () => 'the network repair',
+  theOpening: () => 'the port opening',
+  externalClientSends: (isSingle: boolean, target: string) =>
+    `The client outside the swarm sends ${isSingle ? 'a request' : 'requests'} to ${target}.`,
+  nodeAdmittedAgain: (manager: string, node: string) =>
+    `The manager ${manager} admits ${node} as a new node, and keeps its old entry.`,
+};

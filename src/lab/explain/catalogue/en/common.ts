@@ -1,0 +1,56 @@
+// English messages for shared phrases and the labels of the text report.
+
+import { second } from '../../../../simulation/model/duration.ts';
+import { count, listOf } from '../../../base/wording.ts';
+import type { Root } from '../../explanation.ts';
+
+export type Noun =
+  | 'task'
+  | 'node'
+  | 'slot'
+  | 'network'
+  | 'service'
+  | 'constraint'
+  | 'command'
+  | 'injected fault';
+
+export const common = {
+  text: (text: string) => text,
+  sentence: (clause: string) => `${clause}.`,
+  sentences: (all: readonly string[]) => all.join(' '),
+  because: (clause: string, reason: string) => `${clause}: ${reason}.`,
+  lead: (clause: string, sentence: string) => `${clause}: ${sentence}`,
+  but: (clause: string, contrast: string) => `${clause}, but ${contrast}.`,
+  withDetail: (subject: string, detail: string) => `${subject} (${detail})`,
+  about: (subject: string, predicate: string) => `${subject} ${predicate}`,
+  list: (items: readonly string[], max: number) => listOf(items, max),
+  allOf: (items: readonly string[]) => items.join(' and '),
+  commaSeparated: (items: readonly string[]) => items.join(', '),
+  semicolonSeparated: (items: readonly string[]) => items.join('; '),
+  quote: (text: string) => (text.includes('"') ? `“${text}”` : `"${text}"`),
+  duration: (microseconds: number, digits: number) => `${(microseconds / second).toFixed(digits)} s`,
+  quantity: (n: number, noun: Noun) => count(n, noun),
+  repeats: (n: number) => (n === 1 ? 'once' : `${n} times`),
+  state: (name: string) => name,
+  actor: (name: string) => name,
+  suggestion: (action: string, command: string) => `${action}: ${command}.`,
+  suggestionOn: (action: string, command: string, host: string) => `${action}: ${command} on ${host}.`,
+  root: (root: Root): string => root,
+  relativeTime: (elapsed: string, event: string) => ` (${elapsed} after ${event})`,
+  faultsLine: () => 'Also in force:',
+  ruleLine: (rule: string) => `Rule: ${rule}`,
+  moreLine: (page: string) => `More: ${page} in the swarmlab package`,
+  nextLine: (next: string) => `Next: ${next}`,
+  ifLine: (condition: string) => `If: ${condition}`,
+  youCanLine: (advice: string) => `You can: ${advice}`,
+  unknownSubject: (time: string, subject: string, known: string) =>
+    `at ${time}: there is nothing named ${subject} to explain; choose from ${known}`,
+  subjectBeforeLoad: (time: string, subject: string) =>
+    `this world was saved by another release and cannot be replayed: only events after ${time} can be explained, and ${subject} is older or does not exist`,
+  lastChangeAt: (time: string) => `The last change was committed at ${time}.`,
+  nothingCommitted: () => 'Nothing has been committed yet.',
+  nothingFollows: () => 'Nothing.',
+  untilServiceUpdate: () => 'Nothing, until the service is updated.',
+  untilLeader: () => 'Nothing, until a leader is elected.',
+  more: (n: number) => `${n} more`,
+};

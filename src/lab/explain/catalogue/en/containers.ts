@@ -1,0 +1,76 @@
+// English messages for standalone containers, and for containers that refuse connections.
+
+import type { RefusalReason } from '../../../../simulation/agent/network/serve.ts';
+
+const reasons: Readonly<Record<RefusalReason, string>> = {
+  loopback: 'listens on 127.0.0.1 only',
+  starting: 'was not listening yet',
+  dependency: 'was not listening yet',
+  port: 'does not listen on that port',
+  'no-server': 'does not listen on any port',
+  stopped: 'was stopping or did not run',
+};
+
+const remedies: Readonly<Record<RefusalReason, string>> = {
+  loopback: 'Only its own container can connect, until the program listens on 0.0.0.0.',
+  starting: 'The program accepts connections once it has started up.',
+  dependency: 'The program accepts connections once its dependencies respond.',
+  port: 'Nothing. Containers connect to the target port, not to the published one.',
+  'no-server': 'Nothing, until the container runs a server.',
+  stopped: 'The nodes stop sending requests to it when they learn that it has stopped.',
+};
+
+export const containers = {
+  containerRuns: (name: string, host: string) => `${name} runs on ${host}`,
+  containerUnhealthy: () => 'it is unhealthy, which restarts only the containers of tasks',
+  containerWasRestarted: (times: string) => `its restart policy has restarted it ${times}`,
+  containerPaused: (name: string, host: string) => `${name} is paused on ${host}.`,
+  containerStarting: (name: string, host: string) => `${name} is being started on ${host}.`,
+  containerAwaitsAttachment: (name: string, networks: string) =>
+    `${name} does not run yet: it waits for the managers to attach it to ${networks}.`,
+  containerRestarting: (name: string, code: number, policy: string) =>
+    `${name} has exited with code ${code}, and its restart policy ${policy} starts it again soon.`,
+  containerNotAttached: (name: string) =>
+    `${name} does not run: the managers did not attach it to its network in time.`,
+  containerStartFailed: (name: string, host: string) => `${name} could not be started on ${host}`,
+  containerNeverStarted: (name: string, host: string) =>
+    `${name} was created on ${host}, and has not been started.`,
+  containerExited: (name: string, host: string, code: number) =>
+    `${name} has exited with code ${code} on ${host}.`,
+  containerRemoved: (name: string, host: string, isAutomatic: boolean) =>
+    `${name} was removed from ${host}${isAutomatic ? ' when it ended, because of --rm' : ''}.`,
+  containerOnUnavailableNode: (name: string, host: string, outage: string) =>
+    `${name} does not run: ${host} ${outage}.`,
+  containerStaysOnMachine: () => 'Nothing: the swarm replaces only the containers of tasks.',
+  failedStartIsFinal: () => 'Nothing: a restart policy does not repeat a start that has failed.',
+  untilContainerStarted: () => 'Nothing, until it is started.',
+  noRestartPolicy: () => 'Nothing: it has no restart policy.',
+  restartPolicySuspended: (policy: string) =>
+    `Nothing: a stop by the user suspends its restart policy ${policy}.`,
+  restartPolicyEnded: (policy: string) =>
+    `Nothing: its restart policy ${policy} allows no restart after this exit.`,
+  startContainer: () => 'Start the container',
+  ruleContainerRestart: () =>
+    'Only its own daemon restarts a standalone container, and only as its restart policy says.',
+  daemonRuns: (host: string, name: string) => `The daemon of ${host} runs ${name}.`,
+  daemonRestarts: (host: string, name: string) => `The daemon of ${host} starts ${name} again.`,
+  daemonCannotStart: (host: string, name: string, error: string) =>
+    `The daemon of ${host} cannot start ${name}: ${error}.`,
+  containerExits: (name: string) => `${name} exits.`,
+  containerConnects: (name: string, program: string, target: string, port: number) =>
+    `${name} connects to ${target}:${port} with ${program}.`,
+  notListening: (name: string, reason: RefusalReason) => `${name} ${reasons[reason]}`,
+  untilListening: (reason: RefusalReason) => remedies[reason],
+  ruleRunningIsNotListening: () =>
+    'Docker counts a container as running whether or not its program listens. Only a health check can tell.',
+  imageListensOnLoopback: (name: string, image: string) =>
+    `${name} runs image ${image}, which listens on the loopback address only.`,
+  imageListensLate: (name: string, image: string, after: string) =>
+    `${name} runs image ${image}, which listens only after ${after}.`,
+  imageWaitsForDependency: (name: string, image: string) =>
+    `${name} runs image ${image}, which waits for a dependency before it listens.`,
+  imageListensElsewhere: (name: string, image: string) =>
+    `${name} runs image ${image}, whose server listens on another port.`,
+  imageRunsNoServer: (name: string, image: string) =>
+    `${name} runs image ${image} with a command that opens no port.`,
+};

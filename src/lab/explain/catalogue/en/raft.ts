@@ -1,0 +1,135 @@
+// English messages for elections and quorum.
+
+import type { VoteRefusal } from '../../../../simulation/manager/context.ts';
+
+const refusals: Readonly<Record<VoteRefusal['reason'], string>> = {
+  voted: 'it has already voted',
+  'old log': "the candidate's log is behind its own",
+  'has leader': 'that term has a leader',
+  lease: 'it still has a leader',
+  'later term': 'that term is over',
+};
+
+export const raft = {
+  reachesFewManagers: (reached: number, members: number) => `reaches only ${reached} of ${members} managers`,
+  staleLeader: (host: string, reason: string) => `${host} still acts as the leader, but ${reason}.`,
+  ruleCheckQuorum: () => 'A leader that has had no response from a quorum for 10 ticks of 1 s steps down.',
+  onlyManager: (host: string) => `${host} is the leader: it is the only manager.`,
+  leaderWithQuorum: (host: string, followers: number, members: number, reason: string) =>
+    `${host} leads with ${followers} of ${members} managers: ${reason}.`,
+  electedAlone: () => 'it was the only manager at the election',
+  electedByTransfer: (from: string) => `${from} transferred leadership to it`,
+  electedInTerm: (term: number) => `it won the election of term ${term}`,
+  electionWonWith: (host: string, term: number, votes: number, members: number, voters: string) =>
+    `${host} wins the election of term ${term} with ${votes} of ${members} votes: ${voters}.`,
+  otherTimeout: (host: string, seconds: number) => `${host} has ${seconds} s`,
+  electionTimeout: (host: string, seconds: number, range: string) =>
+    `${host} has a random election timeout of ${seconds} s, from ${range} s.`,
+  electionTimeouts: (host: string, seconds: number, range: string, others: string) =>
+    `${host} has a random election timeout of ${seconds} s, from ${range} s. Meanwhile, ${others}.`,
+  singleManagerElected: (host: string, term: number) =>
+    `${host} leads in term ${term}: as the only manager, it elects itself immediately.`,
+  ruleSingleManager: () => 'A manager that is the only Raft member starts an election immediately.',
+  wonByTransfer: (host: string, term: number, votes: number, members: number, from: string) =>
+    `${host} wins term ${term} with ${votes} of ${members} votes: ${from} transfers leadership to it.`,
+  timeoutNow: (from: string, to: string) => `${from} tells ${to} to start an election immediately.`,
+  ruleTransfer: () => 'A leader that is demoted transfers its leadership first.',
+  failedElections: (host: string, repeats: string, timeouts: string, term: number) =>
+    `${host} starts an election ${repeats} without winning (timeouts ${timeouts} s), up to term ${term}.`,
+  deposedAndElected: (
+    previous: string,
+    term: number,
+    higherTerm: number,
+    winner: string,
+    wonTerm: number,
+    votes: number,
+    members: number,
+  ) =>
+    `${previous} leaves term ${term} for term ${higherTerm}; ${winner === previous ? 'it' : winner} wins term ${wonTerm}, ${votes} of ${members} votes.`,
+  steppedDownForTerm: (host: string, term: number, sender: string, higherTerm: number) =>
+    `${host} steps down in term ${term}: a message${sender && ` from ${sender}`} has term ${higherTerm}.`,
+  ruleHigherTerm: () =>
+    'A leader that sees a higher term becomes a follower; Swarm runs Raft without pre-vote.',
+  unavailableFor: (elapsed: string) => `No commands for ${elapsed}; no committed data is lost.`,
+  timedOutFirst: () => 'it timed out first',
+  timedOutFirstAfter: (previous: string, event: string) => `it timed out first after ${event} (${previous})`,
+  lastLeaderContact: (host: string, leader: string) =>
+    `${host} receives the last message from its leader ${leader}.`,
+  electionStarts: (host: string, term: number) =>
+    `${host} times out waiting for a leader and requests votes in term ${term}.`,
+  wonByTimeout: (host: string, term: number, votes: number, members: number) =>
+    `${host} wins term ${term} with ${votes} of ${members} votes: its election timeout expires first.`,
+  ruleElectionTimeout: () =>
+    'A follower requests votes after 10 to 19 ticks of 1 s without a leader. A majority of votes wins.',
+  leadsUntil: (host: string) => `${host} leads until it loses quorum or sees a higher term.`,
+  electionWon: (host: string, term: number) => `${host} wins the election of term ${term}.`,
+  electionTimeoutExpires: (host: string, silent: string) =>
+    `${host} reaches its election timeout: no message from a leader for ${silent}.`,
+  electionDue: (available: number, members: number) =>
+    `There is no leader yet: ${available} of ${members} managers are available, and an election is due.`,
+  electionFails: (available: number, members: number) =>
+    `There is no leader: ${available} of ${members} managers are available, but no election succeeds.`,
+  leaderLost: (host: string, outage: string, available: number, members: number) =>
+    `The leader ${host} ${outage}; ${available} of ${members} managers remain and elect another.`,
+  quorumLost: (available: number, members: number, needed: number) =>
+    `There is no leader: ${available} of ${members} managers ${available === 1 ? 'is' : 'are'} reachable; a quorum needs ${needed}.`,
+  steppedDownWithoutQuorum: (host: string, members: number, needed: number) =>
+    `${host} fails its quorum check and steps down: it needs ${needed} of ${members} managers.`,
+  votesWithoutQuorum: (hosts: string, candidates: number, repeats: string, term: number) =>
+    `${hosts} ${candidates === 1 ? 'requests' : 'request'} votes ${repeats} without winning, up to term ${term}.`,
+  notReconnected: (host: string, peer: string) =>
+    `There is no leader yet: ${host} has not reconnected to ${peer}.`,
+  ruleReconnect: () =>
+    'A connection to a silent manager recovers at the next TCP retransmission. These come up to 53 s apart.',
+  ruleQuorum: () => 'All changes and queries go through the leader, which needs a quorum of the managers.',
+  withoutQuorum: () =>
+    'Containers and published ports keep working. Rescheduling, scaling and joining do not.',
+  managersUnreachable: (hosts: string, causes: string) => `${hosts} become unreachable: ${causes}.`,
+  staleRead: (host: string) =>
+    `${host} answers a list request from its local store: it still acts as the leader.`,
+  operatorExpiresTimeout: (host: string) => `The operator makes the election timeout of ${host} expire.`,
+  voteIsSplit: (term: number, candidates: string) =>
+    `The vote of term ${term} is split between ${candidates}: nobody wins.`,
+  splitTheVote: (candidates: string, term: number, votes: string, needed: number) =>
+    `${candidates} split the vote of term ${term}, ${votes}. A winner needs ${needed}.`,
+  wonAfterSplit: (host: string, term: number, votes: number, members: number, splitTerm: number) =>
+    `${host} wins term ${term} with ${votes} of ${members} votes, after a split vote in term ${splitTerm}.`,
+  voteRefused: (host: string, candidate: string, term: number, reason: string) =>
+    `${host} does not vote for ${candidate} in term ${term}: ${reason}.`,
+  refusalInBrief: (reason: VoteRefusal['reason']) => refusals[reason],
+  refusesAfterVoting: (host: string, candidate: string, term: number, other: string) =>
+    `${host} refuses ${candidate} its vote in term ${term}: it has voted for ${other === host ? 'itself' : other}.`,
+  refusesOldLog: (
+    host: string,
+    candidate: string,
+    term: number,
+    index: number,
+    indexTerm: number,
+    ownIndex: number,
+    ownTerm: number,
+  ) =>
+    `${host} refuses ${candidate} its vote in term ${term}. That log ends at entry ${index} of term ${indexTerm}, its own at ${ownIndex} of term ${ownTerm}.`,
+  refusesWithLeader: (host: string, candidate: string, term: number, leader: string) =>
+    `${host} refuses ${candidate} its vote: ${leader} has won term ${term}.`,
+  ignoresUnderLease: (host: string, candidate: string, term: number, leader: string) =>
+    `${host} ignores the vote request of ${candidate} for term ${term}: it still ${leader === host ? 'leads' : `follows ${leader}`}.`,
+  ignoresOldTerm: (host: string, candidate: string, term: number, ownTerm: number) =>
+    `${host} ignores the vote request of ${candidate} for term ${term}: it is in term ${ownTerm}.`,
+  ruleUpToDate: () =>
+    'A manager votes only for a log that is not behind its own. The last term decides, then the length.',
+  ruleLease: () => 'A manager that has heard from a leader within 10 ticks of 1 s ignores vote requests.',
+  ruleOldTerm: () => 'A manager ignores a vote request of an earlier term.',
+  appendsUncommitted: (host: string, index: number, term: number) =>
+    `${host} appends entry ${index} in term ${term}, but no majority stores it.`,
+  discardsEntry: (host: string, index: number, term: number, leader: string) =>
+    `${host} discards entry ${index} of term ${term}: the log of the leader ${leader} differs there.`,
+  entryDiscarded: (host: string, index: number) =>
+    `${host} discarded entry ${index}: it was never committed.`,
+  commandDiscarded: (command: string, host: string, index: number) =>
+    `${command} is lost: ${host} discarded entry ${index}.`,
+  ruleOverwrite: () =>
+    "A follower replaces entries that conflict with the leader's. Committed entries never conflict.",
+  nothingCommittedIsLost: () => 'Nothing: the entry never took effect.',
+  repeatTheCommand: () => 'Nothing: the command never took effect, and its client never reported success.',
+  commandRejected: (host: string, error: string) => `${host} rejects a command: ${error}.`,
+};

@@ -1,0 +1,87 @@
+// Chinese messages for the links of a chain: commands, faults, image behaviour and committed changes.
+
+import { chineseFaultText } from '../../../../simulation/faults/records.ts';
+import type { causes as english } from '../en/causes.ts';
+import { zh } from './spacing.ts';
+
+export const causes: typeof english = {
+  injectedFault: (fault) => zh`${fault}，这是注入的故障。`,
+  fault: (fault) => chineseFaultText(fault),
+  isolated: (host) => zh`${host} 被网络隔离`,
+  networkSplit: (groups) => zh`网络分区：${groups.join(' | ')}`,
+  programWrites: (host, key, volume) => zh`${host} 上的程序把 ${key} 写入 ${volume}。`,
+  programHangs: (task) => zh`${task} 的程序卡住了。`,
+  clientLooksUpImage: (host, image) => zh`${host} 上的客户端向镜像仓库查询 ${image}。`,
+  clientClosesLogs: (host) => zh`${host} 上的客户端关闭了日志流。`,
+  clientSendsRequests: (host, isSingle, target) =>
+    zh`${host} 上的客户端向 ${target} 发送${isSingle ? '一个' : ''}请求。`,
+  operatorRuns: (command, host) => zh`在 ${host} 上执行了相当于${command}的操作。`,
+  operatorTypes: (command, host) => zh`在 ${host} 上输入了命令${command}。`,
+  hostAdded: (host) => zh`新增机器 ${host}，它正在启动。`,
+  imagesReconfigured: (host) => zh`${host} 上镜像的行为配置被更改。`,
+  swarmFolderChanged: (host) => zh`${host} 上的 /var/lib/docker/swarm 被删除或从备份恢复。`,
+  healthChecked: (task, host) => zh`${host} 对 ${task} 做健康检查。`,
+  heartbeatTimeout: (node, silent) => zh`分发器为 ${node} 设置的定时器到期：${silent}没有心跳。`,
+  imageOutOfMemory: (task, after, image) =>
+    zh`${task} 运行镜像 ${image} ${after}后内存耗尽：内核将其终止（OOM，退出码 137）。`,
+  imageExits: (task, image, code, after) =>
+    zh`${task} 运行镜像 ${image}，它在 ${after}后以退出码 ${code} 退出。`,
+  commandExits: (task, command, code) => zh`${task} 的命令以退出码 ${code} 退出：${command}`,
+  healthCommandFails: (task, command, code) =>
+    zh`${task} 变为不健康，因为健康检查以退出码 ${code} 退出：${command}`,
+  healthCommandHangs: (task, command) => zh`${task} 变为不健康，因为健康检查超时或无法启动：${command}`,
+  commandNotSimulated: (name, what) =>
+    zh`swarmlab 没有执行 ${name} 的命令，因为其中有不模拟的部分（${what}）。容器会一直运行。`,
+  healthCommandNotSimulated: (name, what) =>
+    zh`swarmlab 没有执行 ${name} 的健康检查，因为其中有不模拟的部分（${what}）。检查按通过处理。`,
+  imageLacksDependency: (task, address, image) =>
+    zh`${task} 无法连接 ${address}，而镜像 ${image} 启动时需要它。`,
+  imageUnhealthyWhileWaiting: (task, image, address) =>
+    zh`${task} 健康检查失败：镜像 ${image} 仍在等待 ${address}。`,
+  imageNeverHealthy: (task, image) => zh`${task} 运行镜像 ${image}，它永远无法通过健康检查。`,
+  imageHangs: (task, image, after) => zh`${task} 运行镜像 ${image}，它在 ${after}后卡住：健康检查超时。`,
+  imageHealthyLate: (task, image, after) => zh`${task} 运行镜像 ${image}，它要 ${after}后才能通过健康检查。`,
+  imageNeeds: (task, address) => zh`${task} 运行的镜像要先连上 ${address} 才开始监听。`,
+  raftTick: (host) => zh`${host} 的 Raft 时钟走了一格。`,
+  agentSendsHeartbeat: (host) => zh`${host} 的 agent 发送心跳。`,
+  timerFires: (host) => zh`${host} 的定时器到期。`,
+  taskDeleted: (component, task) => zh`${component} 删除 ${task}。`,
+  nodeRemovedBy: (manager, node) => zh`管理节点 ${manager} 移除 ${node}。`,
+  nodeAdmitted: (manager, node) => zh`管理节点 ${manager} 接纳 ${node} 加入集群。`,
+  nodeMarked: (node, state) => zh`分发器将 ${node} 标记为 ${state}。`,
+  nodeUpdated: (node) => zh`控制 API 写入对 ${node} 的更改。`,
+  serviceRemoved: (service) => zh`控制 API 移除服务 ${service}。`,
+  serviceCreated: (service) => zh`控制 API 创建服务 ${service}。`,
+  updateStatusWritten: (state, service, message) => zh`更新器为 ${service} 写入状态 ${state}：${message}。`,
+  serviceSpecWritten: (service) => zh`控制 API 写入 ${service} 的新配置。`,
+  taskCreated: (task, image) => zh`编排器用镜像 ${image} 创建 ${task}。`,
+  taskMayStart: (task) => zh`重启管理器让 ${task} 启动。`,
+  taskStopRequested: (task, node) => zh`编排器要求 ${node} 上的 ${task} 停止。`,
+  noNode: () => '未分配的节点',
+  noSuitableNode: (task, error) => zh`调度器没有为 ${task} 找到节点：${error}。`,
+  taskAssigned: (task, node) => zh`调度器把 ${task} 放到 ${node} 上。`,
+  taskRuns: (node, task) => zh`${node} 的 agent 运行 ${task}。`,
+  taskRejectedBy: (component, task, error) => zh`${component} 拒绝 ${task}：${error}。`,
+  unassignedTaskShutDown: (task) => zh`调度器关闭 ${task}：它应当停止，而且没有节点。`,
+  taskReported: (node, task, state, error) =>
+    zh`${node} 的 agent 报告 ${task} 的状态为${state}${error && `：${error}`}。`,
+  taskOrphanedByRemoval: (task) => zh`控制 API 将 ${task} 标记为孤立，因为它的节点已被移除。`,
+  taskOrphaned: (manager, task) => zh`${manager} 的分发器将 ${task} 标记为孤立。`,
+  pullFailed: (error) => zh`拉取镜像失败：${error}。`,
+  theLeave: () => '离开集群',
+  theCrash: () => '断电',
+  theStop: () => '引擎停止',
+  theShutdown: () => '关机',
+  killedDaemonReplaced: (host) => zh`${host} 的 Docker 引擎被强制终止，接替它的引擎停止了所有容器。`,
+  thePause: () => '冻结',
+  theCut: () => '网络中断',
+  thePartition: () => '网络分区',
+  theClosing: () => '端口关闭',
+  theRestart: () => '重启',
+  theResume: () => '恢复运行',
+  theRepair: () => '网络恢复',
+  theOpening: () => '端口开放',
+  externalClientSends: (isSingle, target) =>
+    zh`集群外的客户端向 ${target} 发送${isSingle ? '一个' : ''}请求。`,
+  nodeAdmittedAgain: (manager, node) => zh`管理节点 ${manager} 把 ${node} 作为新节点接纳，旧的记录仍然保留。`,
+};

@@ -1,0 +1,114 @@
+// Determines whether a machine is actually available to the swarm right now. The managers notice an outage
+// only later.
+
+import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { isKilled } from '../../../simulation/cluster/shutdown.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { type RunningContainer, runningContainersOn, runsOn } from '../../observe/running.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { duration } from '../phrases.ts';
+import { type Event, managerOn, type RunRecord } from '../record.ts';
+import { type Disruption, disruptionSince, lastDisruption } from './disruptions.ts';
+
+/** Why a machine is unavailable. */
+export interface Outage {
+  readonly state: 'off' | 'frozen' | 'locked' | 'cut off';
+  /** A clause to follow the host name, such as `has lost power`. */
+  readonly text: Message;
+  /** Like `text`, with the duration: `has been frozen for 2.0 s`. */
+  readonly textWithDuration: Message;
+  readonly cause: Disruption | undefined;
+}
+
+const stops = ['crash', 'stop', 'node.stop-daemon'] as const;
+
+const faultKinds: {
+  readonly [State in Exclude<Outage['state'], 'locked'>]: readonly Event['body']['kind'][];
+} = {
+  off: stops,
+  frozen: ['pause'],
+  'cut off': ['cut', 'partition', 'close', 'firewall'],
+};
+
+/** Returns undefined if the machine is running and can reach the leader. */
+export function currentOutage(record: RunRecord, host: string): Outage | undefined {
+  const { world } = record;
+  const memory = world.stateOf(host);
+  const hasNoDaemon = world.hasExited(host) || (memory?.role === 'node' && isKilled(memory));
+  const state =
+    !world.isUp(host) || hasNoDaemon
+      ? 'off'
+      : world.isPaused(host)
+        ? 'frozen'
+        : memory?.role === 'node' && memory.locked !== undefined
+          ? 'locked'
+          : reachesLeader(record, host)
+            ? undefined
+            : 'cut off';
+  if (state === undefined) return undefined;
+  if (state === 'locked') {
+    const text = msg('isLocked');
+    return {
+      state,
+      text,
+      textWithDuration: text,
+      cause: disruptionSince(record, host, record.last.seq, 0, stops),
+    };
+  }
+  const cause = lastDisruption(record, host, record.last.seq, faultKinds[state]);
+  const time = duration(world.now - (cause?.event.at ?? world.now));
+  const [text, withDuration] =
+    state !== 'off'
+      ? [
+          msg(state === 'frozen' ? 'isFrozen' : 'isCutOff'),
+          msg(state === 'frozen' ? 'frozenFor' : 'cutOffFor', time),
+        ]
+      : hasNoDaemon
+        ? [msg('hasNoEngine'), msg('noEngineFor', time)]
+        : cause?.event.body.kind === 'stop'
+          ? [msg('isShutDown'), msg('shutDownAgo', time)]
+          : [msg('hasLostPower'), msg('lostPowerAgo', time)];
+  return { state, text, textWithDuration: cause === undefined ? text : withDuration, cause };
+}
+
+/** Whether `host` can connect to `manager` on the management port. A machine can always reach itself. */
+export function areLinked(record: RunRecord, host: string, manager: string): boolean {
+  const { world } = record;
+  if (host === manager) return true;
+  return (
+    !world.isCut(host, manager) && !world.isCut(manager, host) && !world.isClosed(manager, managersPort, host)
+  );
+}
+
+/**
+ * Whether a machine can reach the leader, directly or through another manager. True if there is no leader.
+ */
+function reachesLeader(record: RunRecord, host: string): boolean {
+  const { world } = record;
+  const leader = record.leader()?.[0];
+  if (leader === undefined || host === leader) return true;
+  // The agent on a manager uses the local manager, which needs a link to the leader in both directions.
+  if (managerOn(world, host) !== undefined) {
+    return areLinked(record, host, leader) && areLinked(record, leader, host);
+  }
+  return world
+    .hostNames()
+    .some(
+      (manager) =>
+        managerOn(world, manager) !== undefined &&
+        !world.isPaused(manager) &&
+        areLinked(record, host, manager) &&
+        areLinked(record, manager, leader),
+    );
+}
+
+/** Whether the task's container is actually running, whatever the managers believe. */
+export function isContainerRunning(record: RunRecord, { id, nodeId }: Task): boolean {
+  const host = record.nodeName(nodeId);
+  return record.world.hostNames().includes(host) && runsOn(record.world, host, id);
+}
+
+/** The containers of tasks that run at this moment, whatever the managers believe. */
+export function runningContainers({ world }: RunRecord): readonly RunningContainer[] {
+  return world.hostNames().flatMap((host) => runningContainersOn(world, host));
+}

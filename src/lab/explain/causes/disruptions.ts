@@ -1,0 +1,227 @@
+// Finds the last external input that made a machine unreachable or restored it: a fault, or `docker swarm
+// leave`.
+
+import { managersPort } from '../../../simulation/cluster/ports.ts';
+import type { Fault } from '../../../simulation/sim/fault.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Step } from '../diagnosis.ts';
+import type { Event, RunRecord } from '../record.ts';
+import { rootLink } from './links.ts';
+
+/** An external input that disconnected or restored a machine. */
+export interface Disruption {
+  readonly event: Event;
+  readonly link: Step;
+  /** Its name in a sentence, such as `the crash`. */
+  readonly what: Message;
+}
+
+/**
+ * The last input up to event `seq` that made `host` unreachable and has not been undone.
+ * @param kinds the kinds of input to consider; default: all
+ */
+export function lastDisruption(
+  record: RunRecord,
+  host: string,
+  seq: number,
+  kinds?: readonly Event['body']['kind'][],
+): Disruption | undefined {
+  return findDisruption(record, host, seq, kinds, (event) => !isUndone(record, event, host, seq));
+}
+
+/** The last input between time `since` and event `seq` that made `host` unreachable, even if it was undone. */
+export function disruptionSince(
+  record: RunRecord,
+  host: string,
+  seq: number,
+  since: number,
+  kinds?: readonly Event['body']['kind'][],
+): Disruption | undefined {
+  return findDisruption(record, host, seq, kinds, ({ at }) => at >= since);
+}
+
+function findDisruption(
+  record: RunRecord,
+  host: string,
+  seq: number,
+  kinds: readonly Event['body']['kind'][] | undefined,
+  counts: (event: Event) => boolean,
+): Disruption | undefined {
+  const manager = managerBefore(record, host, seq);
+  const nameOf = (event: Event) =>
+    kinds === undefined || kinds.includes(event.body.kind)
+      ? disruptionName(record, event, host, manager)
+      : undefined;
+  return toDisruption(
+    record,
+    record.lastEvent(
+      seq,
+      (event) => nameOf(event) !== undefined && !record.isNoOpFault(event) && counts(event),
+    ),
+    nameOf,
+  );
+}
+
+/** The last fault up to event `seq` that restored `host`. */
+export function lastRecovery(record: RunRecord, host: string, seq: number): Disruption | undefined {
+  const manager = managerBefore(record, host, seq);
+  const nameOf = (event: Event) => recoveryName(event, host, manager);
+  return toDisruption(
+    record,
+    record.lastEvent(seq, (event) => nameOf(event) !== undefined && !record.isNoOpFault(event)),
+    nameOf,
+  );
+}
+
+function toDisruption(
+  record: RunRecord,
+  event: Event | undefined,
+  nameOf: (event: Event) => Message | undefined,
+): Disruption | undefined {
+  const what = event && nameOf(event);
+  return event === undefined || what === undefined
+    ? undefined
+    : { event, link: rootLink(record, event), what };
+}
+
+/**
+ * The manager that the agent of `host` last called up to event `seq`. On a manager node, that is the local
+ * manager (R-R187). Closing that manager's port disconnects the agent; on the manager's own machine, it also
+ * cuts the manager off from its peers. A worker's own ports do not matter.
+ */
+export function managerBefore(record: RunRecord, host: string, seq: number): string | undefined {
+  return record.lastEvent(
+    seq,
+    ({ kind, body }) =>
+      kind === 'message' &&
+      body.kind === 'call' &&
+      !body.forwarded &&
+      body.call.method.startsWith('dispatcher.') &&
+      body.route[0] === host,
+  )?.to;
+}
+
+function disruptionName(
+  record: RunRecord,
+  event: Event,
+  host: string,
+  manager: string | undefined,
+): Message | undefined {
+  if (event.kind === 'command') {
+    if (event.to !== host) return undefined;
+    // A killed daemon is silent long before its containers have stopped.
+    if (event.body.kind === 'node.stop-daemon' && event.body.signal === 'KILL') return msg('theStop');
+    return event.body.kind === 'node.leave' ? msg('theLeave') : undefined;
+  }
+  if (event.kind !== 'fault') return undefined;
+  const { body: fault } = event;
+  switch (fault.kind) {
+    case 'crash':
+      return fault.host === host ? msg('theCrash') : undefined;
+    case 'stop':
+      return fault.host === host ? msg(fault.exited ? 'theStop' : 'theShutdown') : undefined;
+    case 'pause':
+      return fault.host === host ? msg('thePause') : undefined;
+    case 'cut':
+    case 'partition':
+      return linksOf(fault, host).length > 0
+        ? msg(fault.kind === 'cut' ? 'theCut' : 'thePartition')
+        : undefined;
+    case 'close':
+      return fault.host === manager && fault.port === managersPort ? msg('theClosing') : undefined;
+    case 'firewall':
+      return fault.host === manager && blocksManagers(record, fault, host) ? msg('theClosing') : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** Whether a firewall keeps `host` from its manager, or a manager from all of its peers. */
+function blocksManagers(
+  { world }: RunRecord,
+  fault: Extract<Fault, { readonly kind: 'firewall' }>,
+  host: string,
+): boolean {
+  return !world.admits(fault.firewall, fault.host, managersPort, host === fault.host ? undefined : host);
+}
+
+function recoveryName(event: Event, host: string, manager: string | undefined): Message | undefined {
+  if (event.kind !== 'fault') return undefined;
+  const { body: fault } = event;
+  switch (fault.kind) {
+    case 'restart':
+      return fault.host === host ? msg('theRestart') : undefined;
+    case 'resume':
+      return fault.host === host ? msg('theResume') : undefined;
+    case 'mend':
+      return linksOf(fault, host).length > 0 ? msg('theRepair') : undefined;
+    case 'heal':
+      return msg('theRepair');
+    case 'open':
+      return fault.host === manager && fault.port === managersPort ? msg('theOpening') : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** The directed links of a machine that a fault cuts or restores. */
+function linksOf(fault: Event['body'], host: string): readonly string[] {
+  const sides =
+    fault.kind === 'partition'
+      ? fault.groups.flatMap((from) => fault.groups.flatMap((to) => (to === from ? [] : [{ from, to }])))
+      : fault.kind === 'cut' || fault.kind === 'mend'
+        ? [fault]
+        : [];
+  return sides.flatMap(({ from, to }) =>
+    from.flatMap((one) =>
+      to.flatMap((other) =>
+        one !== other && (one === host || other === host) ? [`${one} to ${other}`] : [],
+      ),
+    ),
+  );
+}
+
+/** Whether the input that disconnected `host` has been undone by event `seq`. */
+function isUndone(record: RunRecord, disruption: Event, host: string, seq: number): boolean {
+  const since = record.events.filter(
+    (event) =>
+      (event.kind === 'fault' || event.kind === 'command') &&
+      record.isBefore(disruption.seq, event.seq) &&
+      !record.isBefore(seq, event.seq),
+  );
+  const cut = linksOf(disruption.body, host);
+  const restored = new Set(since.flatMap(({ body }) => (body.kind === 'mend' ? linksOf(body, host) : [])));
+  return (
+    since.some((event) => undoes(event, disruption, host)) ||
+    (cut.length > 0 && cut.every((link) => restored.has(link)))
+  );
+}
+
+function undoes(event: Event, disruption: Event, host: string): boolean {
+  if (disruption.body.kind === 'node.leave') {
+    return event.kind === 'command' && event.to === host && event.body.kind === 'node.join';
+  }
+  if (event.kind !== 'fault') return false;
+  const { body: fault } = event;
+  switch (disruption.body.kind) {
+    case 'crash':
+    case 'stop':
+    case 'node.stop-daemon':
+      return fault.kind === 'restart' && fault.host === host;
+    case 'pause':
+      // Turning off a paused machine also ends the pause.
+      return (
+        (fault.kind === 'resume' || fault.kind === 'crash' || fault.kind === 'stop') && fault.host === host
+      );
+    case 'cut':
+    case 'partition':
+      return fault.kind === 'heal';
+    case 'close':
+    case 'firewall':
+      if (fault.kind === 'firewall')
+        return disruption.body.kind === 'firewall' && fault.host === disruption.body.host;
+      return fault.kind === 'open' && fault.host === disruption.body.host && fault.port === managersPort;
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,100 @@
+// Names the faults that are still in force on the machines of an explanation, and that its chain has left out.
+
+import { managersPort } from '../../../simulation/cluster/ports.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { isFault, isReverse, recordOf } from '../../../simulation/faults/records.ts';
+import type { Fault } from '../../../simulation/sim/fault.ts';
+import { english } from '../catalogue/english.ts';
+import { render } from '../catalogue/message.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import type { Focus } from '../focus.ts';
+import { hasQuorumLeader } from '../raft/election.ts';
+import type { Event, RunRecord } from '../record.ts';
+import { rootLink } from './links.ts';
+
+/** @param focus undefined for something in the past, which later faults have not caused */
+export function withFaultsInForce(
+  record: RunRecord,
+  focus: Focus | undefined,
+  diagnosis: Diagnosis,
+): Diagnosis {
+  const end = focus === undefined ? (diagnosis.chain.at(-1)?.at ?? 0) : record.world.now;
+  const all = faultsInForce(record).filter(({ at }) => at <= end);
+  if (all.length === 0) return diagnosis;
+  const hosts = machinesOf(record, focus, diagnosis);
+  const faults = all
+    .filter(({ seq }) => record.hits.get(seq)?.some((host) => hosts.has(host)))
+    .map((event) => rootLink(record, event))
+    .filter(({ event, sentence }) =>
+      diagnosis.chain.every((link) => link.event !== event || link.sentence.id !== sentence.id),
+    );
+  return faults.length === 0 ? diagnosis : { ...diagnosis, faults };
+}
+
+/** Those of the subject, those that the summary or the chain names or that act in it, and the managers that it waits for. */
+function machinesOf(
+  record: RunRecord,
+  focus: Focus | undefined,
+  { line, chain, nodes = [] }: Diagnosis,
+): ReadonlySet<string> {
+  const sentences = [line, ...chain.map(({ sentence }) => sentence)];
+  const needsManagers = focus !== undefined && focus.kind !== 'container' && !hasQuorumLeader(record);
+  return new Set([
+    ...(focus?.hosts ?? []),
+    ...sentences.flatMap((sentence) => render(sentence, english).match(/\w+(?:[.-]\w+)*/g) ?? []),
+    ...chain.flatMap(({ event }) => record.lastEvent(event, () => true)?.to ?? []),
+    ...(nodes.some(({ chosen }) => chosen) ? [] : nodes.map(({ node }) => node)),
+    ...(needsManagers || focus?.kind === 'leader' ? managersOf(record) : []),
+  ]);
+}
+
+/** Also those that are off. */
+function managersOf(record: RunRecord): readonly string[] {
+  const roles = new Map<string, string | undefined>();
+  for (const { event } of record.changesOf('node'))
+    roles.set(event.id, event.action === 'remove' ? undefined : event.after.role);
+  return [...roles].flatMap(([id, role]) => (role === 'manager' ? record.nodeName(id) : []));
+}
+
+/** Oldest first. Of several that set the same thing, only the last counts. */
+function faultsInForce(record: RunRecord): readonly Event[] {
+  const latest = new Map<string, { readonly event: Event; readonly fault: Fault }>();
+  let previous: Fault | undefined;
+  for (const event of record.events) {
+    if (event.kind !== 'fault' || !isFault(event.body)) continue;
+    const fault = event.body;
+    const [resource = `${fault.kind}/${'host' in fault && fault.host}`] =
+      recordOf(fault).repair?.(fault) ?? [];
+    if (fault.kind === 'heal')
+      for (const key of latest.keys()) if (key.startsWith('cuts')) latest.delete(key);
+    // Cuts add up.
+    const key = resource === 'cuts' ? `cuts/${event.seq}` : resource;
+    if (record.hits.has(event.seq) && !isReverse(fault, previous)) latest.set(key, { event, fault });
+    previous = fault;
+  }
+  return [...latest.values()]
+    .flatMap(({ event, fault }) => (isInForce(fault, record.world) ? event : []))
+    .sort((one, other) => one.seq - other.seq);
+}
+
+function isInForce(fault: Fault, world: SwarmWorld): boolean {
+  const hasCut = (from: readonly string[], to: readonly string[]): boolean =>
+    from.some((one) => to.some((other) => one !== other && world.isCut(one, other)));
+  switch (fault.kind) {
+    case 'crash':
+    case 'stop':
+      return !world.isUp(fault.host);
+    case 'pause':
+      return world.isPaused(fault.host);
+    case 'cut':
+      return hasCut(fault.from, fault.to);
+    case 'partition':
+      return fault.groups.some((one) => fault.groups.some((other) => one !== other && hasCut(one, other)));
+    case 'firewall':
+      return [managersPort, '7946/tcp', '7946/udp', '4789/udp'].some((port) =>
+        world.isClosed(fault.host, port),
+      );
+    default:
+      return recordOf(fault).setting?.disturbs(fault, world) === true;
+  }
+}

@@ -1,0 +1,265 @@
+// Turns events and committed changes into the links of a chain. Each is one sentence in the present tense
+// that starts with the actor and uses the run's actual numbers.
+
+import { shortImage } from '../../../simulation/docker/tasks.ts';
+import { recordOf } from '../../../simulation/faults/records.ts';
+import type { Node, Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
+import type { Fault } from '../../../simulation/sim/fault.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Step } from '../diagnosis.ts';
+import type { Facts, Root } from '../explanation.ts';
+import { duration, list, quote } from '../phrases.ts';
+import type { Change, Event, Note, RunRecord } from '../record.ts';
+import { describeCommand, type Statement } from './command-text.ts';
+import { commandOutcome } from './container-commands.ts';
+
+/** A link at the time of a change or an event. */
+export function linkAt({ at, seq }: Pick<Event, 'at' | 'seq'>, actor: string, sentence: Message): Step {
+  return { at, actor, sentence, facts: {}, event: seq };
+}
+
+/** The link for a command, a fault or a timer. */
+export function rootLink(record: RunRecord, event: Event): Step {
+  const { at, seq, to } = event;
+  const link = (root: Root | undefined, actor: string, sentence: Message, facts: Facts = {}): Step => ({
+    at,
+    actor,
+    sentence,
+    facts,
+    event: seq,
+    ...(root && { root }),
+  });
+  const { body } = event;
+  if (event.kind === 'fault') {
+    const { body: fault } = event;
+    const actor = 'host' in fault ? fault.host : 'network';
+    if (fault.kind === 'add') return link('command', actor, msg('hostAdded', actor));
+    if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
+    if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
+    if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
+      return link('fault', actor, msg('killedDaemonReplaced', actor));
+    }
+    if (recordOf(fault).isMaintenance?.(fault))
+      return link('command', actor, msg('sentence', faultSummary(fault)));
+    return link('fault', actor, msg('injectedFault', faultSummary(fault)));
+  }
+  if (event.kind === 'command') {
+    const [actor, sentence, facts] = describeCommand(record, event);
+    return link('command', actor, sentence, facts);
+  }
+  if (body.kind === 'agent.container') {
+    const name = record.taskNameOf(body.taskId);
+    const ran = at - record.eventOf(event.cause).at;
+    const sentence = commandOutcome(record, seq) ?? imageBehaviour(record, event, body.taskId, body.what);
+    if (sentence === undefined && body.what === 'commands') return link(undefined, ...timerText(event));
+    if (sentence === undefined) return link(undefined, name, msg('healthChecked', name, to));
+    return link('image', name, sentence, body.what === 'ended' ? { ran } : {});
+  }
+  if (body.kind === 'manager.reactor' && body.timer.kind === 'expire') {
+    const name = record.nodeName(body.timer.nodeId);
+    const silent = at - record.eventOf(event.cause).at;
+    const sentence = msg('heartbeatTimeout', name, duration(silent));
+    return link(undefined, 'dispatcher', sentence, { silent });
+  }
+  const [actor, sentence] = timerText(event);
+  return link(undefined, actor, sentence);
+}
+
+/** Whether the daemon that has exited in event `seq` had been killed. */
+function wasKilled(record: RunRecord, host: string, seq: number): boolean {
+  const last = record.lastEvent(seq, ({ to, body }) =>
+    body.kind === 'node.stop-daemon'
+      ? to === host && body.signal === 'KILL'
+      : body.kind === 'restart' && body.host === host,
+  );
+  return last?.kind === 'command';
+}
+
+/** What a container's image does at one of its timers; undefined for a health check that the image passes. */
+function imageBehaviour(
+  record: RunRecord,
+  { seq }: Event,
+  taskId: string,
+  what: string,
+): Message | undefined {
+  const { behaviour, lacks } = record.containers.get(seq) ?? {};
+  const { run, health } = behaviour ?? {};
+  const name = record.taskNameOf(taskId);
+  const image = shortImage(record.imageOf(taskId));
+  if (what === 'ended' && run?.kind === 'out-of-memory') {
+    return msg('imageOutOfMemory', name, duration(run.after), image);
+  }
+  if (what === 'ended' && run?.kind === 'exit') {
+    return msg('imageExits', name, image, run.code, duration(run.after));
+  }
+  if (what === 'lacks') return msg('imageLacksDependency', name, lacks ?? '', image);
+  if (lacks !== undefined) return msg('imageUnhealthyWhileWaiting', name, image, lacks);
+  if (health?.kind === 'never') return msg('imageNeverHealthy', name, image);
+  if (health?.until !== undefined && what === 'probe-timeout') {
+    return msg('imageHangs', name, image, duration(health.until));
+  }
+  if (health !== undefined && health.after > 0 && what === 'probe') {
+    return msg('imageHealthyLate', name, image, duration(health.after));
+  }
+  return undefined;
+}
+
+function timerText({ body, to }: Event): readonly [actor: string, sentence: Message] {
+  if (body.kind === 'manager.tick') return [to, msg('raftTick', to)];
+  if (body.kind === 'agent.heartbeat') return ['agent', msg('agentSendsHeartbeat', to)];
+  return [to, msg('timerFires', to)];
+}
+
+/** A fault as a clause. A partition that isolates one machine names only that machine. */
+function faultSummary(fault: Fault): Message {
+  if (fault.kind !== 'partition') return msg('fault', fault);
+  const alone = fault.groups.find((group) => group.length === 1);
+  if (alone !== undefined && fault.groups.length === 2) return msg('isolated', list(alone));
+  return msg(
+    'networkSplit',
+    fault.groups.map((group) => list(group)),
+  );
+}
+
+/** The link for a committed change; undefined if the change is not worth reporting. */
+export function changeLink(record: RunRecord, change: Change): Step | undefined {
+  const statement = changeText(record, change);
+  if (statement === undefined) return undefined;
+  const [actor, sentence, facts = {}] = statement;
+  return { at: change.at, actor, sentence, facts, event: change.seq };
+}
+
+function changeText(record: RunRecord, change: Change): Statement | undefined {
+  const { event, origin, host } = change;
+  const reactor = origin?.job.reactor;
+  switch (event.kind) {
+    case 'task':
+      if (event.action === 'remove') {
+        // The orchestrator deletes dead slots itself (R-O38).
+        const actor = reactor === 'replicated' || reactor === 'global' ? 'orchestrator' : 'task reaper';
+        return [actor, msg('taskDeleted', msg('actor', actor), record.taskName(event.before))];
+      }
+      return taskText(record, event.action === 'create' ? undefined : event.before, event.after, change);
+    case 'node': {
+      if (event.action === 'remove') return ['manager', msg('nodeRemovedBy', host, nodeName(event.before))];
+      const { after } = event;
+      const name = record.nodeName(event.id);
+      if (event.action === 'create')
+        return [
+          'manager',
+          msg(hasOldEntry(record, change) ? 'nodeAdmittedAgain' : 'nodeAdmitted', host, name),
+        ];
+      const { before } = event;
+      if (before.status.state !== after.status.state) {
+        return ['dispatcher', msg('nodeMarked', name, msg('state', after.status.state))];
+      }
+      if (reactor === 'control') return ['control API', msg('nodeUpdated', name)];
+      return undefined;
+    }
+    case 'service': {
+      if (event.action === 'remove') {
+        return ['control API', msg('serviceRemoved', event.before.spec.name)];
+      }
+      const { spec, updateStatus } = event.after;
+      if (event.action === 'create') {
+        return ['control API', msg('serviceCreated', spec.name)];
+      }
+      if (updateStatus !== undefined && event.before.updateStatus?.state !== updateStatus.state) {
+        const { state, message } = updateStatus;
+        return ['updater', msg('updateStatusWritten', state, spec.name, quote(message))];
+      }
+      if (reactor === 'control') return ['control API', msg('serviceSpecWritten', spec.name)];
+      return undefined;
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Whether a node that joins has the name of one that is still listed. */
+function hasOldEntry(record: RunRecord, { event: { id }, seq }: Change): boolean {
+  return record
+    .changesOf('node')
+    .some(
+      ({ event }) =>
+        event.action === 'create' &&
+        event.id !== id &&
+        record.nodeName(event.id) === record.nodeName(id) &&
+        record.nodeBefore(event.id, seq) !== undefined,
+    );
+}
+
+function taskText(
+  record: RunRecord,
+  before: Task | undefined,
+  after: Task,
+  { host, origin, seq }: Change,
+): Statement | undefined {
+  const reactor = origin?.job.reactor;
+  const name = record.taskName(after);
+  const node = record.nodeName(after.nodeId);
+  const { state, err, message } = after.status;
+  if (before === undefined) {
+    return ['orchestrator', msg('taskCreated', name, shortImage(after.spec.container.image))];
+  }
+  if (before.desiredState !== after.desiredState && !isTerminal(state)) {
+    // A job's task has the desired state complete.
+    if (after.desiredState <= TaskState.Complete) {
+      return ['restart supervisor', msg('taskMayStart', name)];
+    }
+    return ['orchestrator', msg('taskStopRequested', name, node || msg('noNode'))];
+  }
+  if (before.status.state === state) {
+    if (state !== TaskState.Pending || err === '') return undefined;
+    return ['scheduler', msg('noSuitableNode', name, quote(err))];
+  }
+  switch (state) {
+    case TaskState.Assigned:
+      return ['scheduler', msg('taskAssigned', name, node)];
+    case TaskState.Running:
+      return ['agent', msg('taskRuns', node, name)];
+    case TaskState.Complete:
+    case TaskState.Shutdown:
+    case TaskState.Failed:
+    case TaskState.Rejected: {
+      const [, enforcer] = /^task rejected by (.*)$/.exec(message) ?? [];
+      if (enforcer !== undefined)
+        return [enforcer, msg('taskRejectedBy', msg('actor', enforcer), name, quote(err))];
+      // No agent has the task, so the scheduler marks it as shut down (R-O9).
+      if (node === '') return ['scheduler', msg('unassignedTaskShutDown', name)];
+      const reported = msg(
+        'taskReported',
+        node,
+        name,
+        msg('state', taskStateName(state)),
+        err === '' ? '' : quote(err),
+      );
+      return ['agent', msg('sentences', [reported, ...pullFailure(record, after, seq)])];
+    }
+    case TaskState.Orphaned:
+      if (reactor === 'control') {
+        return ['control API', msg('taskOrphanedByRemoval', name)];
+      }
+      return ['dispatcher', msg('taskOrphaned', host, name)];
+    default:
+      return undefined;
+  }
+}
+
+/** Why the image pull failed, which the node does not report to the managers. */
+function pullFailure(record: RunRecord, { nodeId, spec, status }: Task, seq: number): readonly Message[] {
+  if (!status.err.startsWith('No such image: ')) return [];
+  const failed = record.notes.findLast(
+    (each) => each.host === record.nodeName(nodeId) && record.isBefore(each.seq, seq) && isPullOf(each, spec),
+  );
+  return failed?.note.kind === 'image.not-pulled' ? [msg('pullFailed', quote(failed.note.reason))] : [];
+}
+
+function isPullOf({ note }: Note, { container }: Task['spec']): boolean {
+  return note.kind === 'image.not-pulled' && note.image === container.image;
+}
+
+function nodeName(node: Node): string {
+  return node.description?.hostname ?? node.id;
+}

@@ -1,0 +1,291 @@
+// Suggested fixes. Each is tried on a copy of the world first, and is offered only if it works there.
+
+import { managersPort } from '../../../simulation/cluster/ports.ts';
+import type { NodeCommand, SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
+import type { NodeSpec, ServiceSpec } from '../../../simulation/model/spec.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import type { Input } from '../../../simulation/sim/event.ts';
+import { quoted } from '../../base/shell-words.ts';
+import { msg } from '../catalogue/message.ts';
+import { currentOutage } from '../causes/availability.ts';
+import type { Fix } from '../diagnosis.ts';
+import { list } from '../phrases.ts';
+import { leaderOf, type RunRecord, stateOf } from '../record.ts';
+import { isSameSlot } from '../tasks/slot.ts';
+import { runAhead } from './look-ahead.ts';
+
+/** A suggested fix: its description, and the inputs that carry it out. */
+export interface Advice {
+  readonly fix: Fix;
+  readonly inputs: readonly Input<SwarmTypes>[];
+  /** The inputs of a second command, which needs the first to have ended. */
+  readonly later?: readonly Input<SwarmTypes>[];
+}
+
+/** Between two commands of a fix. */
+const pause = 30 * second;
+
+/**
+ * Tries each fix and returns those that work. Returns undefined if none works, or if the
+ * problem resolves itself.
+ */
+export function verifiedAdvice(
+  record: RunRecord,
+  advice: readonly Advice[],
+  helps: (world: SwarmWorld) => boolean,
+): readonly Fix[] | undefined {
+  if (advice.length === 0 || comesTrue(record, helps)) return undefined;
+  const working = advice.filter((each) => comesTrue(record, helps, each));
+  return working.length === 0 ? undefined : working.map(({ fix }) => fix);
+}
+
+/** Whether a condition becomes true in a copy of the world: by itself, or with the fix. */
+export function comesTrue(
+  record: RunRecord,
+  condition: (world: SwarmWorld) => boolean,
+  advice?: Advice,
+): boolean {
+  const world = record.world.fork();
+  for (const input of advice?.inputs ?? []) world.inject(input);
+  world.schedule(advice?.later?.map((input) => ({ at: world.now + pause, input })) ?? []);
+  let isTrue = false;
+  // Not before the first step, because the inputs have had no effect yet.
+  runAhead(world, () => {
+    isTrue = condition(world);
+    return isTrue;
+  });
+  return isTrue;
+}
+
+/** The advice to restore these machines, if a trial shows that it works. */
+export function restoreAdvice(record: RunRecord, hosts: readonly string[]): readonly Fix[] | undefined {
+  const restore = restoreHosts(record, hosts);
+  return restore && verifiedAdvice(record, [restore], haveReconnected(record, hosts));
+}
+
+/** The fix for machines that are off, paused, locked or unreachable. Undefined if all of them are available. */
+export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advice | undefined {
+  const outages = hosts.flatMap((host) => {
+    const found = currentOutage(record, host);
+    return found === undefined ? [] : [{ host, ...found }];
+  });
+  const off = outages.filter(({ state }) => state === 'off').map(({ host }) => host);
+  const frozen = outages.filter(({ state }) => state === 'frozen').map(({ host }) => host);
+  const locked = outages.filter(({ state }) => state === 'locked').map(({ host }) => host);
+  const cut = outages.filter(({ state }) => state === 'cut off');
+  const closings = cut.flatMap(({ cause }) => {
+    const body = cause?.event.body;
+    return body?.kind === 'close' || body?.kind === 'firewall' ? [body.host] : [];
+  });
+  const closed = [...new Set(closings)].map((host) => ({ host, port: managersPort }));
+  const texts = [
+    ...(off.length > 0 ? [msg('restartHosts', list(off))] : []),
+    ...(frozen.length > 0 ? [msg('resumeHosts', list(frozen))] : []),
+    ...(locked.length > 0 ? [msg('unlockHosts', list(locked))] : []),
+    ...(cut.length > closings.length ? [msg('repairNetwork')] : []),
+    ...closed.map(({ host, port }) => msg('openPort', port, host)),
+  ];
+  if (texts.length === 0) return undefined;
+  return {
+    fix: { text: msg('sentences', texts) },
+    inputs: [
+      ...off.map((host) => fault({ kind: 'restart', host })),
+      ...frozen.map((host) => fault({ kind: 'resume', host })),
+      ...locked.map((host) => unlock(record, host)),
+      ...(cut.length > closings.length ? [fault({ kind: 'heal' })] : []),
+      ...closed.map(({ host, port }) => fault({ kind: 'open', host, port })),
+    ],
+  };
+}
+
+function fault(given: Extract<Input<SwarmTypes>, { readonly kind: 'fault' }>['fault']): Input<SwarmTypes> {
+  return { kind: 'fault', fault: given };
+}
+
+/** A command ID that no operator's command uses. */
+const command = Number.MAX_SAFE_INTEGER;
+
+function commandInput(host: string, body: NodeCommand): Input<SwarmTypes> {
+  return { kind: 'command', host, body };
+}
+
+function unlock({ world }: RunRecord, host: string): Input<SwarmTypes> {
+  const memory = world.stateOf(host);
+  const key = (memory?.role === 'node' && memory.locked) || '';
+  return commandInput(host, { kind: 'node.unlock', command, key });
+}
+
+/** The recovery from a permanent loss of quorum. */
+export function forceNewCluster(host: string): Advice {
+  return {
+    fix: { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host },
+    inputs: [commandInput(host, { kind: 'node.init', command, forceNewCluster: true })],
+  };
+}
+
+/** Makes a worker leave the swarm, and join it again at the leader. */
+export function rejoin(record: RunRecord, host: string): Advice | undefined {
+  const [manager] = record.leader() ?? [];
+  const token = record.state()?.list('cluster')[0]?.joinTokens.worker;
+  if (manager === undefined || token === undefined) return undefined;
+  return {
+    fix: {
+      text: msg('joinAgain'),
+      command: `docker swarm leave && docker swarm join --token ${token} ${manager}:2377`,
+      host,
+    },
+    inputs: [commandInput(host, { kind: 'node.leave', command, force: false })],
+    later: [
+      commandInput(host, { kind: 'node.join', command: command - 1, manager, token, availability: 'active' }),
+    ],
+  };
+}
+
+/** Creates a directory that a task bind-mounts. */
+export function createDirectory(host: string, path: string): Advice {
+  return {
+    fix: { text: msg('createDirectory'), command: `mkdir -p ${quoted(path)}`, host },
+    inputs: [commandInput(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
+  };
+}
+
+/** Updates a service through the leader. */
+export function changeService(
+  record: RunRecord,
+  fix: Fix,
+  { id, meta: { version }, spec }: Service,
+  change: (spec: ServiceSpec) => ServiceSpec,
+  rollback = false,
+): Advice | undefined {
+  const [leader] = record.leader() ?? [];
+  if (leader === undefined) return undefined;
+  const call = {
+    method: 'service.update',
+    serviceId: id,
+    version,
+    spec: change(spec),
+    ...(rollback && { rollback: 'previous' as const }),
+  } as const;
+  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
+}
+
+/** Replaces all tasks of a service without changing anything else. */
+export function forceUpdate(record: RunRecord, fix: Fix, service: Service): Advice | undefined {
+  return changeService(record, fix, service, forced);
+}
+
+/** What `--force` does to a spec. */
+export function forced(spec: ServiceSpec): ServiceSpec {
+  return { ...spec, task: { ...spec.task, forceUpdate: spec.task.forceUpdate + 1 } };
+}
+
+/** `forceUpdate` with the default description, for a service that is stuck. */
+export function forceUpdateAdvice(record: RunRecord, service: Service): Advice | undefined {
+  return forceUpdate(
+    record,
+    { text: msg('forceUpdate'), command: `docker service update --force ${service.spec.name}` },
+    service,
+  );
+}
+
+export function changeNode(
+  record: RunRecord,
+  fix: Fix,
+  { id, meta: { version }, spec }: Node,
+  change: Partial<NodeSpec>,
+): Advice | undefined {
+  const [leader] = record.leader() ?? [];
+  if (leader === undefined) return undefined;
+  const call = { method: 'node.update', nodeId: id, version, spec: { ...spec, ...change } } as const;
+  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
+}
+
+export function isReady(world: SwarmWorld, nodeId: string): boolean {
+  return stateOf(world)?.get('node', nodeId)?.status.state === 'ready';
+}
+
+/** Whether a node is ready and active. */
+export function isUsable(world: SwarmWorld, nodeId: string): boolean {
+  const node = stateOf(world)?.get('node', nodeId);
+  return node?.status.state === 'ready' && node.spec.availability === 'active';
+}
+
+/** Success condition: the service has running tasks in more slots than now. */
+export function runsMoreSlots(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
+  const runningSlots = (world: SwarmWorld) =>
+    new Set(runningTasks(world, serviceId).map(({ slot, nodeId }) => (slot === 0 ? nodeId : slot))).size;
+  const before = runningSlots(record.world);
+  return (world) => runningSlots(world) > before;
+}
+
+/** Success condition: a task is running in this task's slot that is not running now. */
+export function runsInSlot(record: RunRecord, task: Task): (world: SwarmWorld) => boolean {
+  const running = (world: SwarmWorld) =>
+    runningTasks(world, task.serviceId).filter((each) => isSameSlot(each, task));
+  const before = new Set(running(record.world).map(({ id }) => id));
+  return (world) => running(world).some(({ id }) => !before.has(id));
+}
+
+function runningTasks(world: SwarmWorld, serviceId: string): readonly Task[] {
+  return (stateOf(world)?.tasksOfService(serviceId) ?? []).filter(
+    ({ desiredState, status }) => desiredState <= TaskState.Running && status.state === TaskState.Running,
+  );
+}
+
+/** Success condition: the leader has heard from all these machines again. */
+export function haveReconnected(record: RunRecord, hosts: readonly string[]): (world: SwarmWorld) => boolean {
+  // Each heartbeat starts a new grace period, so the node's timer changes.
+  const graceTimerOf = (world: SwarmWorld, host: string) => {
+    const [, manager] = leaderOf(world) ?? [];
+    const known = manager?.leadership?.reactors?.dispatcher.nodes.get(record.nodeId(host) ?? '');
+    return known?.session && `${manager?.leadership?.term}/${known.timer}`;
+  };
+  const before = new Map(hosts.map((host) => [host, graceTimerOf(record.world, host)]));
+  return (world) =>
+    hosts.every((host) => {
+      const grace = graceTimerOf(world, host);
+      return grace !== undefined && grace !== before.get(host);
+    });
+}
+
+/** Success condition: the service has a running task that is not running now. */
+export function runsNewTask(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
+  const running = (world: SwarmWorld) =>
+    (stateOf(world)?.tasksOfService(serviceId) ?? []).filter(
+      ({ status }) => status.state === TaskState.Running,
+    );
+  const before = new Set(running(record.world).map(({ id }) => id));
+  return (world) => running(world).some(({ id }) => !before.has(id));
+}
+
+/** Suggests a rollback, if the previous spec's tasks would run. */
+export function rollbackAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
+  const { id, previousSpec, spec } = service;
+  if (previousSpec === undefined) return undefined;
+  const fix = { text: msg('rollBack'), command: `docker service rollback ${spec.name}` };
+  const rollback = changeService(record, fix, service, (unchanged) => unchanged, true);
+  // A task in a crash loop also runs for a moment, so only new tasks of the previous spec count.
+  const known = new Set(
+    record
+      .state()
+      ?.tasksOfService(id)
+      .map((task) => task.id),
+  );
+  const runsPreviousSpec = (world: SwarmWorld) =>
+    runningTasks(world, id).some((task) => !known.has(task.id) && equalData(task.spec, previousSpec.task));
+  return rollback && verifiedAdvice(record, [rollback], runsPreviousSpec);
+}
+
+/** Suggests a rollback if the task belongs to a paused update, or has failed during an update. */
+export function failedUpdateAdvice(record: RunRecord, task: Task): readonly Fix[] | undefined {
+  const service = record.state()?.get('service', task.serviceId);
+  if (service === undefined || !equalData(service.spec.task, task.spec)) return undefined;
+  const update = service.updateStatus?.state;
+  const hasFailed = task.status.state === TaskState.Failed || task.status.state === TaskState.Rejected;
+  return update === 'paused' || (update === 'updating' && hasFailed)
+    ? rollbackAdvice(record, service)
+    : undefined;
+}

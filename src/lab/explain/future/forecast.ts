@@ -1,0 +1,76 @@
+// Says what happens next to the subject of an explanation. It has happened in a copy of the world.
+
+import { minute } from '../../../simulation/model/duration.ts';
+import { isJob } from '../../../simulation/model/job.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { desiredTaskCount } from '../../observe/converged.ts';
+import { runningContainersOn } from '../../observe/running.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import type { Focus } from '../focus.ts';
+import { duration } from '../phrases.ts';
+import { hasQuorumLeader } from '../raft/election.ts';
+import { type RunRecord, stateOf } from '../record.ts';
+import { isSameSlot } from '../tasks/slot.ts';
+import { type Future, futureOf, horizon, type Milestone } from './look-ahead.ts';
+
+/** A subject has settled if it does not change for this long before the copy ends. */
+const settledAfter = minute;
+
+export function withForecast(record: RunRecord, focus: Focus, diagnosis: Diagnosis): Diagnosis {
+  const { ifQuiet, next, ...rest } = diagnosis;
+  const future = futureOf(record);
+  const milestones = future.milestones.filter(concerns(record, focus));
+  const span = future.length === horizon ? msg('minutes', horizon / minute) : duration(future.length);
+  const sentences =
+    milestones.length > 0
+      ? [...changeSentences(record, future, milestones), ...outcomeSentences(future, focus, span)]
+      : [(future.length === horizon && ifQuiet) || msg('nothingWithin', span)];
+  return { ...rest, next: msg('sentences', [...sentences, ...(next === undefined ? [] : [next])]) };
+}
+
+function concerns(record: RunRecord, focus: Focus): (milestone: Milestone) => boolean {
+  const awaitsLeader = focus.kind === 'leader' || !hasQuorumLeader(record);
+  const isAbout = (task: Task): boolean => {
+    if (focus.kind === 'service') return task.serviceAnnotations.name === focus.name;
+    const isOfSlot = focus.kind !== 'ended task' && focus.tasks.some((each) => isSameSlot(each, task));
+    return isOfSlot || focus.tasks.some(({ id }) => id === task.id);
+  };
+  return ({ host, task, container, service, isLeadership }) => {
+    if (isLeadership) return awaitsLeader && focus.kind !== 'container' && focus.kind !== 'ended task';
+    if (service !== undefined) return focus.kind === 'service' && focus.name === service;
+    if (container !== undefined) return focus.kind === 'container' && focus.name === container;
+    if (task !== undefined) return isAbout(task) || (focus.kind === 'node' && focus.name === host);
+    return focus.kind !== 'leader' && focus.hosts.includes(host ?? '');
+  };
+}
+
+/** The first two changes, and the last. */
+function changeSentences(
+  { world }: RunRecord,
+  future: Future,
+  milestones: readonly Milestone[],
+): readonly Message[] {
+  const all = milestones.map(({ at, clause }) => msg('inTime', duration(at - world.now), clause));
+  if (all.length <= 3) return all;
+  const hasSettled = world.now + future.length - (milestones.at(-1)?.at ?? 0) >= settledAfter;
+  return [...all.slice(0, 2), ...(hasSettled ? all.slice(-1) : [msg('keepsChanging')])];
+}
+
+/** How many tasks of a service run at the end. */
+function outcomeSentences({ world }: Future, focus: Focus, span: Message): readonly Message[] {
+  const state = stateOf(world);
+  const service = focus.kind === 'service' ? state?.findByName('service', focus.name) : undefined;
+  if (state === undefined || service === undefined || isJob(service.spec.mode)) return [];
+  const running = world
+    .hostNames()
+    .flatMap((host) => runningContainersOn(world, host))
+    .filter(({ task, isHealthy }) => isHealthy && task.serviceId === service.id);
+  return [
+    msg(
+      'afterTime',
+      span,
+      msg('serviceSummary', focus.name, running.length, desiredTaskCount(state, service)),
+    ),
+  ];
+}

@@ -1,0 +1,114 @@
+// Explains names that a container cannot reach: a program that waits for a dependency, or a request to a
+// service on another network.
+
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { specLinks } from '../causes/origins.ts';
+import type { CitedRule, Diagnosis, Fix, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { type Advice, changeService, verifiedAdvice } from '../future/advice.ts';
+import { list } from '../phrases.ts';
+import { containerOf, type RunRecord, stateOf } from '../record.ts';
+
+/** The service that a DNS name such as `db` or `tasks.db` refers to, by its name or an alias. */
+export function serviceNamed(record: RunRecord, dnsName: string): Service | undefined {
+  const name = dnsName.replace(/^tasks\./, '');
+  const state = record.state();
+  return (
+    state?.findByName('service', name) ??
+    state
+      ?.list('service')
+      .find(({ spec }) => spec.task.networks.some(({ aliases }) => aliases.includes(name)))
+  );
+}
+
+/** A client task and a service that have no network in common. */
+export interface NetworkGap {
+  readonly link: Step;
+  readonly youCan: readonly Fix[] | undefined;
+}
+
+/** Returns undefined if the task shares a network with the service. */
+export function networkGap(record: RunRecord, client: Task, target: Service): NetworkGap | undefined {
+  const own = client.spec.networks.map((network) => network.target);
+  const theirs = target.spec.task.networks.map((network) => network.target);
+  if (own.some((id) => theirs.includes(id))) return undefined;
+  const names = (ids: readonly string[]) =>
+    ids.length === 0 ? msg('noOverlayNetwork') : list(ids.map((id) => record.nameOf('network', id)));
+  const task = record.taskName(client);
+  const [missing] = theirs;
+  const service = record.state()?.get('service', client.serviceId);
+  const attach = service && missing !== undefined ? attachNetwork(record, service, missing) : undefined;
+  return {
+    link: {
+      at: record.world.now,
+      actor: task,
+      sentence: msg('noSharedNetwork', task, names(own), target.spec.name, names(theirs)),
+      facts: {},
+      event: record.last.seq,
+    },
+    youCan:
+      attach &&
+      verifiedAdvice(record, [attach], (world) =>
+        (stateOf(world)?.tasksOfService(client.serviceId) ?? []).some(
+          ({ networks, status }) =>
+            status.state === TaskState.Running && networks.some(({ networkId }) => networkId === missing),
+        ),
+      ),
+  };
+}
+
+function attachNetwork(record: RunRecord, service: Service, networkId: string): Advice | undefined {
+  const network = record.nameOf('network', networkId);
+  const fix = {
+    text: msg('attachNetwork'),
+    command: `docker service update --network-add ${network} ${service.spec.name}`,
+  };
+  return changeService(record, fix, service, (spec) => ({
+    ...spec,
+    task: { ...spec.task, networks: [...spec.task.networks, { target: networkId, aliases: [] }] },
+  }));
+}
+
+/** Explains a task whose program is still waiting for a dependency; undefined if it is not. */
+export function explainDependency(record: RunRecord, task: Task): Diagnosis | undefined {
+  const container = containerOf(record.world, record.nodeName(task.nodeId), task.id);
+  const address = container?.phase === 'running' ? container.lacks : undefined;
+  if (address === undefined || container?.behaviour.needs?.without !== 'waits') return undefined;
+  const name = record.taskName(task);
+  const [dnsName = address] = address.split(':');
+  const target = serviceNamed(record, dnsName);
+  const gap = target && networkGap(record, task, target);
+  const link = (sentence: Message): Step => ({
+    at: record.world.now,
+    actor: name,
+    sentence,
+    facts: { address },
+    event: record.last.seq,
+  });
+  const reason =
+    target === undefined
+      ? link(msg('noSuchService', name, dnsName))
+      : target.id === task.serviceId
+        ? link(msg('waitsForPeers', name))
+        : link(msg('noResponseYet', name, target.spec.name));
+  return {
+    subject: name,
+    line: msg('waitsForDependency', name, address),
+    chain: chainOf([
+      ...specLinks(record, task),
+      { ...link(msg('imageNeeds', name, address)), root: 'image' },
+      gap?.link ?? reason,
+    ]),
+    rule: nameRule,
+    next: msg('retriesEverySecond'),
+    ...(gap?.youCan !== undefined && { youCan: gap.youCan }),
+  };
+}
+
+export const nameRule: CitedRule = {
+  text: msg('ruleNameResolution'),
+  tag: 'src',
+  reference: 'R-N12',
+};

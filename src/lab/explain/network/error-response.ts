@@ -1,0 +1,44 @@
+// Explains a response with an error status from a container whose image is set to fail requests.
+
+import { shortImage } from '../../../simulation/docker/tasks.ts';
+import { taskName } from '../../../simulation/model/task-name.ts';
+import { runningContainersOn } from '../../observe/running.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { linkAt } from '../causes/links.ts';
+import { specLinks } from '../causes/origins.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import type { RunRecord } from '../record.ts';
+import type { Request } from './recorded-requests.ts';
+
+/**
+ * Undefined if the image of the responder fails no requests, or if the error may be that of a dependency.
+ * @param outcome the start of the line
+ */
+export function explainErrorResponse(
+  record: RunRecord,
+  { ended, ending }: Request,
+  outcome: Message,
+): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+  if (ending.kind !== 'response') return undefined;
+  const past = record.worldAfter(ended.seq);
+  const responders = past
+    .hostNames()
+    .flatMap((host) => runningContainersOn(past, host))
+    .filter(({ task }) => taskName(task) === ending.by.name);
+  for (const { task, container } of responders) {
+    const { serves, needs } = container.behaviour;
+    const percent = serves?.fails === undefined ? 0 : (100 * serves.fails.num) / serves.fails.den;
+    if (percent === 0 || (needs !== undefined && percent < 100)) continue;
+    const name = record.taskName(task);
+    const image = shortImage(task.spec.container.image);
+    return {
+      line: msg('because', outcome, msg('imageIsFaulty')),
+      chain: [
+        ...specLinks(record, task),
+        { ...linkAt(ended, name, msg('imageFailsRequests', name, image, percent)), root: 'image' },
+      ],
+      rule: { text: msg('ruleErrorsAreNotSeen'), tag: 'src', reference: 'R-N5' },
+    };
+  }
+  return undefined;
+}

@@ -1,0 +1,298 @@
+// Explains network faults that the managers cannot see: a firewall between machines, or links with a small
+// MTU. A fault is diagnosed as an operator would do it: by sending requests in a copy of the world, once with
+// the fault and once without.
+
+import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
+import type { Target } from '../../../simulation/cluster/requests.ts';
+import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
+import { isIngress } from '../../../simulation/manager/allocator/ports.ts';
+import { millisecond, minute, second } from '../../../simulation/model/duration.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { defaultMtu, vxlanOverhead } from '../../../simulation/model/traffic.ts';
+import type { Input } from '../../../simulation/sim/event.ts';
+import { compareStrings } from '../../base/wording.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { rootLink } from '../causes/links.ts';
+import type { CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { list } from '../phrases.ts';
+import type { Event, RunRecord } from '../record.ts';
+
+/** A network fault that is currently in effect. */
+export interface NetworkFault {
+  /** The events that injected the fault. */
+  readonly causes: readonly Event[];
+  /** A clause to follow "but", such as `4789/udp is closed on worker1`. */
+  readonly text: Message;
+  readonly undo: readonly Input<SwarmTypes>[];
+  /** The description of `undo`. */
+  readonly youCan: readonly Fix[];
+  readonly rule: CitedRule;
+}
+
+const gossipPort = '7946';
+const gossipPorts = ['7946/udp', '7946/tcp'];
+
+/** All faults that may keep requests from reaching containers, newest first. */
+export function activeNetworkFaults(record: RunRecord): readonly NetworkFault[] {
+  const found = new Map<string, NetworkFault>();
+  const closings = new Map<string, Map<string, Event>>();
+  for (const event of record.events.toReversed()) {
+    if (event.kind !== 'fault') continue;
+    const { body } = event;
+    for (const [host, closed] of portsClosedBy(record, body)) {
+      const port = gossipPorts.includes(closed) ? gossipPort : closed;
+      const hosts = closings.get(port) ?? new Map<string, Event>();
+      if (hosts.has(host)) continue;
+      closings.set(port, hosts.set(host, event));
+      found.set(`${host}:${port}`, closedPort(port, new Map([[host, event]])));
+    }
+    if (body.kind === 'link' && body.settings.mtu !== undefined) {
+      const hosts = [...new Set([...body.from, ...body.to])].sort(compareStrings);
+      // The latest setting wins, and applies in both directions.
+      if (!found.has(hosts.join())) found.set(hosts.join(), lowMtu(event, hosts, body.settings.mtu));
+    }
+  }
+  // If a port is closed at both ends, opening it on one machine does not help.
+  const everywhere = [...closings].flatMap(([port, hosts]) =>
+    hosts.size > 1 ? [closedPort(port, hosts)] : [],
+  );
+  // Nor does opening one port if gossip and overlay traffic are both blocked.
+  const ports = [...closings].map(([port, hosts]) => closedPort(port, hosts));
+  return [...found.values(), ...everywhere, ...together(ports)].filter(({ undo }) => undo.length > 0);
+}
+
+/** Several faults as one; none if there are fewer than two. */
+function together([first, ...others]: readonly NetworkFault[]): readonly NetworkFault[] {
+  if (first === undefined || others.length === 0) return [];
+  const all = [first, ...others];
+  return [
+    {
+      ...first,
+      causes: [...new Set(all.flatMap(({ causes }) => causes))],
+      undo: all.flatMap(({ undo }) => undo),
+      youCan: all.flatMap(({ youCan }) => youCan),
+    },
+  ];
+}
+
+/** The ports of the data plane that an input has closed and that are still closed, with their host. */
+function portsClosedBy({ world }: RunRecord, input: Event['body']): readonly (readonly [string, string])[] {
+  if (input.kind !== 'close' && input.kind !== 'firewall') return [];
+  const { host } = input;
+  const peers = world.hostNames().filter((name) => name !== host && world.configOf(name).role === 'node');
+  const closes = (port: string, peer: string): boolean =>
+    world.isClosed(host, port, peer) &&
+    (input.kind === 'close' ? input.port === port : !world.admits(input.firewall, host, port, peer));
+  return [overlayPortOf(world.stateOf(host)), ...gossipPorts]
+    .filter((port) => peers.some((peer) => closes(port, peer)))
+    .map((port) => [host, port]);
+}
+
+/** @param closings by host, the fault that closed the port there */
+function closedPort(port: string, closings: ReadonlyMap<string, Event>): NetworkFault {
+  const isGossip = port === gossipPort;
+  const hosts = [...closings.keys()].sort(compareStrings);
+  return {
+    causes: [...closings.values()].reverse(),
+    text: msg('portClosed', port, list(hosts, 3)),
+    undo: hosts.flatMap((host) =>
+      (isGossip ? gossipPorts : [port]).map(
+        (each): Input<SwarmTypes> => ({ kind: 'fault', fault: { kind: 'open', host, port: each } }),
+      ),
+    ),
+    youCan: [{ text: msg('openPort', port, list(hosts)) }],
+    rule: isGossip
+      ? {
+          text: msg('ruleGossipPort'),
+          tag: 'src',
+          reference: 'R-N1',
+        }
+      : {
+          text: msg('ruleVxlanPort'),
+          tag: 'src',
+          reference: 'R-N17',
+        },
+  };
+}
+
+function lowMtu(cause: Event, hosts: readonly string[], mtu: number): NetworkFault {
+  const settings = { mtu: defaultMtu };
+  return {
+    causes: [cause],
+    text: msg('largeResponsesLost', mtu - vxlanOverhead, list(hosts, 3)),
+    undo:
+      mtu < defaultMtu ? [{ kind: 'fault', fault: { kind: 'link', from: hosts, to: hosts, settings } }] : [],
+    youCan: [{ text: msg('raiseMtu', defaultMtu, list(hosts, 3)) }],
+    rule: {
+      text: msg('ruleMtu'),
+      tag: 'src',
+      reference: 'R-N18',
+    },
+  };
+}
+
+export function isSuccess(ending: { readonly kind: string; readonly status?: number }): boolean {
+  return ending.kind === 'response' && (ending.status ?? 0) < 500;
+}
+
+/** A source of test requests: the sending machine and the target. */
+export interface RequestSource {
+  readonly host: string;
+  readonly target: Target;
+}
+
+/** The outcome of the test requests. */
+interface Outcome {
+  /** Requests without a response. */
+  readonly failed: number;
+  /** Responses with an error status. */
+  readonly errors: number;
+  /**
+   * One key per client, responding task and sample window. Windows are needed because nodes that declare each
+   * other failed may later reconnect.
+   */
+  readonly reached: ReadonlySet<string>;
+}
+
+/** A sample window, long enough for every task to get a request. */
+const sampleWindow = 5 * second;
+const windowCount = 6;
+/** How long nodes may take to rediscover each other. */
+const recoveryTime = minute;
+const requestTimeout = 5 * second;
+/** Test requests are numbered from here, above any real request stream. */
+const firstStream = Number.MAX_SAFE_INTEGER - 1_000;
+
+interface ProbeOptions {
+  /** Inputs to inject one minute before the requests. */
+  readonly undo?: readonly Input<SwarmTypes>[];
+  /** Microseconds from one request to the next. */
+  readonly every?: number;
+  /** Send all requests over one connection. */
+  readonly keepAlive?: boolean;
+}
+
+/** Sends `count` requests from each source in a copy of the world. */
+export function sendTestRequests(
+  { world }: Pick<RunRecord, 'world'>,
+  sources: readonly RequestSource[],
+  count: number,
+  { undo = [], every = 100 * millisecond, keepAlive = false }: ProbeOptions = {},
+): Outcome {
+  const copy = world.fork();
+  const reached = new Set<string>();
+  let [failed, errors, ended] = [0, 0, 0];
+  copy.watch({
+    note: (_host, note) => {
+      if (note.kind !== 'request.ended' || note.stream < firstStream) return;
+      ended += 1;
+      if (note.ending.kind !== 'response') {
+        failed += 1;
+        return;
+      }
+      reached.add(`${note.stream}/${note.ending.by.taskId}/${Math.floor(copy.now / sampleWindow)}`);
+      if (!isSuccess(note.ending)) errors += 1;
+    },
+  });
+  const send = (first: number, requests: number): void =>
+    sources.forEach(({ host, target }, i) => {
+      const stream = {
+        stream: first + i,
+        target,
+        every,
+        timeout: requestTimeout,
+        keepAlive,
+        count: requests,
+      };
+      if (copy.isUp(host))
+        copy.inject({ kind: 'command', host, body: { kind: 'requests.start', ...stream } });
+    });
+  for (const input of undo) copy.inject(input);
+  // Nodes start monitoring each other only after the first request.
+  send(firstStream - sources.length, 1);
+  copy.runUntil(copy.now + recoveryTime);
+  send(firstStream, count);
+  const end = copy.now + 2 * requestTimeout + count * every;
+  while (ended < sources.length * count && copy.step(end)) {}
+  return { failed, errors, reached };
+}
+
+/**
+ * Finds the fault whose removal lets more requests succeed or reach more tasks.
+ * @param tasks how many tasks share the requests
+ * @param world the world to try it in
+ */
+export function diagnoseNetworkFault(
+  record: RunRecord,
+  sources: readonly RequestSource[],
+  tasks: number,
+  world = record.world,
+): NetworkFault | undefined {
+  const all = activeNetworkFaults(record);
+  if (all.length === 0 || sources.length === 0) return undefined;
+  const perWindow = 2 * Math.min(Math.max(1, tasks), maxTasks);
+  const every = Math.floor(sampleWindow / perWindow);
+  const now = sendTestRequests({ world }, sources, windowCount * perWindow, { every });
+  return all.find(({ undo }) => {
+    const fixed = sendTestRequests({ world }, sources, windowCount * perWindow, { every, undo });
+    return fixed.failed < now.failed || fixed.reached.size > now.reached.size + sources.length;
+  });
+}
+
+/**
+ * Explains why a service whose tasks are all running is not reachable from everywhere.
+ * @param summary the start of the line, which says how many tasks are running
+ */
+export function explainUnreachable(
+  record: RunRecord,
+  service: Service,
+  summary: Message,
+): Diagnosis | undefined {
+  if (activeNetworkFaults(record).length === 0) return undefined;
+  const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(isRunning);
+  const found = diagnoseNetworkFault(record, clientsOf(record, service), tasks.length);
+  if (found === undefined) return undefined;
+  const { causes, text, rule, youCan } = found;
+  return {
+    subject: service.spec.name,
+    line: msg('but', summary, text),
+    chain: chainOf(causes.map((cause) => rootLink(record, cause))),
+    rule,
+    ifQuiet: msg('managersSeeNoFault'),
+    youCan,
+  };
+}
+
+/** A sample of the tasks and clients is enough. */
+const maxTasks = 10;
+const maxClients = 5;
+
+function isRunning({ desiredState, status }: Task): boolean {
+  return desiredState <= TaskState.Running && status.state === TaskState.Running;
+}
+
+/**
+ * The clients of a service: its published port on each machine, or the containers that share a network with
+ * it.
+ */
+function clientsOf(record: RunRecord, service: Service): readonly RequestSource[] {
+  const state = record.state();
+  const port = service.endpoint?.ports.find(isIngress);
+  if (port !== undefined) {
+    const nodes = (state?.list('node') ?? []).map(({ id }) => record.nodeName(id));
+    return nodes.slice(0, maxClients).map((host) => ({
+      host,
+      target: { kind: 'port', host, port: port.publishedPort, protocol: port.protocol },
+    }));
+  }
+  const networks = new Set(service.spec.task.networks.map(({ target }) => target));
+  return (state?.list('task') ?? [])
+    .filter((task) => isRunning(task) && task.networks.some(({ networkId }) => networks.has(networkId)))
+    .slice(0, maxClients)
+    .map(({ id, nodeId }) => ({
+      host: record.nodeName(nodeId),
+      target: { kind: 'container', taskId: id, to: service.spec.name, port: 80 },
+    }));
+}

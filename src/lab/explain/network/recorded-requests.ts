@@ -1,0 +1,118 @@
+// The requests of a run: those of clients (`curl` on a machine, `lab load`), and those of commands in containers.
+
+import { probeSession } from '../../../simulation/agent/commands/state.ts';
+import {
+  firstRetransmission,
+  type RequestOutcome,
+  type Target,
+} from '../../../simulation/cluster/requests.ts';
+import { mainSession } from '../../../simulation/container/system.ts';
+import { msg } from '../catalogue/message.ts';
+import { linkAt, rootLink } from '../causes/links.ts';
+import { specLinks } from '../causes/origins.ts';
+import type { Step } from '../diagnosis.ts';
+import type { Note, RunRecord } from '../record.ts';
+import type { RequestSource } from './network-faults.ts';
+
+export interface Request extends RequestSource {
+  /** Its last note. */
+  readonly ended: Note;
+  /** As in `RequestOutcome`. `unreachable`: its container has no route. */
+  readonly ending:
+    | { readonly kind: 'response'; readonly status: number; readonly by: { readonly name: string } }
+    | { readonly kind: Exclude<RequestOutcome['kind'], 'response'> | 'unreachable' };
+  /** Microseconds that it took; undefined if its client has not seen it end. */
+  readonly time: number | undefined;
+  /** The links from the user's command to the request. */
+  readonly origin: () => readonly Step[];
+  /** Set if it shares a connection with the other requests of this stream. */
+  readonly keptStream?: number;
+}
+
+/** Oldest first. Health checks are left out: they would hide the requests that a user has made. */
+export function requestsOf(record: RunRecord): readonly Request[] {
+  const starts = new Map(
+    record.events.flatMap((event) =>
+      event.body.kind === 'requests.start'
+        ? [[event.body.stream, { start: event, command: event.body }]]
+        : [],
+    ),
+  );
+  const finished = new Set(
+    record.notes.flatMap(({ note }) =>
+      note.kind === 'container.connection' && note.outcome ? (note.id ?? []) : [],
+    ),
+  );
+  return record.notes.flatMap((ended): readonly Request[] => {
+    const { note, host } = ended;
+    if (note.kind === 'container.connection') {
+      // A client that has had no answer may still be waiting, or have been interrupted.
+      const isSilent = !finished.has(note.id ?? 0) && record.world.now - ended.at >= firstRetransmission;
+      const counts = note.session !== probeSession && (note.outcome !== undefined || isSilent);
+      return counts ? [commandRequest(record, ended, note)] : [];
+    }
+    const found = note.kind === 'request.ended' ? starts.get(note.stream) : undefined;
+    if (note.kind !== 'request.ended' || found === undefined) return [];
+    const { start, command } = found;
+    const origin = () => [rootLink(record, start)];
+    const { ending, time, stream } = note;
+    return [
+      {
+        ended,
+        ending,
+        time,
+        host,
+        target: command.target,
+        origin,
+        ...(command.keepAlive && { keptStream: stream }),
+      },
+    ];
+  });
+}
+
+type ConnectionNote = Extract<Note['note'], { readonly kind: 'container.connection' }>;
+
+function commandRequest(record: RunRecord, ended: Note, note: ConnectionNote): Request {
+  const { container, session, program, name, address, port, outcome, time } = note;
+  const { world } = record;
+  const machine = world.hostNames().find((host) => {
+    const config = world.configOf(host);
+    return 'addr' in config && config.addr === address;
+  });
+  const target: Target =
+    machine === undefined
+      ? { kind: 'container', taskId: container, to: name, port }
+      : { kind: 'port', host: machine, port, protocol: 'tcp' };
+  const origin = (): readonly Step[] => {
+    const client = record.taskNameOf(container);
+    const sent = linkAt(ended, client, msg('containerConnects', client, program, name, port));
+    return [...commandLinks(record, container, session), ...(outcome === undefined ? [sent] : [])];
+  };
+  const waited = outcome === undefined ? undefined : time;
+  return { ended, ending: endingOf(outcome), time: waited, host: ended.host, target, origin };
+}
+
+/** The `docker exec` of a session, or the command that has created its container. */
+function commandLinks(record: RunRecord, container: string, session: string): readonly Step[] {
+  const task = record.taskOf(container);
+  if (session === mainSession && task !== undefined) return specLinks(record, task).slice(0, 1);
+  const event =
+    session === mainSession
+      ? record.standalone.get(container)?.transitions[0]?.event
+      : record.events.find(({ body }) => body.kind === 'node.exec' && body.exec.id === session);
+  return event === undefined ? [] : [rootLink(record, event)];
+}
+
+function endingOf(outcome: ConnectionNote['outcome']): Request['ending'] {
+  if (outcome === undefined) return { kind: 'silent' };
+  switch (outcome.kind) {
+    case 'timeout':
+      return { kind: 'silent' };
+    case 'unresolved':
+      return { kind: 'unknown' };
+    case 'response':
+      return { kind: 'response', status: outcome.status, by: { name: outcome.by ?? '' } };
+    default:
+      return { kind: outcome.kind };
+  }
+}

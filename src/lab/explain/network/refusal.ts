@@ -1,0 +1,106 @@
+// Explains a request that was refused: by its container, or by a node without a task for a port in host mode.
+
+import { shortImage } from '../../../simulation/docker/tasks.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import { linkAt } from '../causes/links.ts';
+import { specLinks } from '../causes/origins.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { duration, fitLine } from '../phrases.ts';
+import { type Note, type RunRecord, stateOf } from '../record.ts';
+import type { Request } from './recorded-requests.ts';
+
+type Refusal = Extract<Note['note'], { readonly kind: 'container.refused' }>;
+
+/**
+ * Undefined if no container has refused the request.
+ * @param outcome the start of the line
+ */
+export function explainRefusal(
+  record: RunRecord,
+  { ended, ending, time = 0 }: Request,
+  outcome: Message,
+): Pick<Diagnosis, 'line' | 'chain' | 'rule' | 'next'> | undefined {
+  if (ending.kind !== 'refused') return undefined;
+  const causes = new Set<number>();
+  for (
+    let event = record.eventOf(ended.seq);
+    event.at >= ended.at - time;
+    event = record.eventOf(event.cause)
+  ) {
+    causes.add(event.seq);
+    if (event.cause === 0) break;
+  }
+  const refused = record.notes.findLast(
+    ({ note, seq }) => note.kind === 'container.refused' && causes.has(seq),
+  );
+  if (refused?.note.kind !== 'container.refused') return undefined;
+  const { note } = refused;
+  const name = record.taskNameOf(note.container);
+  const reason = msg('notListening', name, note.reason);
+  return {
+    line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
+    chain: reasonLinks(record, refused, note, name),
+    rule: { text: msg('ruleRunningIsNotListening'), tag: 'src', reference: 'R-O8' },
+    next: msg('untilListening', note.reason),
+  };
+}
+
+/** Undefined unless the port is in host mode, and the service had tasks, but none on that node. */
+export function explainHostMode(
+  record: RunRecord,
+  { ended, ending, target }: Request,
+  service: Service | undefined,
+  outcome: Message,
+): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+  if (ending.kind !== 'refused' || target.kind !== 'port' || service === undefined) return undefined;
+  const tasks = (stateOf(record.worldAfter(ended.seq))?.tasksOfService(service.id) ?? []).filter(
+    ({ desiredState, endpoint }) =>
+      desiredState <= TaskState.Running &&
+      endpoint?.ports.some((port) => port.publishMode === 'host' && port.publishedPort === target.port),
+  );
+  const [task] = tasks;
+  // A task without a node may be the one that is missing here.
+  const isHere = ({ nodeId }: Task) => nodeId === '' || nodeId === record.nodeId(target.host);
+  if (task === undefined || tasks.some(isHere)) return undefined;
+  const reason = msg('noTaskInHostMode', target.host);
+  return {
+    line: fitLine(msg('because', outcome, reason), msg('sentence', outcome)),
+    chain: specLinks(record, task).slice(0, 1),
+    rule: { text: msg('ruleHostMode'), tag: 'src', reference: 'R-N22' },
+  };
+}
+
+function reasonLinks(
+  record: RunRecord,
+  at: Note,
+  { container, reason, listensAfter }: Refusal,
+  name: string,
+): readonly Step[] {
+  const task = record.taskOf(container);
+  const image = shortImage(record.imageOf(container));
+  const byImage = (sentence: Message): readonly Step[] => [
+    ...(task === undefined ? [] : specLinks(record, task).slice(0, 1)),
+    { ...linkAt(at, name, sentence), root: 'image' },
+  ];
+  switch (reason) {
+    case 'loopback':
+      return byImage(msg('imageListensOnLoopback', name, image));
+    case 'starting':
+      return byImage(msg('imageListensLate', name, image, duration(listensAfter)));
+    case 'dependency':
+      return byImage(msg('imageWaitsForDependency', name, image));
+    case 'port':
+      return byImage(msg('imageListensElsewhere', name, image));
+    case 'no-server':
+      return byImage(msg('imageRunsNoServer', name, image));
+    case 'stopped': {
+      const last = record
+        .changesOf('task')
+        .findLast(({ event, seq }) => event.id === container && record.isBefore(seq, at.seq));
+      return last === undefined ? [] : causesOf(record, last);
+    }
+  }
+}

@@ -1,0 +1,121 @@
+// Explains the route of a request: the machine that received it, and the task that the machine picked.
+
+import { probeSession } from '../../../simulation/agent/commands/state.ts';
+import type {
+  OverlayAnswer,
+  OverlayRequest,
+  PortAnswer,
+  PortRequest,
+} from '../../../simulation/model/traffic.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { rootLink } from '../causes/links.ts';
+import { inputBefore } from '../causes/origins.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import type { Event, RunRecord } from '../record.ts';
+
+/** The messages of a request that are described. Connection setup is left out. */
+type TrafficMessage = PortRequest | OverlayRequest | OverlayAnswer | PortAnswer;
+
+interface Hop {
+  readonly event: Event;
+  readonly body: TrafficMessage;
+}
+
+/** @param request the client's machine and the request's number there, such as `client/12` */
+export function explainRequestRoute(record: RunRecord, request: string): Diagnosis | undefined {
+  const hops = record.events.flatMap((event): readonly Hop[] =>
+    event.kind === 'message' && isTraffic(event.body) && keyOf(event.body, event.to) === request
+      ? [{ event, body: event.body }]
+      : [],
+  );
+  const [first] = hops;
+  const last = hops.findLast(({ body }) => 'answer' in body);
+  if (first === undefined) return undefined;
+  const entryHost = first.event.to;
+  const answer = last !== undefined && 'answer' in last.body ? last.body.answer : undefined;
+  const by = answer?.kind === 'response' ? answer.by : undefined;
+  const links = hops.flatMap(({ event, body }) => linkOf(record, event, body));
+  const line =
+    by === undefined
+      ? msg('requestPending', entryHost)
+      : by.host === entryHost
+        ? msg('servedLocally', by.name, entryHost)
+        : msg('servedRemotely', by.name, by.host, entryHost);
+  return {
+    subject: 'request',
+    line,
+    chain: chainOf([rootLink(record, inputBefore(record, first.event.seq)), ...links]),
+    rule: {
+      text: msg('ruleRoutingMesh'),
+      tag: 'src',
+      reference: 'R-N5',
+    },
+    next: msg('nextRequestElsewhere'),
+  };
+}
+
+/** The route of the last request that got a response or was refused; undefined if there is none. */
+export function explainLastRoute(record: RunRecord): Diagnosis | undefined {
+  for (const { note, seq, host } of record.notes.toReversed()) {
+    if (note.kind === 'container.connection' && note.session !== probeSession) {
+      const isAnswered = note.outcome?.kind === 'response' || note.outcome?.kind === 'refused';
+      if (isAnswered) return explainRequestRoute(record, `${host}/${note.id}`);
+    }
+    if (note.kind !== 'request.ended') continue;
+    const { body, to } = record.eventOf(seq);
+    if (isTraffic(body)) return explainRequestRoute(record, keyOf(body, to));
+  }
+  return undefined;
+}
+
+function isTraffic(body: Event['body']): body is TrafficMessage {
+  return (
+    'kind' in body &&
+    (body.kind === 'request' ||
+      body.kind === 'request.answered' ||
+      body.kind === 'overlay.request' ||
+      body.kind === 'overlay.answered')
+  );
+}
+
+function keyOf({ id, route }: TrafficMessage, to: string): string {
+  return `${route[0] ?? to}/${id}`;
+}
+
+function linkOf(record: RunRecord, { at, from, to, seq }: Event, body: TrafficMessage): readonly Step[] {
+  const link = (actor: string, sentence: Message): readonly Step[] => [
+    { at, actor, sentence, facts: {}, event: seq },
+  ];
+  switch (body.kind) {
+    case 'request':
+      return link(to, msg('requestAccepted', to, body.port));
+    case 'overlay.request': {
+      const task = taskAt(record, body.address);
+      return link(from, msg('requestForwarded', from, task ?? body.address, to));
+    }
+    case 'overlay.answered':
+    case 'request.answered': {
+      const { answer } = body;
+      if (answer.kind !== 'response') return link(from, msg('requestRefusedBy', from));
+      return answer.by.host === from
+        ? link(answer.by.name, msg('taskResponds', answer.by.name))
+        : link(from, msg('responseForwarded', from));
+    }
+  }
+}
+
+function taskAt(record: RunRecord, address: string): string | undefined {
+  const change = record
+    .changesOf('task')
+    .findLast(
+      ({ event }) =>
+        event.action !== 'remove' &&
+        event.after.networks.some(({ addresses }) =>
+          addresses.some((each) => each.startsWith(`${address}/`)),
+        ),
+    );
+  return change === undefined || change.event.action === 'remove'
+    ? undefined
+    : record.taskName(change.event.after);
+}

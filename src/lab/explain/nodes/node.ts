@@ -1,0 +1,385 @@
+// Explains a node's status: down (missed heartbeats), ready but empty (tasks are not rebalanced), or ready.
+
+import { graceNormal, graceUnknown, periodJitter } from '../../../simulation/manager/dispatcher/nodes.ts';
+import { demandOf, rejections } from '../../../simulation/manager/scheduler/filter.ts';
+import { defaultClusterSpec } from '../../../simulation/model/defaults.ts';
+import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { formatTime } from '../../base/time.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { currentOutage, type Outage } from '../causes/availability.ts';
+import { causesOf } from '../causes/causes.ts';
+import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
+import { heartbeatSilence, timerOrigin } from '../causes/origins.ts';
+import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import {
+  forceUpdate,
+  isReady,
+  isUsable,
+  restoreAdvice,
+  restoreHosts,
+  verifiedAdvice,
+} from '../future/advice.ts';
+import { duration, list, quantity } from '../phrases.ts';
+import { activate } from '../placement/remedies.ts';
+import { schedulerViewOf } from '../placement/scheduler-view.ts';
+import { explainLeader } from '../raft/election.ts';
+import { type Change, type Event, type RunRecord, stateOf } from '../record.ts';
+import { explainExpiredCertificate } from './certificate.ts';
+import { explainLocked } from './lock.ts';
+import { explainLostManagers } from './lost-managers.ts';
+import { explainOutsider } from './outsider.ts';
+
+/** Returns undefined if the machine has no engine. */
+export function explainNode(record: RunRecord, host: string): Diagnosis | undefined {
+  const id = record.nodeId(host);
+  if (id === undefined) return explainOutsider(record, host);
+  const changes = record.changesOf('node').filter(({ event }) => event.id === id);
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  if (last.event.action === 'remove') {
+    return {
+      subject: host,
+      line: msg('nodeWasRemoved', host),
+      chain: chainOf(causesOf(record, last)),
+    };
+  }
+  const blocked = explainLocked(record, host) ?? explainExpiredCertificate(record, host);
+  if (blocked !== undefined) return blocked;
+  // Prefer the store: a change that a leader proposed but never applied is missing from the record.
+  const node = record.state()?.get('node', id) ?? last.event.after;
+  const stateChange = changes.findLast(
+    ({ event }) =>
+      event.action === 'create' ||
+      (event.action === 'update' && event.before.status.state !== event.after.status.state),
+  );
+  if (stateChange === undefined) return undefined;
+  const outage = currentOutage(record, host);
+  if (outage !== undefined && node.status.state !== 'down')
+    return explainUnnoticed(record, host, node, outage, stateChange);
+  if (record.leader() === undefined) {
+    const line = msg('nodeStateWithoutLeader', host, msg('state', node.status.state));
+    return { ...explainLeader(record), subject: host, line };
+  }
+  switch (node.status.state) {
+    case 'down':
+      return (
+        (outage === undefined && explainLostManagers(record, host)) ||
+        explainDown(record, host, node, stateChange)
+      );
+    case 'ready':
+      return explainReady(record, host, node, stateChange);
+    default:
+      return explainAwaited(record, host, node, stateChange);
+  }
+}
+
+/** The machine is unavailable, but no manager has noticed yet. */
+function explainUnnoticed(
+  record: RunRecord,
+  host: string,
+  node: Node,
+  { textWithDuration, cause }: Outage,
+  stateChange: Change<'node'>,
+): Diagnosis {
+  const grace = currentGrace(record, node);
+  const hasLeader = record.leader() !== undefined;
+  const advice = restoreAdvice(record, [host]);
+  return {
+    subject: host,
+    line: msg('outageUnnoticed', host, textWithDuration, hasLeader, msg('state', node.status.state)),
+    chain: chainOf([
+      ...(cause ? [cause.link] : causesOf(record, stateChange)),
+      ...(grace ? graceLinks(grace, record.world.now) : []),
+    ]),
+    ...(cause && { since: { at: cause.event.at, what: cause.what } }),
+    rule: ruleOf(grace?.periods ?? graceNormal),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** A grace period: from the last heartbeat that the dispatcher accepted to the timer's expiry. */
+interface GracePeriod {
+  readonly host: string;
+  readonly begun: Event;
+  readonly period: number;
+  readonly base: number;
+  readonly periods: number;
+  readonly drawn: number;
+}
+
+/** The node's current grace period. It is longer while a new leader waits for the node. */
+function currentGrace(record: RunRecord, node: Node): GracePeriod | undefined {
+  const [leader, manager] = record.leader() ?? [];
+  const known = manager?.leadership?.reactors?.dispatcher.nodes.get(node.id);
+  if (known?.timer === undefined) return undefined;
+  const begun = record.draws.findLast(
+    ({ stream, seq }) => stream === `heartbeat/${node.id}` && record.eventOf(seq).to === leader,
+  );
+  return (
+    begun && graceFrom(record, node, begun.seq, known.session === undefined ? graceUnknown : graceNormal)
+  );
+}
+
+function ruleOf(periods: number): CitedRule {
+  return periods === graceUnknown
+    ? {
+        text: msg('ruleGraceAfterElection'),
+        tag: 'src',
+        reference: 'R-R156',
+      }
+    : { text: msg('ruleGrace'), tag: 'src', reference: 'R-R169' };
+}
+
+/** The grace period that began in event `seq`. */
+function graceFrom(record: RunRecord, node: Node, seq: number, periods: number): GracePeriod | undefined {
+  const begun = record.eventOf(seq);
+  const draw = record.lastDraw(`heartbeat/${node.id}`, seq);
+  if (draw === undefined || draw.seq !== seq) return undefined;
+  const host = node.description?.hostname ?? node.id;
+  const base = record.clusterSpec(seq).dispatcherHeartbeat || defaultClusterSpec.dispatcherHeartbeat;
+  const period = Math.max(0, base - periodJitter + draw.drawn);
+  return { host, begun, period, base, periods, drawn: draw.drawn };
+}
+
+/** The start of a grace period, and the heartbeat period that applies at time `at`. */
+function graceLinks({ host, begun, period, base, drawn }: GracePeriod, at: number): readonly Step[] {
+  const isHeartbeat = begun.body.kind === 'call' && begun.body.call.method === 'dispatcher.heartbeat';
+  const range = { from: base - periodJitter, to: base + periodJitter };
+  return [
+    {
+      at: begun.at,
+      actor: 'dispatcher',
+      sentence: isHeartbeat ? msg('heartbeatAccepted', host) : msg('gracePeriodStarts', host),
+      facts: {},
+      event: begun.seq,
+    },
+    {
+      at,
+      actor: 'dispatcher',
+      sentence: msg('heartbeatPeriod', duration(period, 2), duration(range.from), duration(range.to)),
+      facts: { period, ...range, drawn },
+      event: begun.seq,
+      root: 'draw',
+    },
+  ];
+}
+
+function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
+  const expired = record.lastEvent(
+    stateChange.seq,
+    ({ body }) =>
+      body.kind === 'manager.reactor' && body.timer.kind === 'expire' && body.timer.nodeId === node.id,
+  );
+  const periods = node.status.message.includes('"unknown"') ? graceUnknown : graceNormal;
+  const grace = expired && graceFrom(record, node, expired.cause, periods);
+  if (expired === undefined || grace === undefined) {
+    return {
+      subject: host,
+      line: msg('nodeDown', host, formatTime(stateChange.at)),
+      chain: chainOf(causesOf(record, stateChange)),
+    };
+  }
+  const { isHealthy } = heartbeatSilence(record, host, expired);
+  const disruption = lastDisruption(record, host, expired.seq);
+  const recovery = restoreHosts(record, [host]);
+  const advice = recovery && verifiedAdvice(record, [recovery], (world) => isReady(world, node.id));
+  const limit = periods * grace.period;
+  const silent = expired.at - grace.begun.at;
+  const chain: Step[] = [
+    ...timerOrigin(record, expired),
+    ...graceLinks(grace, expired.at).slice(isHealthy ? 0 : -1),
+    {
+      at: expired.at,
+      actor: 'dispatcher',
+      sentence: msg('gracePeriodEnds', periods, duration(grace.period, 2), duration(limit, 2)),
+      facts: { periods, period: grace.period, limit, silent },
+      event: expired.seq,
+    },
+    {
+      at: stateChange.at,
+      actor: 'dispatcher',
+      sentence: msg('nodeMarked', host, msg('state', 'down')),
+      facts: { message: node.status.message },
+      event: stateChange.seq,
+    },
+  ];
+  return {
+    subject: host,
+    line: msg('nodeDownAfterSilence', host, formatTime(stateChange.at), duration(silent), duration(limit)),
+    chain: chainOf(chain),
+    ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
+    rule: ruleOf(periods),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+function explainAwaited(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
+  const [leader] = record.leader() ?? [stateChange.host];
+  return {
+    subject: host,
+    line: msg('nodeAwaited', leader, host, msg('state', node.status.state)),
+    chain: chainOf(causesOf(record, stateChange)),
+    rule: ruleOf(graceUnknown),
+  };
+}
+
+function explainReady(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
+  const state = record.state();
+  const tasks = (state?.tasksOfNode(node.id) ?? []).filter(isMeantToRun);
+  if (node.spec.availability !== 'active')
+    return explainInactive(record, host, node, stateChange, tasks.length);
+  const recovery = lastRecovery(record, host, stateChange.seq);
+  const services = (state?.list('service') ?? []).filter((service) => couldRun(record, service, node));
+  // The node may have become usable again by reconnecting, or by no longer being drained.
+  const activated = record
+    .changesOf('node')
+    .findLast(
+      ({ event }) =>
+        event.id === node.id &&
+        event.action === 'update' &&
+        event.before.spec.availability === 'drain' &&
+        event.after.spec.availability !== 'drain',
+    );
+  const wasUnavailable = stateChange.event.action === 'update' && recovery !== undefined;
+  if (tasks.length === 0 && services.length > 0 && (wasUnavailable || activated !== undefined)) {
+    return explainEmpty(
+      record,
+      host,
+      activated ?? stateChange,
+      wasUnavailable ? recovery : undefined,
+      services,
+    );
+  }
+  const grace = currentGrace(record, node);
+  if (grace?.periods === graceUnknown) return explainAwaited(record, host, node, stateChange);
+  const silent = record.world.now - (grace?.begun.at ?? 0);
+  const limit = graceNormal * (grace?.period ?? 0);
+  return {
+    subject: host,
+    line: grace ? msg('nodeReady', host, duration(silent), duration(limit)) : msg('nodeRegistered', host),
+    chain: chainOf([...causesOf(record, stateChange), ...(grace ? graceLinks(grace, grace.begun.at) : [])]),
+    rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
+    ifQuiet: msg('nodeRunsTasks', host, quantity(tasks.length, 'task')),
+  };
+}
+
+function isMeantToRun({ status, desiredState }: Task): boolean {
+  return !isTerminal(status.state) && desiredState <= TaskState.Running;
+}
+
+/** Whether the scheduler's filters would accept one more task of the service on this node. */
+function couldRun(record: RunRecord, service: Service, node: Node): boolean {
+  const leader = record.leader();
+  const view = leader && schedulerViewOf(record.world, leader[0]);
+  const info = view?.scheduler.nodes.get(node.id);
+  const [task] = view?.store.tasksOfService(service.id) ?? [];
+  if (view === undefined || info === undefined || task === undefined) return false;
+  return rejections(demandOf(task, view.store), info).length === 0;
+}
+
+/** Explains a node that an operator has drained or paused. */
+function explainInactive(
+  record: RunRecord,
+  host: string,
+  node: Node,
+  stateChange: Change<'node'>,
+  tasks: number,
+): Diagnosis {
+  const { availability } = node.spec;
+  const drained = availability === 'drain';
+  const change =
+    record
+      .changesOf('node')
+      .findLast(
+        ({ event }) =>
+          event.id === node.id &&
+          event.action === 'update' &&
+          event.before.spec.availability !== event.after.spec.availability,
+      ) ?? stateChange;
+  const active = activate(record, node);
+  const advice = active && verifiedAdvice(record, [active], (world) => isUsable(world, node.id));
+  return {
+    subject: host,
+    line: msg('nodeInactive', host, drained, formatTime(change.at), tasks),
+    chain: chainOf(causesOf(record, change)),
+    rule: drained
+      ? {
+          text: msg('ruleDrain'),
+          tag: 'docs',
+          reference: 'R-O45',
+        }
+      : { text: msg('rulePause'), tag: 'docs', reference: 'R-R191' },
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** Explains why a node got no tasks when it came back. */
+function explainEmpty(
+  record: RunRecord,
+  host: string,
+  change: Change<'node'>,
+  recovery: ReturnType<typeof lastRecovery>,
+  services: readonly Service[],
+): Diagnosis {
+  const state = record.state();
+  const counts = services.map((service) => {
+    const wanted = (state?.tasksOfService(service.id) ?? []).filter(
+      ({ desiredState }) => desiredState <= TaskState.Running,
+    );
+    const running = wanted.filter(({ status }) => status.state === TaskState.Running).length;
+    return {
+      name: service.spec.name,
+      wanted: service.spec.mode.kind === 'replicated' ? service.spec.mode.replicas : wanted.length,
+      running,
+      waiting: wanted.length - running,
+    };
+  });
+  const running = counts.reduce((sum, each) => sum + each.running, 0);
+  const wanted = counts.reduce((sum, each) => sum + each.wanted, 0);
+  const waiting = counts.reduce((sum, each) => sum + each.waiting, 0);
+  const names = counts.map(({ name }) => name);
+  const [name = ''] = names;
+  const [service] = services;
+  const id = change.event.id;
+  const force =
+    service &&
+    forceUpdate(
+      record,
+      { text: msg('rebalance'), command: `docker service update --force ${name}` },
+      service,
+    );
+  const advice =
+    force &&
+    verifiedAdvice(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));
+  const { at, seq } = change;
+  const linkOf = (actor: string, sentence: Message, facts: Step['facts']): Step => ({
+    at,
+    actor,
+    sentence,
+    facts,
+    event: seq,
+  });
+  return {
+    subject: host,
+    line:
+      running >= wanted
+        ? msg('nodeStaysEmpty', host, running, counts.length === 1 ? name : '')
+        : msg('nodeEmpty', host, running, wanted),
+    chain: chainOf([
+      ...(recovery ? [recovery.link] : []),
+      ...causesOf(record, change),
+      linkOf('orchestrator', msg('orchestratorCompares', wanted, running, list(names)), { wanted, running }),
+      linkOf(
+        'scheduler',
+        waiting === 0 ? msg('nothingToSchedule') : msg('tasksNotRunning', quantity(waiting, 'task')),
+        { waiting },
+      ),
+    ]),
+    ...(recovery && { since: { at: recovery.event.at, what: recovery.what } }),
+    rule: { text: msg('ruleNoRebalance'), tag: 'docs', reference: 'R-O47' },
+    ifQuiet: msg('nextTaskPrefers', name, host),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}

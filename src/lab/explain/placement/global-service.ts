@@ -1,0 +1,279 @@
+// Explains which nodes have a task of a global service, and why the others do not. The orchestrator decides
+// this before the scheduler does, with fewer checks.
+
+import { isUnusable, meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
+import { isJob } from '../../../simulation/model/job.ts';
+import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
+import { type Message, msg, type Text } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import type { CitedRule, Diagnosis, NodeFindings, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { type Advice, forceUpdateAdvice, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
+import { fitLine, list } from '../phrases.ts';
+import type { Change, RunRecord } from '../record.ts';
+import { remedyText, rowsOf } from './node-rows.ts';
+import { activate, dropConstraints, labelNode } from './remedies.ts';
+import { schedulerViewOf } from './scheduler-view.ts';
+
+/** Whether a service is global or a global job, as opposed to replicated. */
+export function isGlobal({ spec }: Service): boolean {
+  return spec.mode.kind === 'global' || spec.mode.kind === 'global-job';
+}
+
+/** On which nodes a global service has tasks, and why not on the others. */
+export function explainGlobalService(record: RunRecord, service: Service): Diagnosis {
+  const { name } = service.spec;
+  const statuses = nodeStatuses(record, service);
+  const without = statuses.filter(({ nodeStatus }) => nodeStatus.task === undefined);
+  const summary = msg('globalCoverage', name, statuses.length - without.length, statuses.length);
+  const skipped = list(
+    without.map(({ node, nodeStatus }) => msg('withDetail', record.nodeName(node.id), nodeStatus.reason)),
+  );
+  const created = record.changesOf('service').find(({ event }) => event.id === service.id);
+  return {
+    subject: name,
+    line:
+      without.length === 0
+        ? msg('sentence', summary)
+        : fitLine(msg('notOn', summary, skipped), msg('skipsNodes', summary, without.length)),
+    chain: chainOf([
+      ...(created === undefined ? [] : causesOf(record, created)),
+      ...without
+        .slice(0, 4)
+        .flatMap(({ node, nodeStatus }) => absenceLinks(record, service, node, nodeStatus)),
+    ]),
+    nodes: statuses.map(({ row }) => row),
+    rule: ruleOf(service),
+  };
+}
+
+/** Explains why one node has no task of a global service. Returns undefined if it has one. */
+export function explainAbsent(record: RunRecord, service: Service, nodeId: string): Diagnosis | undefined {
+  if (record.state()?.get('node', nodeId) === undefined) return explainRemovedNode(record, service, nodeId);
+  const found = nodeStatuses(record, service).find(({ node }) => node.id === nodeId);
+  if (found === undefined || found.nodeStatus.task !== undefined) return undefined;
+  const { node, nodeStatus, row } = found;
+  const host = record.nodeName(node.id);
+  const helps = runsMoreSlots(record, service.id);
+  const advice = remediesOf(record, service, node, nodeStatus.fixable)
+    .map((remedy) => remedy && verifiedAdvice(record, [remedy], helps))
+    .find((text) => text !== undefined);
+  const { name } = service.spec;
+  return {
+    subject: `${host} for ${name}`,
+    line: fitLine(msg('noGlobalTaskBecause', name, host, nodeStatus.reason), msg('noGlobalTask', name, host)),
+    chain: chainOf(absenceLinks(record, service, node, nodeStatus)),
+    nodes: [row],
+    rule: ruleOf(service),
+    ifQuiet: nodeStatus.ifQuiet,
+    ...(row.ifOnly && { ifOnly: msg('ifOnlyQualifiesFor', remedyText(row.ifOnly), host, name) }),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+function explainRemovedNode(record: RunRecord, service: Service, nodeId: string): Diagnosis {
+  const host = record.nodeName(nodeId);
+  const { name } = service.spec;
+  const removed = record
+    .changesOf('node')
+    .findLast(({ event }) => event.id === nodeId && event.action === 'remove');
+  return {
+    subject: `${host} for ${name}`,
+    line: msg('nodeNotInSwarm', host, name),
+    chain: chainOf(removed === undefined ? [] : causesOf(record, removed)),
+    rule: ruleOf(service),
+    ifQuiet: msg('untilJoin'),
+  };
+}
+
+/** Every node with its status for the service, and the scheduler's filter results for it. */
+function nodeStatuses(
+  record: RunRecord,
+  service: Service,
+): readonly { readonly node: Node; readonly nodeStatus: NodeStatus; readonly row: NodeFindings }[] {
+  const leader = record.leader();
+  const view = leader && schedulerViewOf(record.world, leader[0]);
+  if (view === undefined) return [];
+  const task = nextTask(service);
+  const verdicts = evaluateNodes(view.scheduler, task, view.store, view.now);
+  const rows = rowsOf(record, view, task, verdicts, '');
+  return verdicts.flatMap(({ nodeId }, i) => {
+    const node = view.store.get('node', nodeId);
+    const found = rows[i];
+    if (node === undefined || found === undefined) return [];
+    const tasks = [...view.store.tasksOfService(service.id)].filter((each) => each.nodeId === nodeId);
+    const rejecting = found.checks.filter(({ verdict }) => verdict === 'rejects');
+    const constraint =
+      found.rejected[rejecting.findIndex(({ filter }) => filter === 'constraints')] ??
+      msg('constraintsUnmet');
+    const nodeStatus = nodeStatusOf(service, node, tasks, constraint);
+    const { ifOnly, ...row } = found;
+    return nodeStatus.task === undefined
+      ? [
+          {
+            node,
+            nodeStatus,
+            row: { ...found, rejected: row.rejected.length > 0 ? row.rejected : [nodeStatus.reason] },
+          },
+        ]
+      : [{ node, nodeStatus, row: { ...row, rejected: [] } }];
+  });
+}
+
+/** The task that the orchestrator would create next. */
+function nextTask({ id, meta, spec, specVersion }: Service): Task {
+  return {
+    id: '',
+    meta,
+    annotations: { name: spec.name, labels: [] },
+    serviceAnnotations: { name: spec.name, labels: spec.labels },
+    serviceId: id,
+    slot: 0,
+    nodeId: '',
+    spec: spec.task,
+    specVersion,
+    desiredState: TaskState.Running,
+    status: { state: TaskState.Pending, timestamp: 0, message: '', err: '' },
+    networks: [],
+    assignedGenericResources: [],
+  };
+}
+
+/** The status of a global service on one node. */
+interface NodeStatus {
+  /** The task that is meant to run there or, for a job, the task that completed. */
+  readonly task?: Task;
+  /** Why there is no task, or else the task's state. */
+  readonly reason: Text;
+  readonly ifQuiet?: Message;
+  /** The cause, if the user can fix it. */
+  readonly fixable?: 'constraints' | 'availability' | 'restarts';
+}
+
+function remediesOf(
+  record: RunRecord,
+  service: Service,
+  node: Node,
+  fixable: NodeStatus['fixable'],
+): readonly (Advice | undefined)[] {
+  switch (fixable) {
+    case 'constraints':
+      return [labelNode(record, service, [node]), dropConstraints(record, service, [node])];
+    case 'availability':
+      return [activate(record, node)];
+    case 'restarts':
+      return [forceUpdateAdvice(record, service)];
+    default:
+      return [];
+  }
+}
+
+function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], constraint: Text): NodeStatus {
+  const { name, mode, task: wanted } = service.spec;
+  const job = mode.kind === 'global-job';
+  const current = tasks.findLast(
+    ({ desiredState, jobIteration }) =>
+      desiredState <= TaskState.Complete && (!job || jobIteration === service.jobStatus?.iteration),
+  );
+  if (current !== undefined) {
+    return {
+      task: current,
+      reason: msg('state', taskStateName(current.status.state)),
+      ifQuiet: msg('nothingFollows'),
+    };
+  }
+  const { state } = node.status;
+  const { availability } = node.spec;
+  if (!meetsConstraints(wanted.placement.constraints, node)) {
+    return {
+      reason: constraint,
+      ifQuiet: msg('untilConstraintsMet', name),
+      fixable: 'constraints',
+    };
+  }
+  if (isUnusable(node) || (job && (state !== 'ready' || availability !== 'active'))) {
+    const up = availability === 'active';
+    return {
+      reason: msg('state', up ? state : availability),
+      ifQuiet: job ? msg('jobReconciledLater') : msg('taskWhenUp'),
+      ...(up ? {} : { fixable: 'availability' }),
+    };
+  }
+  if (availability === 'pause') {
+    return {
+      reason: msg('state', 'pause'),
+      ifQuiet: msg('taskWhenActive'),
+      fixable: 'availability',
+    };
+  }
+  const dead = tasks.findLast(({ status }) => isTerminal(status.state));
+  if (dead !== undefined && !job) {
+    return {
+      reason: msg('restartsNotAllowed'),
+      ifQuiet: msg('untilServiceUpdate'),
+      fixable: 'restarts',
+    };
+  }
+  return job
+    ? {
+        reason: msg('joinedAfterJob'),
+        ifQuiet: msg('jobReconciledLater'),
+      }
+    : { reason: msg('notReconciledYet') };
+}
+
+/** The causes of the latest relevant change to the node or service, then the orchestrator's decision. */
+function absenceLinks(
+  record: RunRecord,
+  service: Service,
+  node: Node,
+  { reason }: NodeStatus,
+): readonly Step[] {
+  const cause: Change | undefined = record.changes.findLast(
+    ({ event }) =>
+      (event.kind === 'node' && event.id === node.id && affectsPlacement(event)) ||
+      (event.kind === 'service' &&
+        event.id === service.id &&
+        (event.action === 'create' || affectsPlacement(event))),
+  );
+  if (cause === undefined) return [];
+  return [
+    ...causesOf(record, cause),
+    {
+      at: cause.at,
+      actor: 'orchestrator',
+      sentence: msg('nodeSkipped', record.nodeName(node.id), reason),
+      facts: {},
+      event: cause.seq,
+    },
+  ];
+}
+
+/** Whether a change to a node or service can affect which nodes get a task. */
+function affectsPlacement(event: Change<'node' | 'service'>['event']): boolean {
+  if (event.action !== 'update') return event.action === 'create';
+  if (event.kind === 'service') return event.before.specVersion !== event.after.specVersion;
+  const { before, after } = event;
+  return (
+    before.status.state !== after.status.state ||
+    before.role !== after.role ||
+    before.spec.availability !== after.spec.availability ||
+    before.spec.labels !== after.spec.labels
+  );
+}
+
+function ruleOf({ spec }: Service): CitedRule {
+  return isJob(spec.mode)
+    ? {
+        text: msg('ruleGlobalJob'),
+        tag: 'src',
+        reference: 'R-O65',
+      }
+    : {
+        text: msg('ruleGlobalService'),
+        tag: 'src',
+        reference: 'R-O49',
+      };
+}

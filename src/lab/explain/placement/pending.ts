@@ -1,0 +1,289 @@
+// Explains why a task is pending: every filter that blocks it, with the numbers, and what would let it pass.
+
+import { demandOf, type FilterName } from '../../../simulation/manager/scheduler/filter.ts';
+import type { NodeInfo } from '../../../simulation/manager/scheduler/nodes.ts';
+import { evaluateNodes, type NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { assert } from '../../../simulation/sim/assert.ts';
+import { compareStrings } from '../../base/wording.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import type { Diagnosis, Fix, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { comesTrue, forceUpdateAdvice, runsInSlot, runsNewTask, verifiedAdvice } from '../future/advice.ts';
+import { fitLine, list, quantity, quote } from '../phrases.ts';
+import type { RunRecord } from '../record.ts';
+import { findingsOf } from './filter-findings.ts';
+import { remedyText, rowsOf } from './node-rows.ts';
+import { dropConstraints, remediesFor } from './remedies.ts';
+import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
+
+/** Explains why a task is waiting for a node, or for admission to its preassigned node. */
+export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
+  const name = record.taskName(task);
+  const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
+  const last = changes.at(-1);
+  const leader = record.leader();
+  const links = last === undefined ? [] : causesOf(record, last);
+  const view = leader === undefined ? undefined : schedulerViewOf(record.world, leader[0]);
+  if (view === undefined) {
+    return {
+      subject: name,
+      line: msg('pendingWithoutLeader', name),
+      chain: chainOf(links),
+      ifQuiet: msg('untilLeader'),
+    };
+  }
+  const all = evaluateNodes(view.scheduler, task, view.store, view.now);
+  // A task of a global service can run only on its own node.
+  const verdicts = task.nodeId === '' ? all : all.filter(({ nodeId }) => nodeId === task.nodeId);
+  const rows = rowsOf(record, view, task, verdicts, '');
+  if (isUnqueued(view, task)) {
+    const toStop = task.desiredState > TaskState.Complete;
+    return {
+      subject: name,
+      line: toStop ? msg('pendingNotLoaded', name) : msg('pendingOutdated', name),
+      chain: chainOf(links),
+      nodes: rows,
+      rule: toStop
+        ? { text: msg('ruleNotLoaded'), tag: 'src', reference: 'R-S3' }
+        : {
+            text: msg('ruleOutdated'),
+            tag: 'src',
+            reference: 'R-S38',
+          },
+      ...(toStop
+        ? { ifQuiet: msg('removedWithHistory') }
+        : {
+            ifQuiet: msg('untilReplaced'),
+            ...forceAdvice(record, task.serviceId),
+          }),
+    };
+  }
+  const nearest = rows
+    .filter((row) => row.ifOnly !== undefined)
+    .sort((a, b) => (a.ifOnly?.changes.length ?? 0) - (b.ifOnly?.changes.length ?? 0))[0];
+  // A task that gets a node anyway needs no change.
+  const ifOnly =
+    nearest?.ifOnly &&
+    !comesTrue(record, runsInSlot(record, task)) &&
+    msg('ifOnlyTakes', remedyText(nearest.ifOnly), nearest.node, name);
+  const { err } = task.status;
+  const details = findBlockers(record, view, task, verdicts);
+  const advice = adviceFor(record, view, task, details, verdicts);
+  const at = last?.at ?? record.world.now;
+  const event = last?.seq ?? record.last.seq;
+  const line = msg('pending', name, err === '' ? msg('notScheduledYet') : err);
+  return {
+    subject: name,
+    line: fitLine(line, msg('pendingOnAllNodes', name, quantity(verdicts.length, 'node'))),
+    chain: chainOf([
+      ...links,
+      ...details
+        .slice(0, 3)
+        .flatMap(({ sentence, facts, held }) =>
+          [sentence, ...(held === undefined ? [] : [held])].map(
+            (text): Step => ({ at, actor: 'scheduler', sentence: text, facts, event }),
+          ),
+        ),
+    ]),
+    nodes: rows,
+    rule: {
+      text: msg('rulePending'),
+      tag: 'src',
+      reference: 'R-S26',
+    },
+    ifQuiet: msg('untilOneOfThese'),
+    ...(ifOnly && { ifOnly }),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+function adviceFor(
+  record: RunRecord,
+  view: SchedulerView,
+  task: Task,
+  details: readonly Blocker[],
+  verdicts: readonly NodeVerdict[],
+): readonly Fix[] | undefined {
+  const helps = runsInSlot(record, task);
+  const remedies = details.flatMap(({ filter }) => {
+    // Fixing one filter helps only on nodes that no other filter rejects.
+    const alone = verdicts.filter(({ failing }) => failing.every((each) => each === filter));
+    return remediesFor(record, view, task, filter, alone);
+  });
+  const found = verifiedAdvice(record, remedies, helps);
+  const service = view.store.get('service', task.serviceId);
+  if (found !== undefined || service === undefined) return found;
+  const drop = dropConstraints(record, service, [...view.store.list('node')]);
+  return drop && verifiedAdvice(record, [drop], helps);
+}
+
+/**
+ * Whether a pending task is in no scheduler queue. Either an update made its spec outdated while it had no
+ * node (even if the update was rolled back since), or this leader never loaded it.
+ */
+function isUnqueued({ scheduler }: SchedulerView, task: Task): boolean {
+  return task.nodeId === '' && scheduler.pass === undefined && !scheduler.queue.has(task.id);
+}
+
+/** Suggests a forced update, if that gets a new task running. */
+function forceAdvice(record: RunRecord, serviceId: string): Pick<Diagnosis, 'youCan'> {
+  const service = record.state()?.get('service', serviceId);
+  if (service === undefined) return {};
+  const force = forceUpdateAdvice(record, service);
+  const youCan = force && verifiedAdvice(record, [force], runsNewTask(record, serviceId));
+  return youCan === undefined ? {} : { youCan };
+}
+
+interface Blocker {
+  readonly filter: FilterName;
+  readonly sentence: Message;
+  readonly facts: Step['facts'];
+  /** A sentence that names the tasks holding the missing resource. */
+  readonly held?: Message;
+}
+
+/**
+ * Of the nodes with too few resources, the one that fails the fewest filters, and then is closest to fitting.
+ */
+function nearest(
+  { scheduler }: SchedulerView,
+  { spec: { reservations } }: Task,
+  rejecting: readonly NodeVerdict[],
+): { readonly nodeId: string; readonly info: NodeInfo } {
+  const share = (free: number, wanted: number) => (free >= wanted ? 1 : free / wanted);
+  const [found] = rejecting
+    .flatMap(({ nodeId, failing }) => {
+      const info = scheduler.nodes.get(nodeId);
+      if (info === undefined) return [];
+      const room =
+        share(info.nanoCpus, reservations.nanoCpus) + share(info.memoryBytes, reservations.memoryBytes);
+      return [{ nodeId, info, failing: failing.length, room }];
+    })
+    .sort((a, b) => a.failing - b.failing || b.room - a.room);
+  assert(found !== undefined, 'a filter that rejects has rejected a node');
+  return found;
+}
+
+const blockerPhrases = {
+  plugins: msg('blockerPlugin'),
+  platform: msg('blockerPlatform'),
+  volumes: msg('blockerVolume'),
+} as const;
+
+/**
+ * The filters that block the task, with their numbers. The filter that rejects the most nodes comes first.
+ */
+function findBlockers(
+  record: RunRecord,
+  view: SchedulerView,
+  task: Task,
+  verdicts: readonly NodeVerdict[],
+): readonly Blocker[] {
+  const byFilter = new Map<FilterName, NodeVerdict[]>();
+  for (const verdict of verdicts) {
+    for (const filter of verdict.failing) {
+      byFilter.set(filter, [...(byFilter.get(filter) ?? []), verdict]);
+    }
+  }
+  return [...byFilter]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(
+      ([filter, rejecting]): Blocker => ({
+        filter,
+        ...describeBlocker(record, view, task, filter, rejecting),
+      }),
+    );
+}
+
+/** Nodes by the reason why they take no tasks, like `worker1 (down); worker2 and worker3 (paused)`. */
+function unavailableText(
+  record: RunRecord,
+  { store }: SchedulerView,
+  nodes: readonly NodeVerdict[],
+): Message {
+  const groups = new Map<string, string[]>();
+  for (const { nodeId } of nodes) {
+    const node = store.get('node', nodeId);
+    const inactive = node?.spec.availability === 'pause' ? 'paused' : 'drained';
+    const reason = node?.status.state === 'ready' ? inactive : (node?.status.state ?? 'unknown');
+    groups.set(reason, [...(groups.get(reason) ?? []), record.nodeName(nodeId)]);
+  }
+  return msg(
+    'semicolonSeparated',
+    [...groups].map(([reason, names]) =>
+      msg('withDetail', list(names.sort(compareStrings), 3), msg('state', reason)),
+    ),
+  );
+}
+
+function describeBlocker(
+  record: RunRecord,
+  view: SchedulerView,
+  task: Task,
+  filter: FilterName,
+  rejecting: readonly NodeVerdict[],
+): Omit<Blocker, 'filter'> {
+  const names = list(rejecting.map(({ nodeId }) => record.nodeName(nodeId)).sort(compareStrings));
+  const facts = { nodes: rejecting.length };
+  switch (filter) {
+    case 'ready':
+      return { sentence: msg('nodesSkipped', unavailableText(record, view, rejecting)), facts };
+    case 'constraints': {
+      const [constraint = ''] = task.spec.placement.constraints;
+      const all = task.spec.placement.constraints.length;
+      return {
+        sentence: msg(
+          'constraintsNotMet',
+          all === 1 ? msg('oneConstraint', quote(constraint)) : quantity(all, 'constraint'),
+          names,
+        ),
+        facts: { ...facts, constraint },
+      };
+    }
+    case 'resources': {
+      const { nanoCpus, memoryBytes } = task.spec.reservations;
+      const { nodeId, info } = nearest(view, task, rejecting);
+      const short = findingsOf({ task, info }, demandOf(task, view.store), () => '').find(
+        (finding) => finding.filter === filter,
+      );
+      const holders = [
+        ...(nanoCpus > info.nanoCpus ? reservationHolders(record, view, nodeId, 'cpu') : []),
+        ...(memoryBytes > info.memoryBytes ? reservationHolders(record, view, nodeId, 'memory') : []),
+      ];
+      return {
+        sentence: msg('blockerOn', short?.reason ?? '', record.nodeName(nodeId)),
+        facts: {
+          ...facts,
+          nanoCpus: info.nanoCpus,
+          wantedCpus: nanoCpus,
+          memoryBytes: info.memoryBytes,
+          wantedBytes: memoryBytes,
+        },
+        ...(holders.length > 0 && {
+          held: msg('reservationsThere', list(holders, 3)),
+        }),
+      };
+    }
+    case 'host ports': {
+      const [port = ''] = demandOf(task, view.store).hostPorts;
+      const holders = rejecting.flatMap(({ nodeId }) => portHolders(record, view, nodeId, port));
+      return {
+        sentence: msg('hostPortHeld', port, list(holders, 3)),
+        facts: { ...facts, port },
+      };
+    }
+    case 'max replicas':
+      return {
+        sentence: msg('maxReplicasReached', task.spec.placement.maxReplicas, names),
+        facts: { ...facts, limit: task.spec.placement.maxReplicas },
+      };
+    default:
+      return {
+        sentence: msg('blockerOn', blockerPhrases[filter], names),
+        facts,
+      };
+  }
+}

@@ -1,0 +1,129 @@
+// Explains why a task is on its node: every node with its filter results, what decided between the qualifying
+// nodes, and what would change the outcome.
+
+import { untrackTask } from '../../../simulation/manager/scheduler/nodes.ts';
+import type { SchedulerState } from '../../../simulation/manager/scheduler/state.ts';
+import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
+import { compareStrings } from '../../base/wording.ts';
+import { type Message, msg, type Text } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import type { CitedRule, Diagnosis, NodeFindings, Step } from '../diagnosis.ts';
+import { chainOf, type Decider } from '../explanation.ts';
+import { list } from '../phrases.ts';
+import type { Change, RunRecord } from '../record.ts';
+import { decisionOf } from './decision.ts';
+import { remedyText, rowsOf } from './node-rows.ts';
+import { schedulerViewOf } from './scheduler-view.ts';
+
+/** Explains a task's assignment. Returns undefined if the scheduler's decision was not recorded. */
+export function explainPlaced(record: RunRecord, change: Change<'task'>): Diagnosis | undefined {
+  const { event, origin } = change;
+  if (event.action !== 'update' || origin === undefined) return undefined;
+  const task = event.after;
+  const view = schedulerViewOf(record.worldAfter(origin.begun), origin.host);
+  if (view === undefined) return undefined;
+  undoDecisionsFrom(view.scheduler, task.id);
+  const all = evaluateNodes(view.scheduler, event.before, view.store, view.now);
+  // A preassigned task is checked only against its own node.
+  const verdicts =
+    event.before.nodeId === '' ? all : all.filter(({ nodeId }) => nodeId === event.before.nodeId);
+  const rows = rowsOf(record, view, event.before, verdicts, task.nodeId);
+  const service = task.serviceAnnotations.name;
+  const fit = verdicts.filter(({ failing }) => failing.length === 0);
+  const decision = decisionOf(record, view, event.before, verdicts, task.nodeId);
+  const begun = record.eventOf(origin.begun);
+  const link = (sentence: Message, facts: Step['facts']): Step => ({
+    at: begun.at,
+    actor: 'scheduler',
+    sentence,
+    facts,
+    event: origin.begun,
+  });
+  const rejected = rows.filter((row) => row.rejected.length > 0);
+  const rivals = fit.map(({ nodeId, rank }) =>
+    msg('candidate', record.nodeName(nodeId), service, rank.serviceTasks, rank.totalTasks),
+  );
+  const links = [
+    ...causesOf(record, change).slice(0, -1),
+    ...(rejected.length === 0
+      ? []
+      : [link(msg('nodesRejected', rejectedText(rejected)), { rejected: rejected.length })]),
+    ...(decision.by === 'preset'
+      ? []
+      : [link(msg('nodesCompared', list(rivals, 3)), { qualify: fit.length })]),
+    ...decision.comparisons.map(({ sentence, facts }) => link(sentence, facts)),
+  ];
+  const ahead = rows.filter(({ ifOnly }) => ifOnly?.outcome === 'comes first');
+  const runnerUp = ahead.find(({ rejected: reasons }) => reasons.length === 0) ?? ahead[0];
+  return {
+    subject: record.taskName(task),
+    line: decision.line,
+    chain: chainOf(links),
+    nodes: rows,
+    decidedBy: decision.by,
+    rule: ruleOf(decision.by),
+    ...(runnerUp?.ifOnly && {
+      ifOnly: msg('ifOnlyRanksFirst', remedyText(runnerUp.ifOnly), runnerUp.node),
+    }),
+  };
+}
+
+function ruleOf(by: Decider): CitedRule {
+  switch (by) {
+    case 'preset':
+      return {
+        text: msg('rulePreassigned'),
+        tag: 'src',
+        reference: 'R-S10',
+      };
+    case 'chance':
+      return {
+        text: msg('ruleTie'),
+        tag: 'src',
+        reference: 'R-S45',
+      };
+    case 'spread':
+      return {
+        text: msg('ruleSpread'),
+        tag: 'src',
+        reference: 'R-S21',
+      };
+    default:
+      return {
+        text: msg('ruleRanking'),
+        tag: 'src',
+        reference: 'R-S14',
+      };
+  }
+}
+
+/**
+ * Groups nodes by their first rejection reason and formats the two largest groups, like `manager1 and
+ * manager2 (drain); worker1 (down)`.
+ */
+function rejectedText(rows: readonly NodeFindings[]): Message {
+  const groups = new Map<string, { readonly why: Text; readonly nodes: string[] }>();
+  for (const { node, rejected } of rows) {
+    const [why = ''] = rejected;
+    const group = groups.get(JSON.stringify(why)) ?? { why, nodes: [] };
+    groups.set(JSON.stringify(why), group);
+    group.nodes.push(node);
+  }
+  const shown = [...groups.values()].sort((a, b) => b.nodes.length - a.nodes.length).slice(0, 2);
+  const parts = shown.map(({ why, nodes }) => msg('withDetail', list(nodes.sort(compareStrings), 3), why));
+  const others = rows.length - shown.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  return msg('semicolonSeparated', [...parts, ...(others > 0 ? [msg('more', others)] : [])]);
+}
+
+/**
+ * Undoes the current pass's decisions from `taskId` on, so that the nodes are as the scheduler saw them for
+ * that task.
+ */
+function undoDecisionsFrom(scheduler: SchedulerState, taskId: string): void {
+  const decisions = scheduler.pass?.decisions ?? [];
+  const position = decisions.findIndex(({ task }) => task.id === taskId);
+  for (const { task, nodeId } of position < 0 ? [] : decisions.slice(position).reverse()) {
+    const info = scheduler.nodes.get(nodeId);
+    if (info !== undefined) untrackTask(info, task.id);
+  }
+}

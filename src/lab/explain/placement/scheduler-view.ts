@@ -1,0 +1,56 @@
+// Read access to the scheduler's state: the nodes, their free resources, and the tasks that hold them.
+
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { SchedulerState } from '../../../simulation/manager/scheduler/state.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
+import { reader } from '../../../simulation/store/store.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { managerOn, type RunRecord } from '../record.ts';
+import { cpuUnit, decimal, memoryUnit } from './filter-findings.ts';
+
+/** The scheduler's state and the store at one moment. */
+export interface SchedulerView {
+  readonly scheduler: SchedulerState;
+  readonly store: Reader;
+  readonly now: number;
+}
+
+/** The scheduler view of the leader on `host`; undefined if no scheduler runs there. */
+export function schedulerViewOf(world: SwarmWorld, host: string): SchedulerView | undefined {
+  const manager = managerOn(world, host);
+  const scheduler = manager?.leadership?.reactors?.scheduler;
+  if (manager === undefined || scheduler === undefined) return undefined;
+  return { scheduler, store: reader(manager.store), now: world.now };
+}
+
+/** Describes the tasks that reserve CPU or memory on a node, with the amounts. */
+export function reservationHolders(
+  record: RunRecord,
+  { scheduler, store }: SchedulerView,
+  nodeId: string,
+  what: 'cpu' | 'memory',
+): Message[] {
+  return [...(scheduler.nodes.get(nodeId)?.tasks ?? [])].flatMap(([taskId, { reservations }]) => {
+    const held = what === 'cpu' ? reservations.nanoCpus : reservations.memoryBytes;
+    const [name, size] = what === 'cpu' ? cpuUnit : memoryUnit;
+    const task = store.get('task', taskId);
+    return held === 0 || task === undefined
+      ? []
+      : [msg('reservation', record.taskName(task), decimal(held / size), name)];
+  });
+}
+
+/** Describes the tasks that hold a host port on a node, like `edge.1 on worker1`. */
+export function portHolders(
+  record: RunRecord,
+  { scheduler, store }: SchedulerView,
+  nodeId: string,
+  port: string,
+): Message[] {
+  const info = scheduler.nodes.get(nodeId);
+  return [...(info?.tasks ?? [])].flatMap(([taskId, { hostPorts }]) => {
+    const task = store.get('task', taskId);
+    if (task === undefined || !hostPorts.includes(port)) return [];
+    return [msg('taskOnNode', record.taskName(task), record.nodeName(nodeId))];
+  });
+}

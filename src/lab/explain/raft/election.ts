@@ -1,0 +1,389 @@
+// Explains why a manager is the leader: which manager went silent or returned with a higher term, whose
+// election timer expired first, and who voted.
+
+import type { ManagerState } from '../../../simulation/manager/state.ts';
+import { SWARM_CONFIG } from '../../../simulation/raft/index.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { areLinked, currentOutage } from '../causes/availability.ts';
+import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
+import { rootLink } from '../causes/links.ts';
+import { faultAround, originLinks, timerOrigin } from '../causes/origins.ts';
+import { isTrigger } from '../causes/root.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { duration, list, repeats } from '../phrases.ts';
+import { type Event, managerOn, type RunRecord } from '../record.ts';
+import { explainNoLeader } from './quorum.ts';
+import {
+  campaignsOf,
+  drawBefore,
+  electionTimeoutsOfOthers,
+  firstOfTerm,
+  lastHeard,
+  type RaftNote,
+  raftNotes,
+  rootBefore,
+  timeoutTicks,
+  votersFor,
+} from './raft-facts.ts';
+import { explainOpenSplit, splitBetween, withContest } from './votes.ts';
+
+/** How many elections have been won. */
+export function electionCount(record: RunRecord): number {
+  return raftNotes(record, 'raft.elected').length;
+}
+
+/** Explains why the current leader was elected, or why there is no leader. */
+export function explainLeader(record: RunRecord): Diagnosis {
+  const leader = record.leader();
+  if (leader === undefined) return explainVacancy(record);
+  const [host, manager] = leader;
+  const won = raftNotes(record, 'raft.elected').findLastIndex(
+    (note) => note.host === host && note.term === manager.leadership?.term,
+  );
+  const described = describeElection(record, won + 1);
+  if (described === undefined) return explainNoLeader(record);
+  const [elected, because] = described;
+  const members = manager.members.size;
+  const followers = followersOf(record, host, manager);
+  const outage = currentOutage(record, host);
+  if (outage !== undefined || 2 * followers <= members) {
+    const disruption = outage?.cause ?? lastDisruption(record, host, record.last.seq);
+    const short = msg('reachesFewManagers', followers, members);
+    return {
+      subject: 'leader',
+      line: msg('staleLeader', host, outage?.text ?? short),
+      chain: chainOf([...elected.chain.slice(-1), ...(disruption ? [disruption.link] : rootsOf(elected))]),
+      rule: {
+        text: msg('ruleCheckQuorum'),
+        tag: 'src',
+        reference: 'R-R4',
+      },
+    };
+  }
+  return {
+    ...elected,
+    subject: 'leader',
+    line:
+      members === 1 ? msg('onlyManager', host) : msg('leaderWithQuorum', host, followers, members, because),
+  };
+}
+
+/** A split vote is the cause only while the managers could elect a leader. */
+function explainVacancy(record: RunRecord): Diagnosis {
+  const general = explainNoLeader(record);
+  return (general.rule?.reference === 'R-R3' && explainOpenSplit(record, 'leader')) || general;
+}
+
+function rootsOf({ chain }: Diagnosis): readonly Step[] {
+  return chain.filter(({ root }) => root !== undefined).slice(0, 1);
+}
+
+/** Whether there is a leader that a majority follows. Nothing is written otherwise. */
+export function hasQuorumLeader(record: RunRecord): boolean {
+  const [host, manager] = record.leader() ?? [];
+  if (host === undefined || manager === undefined || currentOutage(record, host) !== undefined) return false;
+  return 2 * followersOf(record, host, manager) > manager.members.size;
+}
+
+/** How many managers follow the leader and have a working link to it in both directions, itself included. */
+function followersOf(record: RunRecord, leader: string, { members, raft }: ManagerState): number {
+  return [...members.values()].filter(
+    ({ host }) =>
+      host === leader ||
+      (managerOn(record.world, host)?.raft.leader === raft.id &&
+        !record.world.isPaused(host) &&
+        areLinked(record, host, leader) &&
+        areLinked(record, leader, host)),
+  ).length;
+}
+
+/** The recorded facts of an election that was won. */
+interface Election {
+  readonly subject: string;
+  readonly won: RaftNote;
+  /** The previous election that was won. */
+  readonly previous: RaftNote | undefined;
+  readonly members: number;
+  readonly voters: readonly string[];
+  /** The root event: the tick on which the winner's timer expired, or what made it campaign immediately. */
+  readonly start: Event;
+}
+
+/** Explains the `number`-th election that was won, counting from 1. Undefined if there were fewer. */
+export function explainElection(record: RunRecord, number: number): Diagnosis | undefined {
+  return describeElection(record, number)?.[0];
+}
+
+/** Returns the explanation of an election, and the reason for the win as a past-tense clause. */
+function describeElection(
+  record: RunRecord,
+  number: number,
+): readonly [explanation: Diagnosis, because: Message] | undefined {
+  const elections = raftNotes(record, 'raft.elected');
+  const won = elections[number - 1];
+  if (won === undefined) return undefined;
+  const previous = elections[number - 2];
+  const election: Election = {
+    subject: `election ${number}`,
+    won,
+    previous,
+    members: Math.max(1, managerOn(record.worldAfter(won.seq), won.host)?.members.size ?? 1),
+    voters: votersFor(record, won),
+    start: rootBefore(record, won.seq),
+  };
+  if (election.members === 1) return [explainSingleManager(record, election), msg('electedAlone')];
+  const transfer = transferTo(record, election);
+  if (transfer !== undefined) {
+    return [explainTransfer(record, election, transfer), msg('electedByTransfer', transfer.from)];
+  }
+  const deposed = previous && stepDownOf(record, previous, won);
+  const [explanation, because] =
+    previous !== undefined && deposed !== undefined && deposed.term > previous.term
+      ? [explainHigherTerm(record, election, previous, deposed), msg('electedInTerm', won.term)]
+      : [explainSilence(record, election), silenceReason(record, election)];
+  return [withFailedVotes(record, election, explanation), because];
+}
+
+/** Adds the refusals and the split vote that came before the win. */
+function withFailedVotes(record: RunRecord, election: Election, explanation: Diagnosis): Diagnosis {
+  const { won, previous, voters, members } = election;
+  const after = previous?.seq ?? 0;
+  const split = splitBetween(record, after, won.seq);
+  return {
+    ...explanation,
+    ...(split && { line: msg('wonAfterSplit', won.host, won.term, voters.length, members, split.term) }),
+    chain: withContest(record, explanation.chain, after, won.seq),
+  };
+}
+
+function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): Step {
+  return {
+    at,
+    actor: host,
+    sentence: msg('electionWonWith', host, term, voters.length, members, list(voters)),
+    facts: { term, votes: voters.length, members },
+    event: seq,
+  };
+}
+
+/** The winner's randomized election timeout, compared with those of the other managers. */
+function drawLinks(record: RunRecord, { won: { host }, start }: Election): Step[] {
+  if (start.body.kind === 'node.election-timeout') return [rootLink(record, start)];
+  const draw = drawBefore(record, host, start.seq);
+  if (draw === undefined) return [];
+  const others = electionTimeoutsOfOthers(record, host, start.seq);
+  const { electionTimeout } = SWARM_CONFIG;
+  const range = `${electionTimeout}–${2 * electionTimeout - 1}`;
+  const otherTimeouts = list(others.map(([name, timeout]) => msg('otherTimeout', name, timeout)));
+  return [
+    {
+      at: start.at,
+      actor: host,
+      sentence:
+        others.length === 0
+          ? msg('electionTimeout', host, timeoutTicks(draw), range)
+          : msg('electionTimeouts', host, timeoutTicks(draw), range, otherTimeouts),
+      facts: { drawn: timeoutTicks(draw), ...Object.fromEntries(others) },
+      event: draw.seq,
+      root: 'draw',
+    },
+  ];
+}
+
+function explainSingleManager(record: RunRecord, election: Election): Diagnosis {
+  const { subject, won, start } = election;
+  return {
+    subject,
+    line: msg('singleManagerElected', won.host, won.term),
+    chain: chainOf([...originLinks(record, start), victoryLink(election)]),
+    rule: { text: msg('ruleSingleManager'), tag: 'src', reference: 'R-R108' },
+  };
+}
+
+/** The old leader's `timeout-now` message to the winner, if the election was a leadership transfer. */
+function transferTo(record: RunRecord, { won, start }: Election): Event | undefined {
+  const timeoutNow = record.lastEvent(
+    won.seq,
+    ({ kind, to, body }) =>
+      kind === 'message' && to === won.host && body.kind === 'raft' && body.message.kind === 'timeout-now',
+  );
+  return timeoutNow === undefined || record.isBefore(timeoutNow.seq, start.seq) ? undefined : timeoutNow;
+}
+
+function explainTransfer(record: RunRecord, election: Election, timeoutNow: Event): Diagnosis {
+  const { subject, won, voters, members, start } = election;
+  const { host, term } = won;
+  return {
+    subject,
+    line: msg('wonByTransfer', host, term, voters.length, members, timeoutNow.from),
+    chain: chainOf([
+      ...originLinks(record, start),
+      {
+        at: timeoutNow.at,
+        actor: timeoutNow.from,
+        sentence: msg('timeoutNow', timeoutNow.from, host),
+        facts: { term },
+        event: timeoutNow.seq,
+      },
+      victoryLink(election),
+    ]),
+    rule: {
+      text: msg('ruleTransfer'),
+      tag: 'src',
+      reference: 'R-R133',
+    },
+  };
+}
+
+/**
+ * The previous leader stepped down on seeing a higher term, which an isolated manager had campaigned up to.
+ */
+function explainHigherTerm(
+  record: RunRecord,
+  election: Election,
+  previous: RaftNote,
+  deposed: StepDown,
+): Diagnosis {
+  const { subject, won, voters, members } = election;
+  const { by } = deposed;
+  // The manager that raised the term need not be the one whose message carried it.
+  const disruptor = firstOfTerm(record, deposed.term);
+  const healed = disruptor === undefined ? undefined : lastRecovery(record, disruptor, deposed.seq);
+  const cut =
+    disruptor === undefined || healed === undefined
+      ? undefined
+      : lastDisruption(record, disruptor, record.previous(healed.event.seq));
+  const hosts = [disruptor ?? won.host, previous.host];
+  const fault = cut ?? faultAround(record, hosts, record.eventOf(deposed.seq));
+  const from = cut?.event.seq ?? previous.seq;
+  // It continues to campaign after the repair, until the connections have recovered (R-R232).
+  const failedCampaigns = disruptor === undefined ? [] : campaignsOf(record, disruptor, from, deposed.seq);
+  const [first] = failedCampaigns;
+  const timers = failedCampaigns.slice(-5).map(({ timeout }) => timeout);
+  const campaignLinks: Step[] =
+    disruptor === undefined || first === undefined
+      ? []
+      : [
+          {
+            at: first.at,
+            actor: disruptor,
+            sentence: msg(
+              'failedElections',
+              disruptor,
+              repeats(failedCampaigns.length),
+              timers.join(', '),
+              deposed.term,
+            ),
+            facts: { campaigns: failedCampaigns.length, term: deposed.term },
+            event: first.seq,
+          },
+        ];
+  return {
+    subject,
+    line: msg(
+      'deposedAndElected',
+      previous.host,
+      previous.term,
+      deposed.term,
+      won.host,
+      won.term,
+      voters.length,
+      members,
+    ),
+    chain: chainOf([
+      ...(fault ? [fault.link] : timerOrigin(record, election.start)),
+      ...campaignLinks,
+      ...(healed ? [healed.link] : []),
+      {
+        at: deposed.at,
+        actor: previous.host,
+        sentence: msg('steppedDownForTerm', previous.host, previous.term, by ?? '', deposed.term),
+        facts: { had: previous.term, term: deposed.term },
+        event: deposed.seq,
+      },
+      ...drawLinks(record, election),
+      victoryLink(election),
+    ]),
+    ...(healed && { since: { at: healed.event.at, what: healed.what } }),
+    rule: {
+      text: msg('ruleHigherTerm'),
+      tag: 'src',
+      reference: 'R-R90',
+    },
+    next: msg('unavailableFor', duration(won.at - deposed.at)),
+  };
+}
+
+/**
+ * The reason clause: the fault that silenced the previous leader, if any, and that the winner timed out
+ * first.
+ */
+function silenceReason(record: RunRecord, { previous, start }: Election): Message {
+  const disruption = previous && lastDisruption(record, previous.host, start.seq);
+  return disruption ? msg('timedOutFirstAfter', previous.host, disruption.what) : msg('timedOutFirst');
+}
+
+/** The followers stopped hearing from a leader. */
+function explainSilence(record: RunRecord, election: Election): Diagnosis {
+  const { subject, won, previous, voters, members, start } = election;
+  const { host, term } = won;
+  const disruption = previous && lastDisruption(record, previous.host, start.seq);
+  const heard = lastHeard(record, host, start);
+  const lastContactLinks: Step[] =
+    heard === undefined
+      ? []
+      : [
+          {
+            at: heard.at,
+            actor: host,
+            sentence: msg('lastLeaderContact', host, heard.from),
+            facts: {},
+            event: heard.seq,
+          },
+        ];
+  const campaignLink: Step = {
+    at: start.at,
+    actor: host,
+    sentence: msg('electionStarts', host, term),
+    facts: { term },
+    event: start.seq,
+  };
+  return {
+    subject,
+    line: msg('wonByTimeout', host, term, voters.length, members),
+    chain: chainOf([
+      ...(disruption ? [disruption.link] : timerOrigin(record, start)),
+      ...lastContactLinks,
+      ...drawLinks(record, election),
+      campaignLink,
+      victoryLink(election),
+    ]),
+    ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
+    rule: {
+      text: msg('ruleElectionTimeout'),
+      tag: 'src',
+      reference: 'R-R3',
+    },
+    ...(record.leader()?.[0] === host && { ifQuiet: msg('leadsUntil', host) }),
+  };
+}
+
+interface StepDown extends RaftNote {
+  /** The sender of the higher term, if it came in a message. */
+  readonly by: string | undefined;
+}
+
+/** How `previous` lost its leadership before `won`, if it noticed. */
+function stepDownOf(record: RunRecord, previous: RaftNote, won: RaftNote): StepDown | undefined {
+  const note = raftNotes(record, 'raft.deposed').findLast(
+    ({ host, seq }) =>
+      host === previous.host && record.isBefore(previous.seq, seq) && record.isBefore(seq, won.seq),
+  );
+  if (note === undefined) return undefined;
+  let event = record.eventOf(note.seq);
+  while (event.kind !== 'message' && !isTrigger(event) && event.cause > 0) {
+    event = record.eventOf(event.cause);
+  }
+  return { ...note, by: event.kind === 'message' && event.from !== note.host ? event.from : undefined };
+}

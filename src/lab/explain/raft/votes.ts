@@ -1,0 +1,175 @@
+// Explains votes that elect nobody: split votes, and refusals with their reasons.
+
+import type { VoteRefusal } from '../../../simulation/manager/context.ts';
+import { minute } from '../../../simulation/model/duration.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { lastDisruption } from '../causes/disruptions.ts';
+import { rootLink } from '../causes/links.ts';
+import { faultAround, timerOrigin } from '../causes/origins.ts';
+import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf, maxLinks } from '../explanation.ts';
+import { list } from '../phrases.ts';
+import type { Event, Note, RunRecord } from '../record.ts';
+import { raftNotes, rootBefore } from './raft-facts.ts';
+
+type Split = RunRecord['splitVotes'][number];
+
+interface Refusal extends Note {
+  readonly note: Extract<Note['note'], { readonly kind: 'raft.refused' }>;
+}
+
+function refusalsOf({ notes }: RunRecord): readonly Refusal[] {
+  return notes.filter((each): each is Refusal => each.note.kind === 'raft.refused');
+}
+
+/** The last split vote after event `after`, up to event `until`. */
+export function splitBetween(record: RunRecord, after: number, until: number): Split | undefined {
+  return record.splitVotes.findLast(({ seq }) => record.isBefore(after, seq) && !record.isBefore(until, seq));
+}
+
+/**
+ * Adds to a chain what stood in the way of an election between two events: the user's interventions, a split vote
+ * and, if there is room, a refusal.
+ */
+export function withContest(
+  record: RunRecord,
+  chain: readonly Step[],
+  after: number,
+  until: number,
+): readonly Step[] {
+  const split = splitBetween(record, after, until);
+  const refusals = refusalsOf(record).filter(
+    ({ seq }) => record.isBefore(after, seq) && !record.isBefore(until, seq),
+  );
+  // Of all reasons, an old log says most about who could win.
+  const refusal = refusals.findLast(({ note }) => note.refusal.reason === 'old log') ?? refusals.at(-1);
+  const actions = interventions(record, after, record.eventOf(until));
+  if (refusal === undefined && split === undefined && actions.length === 0) return chain;
+  const routine = ['lastLeaderContact', 'electionStarts'];
+  const links = chainOf([
+    ...chain.filter(({ sentence }) => !routine.includes(sentence.id)),
+    ...actions,
+    ...(split ? [splitLink(split)] : []),
+  ]);
+  return refusal && links.length < maxLinks ? chainOf([...links, refusalLink(refusal)]) : links;
+}
+
+/** `lab timeout`, `lab drop` and `lab delay` after event `after`, in the minute before `until`. */
+function interventions(record: RunRecord, after: number, until: Event): readonly Step[] {
+  return record.events
+    .filter(
+      ({ body: { kind }, seq, at }) =>
+        (kind === 'node.election-timeout' || kind === 'drop' || kind === 'delay') &&
+        until.at - at <= minute &&
+        record.isBefore(after, seq) &&
+        !record.isBefore(until.seq, seq),
+    )
+    .map((event) => rootLink(record, event));
+}
+
+/** Explains the last split vote, unless an election has been won since. */
+export function explainOpenSplit(record: RunRecord, subject: string): Diagnosis | undefined {
+  const won = raftNotes(record, 'raft.elected').at(-1);
+  const split = splitBetween(record, won?.seq ?? 0, record.last.seq);
+  if (split === undefined) return undefined;
+  const names = split.candidates.map(({ name }) => name);
+  return {
+    subject,
+    line: msg('voteIsSplit', split.term, list(names, 3)),
+    chain: withContest(record, campaignCause(record, split.seq), won?.seq ?? 0, split.seq),
+    rule: { text: msg('ruleOneVote'), tag: 'src', reference: 'R-R61' },
+  };
+}
+
+/** Explains the last vote that was refused; undefined if there is none. */
+export function explainRefusal(record: RunRecord): Diagnosis | undefined {
+  const refusal = refusalsOf(record).at(-1);
+  if (refusal === undefined) return undefined;
+  const { host, seq, note } = refusal;
+  const { candidate, term } = note;
+  const absence = note.refusal.reason === 'old log' ? lastAbsence(record, candidate, seq) : [];
+  return {
+    subject: 'vote',
+    line: msg('voteRefused', host, candidate, term, msg('refusalInBrief', note.refusal.reason)),
+    chain: chainOf([...absence, ...campaignCause(record, seq), refusalLink(refusal)]),
+    rule: rules[note.refusal.reason],
+    next: msg('needsOtherVotes', candidate),
+  };
+}
+
+/** The reason for the refusal that `host` made last, up to event `seq`. */
+export function refusalBefore(
+  record: RunRecord,
+  host: string,
+  candidate: string,
+  seq: number,
+): readonly Step[] {
+  const refusal = refusalsOf(record).findLast(
+    (each) => each.host === host && each.note.candidate === candidate && !record.isBefore(seq, each.seq),
+  );
+  return refusal ? [refusalLink(refusal)] : [];
+}
+
+/** The fault that made a manager miss entries. */
+function lastAbsence(record: RunRecord, host: string, seq: number): readonly Step[] {
+  const fault = faultAround(record, [host], record.eventOf(seq));
+  return fault ? [fault.link] : [];
+}
+
+/** Why the campaign began that event `seq` belongs to. */
+function campaignCause(record: RunRecord, seq: number): readonly Step[] {
+  const start = rootBefore(record, seq);
+  const leader = raftNotes(record, 'raft.elected').findLast((won) => record.isBefore(won.seq, seq));
+  const loss = leader && lastDisruption(record, leader.host, seq);
+  if (start.cause === 0) return [...(loss ? [loss.link] : []), rootLink(record, start)];
+  return loss ? [loss.link] : timerOrigin(record, start);
+}
+
+const oneVote: CitedRule = { text: msg('ruleOneVote'), tag: 'src', reference: 'R-R61' };
+
+const rules: Readonly<Record<VoteRefusal['reason'], CitedRule>> = {
+  voted: oneVote,
+  'has leader': oneVote,
+  'old log': { text: msg('ruleUpToDate'), tag: 'src', reference: 'R-R62' },
+  lease: { text: msg('ruleLease'), tag: 'src', reference: 'R-R58' },
+  'later term': { text: msg('ruleOldTerm'), tag: 'src', reference: 'R-R59' },
+};
+
+function splitLink({ at, seq, term, candidates, needed }: Split): Step {
+  const votes = candidates.map((each) => each.votes).join(':');
+  const names = candidates.map(({ name }) => name);
+  return {
+    at,
+    actor: names[0] ?? '',
+    sentence: msg('splitTheVote', list(names, 3), term, votes, needed),
+    facts: { term, needed },
+    event: seq,
+  };
+}
+
+function refusalLink({ at, seq, host, note: { candidate, term, refusal } }: Refusal): Step {
+  return {
+    at,
+    actor: host,
+    sentence: refusalSentence(host, candidate, term, refusal),
+    facts: { term },
+    event: seq,
+  };
+}
+
+function refusalSentence(host: string, candidate: string, term: number, refusal: VoteRefusal): Message {
+  switch (refusal.reason) {
+    case 'voted':
+      return msg('refusesAfterVoting', host, candidate, term, refusal.for);
+    case 'old log': {
+      const { own, candidate: other } = refusal;
+      return msg('refusesOldLog', host, candidate, term, other.index, other.term, own.index, own.term);
+    }
+    case 'has leader':
+      return msg('refusesWithLeader', host, candidate, term, refusal.leader);
+    case 'lease':
+      return msg('ignoresUnderLease', host, candidate, term, refusal.leader);
+    case 'later term':
+      return msg('ignoresOldTerm', host, candidate, term, refusal.term);
+  }
+}

@@ -1,0 +1,435 @@
+// The record of a run: every event, note, random draw and committed change, and which component decided each
+// change and when. Explanations use only this record, so they are the same whenever they are requested. It
+// holds the replayed world, never the original.
+
+import type { Container } from '../../simulation/agent/container.ts';
+import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import { isFault, recordOf } from '../../simulation/faults/records.ts';
+import type { Update } from '../../simulation/manager/orchestrator/update.ts';
+import type { ReactorJob } from '../../simulation/manager/reactors.ts';
+import type { ManagerState } from '../../simulation/manager/state.ts';
+import { defaultClusterSpec } from '../../simulation/model/defaults.ts';
+import type { Kind, Node, Service, Task } from '../../simulation/model/objects.ts';
+import type { ClusterSpec } from '../../simulation/model/spec.ts';
+import { lastIndex } from '../../simulation/raft/index.ts';
+import { assert } from '../../simulation/sim/assert.ts';
+import type { Input, SimEvent } from '../../simulation/sim/event.ts';
+import type { Watcher } from '../../simulation/sim/world.ts';
+import type { StoreEvent } from '../../simulation/store/event.ts';
+import type { Reader } from '../../simulation/store/reader.ts';
+import { reader } from '../../simulation/store/store.ts';
+import { SplitVotes } from '../observe/split-vote.ts';
+import type { SplitVote } from '../observe/view-model.ts';
+import { type ReplayableRun, replay, replayModified } from './replay.ts';
+import { ContainerHistory } from './tasks/container-history.ts';
+import type { TypedCommand } from './typed-commands.ts';
+
+export type Event = SimEvent<SwarmTypes>;
+
+/** The origin of a transaction: the leader and job, and the events in which it was queued and proposed. */
+export interface ChangeOrigin {
+  readonly host: string;
+  readonly job: ReactorJob;
+  readonly requested: number;
+  readonly begun: number;
+}
+
+/** A committed change of one record. `seq` is the event in which the leader applied it. */
+export interface Change<K extends Kind = Kind> {
+  readonly at: number;
+  readonly seq: number;
+  /** Its position in `RunRecord.changes`. */
+  readonly index: number;
+  readonly host: string;
+  readonly event: StoreEvent<K>;
+  /** Undefined if the transaction's origin was not recorded. */
+  readonly origin: ChangeOrigin | undefined;
+}
+
+export interface Draw {
+  readonly stream: string;
+  readonly bound: number;
+  readonly drawn: number;
+  /** The event during which it was drawn. */
+  readonly seq: number;
+  readonly at: number;
+}
+
+export interface Note {
+  readonly at: number;
+  readonly host: string;
+  readonly note: SwarmTypes['note'];
+  readonly seq: number;
+}
+
+/** An updater, and when it was first seen. It keeps its final state after it has finished. */
+export interface RecordedUpdate {
+  readonly update: Update;
+  readonly seq: number;
+  readonly at: number;
+  /** By task ID, the event in which the updater counted the task as failed. */
+  readonly countedFailures: Map<string, number>;
+}
+
+/** A container's image behaviour and missing dependency when one of its timers fired. */
+export type ContainerState = Pick<Container, 'behaviour' | 'lacks'>;
+
+export class RunRecord implements Watcher<SwarmTypes> {
+  readonly world: SwarmWorld;
+  /** When the record begins, if another release ran the world until then. */
+  readonly since: number | undefined;
+  /** In the order in which they were handled. */
+  readonly events: Event[] = [];
+  readonly notes: Note[] = [];
+  readonly draws: Draw[] = [];
+  readonly changes: Change[] = [];
+  readonly updates: RecordedUpdate[] = [];
+  /** Each with the event that settled it. */
+  readonly splitVotes: (SplitVote & { readonly seq: number; readonly at: number })[] = [];
+  /** The origin of each transaction that was proposed, by `TERM/INDEX` of its entry. */
+  readonly proposals = new Map<string, ChangeOrigin>();
+  /** The docker command lines that the user typed, if they are known. */
+  readonly typed: readonly TypedCommand[];
+  /** By the sequence number of a container's timer. */
+  readonly containers = new Map<number, ContainerState>();
+  readonly standalone: ContainerHistory;
+  /** The machines that each fault has hit, by its sequence number. */
+  readonly hits = new Map<number, readonly string[]>();
+  readonly #positions = new Map<number, number>();
+  readonly #noOpFaults = new Set<number>();
+  readonly #changesBySeq = new Map<number, Change[]>();
+  readonly #run: ReplayableRun;
+  /** Caches the last past state requested, because the next question is often about the same moment. */
+  #past: { readonly seq: number; readonly world: SwarmWorld } | undefined;
+  /** How many events were handled before the record begins. */
+  readonly #skippedEvents: number;
+  /** When each waiting job was first seen in the writer's queue. */
+  readonly #requested = new Map<ReactorJob, number>();
+  /** The transaction in flight, by manager. */
+  readonly #inFlight = new Map<string, ChangeOrigin & { readonly request: number }>();
+  readonly #updates = new Map<Update, RecordedUpdate>();
+  readonly #splitVotes = new SplitVotes();
+  readonly #nodeNames = new Map<string, string>();
+
+  private constructor(run: ReplayableRun, world: SwarmWorld, typed: readonly TypedCommand[]) {
+    this.#run = run;
+    this.typed = typed;
+    this.world = world;
+    this.standalone = new ContainerHistory(world);
+    this.#skippedEvents = world.handled;
+    this.since = world.handled === 0 ? undefined : world.now;
+    for (const { id, description } of stateOf(world)?.list('node') ?? []) {
+      this.#nodeNames.set(id, description?.hostname ?? id);
+    }
+  }
+
+  /** Replays `run` up to its current time and records it. */
+  static of(run: ReplayableRun, typed: readonly TypedCommand[] = []): RunRecord {
+    let record: RunRecord | undefined;
+    replay(run, {
+      watcher: (world) => {
+        record = new RunRecord(run, world, typed);
+        return record;
+      },
+    });
+    assert(record !== undefined, 'a run made again is watched');
+    return record;
+  }
+
+  // Recording.
+
+  event(event: Event): void {
+    this.#positions.set(event.seq, this.events.length);
+    this.events.push(event);
+    if (event.kind === 'fault' && changesNothing(this.world, event.body)) this.#noOpFaults.add(event.seq);
+    if (event.kind === 'fault' && isFault(event.body)) {
+      const fault = event.body;
+      const hosts = fault.kind === 'firewall' ? [fault.host] : recordOf(fault).count?.hits(fault, this.world);
+      if (hosts !== undefined) this.hits.set(event.seq, hosts);
+    }
+    if (event.body.kind !== 'agent.container') return;
+    const container = containerOf(this.world, event.to, event.body.taskId);
+    if (container) this.containers.set(event.seq, { behaviour: container.behaviour, lacks: container.lacks });
+  }
+
+  draw(stream: string, bound: number, drawn: number, seq: number): void {
+    this.draws.push({ stream, bound, drawn, seq, at: this.world.now });
+  }
+
+  note(host: string, note: SwarmTypes['note'], seq: number): void {
+    const at = this.world.now;
+    this.notes.push({ at, host, note, seq });
+    this.#splitVotes.note(host, note);
+    if (note.kind !== 'store.changed') return;
+    const origin = this.#inFlight.get(host);
+    const first = this.changes.length;
+    const changes = note.events.map(
+      (event, i): Change => ({ at, seq, index: first + i, host, event, origin }),
+    );
+    this.changes.push(...changes);
+    this.#changesBySeq.set(seq, [...this.changesIn(seq), ...changes]);
+    for (const event of note.events) {
+      if (event.kind === 'node' && event.action !== 'remove') {
+        this.#nodeNames.set(event.id, event.after.description?.hostname ?? event.id);
+      }
+    }
+  }
+
+  handled(event: Event): void {
+    const { to, seq, at } = event;
+    this.standalone.update(event);
+    const split = this.#splitVotes.take(this.world);
+    if (split !== undefined) this.splitVotes.push({ ...split, seq, at });
+    if (to === '') return;
+    const manager = managerOn(this.world, to);
+    const leadership = manager?.leadership;
+    if (manager === undefined || leadership === undefined) {
+      this.#inFlight.delete(to);
+      return;
+    }
+    for (const job of leadership.queue) if (!this.#requested.has(job)) this.#requested.set(job, seq);
+    const { inFlight, reactors } = leadership;
+    if (inFlight === undefined) this.#inFlight.delete(to);
+    else if (this.#inFlight.get(to)?.request !== inFlight.request) {
+      const { job, request } = inFlight;
+      const requested = this.#requested.get(job) ?? seq;
+      const origin = { host: to, job, requested, begun: seq, request };
+      this.#inFlight.set(to, origin);
+      this.proposals.set(`${leadership.term}/${lastIndex(manager.raft.log)}`, origin);
+    }
+    for (const { updates } of reactors === undefined ? [] : [reactors.replicated, reactors.global]) {
+      for (const update of updates.active.values()) {
+        let seen = this.#updates.get(update);
+        if (seen === undefined) {
+          seen = { update, seq, at, countedFailures: new Map() };
+          this.#updates.set(update, seen);
+          this.updates.push(seen);
+        }
+        if (seen.countedFailures.size === update.failed.size) continue;
+        for (const taskId of update.failed)
+          if (!seen.countedFailures.has(taskId)) seen.countedFailures.set(taskId, seq);
+      }
+    }
+  }
+
+  // Queries.
+
+  /** @throws Error if no event with that sequence number was handled */
+  eventOf(seq: number): Event {
+    const event = this.events[this.#positions.get(seq) ?? -1];
+    assert(event !== undefined, `event ${seq} was handled in the run`);
+    return event;
+  }
+
+  /** Whether an event is a fault that changed nothing, such as crashing a machine that was already off. */
+  isNoOpFault({ seq }: Event): boolean {
+    return this.#noOpFaults.has(seq);
+  }
+
+  /** The changes that were committed while an event was handled. */
+  changesIn(seq: number): readonly Change[] {
+    return this.#changesBySeq.get(seq) ?? [];
+  }
+
+  /** The changes of records of one kind, in order. */
+  changesOf<K extends Kind>(kind: K): readonly Change<K>[] {
+    return this.changes.filter((change): change is Change<K> => change.event.kind === kind);
+  }
+
+  /** The last event up to and including `seq` that satisfies `test`. */
+  lastEvent(seq: number, test: (event: Event) => boolean): Event | undefined {
+    for (let i = this.#positions.get(seq) ?? -1; i >= 0; i--) {
+      const event = this.events[i];
+      if (event !== undefined && test(event)) return event;
+    }
+    return undefined;
+  }
+
+  /** The last change before `change` that satisfies `test`. */
+  lastChange(change: Change, test: (change: Change) => boolean): Change | undefined {
+    for (let i = change.index - 1; i >= 0; i--) {
+      const earlier = this.changes[i];
+      if (earlier !== undefined && test(earlier)) return earlier;
+    }
+    return undefined;
+  }
+
+  /** The sequence number of the event handled before event `seq`. */
+  previous(seq: number): number {
+    return this.events[(this.#positions.get(seq) ?? 0) - 1]?.seq ?? 0;
+  }
+
+  /** Whether event `a` was handled before event `b`. */
+  isBefore(a: number, b: number): boolean {
+    return (this.#positions.get(a) ?? -1) < (this.#positions.get(b) ?? -1);
+  }
+
+  /** The last draw from a random stream in event `seq` or earlier. */
+  lastDraw(stream: string, seq: number): Draw | undefined {
+    return this.draws.findLast((draw) => draw.stream === stream && !this.isBefore(seq, draw.seq));
+  }
+
+  /** Replays the run and returns a copy of the world right after event `seq`. The caller may modify it. */
+  worldAfter(seq: number): SwarmWorld {
+    const position = this.#positions.get(seq);
+    assert(position !== undefined, `event ${seq} was handled in the run`);
+    if (this.#past?.seq !== seq) {
+      this.#past = { seq, world: replay(this.#run, { events: this.#skippedEvents + position + 1 }) };
+    }
+    return this.#past.world.fork();
+  }
+
+  /** Replays the run with modified inputs, until `test` is true or the end time of this run is reached. */
+  worldIf(
+    change: (input: Input<SwarmTypes>) => Input<SwarmTypes>,
+    test: (world: SwarmWorld) => boolean,
+  ): SwarmWorld {
+    return replayModified(this.#run, change, test);
+  }
+
+  /** The last event of the run. */
+  get last(): Event {
+    const event = this.events.at(-1);
+    assert(event !== undefined, 'a run has events');
+    return event;
+  }
+
+  /** The final store of the running manager that has applied the most; undefined if no manager is running. */
+  state(): Reader | undefined {
+    return stateOf(this.world);
+  }
+
+  /** The leader at the end of the run. If several managers claim to lead, the one with the highest term. */
+  leader(): Leader | undefined {
+    return leaderOf(this.world);
+  }
+
+  /** A node's host name. */
+  nodeName(nodeId: string): string {
+    return this.#nodeNames.get(nodeId) ?? nodeId;
+  }
+
+  /** The ID of the latest node on this machine, if it was ever one. */
+  nodeId(host: string): string | undefined {
+    return [...this.#nodeNames].findLast(([, name]) => name === host)?.[0];
+  }
+
+  /**
+   * A name like `web.3`. Tasks without a slot (global services, and the first task of a job) use the name of
+   * their current or future node. A network attachment has the name of its container.
+   */
+  taskName({ id, serviceAnnotations: { name }, slot, nodeId, spec }: Task): string {
+    if (spec.attachment !== undefined)
+      return this.standalone.get(spec.attachment)?.container.config.name ?? spec.attachment;
+    if (slot !== 0) return `${name}.${slot}`;
+    return `${name}.${this.nodeName(nodeId === '' ? this.#eventualNode(id) : nodeId)}`;
+  }
+
+  /** The node that a task was eventually assigned to; empty if it never had one. */
+  #eventualNode(taskId: string): string {
+    const change = this.changesOf('task').findLast(({ event }) => event.id === taskId);
+    if (change === undefined) return '';
+    return change.event.action === 'remove' ? change.event.before.nodeId : change.event.after.nodeId;
+  }
+
+  /** A task as it was created, even if it has been deleted. */
+  taskOf(id: string): Task | undefined {
+    const { event } = this.changesOf('task').find((change) => change.event.id === id) ?? {};
+    return event && (event.action === 'remove' ? event.before : event.after);
+  }
+
+  /** The name of a task or standalone container by ID, even if it has been deleted. */
+  taskNameOf(id: string): string {
+    const task = this.taskOf(id);
+    return task === undefined ? (this.standalone.get(id)?.container.config.name ?? id) : this.taskName(task);
+  }
+
+  /** The image of a task or standalone container by ID. */
+  imageOf(id: string): string {
+    return this.taskOf(id)?.spec.container.image ?? this.standalone.get(id)?.container.config.image ?? '';
+  }
+
+  /** The name of an object by ID, even if it has been deleted; the ID itself if it never existed. */
+  nameOf(kind: 'service' | 'config' | 'secret' | 'network' | 'volume', id: string): string {
+    const { event } = this.changesOf(kind).find((change) => change.event.id === id) ?? {};
+    if (event === undefined) return id;
+    return (event.action === 'remove' ? event.before : event.after).spec.name;
+  }
+
+  /** The swarm's settings at the time of event `seq`. */
+  clusterSpec(seq: number): ClusterSpec {
+    const last = this.changesOf('cluster').findLast((change) => !this.isBefore(seq, change.seq));
+    return last === undefined || last.event.action === 'remove' ? defaultClusterSpec : last.event.after.spec;
+  }
+
+  /** A service as it was before event `seq`. */
+  serviceBefore(serviceId: string, seq: number): Service | undefined {
+    return this.#before('service', serviceId, seq);
+  }
+
+  /** A node as it was before event `seq`. */
+  nodeBefore(nodeId: string, seq: number): Node | undefined {
+    return this.#before('node', nodeId, seq);
+  }
+
+  #before<K extends 'service' | 'node'>(kind: K, id: string, seq: number) {
+    const last = this.changesOf(kind).findLast(
+      (change) => change.event.id === id && this.isBefore(change.seq, seq),
+    );
+    return last === undefined || last.event.action === 'remove' ? undefined : last.event.after;
+  }
+}
+
+function changesNothing(world: SwarmWorld, fault: Event['body']): boolean {
+  switch (fault.kind) {
+    case 'crash':
+    case 'stop':
+      return !world.isUp(fault.host) && !world.hasExited(fault.host);
+    case 'restart':
+      return world.isUp(fault.host);
+    case 'pause':
+      return !world.isUp(fault.host) || world.isPaused(fault.host);
+    case 'resume':
+      return !world.isPaused(fault.host);
+    default:
+      return false;
+  }
+}
+
+type Leader = readonly [host: string, manager: ManagerState];
+
+/** The leader. If several managers claim to lead, the one with the highest term. */
+export function leaderOf(world: SwarmWorld): Leader | undefined {
+  let found: Leader | undefined;
+  for (const host of world.hostNames()) {
+    const manager = managerOn(world, host);
+    const term = manager?.leadership?.term;
+    if (manager === undefined || term === undefined) continue;
+    if (term > (found?.[1].leadership?.term ?? -1)) found = [host, manager];
+  }
+  return found;
+}
+
+/** The manager running on `host`, if any. */
+export function managerOn(world: SwarmWorld, host: string): ManagerState | undefined {
+  const state = world.stateOf(host);
+  return state?.role === 'node' && state.manager?.expelled === false ? state.manager : undefined;
+}
+
+/** The store of the running manager that has applied the most; undefined if no manager is running. */
+export function stateOf(world: SwarmWorld): Reader | undefined {
+  let best: ManagerState | undefined;
+  for (const host of world.hostNames()) {
+    const manager = managerOn(world, host);
+    if (manager !== undefined && (best === undefined || manager.store.version > best.store.version)) {
+      best = manager;
+    }
+  }
+  return best && reader(best.store);
+}
+
+/** The container with this key on `host`, if there is one. */
+export function containerOf(world: SwarmWorld, host: string, taskId: string): Container | undefined {
+  const state = world.hostNames().includes(host) ? world.stateOf(host) : undefined;
+  return state?.role === 'node' ? state.daemon.containers.get(taskId) : undefined;
+}

@@ -1,0 +1,104 @@
+// Replays a run from its seed and journal in a separate world, which is how explanations inspect the past.
+// The original run is not changed.
+
+import { swarmProgram } from '../../simulation/cluster/program.ts';
+import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import { assert } from '../../simulation/sim/assert.ts';
+import type { Input } from '../../simulation/sim/event.ts';
+import { type SavedWorld, type Watcher, World, WorldError } from '../../simulation/sim/world.ts';
+
+interface ReplayOptions {
+  /** Creates a watcher, which can inspect the world during the replay. */
+  readonly watcher?: (world: SwarmWorld) => Watcher<SwarmTypes>;
+  /** Stop after this many events. Default: the run's current position. */
+  readonly events?: number;
+}
+
+/** What a replay needs: a world, or these fields of it sent to another thread. */
+export type ReplayableRun = Pick<SwarmWorld, 'seed' | 'origin' | 'journal' | 'handled' | 'now' | 'digest'>;
+
+/** Replays `run` up to its current position or an earlier event. */
+export function replay(run: ReplayableRun, { watcher, events }: ReplayOptions = {}): SwarmWorld {
+  const world = startingPointOf(run)();
+  if (watcher !== undefined) world.watch(watcher(world));
+  const end = events ?? run.handled;
+  feedInputs(world, run, end);
+  if (events === undefined) {
+    // Events that are due at this exact time but were not handled yet stay pending.
+    if (world.now < run.now) world.runUntil(run.now);
+    assert(world.digest === run.digest, 'a run made again is the same run');
+  }
+  return world;
+}
+
+/** Replays `run` up to an earlier virtual time, with all events of that time. */
+export function replayUntil(run: ReplayableRun, time: number): SwarmWorld {
+  const world = startingPointOf(run)();
+  for (const entry of run.journal.slice(world.journal.length)) if (entry.given <= time) world.repeat(entry);
+  world.runUntil(time);
+  return world;
+}
+
+/** Feeds a world the run's remaining inputs until it has handled `end` events. */
+function feedInputs(world: SwarmWorld, { journal }: ReplayableRun, end: number): void {
+  for (const entry of journal.slice(world.journal.length)) {
+    if (entry.after > end) break;
+    while (world.handled < entry.after && world.step()) {}
+    // Time passed without events: none is due before the input was given.
+    if (world.now < entry.given) world.runUntil(entry.given);
+    world.schedule([entry]);
+  }
+  while (world.handled < end && world.step()) {}
+}
+
+type WorldFactory = () => SwarmWorld;
+
+/** A cache, keyed by the saved world that was loaded. */
+const factories = new WeakMap<object, WorldFactory>();
+
+/**
+ * Where a replay starts: at the seed, or at the saved world if another release produced it and this release
+ * does not reproduce its digest.
+ */
+function startingPointOf({ seed, origin }: ReplayableRun): WorldFactory {
+  if (origin === undefined) return atSeed(seed);
+  let factory = factories.get(origin);
+  if (factory === undefined) {
+    factory = findStartingPoint(seed, origin);
+    factories.set(origin, factory);
+  }
+  return factory;
+}
+
+function atSeed(seed: string): WorldFactory {
+  return () => new World<SwarmTypes>(swarmProgram, seed);
+}
+
+function findStartingPoint(seed: string, origin: SavedWorld<SwarmTypes>): WorldFactory {
+  const atOrigin = (): SwarmWorld => World.load(swarmProgram, origin);
+  const loaded = atOrigin();
+  const world = atSeed(seed)();
+  try {
+    feedInputs(world, loaded, loaded.handled);
+  } catch (error) {
+    if (error instanceof WorldError) return atOrigin;
+    throw error;
+  }
+  return world.digest === loaded.digest ? atSeed(seed) : atOrigin;
+}
+
+/**
+ * Replays `run` with the same seed and timing, but with its inputs mapped through `change`. Stops when `test`
+ * is true or at the end time of `run`.
+ */
+export function replayModified(
+  run: ReplayableRun,
+  change: (input: Input<SwarmTypes>) => Input<SwarmTypes>,
+  test: (world: SwarmWorld) => boolean,
+): SwarmWorld {
+  const world = startingPointOf(run)();
+  const inputs = run.journal.slice(world.journal.length);
+  world.schedule(inputs.map(({ at, input }) => ({ at, input: change(input) })));
+  while (world.step(run.now) && !test(world)) {}
+  return world;
+}

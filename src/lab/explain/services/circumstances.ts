@@ -1,0 +1,160 @@
+// What is worth knowing about a service that has converged: how its tasks are spread, which paused nodes were
+// skipped, whether it was down on the way, and whether its newest task has left data behind.
+
+import { backingAt } from '../../../simulation/cluster/volume-files.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { compareStrings } from '../../base/wording.ts';
+import { msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import { linkAt } from '../causes/links.ts';
+import type { Step } from '../diagnosis.ts';
+import { list } from '../phrases.ts';
+import { branchOf, valueText } from '../placement/decision.ts';
+import { explainPlaced } from '../placement/placement.ts';
+import { type Change, containerOf, type RunRecord } from '../record.ts';
+import { isSameSlot } from '../tasks/slot.ts';
+
+/** @param running the running tasks of one service */
+export function circumstancesOf(record: RunRecord, running: readonly Task[]): readonly Step[] {
+  const placed = lastReaching(record, running, TaskState.Assigned);
+  const started = lastReaching(record, running, TaskState.Running);
+  const newest = running.find(({ id }) => id === started?.event.id);
+  if (placed === undefined || newest === undefined) return [];
+  return [
+    ...pausedLinks(record, placed),
+    ...spreadLinks(record, running, newest, placed),
+    ...outageLinks(record, newest),
+    ...volumeLinks(record, running),
+  ];
+}
+
+/** The last change in which one of the tasks has reached a state. */
+export function lastReaching(
+  record: RunRecord,
+  tasks: readonly Task[],
+  state: TaskState,
+): Change<'task'> | undefined {
+  const ids = new Set(tasks.map(({ id }) => id));
+  return record
+    .changesOf('task')
+    .findLast(
+      ({ event }) =>
+        ids.has(event.id) &&
+        event.action === 'update' &&
+        event.before.status.state < state &&
+        event.after.status.state >= state,
+    );
+}
+
+/** The command that last changed the availability of a node, up to event `seq`. */
+export function availabilityCommand(record: RunRecord, nodeId: string, seq: number): readonly Step[] {
+  const change = record
+    .changesOf('node')
+    .findLast(
+      (each) =>
+        each.event.id === nodeId &&
+        each.event.action === 'update' &&
+        each.event.before.spec.availability !== each.event.after.spec.availability &&
+        !record.isBefore(seq, each.seq),
+    );
+  return change === undefined ? [] : causesOf(record, change).slice(0, 1);
+}
+
+/** The nodes that would have qualified for a task, had they not been paused. */
+function pausedLinks(record: RunRecord, placed: Change<'task'>): readonly Step[] {
+  const paused = (record.state()?.list('node') ?? []).filter(
+    ({ id }) => record.nodeBefore(id, placed.seq)?.spec.availability === 'pause',
+  );
+  const rows = paused.length === 0 ? [] : (explainPlaced(record, placed)?.nodes ?? []);
+  const skipped = paused.filter(({ id }) =>
+    rows.some(({ node, rejected }) => node === record.nodeName(id) && rejected.length === 1),
+  );
+  const [first] = skipped;
+  if (first === undefined) return [];
+  const names = list(skipped.map(({ id }) => record.nodeName(id)).sort(compareStrings));
+  return [
+    ...availabilityCommand(record, first.id, placed.seq),
+    linkAt(placed, 'scheduler', msg('nodesSkipped', msg('withDetail', names, msg('state', 'paused')))),
+  ];
+}
+
+/** The number of tasks for each value of the first placement preference. */
+function spreadLinks(
+  record: RunRecord,
+  running: readonly Task[],
+  { spec }: Task,
+  placed: Change<'task'>,
+): readonly Step[] {
+  const [descriptor = ''] = spec.placement.spread;
+  const valueIn = branchOf(descriptor);
+  if (valueIn === undefined) return [];
+  const counts = new Map<string, number>();
+  for (const { nodeId } of running) {
+    const node = record.nodeBefore(nodeId, placed.seq);
+    if (node !== undefined) counts.set(valueIn(node), (counts.get(valueIn(node)) ?? 0) + 1);
+  }
+  const groups = [...counts]
+    .sort(([a], [b]) => compareStrings(a, b))
+    .map(([value, tasks]) => msg('tasksWithValue', tasks, valueText(value)));
+  return [linkAt(placed, 'scheduler', msg('spreadResult', descriptor, list(groups, 3)))];
+}
+
+/** The report, since `task` was created, that the last running task of its service has shut down. */
+function outageLinks(record: RunRecord, task: Task): readonly Step[] {
+  const running = new Set<string>();
+  let isCreated = false;
+  for (const change of record.changesOf('task')) {
+    const { event } = change;
+    isCreated ||= event.id === task.id;
+    if (event.action === 'remove') running.delete(event.id);
+    else if (event.after.serviceId !== task.serviceId) continue;
+    else if (event.after.status.state === TaskState.Running) running.add(event.id);
+    else if (running.delete(event.id) && running.size === 0 && isCreated) {
+      const { nodeId, status, serviceAnnotations } = event.after;
+      if (status.state !== TaskState.Shutdown) continue;
+      const [node, name] = [record.nodeName(nodeId), record.taskName(event.after)];
+      return [linkAt(change, 'agent', msg('lastTaskStopped', node, name, serviceAnnotations.name))];
+    }
+  }
+  return [];
+}
+
+/** The volume of the newest task that lacks its predecessor's data: it is on another node, or it is anonymous. */
+export function volumeLinks(record: RunRecord, running: readonly Task[]): readonly Step[] {
+  const started = lastReaching(record, running, TaskState.Running);
+  const task = running.find(({ id }) => id === started?.event.id);
+  if (started === undefined || task === undefined) return [];
+  const host = record.nodeName(task.nodeId);
+  const memory = record.world.hostNames().includes(host) ? record.world.stateOf(host) : undefined;
+  const ran = record.lastChange(
+    started,
+    ({ event }) =>
+      event.kind === 'task' &&
+      event.action === 'update' &&
+      event.id !== task.id &&
+      isSameSlot(event.after, task) &&
+      event.after.status.state === TaskState.Running,
+  )?.event;
+  if (memory?.role !== 'node' || ran?.kind !== 'task' || ran.action !== 'update') return [];
+  const previousHost = record.nodeName(ran.after.nodeId);
+  const volume = task.spec.container.mounts.find(
+    ({ type, source, driver }) =>
+      type === 'volume' &&
+      ['', 'local'].includes(driver) &&
+      ran.after.spec.container.mounts.some((mount) => source !== '' && mount.source === source) &&
+      backingAt(memory, source).kind === 'disk',
+  );
+  const name = record.taskName(task);
+  if (volume !== undefined && previousHost !== host)
+    return [linkAt(started, 'agent', msg('otherLocalVolume', host, name, volume.source, previousHost))];
+  // The image may declare it.
+  const anonymous = containerOf(record.world, host, task.id)?.mounts.find(
+    ({ type, target }) =>
+      type === 'volume' &&
+      !task.spec.container.mounts.some((own) => own.target === target && own.source !== ''),
+  );
+  return anonymous === undefined
+    ? []
+    : [linkAt(started, 'agent', msg('newAnonymousVolume', host, name, anonymous.target))];
+}

@@ -1,0 +1,105 @@
+// Explains a job's progress and what it is waiting for. Its tasks must run to completion, either a total
+// number of times or once on each node.
+
+import {
+  duplicateTasks,
+  hasOvershot,
+} from '../../../simulation/invariants/orchestration/duplicate-job-tasks.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { jobProgress } from '../../observe/converged.ts';
+import { msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { type Change, managerOn, type RunRecord } from '../record.ts';
+
+/** Explains a job. The swarm must have a leader. */
+export function explainJob(record: RunRecord, service: Service): Diagnosis {
+  const bug = explainDuplicates(record, service);
+  if (bug !== undefined) return bug;
+  const { name, mode } = service.spec;
+  const iteration = service.jobStatus?.iteration;
+  // Only tasks of the current iteration count (R-O59).
+  const tasks = [...(record.state()?.tasksOfService(service.id) ?? [])].filter(
+    (task) => task.jobIteration === iteration,
+  );
+  const inProgress = tasks.filter(isInProgress);
+  const { complete, total, isDone: finished } = jobProgress(service, tasks);
+  const done = msg('jobProgress', complete, total);
+  const line =
+    finished && inProgress.length === 0
+      ? msg('jobDone', name, done)
+      : inProgress.length === 0
+        ? msg('jobStalled', name, done)
+        : msg(
+            'jobRunning',
+            name,
+            done,
+            inProgress.length,
+            mode.kind === 'replicated-job' ? mode.maxConcurrent : 0,
+          );
+  const ids = new Set(tasks.map(({ id }) => id));
+  const last =
+    record.changesOf('task').findLast(({ event }) => ids.has(event.id)) ??
+    record.changesOf('service').findLast(({ event }) => event.id === service.id);
+  return {
+    subject: name,
+    line,
+    chain: chainOf(last === undefined ? [] : causesOf(record, last)),
+    rule: finished
+      ? { text: msg('ruleJobComplete'), tag: 'src', reference: 'R-O68' }
+      : {
+          text: msg('ruleJob'),
+          tag: 'src',
+          reference: 'R-O60',
+        },
+    ...((finished || inProgress.length === 0) && {
+      ifQuiet: msg(finished ? 'untilJobRerun' : 'untilJobUpdate'),
+    }),
+  };
+}
+
+/** Explains a job that leaked orchestrators have run more than once (R-O133); undefined for any other. */
+function explainDuplicates(record: RunRecord, service: Service): Diagnosis | undefined {
+  const state = record.state();
+  if (state === undefined) return undefined;
+  const duplicates = new Set(duplicateTasks(state, service).map(({ id }) => id));
+  if (duplicates.size === 0) return undefined;
+  const { name, mode } = service.spec;
+  const first = record
+    .changesOf('task')
+    .find(({ event }) => event.action === 'create' && duplicates.has(event.id));
+  const isEndless =
+    mode.kind === 'replicated-job' &&
+    mode.maxConcurrent <= mode.totalCompletions &&
+    hasOvershot(state, service) &&
+    state.tasksOfService(service.id).some(isInProgress);
+  return {
+    subject: name,
+    line: msg('jobDuplicated', name),
+    chain: chainOf(first === undefined ? [] : [...causesOf(record, first), ...leakLinks(record, first)]),
+    rule: { text: msg('ruleLeakedOrchestrators'), tag: 'src', reference: 'R-O133' },
+    next: msg(isEndless ? 'jobRepeats' : 'untilLeaderRestarts'),
+  };
+}
+
+/** How many job orchestrators the leader had when it created a task. */
+function leakLinks(record: RunRecord, { origin }: Change<'task'>): Step[] {
+  const leader = origin && managerOn(record.worldAfter(origin.begun), origin.host);
+  if (origin === undefined || leader === undefined) return [];
+  const orchestrators = 1 + leader.endedLeaderships;
+  return [
+    {
+      at: record.eventOf(origin.begun).at,
+      actor: origin.host,
+      sentence: msg('leakedOrchestrators', origin.host, orchestrators),
+      facts: { orchestrators },
+      event: origin.begun,
+    },
+  ];
+}
+
+function isInProgress({ desiredState, status }: Task): boolean {
+  return desiredState <= TaskState.Complete && !isTerminal(status.state);
+}

@@ -1,0 +1,135 @@
+// Explains a stuck update: the updater waits for a pending task, which does not count as a failure.
+
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { changeService, forced, runsNewTask, verifiedAdvice } from '../future/advice.ts';
+import { fitLine, list } from '../phrases.ts';
+import { explainPendingTask } from '../placement/pending.ts';
+import { portHolders, schedulerViewOf } from '../placement/scheduler-view.ts';
+import type { RecordedUpdate, RunRecord } from '../record.ts';
+
+/**
+ * Explains why a running updater makes no progress; undefined if it is not stuck.
+ * @param startLinks the command that started the update
+ */
+export function explainStuck(
+  record: RunRecord,
+  service: Service,
+  recorded: RecordedUpdate,
+  startLinks: readonly Step[],
+): Diagnosis | undefined {
+  return (
+    explainDeadlock(record, service, recorded, startLinks) ??
+    explainPending(record, service, recorded, startLinks)
+  );
+}
+
+/** A new task has no node, and the updater waits for it indefinitely. */
+function explainPending(
+  record: RunRecord,
+  service: Service,
+  { update }: RecordedUpdate,
+  startLinks: readonly Step[],
+): Diagnosis | undefined {
+  const state = record.state();
+  const waiting = [...update.lanes.values()]
+    .map(({ taskId }) => state?.get('task', taskId))
+    .find((task): task is Task => task?.status.state === TaskState.Pending && task.status.err !== '');
+  if (waiting === undefined) return undefined;
+  const why = explainPendingTask(record, waiting);
+  const task = record.taskName(waiting);
+  const { name } = service.spec;
+  const long = msg('updateBlocked', name, task, waiting.status.err);
+  const unwanted = waiting.desiredState > TaskState.Running;
+  const { at, seq } = record.last;
+  return {
+    ...why,
+    subject: name,
+    line: unwanted
+      ? msg('updateBlockedByObsoleteTask', name, task)
+      : fitLine(long, msg('updateBlockedByPendingTask', name, task)),
+    chain: chainOf([
+      ...startLinks,
+      ...why.chain.filter(({ root }) => root === undefined).slice(-3),
+      link(at, seq, msg('updaterWaits', task)),
+    ]),
+    rule: {
+      text: msg('rulePendingUpdate'),
+      tag: 'src',
+      reference: 'R-O80',
+    },
+    ifQuiet: msg('untilTaskScheduled', task),
+  };
+}
+
+function link(at: number, event: number, sentence: Message): Step {
+  return { at, actor: 'updater', sentence, facts: {}, event };
+}
+
+/** Start-first with a host port: the new task waits for the old one, which waits for the new one. */
+function explainDeadlock(
+  record: RunRecord,
+  service: Service,
+  { update, at: seenAt, seq }: RecordedUpdate,
+  startLinks: readonly Step[],
+): Diagnosis | undefined {
+  const state = record.state();
+  const leader = record.leader();
+  const view = leader && schedulerViewOf(record.world, leader[0]);
+  if (update.config.order !== 'start-first' || state === undefined || view === undefined) return undefined;
+  const waiting = [...update.made.keys()]
+    .map((id) => state.get('task', id))
+    .find(
+      (task): task is Task =>
+        task?.status.state === TaskState.Pending && task.status.err.includes('host-mode port'),
+    );
+  if (waiting === undefined) return undefined;
+  const name = record.taskName(waiting);
+  const port = waiting.endpoint?.ports.find(({ publishMode }) => publishMode === 'host');
+  const text = port === undefined ? '' : `${port.protocol}/${port.publishedPort}`;
+  const holders = [...view.scheduler.nodes.keys()].flatMap((nodeId) =>
+    portHolders(record, view, nodeId, text),
+  );
+  const pending = record.changesOf('task').findLast(({ event }) => event.id === waiting.id);
+  const at = pending?.at ?? record.last.at;
+  const event = pending?.seq ?? record.last.seq;
+  const order = changeService(
+    record,
+    {
+      text: msg('setUpdateOrder'),
+      command: `docker service update --force --update-order stop-first ${service.spec.name}`,
+    },
+    service,
+    // Without --force, the updater would keep the pending task, which the scheduler then drops (R-S38).
+    (spec) => ({ ...forced(spec), update: { ...update.config, order: 'stop-first' } }),
+  );
+  const advice = order && verifiedAdvice(record, [order], runsNewTask(record, service.id));
+  return {
+    subject: service.spec.name,
+    line: msg('updateDeadlock', service.spec.name, name),
+    chain: chainOf([
+      ...startLinks,
+      link(seenAt, seq, msg('startFirst', name)),
+      {
+        at,
+        actor: 'scheduler',
+        sentence: msg('hostPortBusy', text, list(holders)),
+        facts: { port: text, holders: holders.length },
+        event,
+      },
+      ...(pending === undefined ? [] : causesOf(record, pending).slice(-1)),
+      link(at, event, msg('oldTaskNeverStops', name)),
+    ]),
+    rule: {
+      text: msg('rulePendingUpdate'),
+      tag: 'src',
+      reference: 'R-O80',
+    },
+    ifQuiet: msg('untilPortFree'),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}

@@ -1,0 +1,370 @@
+// Explains a rolling update: which failures the updater counts, what it compares them with, and what it is
+// waiting for.
+
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { formatTime } from '../../base/time.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { rollbackAdvice } from '../future/advice.ts';
+import { duration, quantity } from '../phrases.ts';
+import { type Change, type RecordedUpdate, type RunRecord, stateOf } from '../record.ts';
+import { isSameSlot } from '../tasks/slot.ts';
+import { explainStuck } from './stuck-update.ts';
+
+/** An updater's progress and the outcome of its tasks. */
+interface UpdateProgress {
+  readonly seen: RecordedUpdate;
+  readonly slots: number;
+  readonly counted: number;
+  /** The changes in which its tasks failed or were rejected, oldest first. */
+  readonly crashes: readonly Change<'task'>[];
+  readonly ratio: number;
+  readonly limit: number;
+}
+
+/** The updater that the service's update status refers to; undefined if none was recorded. */
+function updaterOf(record: RunRecord, service: Service): RecordedUpdate | undefined {
+  const state = service.updateStatus?.state;
+  const all = record.updates.filter(({ update }) => update.service.id === service.id);
+  // A rollback is explained by the update that failed.
+  const isRollback = state === 'rollback_started' || state === 'rollback_completed';
+  const failed = ({ update }: RecordedUpdate) => !update.rollingBack && update.failed.size > 0;
+  return (isRollback ? all.findLast(failed) : undefined) ?? all.at(-1);
+}
+
+/** Whether any missing task is missing because the last update's task in its slot crashed. */
+export function isCausedByUpdate(record: RunRecord, service: Service, missing: readonly Task[]): boolean {
+  const seen = updaterOf(record, service);
+  if (seen === undefined || service.updateStatus === undefined) return false;
+  const crashed = progressOf(record, seen).crashes.map(({ event }) => taskOf(event));
+  return missing.some((task) =>
+    crashed.some((old) => isSameSlot(task, old) && old.specVersion === task.specVersion),
+  );
+}
+
+function taskOf(event: Change<'task'>['event']): Task {
+  return event.action === 'remove' ? event.before : event.after;
+}
+
+/**
+ * Returns undefined if no updater was recorded for the service, or if it has no update status.
+ * @param summary the start of the line, which says how many tasks are running
+ */
+export function explainUpdate(record: RunRecord, service: Service, summary: Message): Diagnosis | undefined {
+  const state = service.updateStatus?.state;
+  const seen = updaterOf(record, service);
+  if (seen === undefined || state === undefined) return undefined;
+  const progress = progressOf(record, seen);
+  switch (state) {
+    case 'completed':
+      return explainCompleted(record, service, progress, summary);
+    case 'updating':
+      return explainUpdating(record, service, progress);
+    case 'rollback_completed':
+    case 'rollback_started': {
+      // The rollback was requested by a command, not caused by failures.
+      if (progress.counted === 0) return undefined;
+      const why = explainStopped(record, service, progress, msg('rollsBack', service.spec.name));
+      const past = msg('lastUpdateRolledBack', progress.counted, progress.slots);
+      return state === 'rollback_started' ? why : { ...why, line: msg('because', summary, past) };
+    }
+    default:
+      return explainStopped(
+        record,
+        service,
+        progress,
+        msg(state === 'rollback_paused' ? 'pausesRollback' : 'pausesUpdate', service.spec.name),
+      );
+  }
+}
+
+function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
+  const { update } = seen;
+  const crashes = record
+    .changesOf('task')
+    .filter(
+      ({ event }) =>
+        update.made.has(event.id) &&
+        event.action === 'update' &&
+        (event.after.status.state === TaskState.Failed || event.after.status.state === TaskState.Rejected) &&
+        event.before.status.state !== event.after.status.state,
+    );
+  const counted = update.failed.size;
+  const slots = update.slots.length;
+  const ratio = slots === 0 ? 0 : counted / slots;
+  return {
+    seen,
+    slots,
+    counted,
+    crashes,
+    ratio,
+    limit: update.config.maxFailureRatio,
+  };
+}
+
+function comparison({ counted, slots, ratio, limit }: UpdateProgress): Message {
+  const greater = Math.fround(ratio) > Math.fround(limit);
+  return msg('failureRatio', counted, quantity(slots, 'slot'), ratio.toFixed(2), greater, limit.toFixed(2));
+}
+
+function factsOf({ counted, slots, ratio, limit, crashes, seen }: UpdateProgress): Step['facts'] {
+  return { counted, slots, ratio, limit, crashes: crashes.length, monitor: seen.update.window };
+}
+
+/** The causes of the spec change that started the update. */
+function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly Step[] {
+  const began = record
+    .changesOf('service')
+    .findLast(
+      ({ event, seq, origin }) =>
+        event.id === seen.update.service.id &&
+        origin?.job.reactor === 'control' &&
+        !record.isBefore(seen.seq, seq),
+    );
+  return began === undefined ? [] : causesOf(record, began);
+}
+
+/** The causes of the first task failure. */
+function crashLinks(record: RunRecord, crashes: readonly Change<'task'>[]): readonly Step[] {
+  const [first] = crashes;
+  return first === undefined ? [] : causesOf(record, first);
+}
+
+/** The last change of the service's update status. */
+function statusChange(record: RunRecord, service: Service): Change<'service'> | undefined {
+  return record
+    .changesOf('service')
+    .findLast(
+      ({ event }) =>
+        event.id === service.id &&
+        event.action === 'update' &&
+        event.before.updateStatus?.state !== event.after.updateStatus?.state,
+    );
+}
+
+/** The event in which the updater last counted a failure. */
+function lastCountedFailure(
+  record: RunRecord,
+  { seen }: UpdateProgress,
+): { readonly at: number; readonly event: number } {
+  const event = [...seen.countedFailures.values()].at(-1) ?? seen.seq;
+  return { at: record.eventOf(event).at, event };
+}
+
+function updaterLink(at: number, event: number, sentence: Message, facts: Step['facts']): Step {
+  return { at, actor: 'updater', sentence, facts, event };
+}
+
+function explainCompleted(
+  record: RunRecord,
+  service: Service,
+  progress: UpdateProgress,
+  summary: Message,
+): Diagnosis {
+  const { name } = service.spec;
+  const { crashes, counted, slots, seen } = progress;
+  const { window, config } = seen.update;
+  const written = statusChange(record, service);
+  const at = written?.at ?? seen.at;
+  const event = written?.seq ?? seen.seq;
+  const monitor = duration(window);
+  const facts = factsOf(progress);
+  const late = crashes.length - counted;
+  const counterfactual = late > 0 ? withLongerMonitor(record, service, progress) : undefined;
+  const outcome =
+    config.failureAction === 'continue' && crashes.length > 0
+      ? msg('failuresIgnored', crashes.length)
+      : counted > 0
+        ? msg('completedWithinRatio', progress.ratio.toFixed(2), progress.limit.toFixed(2))
+        : late > 0
+          ? msg('crashesAfterMonitor', late)
+          : msg('lastUpdateCompleted', quantity(slots, 'slot'));
+  return {
+    subject: name,
+    line: msg('because', summary, outcome),
+    chain: chainOf([
+      ...startLinks(record, progress).slice(0, 1),
+      ...crashLinks(record, crashes),
+      updaterLink(at, event, msg('failuresInMonitor', monitor, counted, slots), facts),
+      updaterLink(at, event, msg('updaterCompletes', comparison(progress)), facts),
+    ]),
+    rule: {
+      text: msg('ruleMonitor'),
+      tag: 'src',
+      reference: 'R-O85',
+    },
+    ...(late > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
+    ...(counterfactual !== undefined && { ifOnly: counterfactual }),
+    ...(counterfactual !== undefined && {
+      youCan: [{ text: msg('lengthenMonitor') }],
+    }),
+  };
+}
+
+/**
+ * The counterfactual for a monitor period long enough to cover the first crash. It is tried in a replay, and
+ * reported only if the update then stops.
+ */
+function withLongerMonitor(
+  record: RunRecord,
+  service: Service,
+  { seen, crashes }: UpdateProgress,
+): Message | undefined {
+  const { update } = seen;
+  const [first] = crashes;
+  const upAt = first && update.made.get(first.event.id)?.upAt;
+  if (first === undefined || upAt === undefined || update.config.failureAction === 'continue')
+    return undefined;
+  const monitor = Math.ceil((2 * (first.at - upAt)) / (5 * second)) * 5 * second;
+  let changed = false;
+  const other = record.worldIf(
+    (input) => {
+      if (input.kind !== 'command' || input.body.kind !== 'node.call') return input;
+      const { call } = input.body;
+      if (call.method !== 'service.update' || call.serviceId !== service.id) return input;
+      const { spec } = call;
+      if (spec.task.container.image !== update.service.spec.task.container.image) return input;
+      changed = true;
+      const watched = { ...call, spec: { ...spec, update: { ...update.config, monitor } } };
+      return { ...input, body: { ...input.body, call: watched } };
+    },
+    (world) => isStopped(world, service.id),
+  );
+  if (!changed || !isStopped(other, service.id)) return undefined;
+  return msg(
+    'ifOnlyLongerMonitor',
+    monitor / second,
+    update.config.failureAction === 'pause',
+    formatTime(other.now),
+  );
+}
+
+/** Whether the failure action of an update has fired. */
+function isStopped(world: SwarmWorld, serviceId: string): boolean {
+  const state = stateOf(world)?.get('service', serviceId)?.updateStatus?.state;
+  return state === 'paused' || state === 'rollback_started' || state === 'rollback_paused';
+}
+
+function explainUpdating(record: RunRecord, service: Service, progress: UpdateProgress): Diagnosis {
+  const stuck = explainStuck(record, service, progress.seen, startLinks(record, progress).slice(0, 1));
+  if (stuck !== undefined) return stuck;
+  const { name } = service.spec;
+  const { counted, slots, seen, ratio, limit, crashes } = progress;
+  const { update } = seen;
+  const dealt = update.next - update.lanes.size;
+  const facts = { ...factsOf(progress), dealt };
+  if (counted > 0) {
+    const { at, event } = lastCountedFailure(record, progress);
+    const action = update.config.failureAction;
+    return {
+      subject: name,
+      line: msg('failuresTolerated', counted, slots, ratio.toFixed(2), limit.toFixed(2)),
+      chain: chainOf([
+        ...startLinks(record, progress).slice(0, 1),
+        ...crashLinks(
+          record,
+          crashes.filter(({ event: { id } }) => update.failed.has(id)),
+        ),
+        updaterLink(at, event, msg('failureCounted', duration(update.window)), facts),
+        updaterLink(at, event, msg('updaterContinues', comparison(progress)), facts),
+      ]),
+      rule: {
+        text: msg('ruleRatioExceeded'),
+        tag: 'src',
+        reference: 'R-O88',
+      },
+      next: msg(
+        'oneMoreFailure',
+        ((counted + 1) / slots).toFixed(2),
+        (counted + 1) / slots > limit ? action : '',
+      ),
+    };
+  }
+  return {
+    subject: name,
+    line: msg('updateProgress', name, dealt, slots, update.lanes.size),
+    chain: chainOf([
+      ...startLinks(record, progress),
+      updaterLink(
+        record.last.at,
+        record.last.seq,
+        msg('updaterProgress', update.lanes.size, slots - update.next),
+        facts,
+      ),
+    ]),
+    rule: {
+      text: msg('ruleParallelism'),
+      tag: 'docs',
+      reference: 'R-O78',
+    },
+  };
+}
+
+function explainStopped(
+  record: RunRecord,
+  service: Service,
+  progress: UpdateProgress,
+  action: Message,
+): Diagnosis {
+  const { seen, crashes, ratio, limit, counted, slots } = progress;
+  const { update } = seen;
+  const written = statusChange(record, service);
+  const facts = factsOf(progress);
+  const deciding = crashes.filter(({ event }) => update.failed.has(event.id)).at(-1);
+  const { at, event } = lastCountedFailure(record, progress);
+  const { name } = service.spec;
+  const paused =
+    service.updateStatus?.state === 'paused' || service.updateStatus?.state === 'rollback_paused';
+  const advice = paused ? rollbackAdvice(record, service) : undefined;
+  return {
+    subject: name,
+    line: msg('updateStopped', action, counted, slots, percent(ratio), percent(limit)),
+    chain: chainOf([
+      ...startLinks(record, progress).slice(0, 1),
+      ...(deciding === undefined ? [] : causesOf(record, deciding)),
+      ...headStartLinks(record, progress),
+      updaterLink(
+        at,
+        event,
+        msg('failureActionFires', comparison(progress), update.config.failureAction),
+        facts,
+      ),
+      ...(written === undefined ? [] : causesOf(record, written).slice(-1)),
+    ]),
+    rule: {
+      text: msg('ruleFailureAction'),
+      tag: 'src',
+      reference: 'R-O88',
+    },
+    ...(service.updateStatus?.state !== 'rollback_started' && {
+      ifQuiet: msg(paused ? 'untilServiceChange' : 'rollbackOver'),
+    }),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** How far the update had come before the first failure, if that is beyond its first batch. */
+function headStartLinks(
+  record: RunRecord,
+  { seen: { update }, crashes, slots }: UpdateProgress,
+): readonly Step[] {
+  const created = record
+    .changesOf('task')
+    .filter(
+      ({ event, index }) =>
+        event.action === 'create' && update.made.has(event.id) && index < (crashes[0]?.index ?? 0),
+    );
+  const last = created.at(-1);
+  return last === undefined || created.length <= (update.config.parallelism || slots)
+    ? []
+    : [updaterLink(last.at, last.seq, msg('replacedBeforeFailure', created.length, slots), { slots })];
+}
+
+function percent(ratio: number): string {
+  return `${Math.round(ratio * 1000) / 10}%`;
+}

@@ -1,0 +1,188 @@
+// Explains a standalone container (`docker run`): why it runs, or why it does not.
+
+import { attachTimeout, attachTimeoutError, isPending } from '../../../simulation/agent/attachments.ts';
+import type { Container } from '../../../simulation/agent/container.ts';
+import { isRestarting } from '../../../simulation/agent/lifecycle.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { currentOutage } from '../causes/availability.ts';
+import { disruptionSince, lastDisruption } from '../causes/disruptions.ts';
+import { linkAt, rootLink } from '../causes/links.ts';
+import { faultAround } from '../causes/origins.ts';
+import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { type Advice, restoreAdvice, restoreHosts, verifiedAdvice } from '../future/advice.ts';
+import { fitLine, list, quote, repeats } from '../phrases.ts';
+import { containerOf, type Event, type RunRecord } from '../record.ts';
+import type { StandaloneContainer, Transition } from './container-history.ts';
+import { isIdOf } from './task.ts';
+
+const restartRule: CitedRule = { text: msg('ruleContainerRestart'), tag: 'src', reference: 'R-D10' };
+
+/** The container with this name or ID. Of several with one name, the newest that still exists. */
+export function findStandalone(record: RunRecord, subject: string): StandaloneContainer | undefined {
+  const named = record.standalone.all.filter(
+    ({ container: { id, config } }) => config.name === subject || isIdOf(subject, id),
+  );
+  return named.findLast(({ transitions }) => transitions.at(-1)?.phase !== 'removed') ?? named.at(-1);
+}
+
+export function explainStandalone(record: RunRecord, found: StandaloneContainer): Diagnosis {
+  const { host, container, transitions } = found;
+  const { name } = container.config;
+  // The creation, and the last changes.
+  const shown = [...transitions.slice(0, 1), ...transitions.slice(1).slice(-3)];
+  const links = shown.flatMap((transition) => linksOf(record, found, transition));
+  // `docker run` both creates and starts it.
+  const chain = chainOf(
+    links.filter(
+      ({ facts: { command } }, i) => command === undefined || command !== links[i - 1]?.facts.command,
+    ),
+  );
+  const base = { subject: name, chain, rule: restartRule };
+  if (transitions.at(-1)?.phase === 'removed') {
+    const line = msg('containerRemoved', name, host, container.config.autoRemove);
+    return { subject: name, line, chain, ifQuiet: msg('nothingFollows') };
+  }
+  const outage = currentOutage(record, host);
+  if (outage !== undefined && (!record.world.isUp(host) || outage.state === 'frozen')) {
+    const youCan = restoreAdvice(record, [host]);
+    return {
+      ...base,
+      line: msg('containerOnUnavailableNode', name, host, outage.text),
+      chain: chainOf([...chain, ...(outage.cause ? [outage.cause.link] : [])]),
+      ifQuiet: msg('containerStaysOnMachine'),
+      ...(youCan && { youCan }),
+    };
+  }
+  const isStopped = ['created', 'exited'].includes(container.phase) && !isRestarting(container);
+  if (!isStopped) return { ...base, line: activeLine(container, host) };
+  const youCan = verifiedAdvice(
+    record,
+    [startAdvice(record, found)],
+    (world) => containerOf(world, host, container.key)?.phase === 'running',
+  );
+  return {
+    ...base,
+    line: stoppedLine(container, host),
+    ifQuiet: whyNoRestart(container),
+    ...(youCan && { youCan }),
+  };
+}
+
+function activeLine(container: Container, host: string): Message {
+  const { config, phase, paused, health, restartCount, exitCode, networks } = container;
+  const { name } = config;
+  if (phase === 'exited') return msg('containerRestarting', name, exitCode, config.restart.name);
+  if (phase === 'starting') {
+    const awaited = networks.filter(isPending).map((network) => network.name ?? network.networkId);
+    return awaited.length > 0
+      ? msg('containerAwaitsAttachment', name, list(awaited, 2))
+      : msg('containerStarting', name, host);
+  }
+  if (paused !== undefined) return msg('containerPaused', name, host);
+  const runs = msg('containerRuns', name, host);
+  if (health.status === 'unhealthy') return msg('but', runs, msg('containerUnhealthy'));
+  if (restartCount > 0) return msg('but', runs, msg('containerWasRestarted', repeats(restartCount)));
+  return msg('sentence', runs);
+}
+
+function stoppedLine({ config: { name }, phase, startError, exitCode }: Container, host: string): Message {
+  if (startError.includes(attachTimeoutError)) return msg('containerNotAttached', name);
+  if (startError !== '') {
+    const failed = msg('containerStartFailed', name, host);
+    return fitLine(msg('because', failed, quote(startError)), msg('sentence', failed));
+  }
+  return phase === 'created'
+    ? msg('containerNeverStarted', name, host)
+    : msg('containerExited', name, host, exitCode);
+}
+
+function whyNoRestart({ config: { restart }, phase, startError, manuallyStopped }: Container): Message {
+  if (startError !== '') return msg('failedStartIsFinal');
+  if (phase === 'created') return msg('untilContainerStarted');
+  if (restart.name === 'no') return msg('noRestartPolicy');
+  return manuallyStopped
+    ? msg('restartPolicySuspended', restart.name)
+    : msg('restartPolicyEnded', restart.name);
+}
+
+/** `docker start`, after the machine has been reconnected if it is cut off. */
+function startAdvice(record: RunRecord, { host, container }: StandaloneContainer): Advice {
+  const restore = restoreHosts(record, [host]);
+  const needsManagers = restore !== undefined && container.networks.some(({ scope }) => scope === 'swarm');
+  const start = msg('startContainer');
+  return {
+    fix: {
+      text: needsManagers ? msg('sentences', [restore.fix.text, start]) : start,
+      command: `docker start ${container.config.name}`,
+      host,
+    },
+    inputs: [
+      ...(needsManagers ? restore.inputs : []),
+      { kind: 'command', host, body: { kind: 'node.start-container', taskId: container.key } },
+    ],
+  };
+}
+
+/** A transition, preceded by what has caused it. */
+function linksOf(record: RunRecord, found: StandaloneContainer, transition: Transition): readonly Step[] {
+  const { event, phase, startError } = transition;
+  const { host, container } = found;
+  const { name } = container.config;
+  const isInput = event.kind === 'command' || event.kind === 'fault';
+  const input = isInput ? [rootLink(record, event)] : [];
+  const byDaemon = (sentence: Message): Step => linkAt(event, 'daemon', sentence);
+  if (startError !== '') {
+    const failed = {
+      ...byDaemon(msg('daemonCannotStart', host, name, quote(startError))),
+      facts: { error: startError },
+    };
+    return [
+      ...input,
+      ...(startError.includes(attachTimeoutError) ? attachFault(record, host, event) : []),
+      failed,
+    ];
+  }
+  switch (phase) {
+    case 'starting':
+      return event.body.kind === 'agent.container' ? [byDaemon(msg('daemonRestarts', host, name))] : input;
+    case 'running':
+      return [byDaemon(msg('daemonRuns', host, name))];
+    case 'exited':
+      return isInput ? input : exitLinks(record, found, event);
+    default:
+      return input;
+  }
+}
+
+/** Why the managers did not attach a container in time. */
+function attachFault(record: RunRecord, host: string, event: Event): readonly Step[] {
+  const own =
+    lastDisruption(record, host, event.seq) ??
+    disruptionSince(record, host, event.seq, event.at - attachTimeout);
+  const fault = own ?? faultAround(record, record.world.hostNames(), event);
+  return fault === undefined ? [] : [fault.link];
+}
+
+/** The program has ended by itself, or because of a command since its last start. */
+function exitLinks(
+  record: RunRecord,
+  { host, container, transitions }: StandaloneContainer,
+  exit: Event,
+): readonly Step[] {
+  const own = rootLink(record, exit);
+  if (own.root === 'image') return [own];
+  const started = transitions.findLast(
+    ({ phase, event }) => phase === 'starting' && record.isBefore(event.seq, exit.seq),
+  );
+  const command = record.lastEvent(
+    exit.seq,
+    ({ to, body }) =>
+      to === host &&
+      (body.kind === 'node.stop-daemon' ||
+        ((body.kind === 'node.stop' || body.kind === 'node.signal') && body.taskId === container.key)),
+  );
+  const isCause = command !== undefined && !record.isBefore(command.seq, started?.event.seq ?? 0);
+  const { name } = container.config;
+  return [...(isCause ? [rootLink(record, command)] : []), linkAt(exit, name, msg('containerExits', name))];
+}

@@ -1,0 +1,74 @@
+// Explains tasks that the managers no longer list: the task reaper has deleted them, or they were lost when
+// the swarm's state was replaced.
+
+import type { Task } from '../../../simulation/model/objects.ts';
+import { runsOn } from '../../observe/running.ts';
+import { msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import { linkAt, rootLink } from '../causes/links.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { quantity } from '../phrases.ts';
+import type { RunRecord } from '../record.ts';
+
+/** How many tasks of a slot such as `web.1` are listed. Undefined if the slot never had one. */
+export function explainHistory(record: RunRecord, slot: string): Diagnosis | undefined {
+  const changes = record
+    .changesOf('task')
+    .filter(
+      ({ event }) =>
+        event.action !== 'update' &&
+        record.taskName(event.action === 'create' ? event.after : event.before) === slot,
+    );
+  const created = changes.filter(({ event }) => event.action === 'create');
+  const deleted = changes.findLast(({ event }) => event.action === 'remove');
+  const newest = created.at(-1);
+  if (newest === undefined) return undefined;
+  const listed = 2 * created.length - changes.length;
+  const left = listed - created.filter(({ index }) => index > (deleted?.index ?? 0)).length;
+  return {
+    subject: slot,
+    line: msg('historyLength', slot, quantity(created.length, 'task'), listed),
+    chain: chainOf([
+      ...causesOf(record, newest),
+      ...(deleted?.origin?.job.reactor === 'reaper'
+        ? [linkAt(deleted, 'task reaper', msg('historyTrimmed', slot, left))]
+        : []),
+    ]),
+    rule: { text: msg('ruleHistory'), tag: 'src', reference: 'R-O22' },
+  };
+}
+
+/**
+ * Explains a task that was never deleted, but is missing since a backup was restored or a new cluster was
+ * created. Undefined for any other task.
+ * @param seq the event of the task's last change
+ */
+export function explainLostTask(record: RunRecord, task: Task, seq: number): Diagnosis | undefined {
+  const state = record.state();
+  if (state === undefined || state.get('task', task.id) !== undefined) return undefined;
+  const since = record.events.filter((event) => record.isBefore(seq, event.seq));
+  const resets = since.filter(({ body }) => body.kind === 'write-files' || body.kind === 'node.init');
+  const reset = resets.at(-1);
+  if (reset === undefined) return undefined;
+  const [name, host] = [record.taskName(task), record.nodeName(task.nodeId)];
+  const stop = since.find(
+    ({ body, seq: timer }) =>
+      body.kind === 'agent.container' &&
+      body.taskId === task.id &&
+      (body.what === 'signal' || body.what === 'stopped') &&
+      record.isBefore(reset.seq, timer),
+  );
+  const cause = stop && record.eventOf(stop.cause);
+  const isRunning = record.world.hostNames().includes(host) && runsOn(record.world, host, task.id);
+  return {
+    subject: name,
+    line: msg('taskLost', name, isRunning),
+    chain: chainOf([
+      ...resets.slice(-2).map((event) => rootLink(record, event)),
+      ...(cause?.kind === 'message' ? [linkAt(cause, 'agent', msg('stopsUnlistedTask', host, name))] : []),
+    ]),
+    rule: { text: msg('ruleCompleteList'), tag: 'src', reference: 'R-R178' },
+    ifQuiet: msg('nothingFollows'),
+  };
+}

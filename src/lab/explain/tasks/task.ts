@@ -1,0 +1,352 @@
+// Explains a task: what it is doing, what it is waiting for, or how it ended.
+
+import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { currentOutage, runningContainers } from '../causes/availability.ts';
+import { causesOf } from '../causes/causes.ts';
+import { lastDisruption } from '../causes/disruptions.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import {
+  createDirectory,
+  failedUpdateAdvice,
+  restoreAdvice,
+  runsInSlot,
+  verifiedAdvice,
+} from '../future/advice.ts';
+import { explainDependency } from '../network/dependencies.ts';
+import { duration, fitLine, quote, repeats } from '../phrases.ts';
+import { explainPendingTask } from '../placement/pending.ts';
+import { explainPlaced } from '../placement/placement.ts';
+import type { Change, RunRecord } from '../record.ts';
+import { explainLostTask } from './forgotten-tasks.ts';
+import {
+  exitsText,
+  explainCrashLoop,
+  explainOnUnavailableNode,
+  explainRemovedSlot,
+  explainUnreported,
+  previousExits,
+  windowLinks,
+} from './slot-history.ts';
+import { explainNew } from './unallocated.ts';
+import { explainUnattached } from './unattached.ts';
+
+/** `docker service ps` prints this much of an ID. */
+const shortIdLength = 12;
+
+/** Whether a subject is an ID, in full or as Docker's lists print it. */
+export function isIdOf(subject: string, id: string): boolean {
+  return subject === id || subject === id.slice(0, shortIdLength);
+}
+
+/** The task as of this change. */
+function taskOf({ event }: Change<'task'>): Task {
+  return event.action === 'remove' ? event.before : event.after;
+}
+
+/**
+ * The changes of a task, in order. `subject` is an ID or a name such as `web.3`. A name selects the newest
+ * task that is meant to run, or else the newest task.
+ */
+export function findTask(record: RunRecord, subject: string): readonly Change<'task'>[] {
+  const changes = record.changesOf('task');
+  const state = record.state();
+  // A network attachment has the name of its container, which is a subject of its own.
+  const named = changes.filter(
+    ({ event }) =>
+      event.action === 'create' && event.after.serviceId !== '' && record.taskName(event.after) === subject,
+  );
+  const found =
+    changes.findLast(({ event }) => isIdOf(subject, event.id)) ??
+    named.findLast(({ event }) => isWantedTask(state?.get('task', event.id))) ??
+    named.at(-1);
+  return found === undefined ? [] : changes.filter(({ event }) => event.id === found.event.id);
+}
+
+export function isWantedTask(task: Task | undefined): boolean {
+  return task !== undefined && task.desiredState <= TaskState.Complete;
+}
+
+export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Diagnosis | undefined {
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  // Prefer the store: a change that a leader proposed but never applied is missing from the record.
+  const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
+  return (
+    (last.event.action === 'remove' ? undefined : explainLostTask(record, task, last.seq)) ??
+    explainDuplicateContainers(record, task) ??
+    explainRemovedSlot(record, task) ??
+    explainByState(record, task, changes, last)
+  );
+}
+
+/** Explains why a task was assigned to its node, whatever happened to it since, or why it is pending. */
+export function explainPlacement(
+  record: RunRecord,
+  changes: readonly Change<'task'>[],
+): Diagnosis | undefined {
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  const task = taskOf(last);
+  const placed = placementOf(changes);
+  if (placed !== undefined) return explainPlaced(record, placed) ?? explainTask(record, changes);
+  return task.status.state === TaskState.Pending && last.event.action !== 'remove'
+    ? explainPendingTask(record, task)
+    : explainTask(record, changes);
+}
+
+/** The change that assigned a task or confirmed its node. A task may end without ever being assigned. */
+function placementOf(changes: readonly Change<'task'>[]): Change<'task'> | undefined {
+  return changes.findLast(
+    ({ event }) =>
+      event.action === 'update' &&
+      event.before.status.state < TaskState.Assigned &&
+      event.after.status.state === TaskState.Assigned,
+  );
+}
+
+function explainByState(
+  record: RunRecord,
+  task: Task,
+  changes: readonly Change<'task'>[],
+  last: Change<'task'>,
+): Diagnosis {
+  const name = record.taskName(task);
+  const { state } = task.status;
+  if (isTerminal(state)) return explainEnded(record, task, last);
+  if (last.event.action === 'remove') {
+    return {
+      subject: name,
+      line: msg('taskDeletedEarly', name),
+      chain: chainOf(causesOf(record, last)),
+      ifQuiet: msg('nothingFollows'),
+    };
+  }
+  if (task.desiredState === TaskState.Ready) return explainDelayedStart(record, task, last);
+  if (state === TaskState.New) return explainNew(record, task, last);
+  if (state === TaskState.Pending) return explainPendingTask(record, task);
+  const unattached = explainUnattached(record, task, last);
+  if (unattached !== undefined) return unattached;
+  const dependency = explainDependency(record, task);
+  if (dependency !== undefined) return dependency;
+  const placed = placementOf(changes);
+  const placement = placed && explainPlaced(record, placed);
+  if (state === TaskState.Running) {
+    const explanation =
+      explainOnUnavailableNode(record, task) ??
+      explainUnreported(record, task) ??
+      explainCrashLoop(record, task) ??
+      placement;
+    if (explanation !== undefined) return explanation;
+  }
+  const node = record.nodeName(task.nodeId);
+  return {
+    subject: name,
+    line: msg(
+      'taskInTransition',
+      name,
+      msg('state', taskStateName(state)),
+      node,
+      msg('state', taskStateName(task.desiredState)),
+    ),
+    chain: chainOf(causesOf(record, last)),
+    ...(placement?.nodes && { nodes: placement.nodes }),
+  };
+}
+
+/** Explains how a task ended and whether it is replaced. */
+function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
+  const name = record.taskName(task);
+  const { err, state } = task.status;
+  const policy = task.spec.restart;
+  const ended =
+    record
+      .changesOf('task')
+      .findLast(
+        ({ event }) =>
+          event.id === task.id &&
+          event.action === 'update' &&
+          !isTerminal(event.before.status.state) &&
+          isTerminal(event.after.status.state),
+      ) ?? last;
+  const slotTasks = record
+    .changesOf('task')
+    .flatMap(({ event }) =>
+      event.action === 'create' && record.taskName(event.after) === name ? [event.after] : [],
+    );
+  const createdCount = slotTasks.filter(({ specVersion }) => specVersion === task.specVersion).length;
+  const maxAttempts = policy?.maxAttempts ?? 0;
+  const isLatest = slotTasks.at(-1)?.id === task.id;
+  const isExhausted =
+    isLatest && maxAttempts > 0 && createdCount - 1 >= maxAttempts && task.desiredState > TaskState.Running;
+  const how = msg(
+    'taskEnded',
+    name,
+    msg('state', taskStateName(state)),
+    record.nodeName(task.nodeId) || msg('noNode'),
+  );
+  const why = err === '' ? msg('sentence', how) : msg('because', how, quote(err));
+  const [, path] =
+    /bind source path does not exist: (.*)$/.exec(err) ??
+    /local volume: mount (.*?):.*no such file or directory$/.exec(err) ??
+    [];
+  const mkdir = path === undefined ? undefined : createDirectory(record.nodeName(task.nodeId), path);
+  const advice = mkdir
+    ? verifiedAdvice(record, [mkdir], runsInSlot(record, task))
+    : failedUpdateAdvice(record, task);
+  return {
+    subject: name,
+    line: isExhausted
+      ? msg('restartsExhausted', name, maxAttempts)
+      : // A long error appears only in the chain.
+        fitLine(why, msg('sentence', how)),
+    chain: chainOf([
+      ...causesOf(record, ended),
+      ...(isExhausted
+        ? [
+            {
+              at: last.at,
+              actor: 'restart supervisor',
+              sentence: msg('attemptsCounted', maxAttempts, maxAttempts),
+              facts: { attempts: createdCount - 1, most: maxAttempts },
+              event: last.seq,
+            } satisfies Step,
+          ]
+        : []),
+    ]),
+    rule: {
+      text: msg('ruleRestartPolicy'),
+      tag: 'src',
+      reference: isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
+    },
+    ifQuiet: isExhausted ? msg('untilServiceUpdate') : whyNothingFollows(task),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+function whyNothingFollows(task: Task): Message | undefined {
+  const {
+    spec: { restart },
+    status,
+    jobIteration,
+  } = task;
+  if (jobIteration !== undefined && status.state === TaskState.Complete) {
+    return msg('jobTaskDone');
+  }
+  const condition = restart?.condition ?? 'any';
+  if (condition === 'none' || (condition === 'on-failure' && status.state === TaskState.Complete)) {
+    return msg('restartCondition', condition);
+  }
+  return isWantedTask(task) ? undefined : msg('keptInHistory');
+}
+
+/** Explains a task that is waiting for its delayed start. */
+function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
+  const name = record.taskName(task);
+  const created = record
+    .changesOf('task')
+    .find(({ event }) => event.id === task.id && event.action === 'create');
+  const delay = task.spec.restart?.delay ?? defaultRestartDelay;
+  const waited = record.world.now - (created?.at ?? last.at);
+  const text = duration(delay);
+  const left = delay - waited;
+  const ends = previousExits(record, task);
+  const advice = failedUpdateAdvice(record, task);
+  const again = left > 0 ? msg('restartsIn', duration(left)) : msg('restartsAfterStop');
+  return {
+    subject: name,
+    line:
+      ends.length === 0
+        ? msg('waitsForRestartDelay', name, text)
+        : fitLine(
+            msg('restarting', name, exitsText(ends), again),
+            msg('restarting', name, msg('endedRepeatedly', repeats(ends.length)), again),
+          ),
+    chain: chainOf([
+      ...causesOf(record, created ?? last),
+      ...windowLinks(task, ends),
+      {
+        at: created?.at ?? last.at,
+        actor: 'restart supervisor',
+        sentence: msg('restartDelay', text),
+        facts: { delay, waited },
+        event: (created ?? last).seq,
+      },
+    ]),
+    rule: {
+      text: msg('ruleRestartDelay'),
+      tag: 'src',
+      reference: 'R-O112',
+    },
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/**
+ * Explains a slot with two containers: an unreachable machine keeps the old one while the replacement runs.
+ */
+function explainDuplicateContainers(record: RunRecord, task: Task): Diagnosis | undefined {
+  const name = record.taskName(task);
+  const running =
+    task.slot === 0 ? [] : runningContainers(record).filter((each) => record.taskName(each.task) === name);
+  const state = record.state();
+  const isMeantToRun = (id: string) =>
+    (state?.get('task', id)?.desiredState ?? TaskState.Remove) <= TaskState.Running;
+  const old = running.find(({ task: each }) => {
+    const node = state?.get('node', each.nodeId);
+    return !isMeantToRun(each.id) && node?.status.state === 'down';
+  });
+  const replacement = running.find(({ task: each }) => isMeantToRun(each.id));
+  if (old === undefined || replacement === undefined) return undefined;
+  const { machine: host } = old;
+  const disruption = lastDisruption(record, host, record.last.seq);
+  const runs = record
+    .changesOf('task')
+    .findLast(
+      ({ event }) =>
+        event.id === replacement.task.id &&
+        event.action === 'update' &&
+        event.after.status.state === TaskState.Running,
+    );
+  const created = record
+    .changesOf('task')
+    .find(({ event }) => event.id === replacement.task.id && event.action === 'create');
+  const down = record
+    .changesOf('node')
+    .findLast(
+      ({ event }) =>
+        event.id === old.task.nodeId && event.action === 'update' && event.after.status.state === 'down',
+    );
+  const advice = restoreAdvice(record, [host]);
+  const lastLinkOf = (change: Change | undefined) =>
+    change === undefined ? [] : causesOf(record, change).slice(-1);
+  return {
+    subject: name,
+    // The machine may already be reachable again.
+    line: msg('runsTwice', name, host, currentOutage(record, host) !== undefined),
+    chain: chainOf([
+      ...(disruption ? [disruption.link] : down ? causesOf(record, down) : []),
+      ...lastLinkOf(down),
+      ...lastLinkOf(created),
+      ...lastLinkOf(runs),
+      {
+        at: record.world.now,
+        actor: 'agent',
+        sentence: msg('staleAssignment', host, name),
+        facts: { containers: running.length },
+        event: record.last.seq,
+      },
+    ]),
+    ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
+    rule: {
+      text: msg('ruleDuplicateContainers'),
+      tag: 'docs',
+      reference: 'R-O20',
+    },
+    ifQuiet: msg('stopsOnReconnect', host, name),
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}

@@ -1,0 +1,234 @@
+// Explains why a task is still new: the allocator has not allocated it, and reports that only in its log.
+// What is missing may be the task's own address, or something that its service needs.
+
+import type { AllocatorState } from '../../../simulation/manager/allocator/allocator.ts';
+import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
+import { firstDynamicPort, isIngress, lastDynamicPort } from '../../../simulation/manager/allocator/ports.ts';
+import { needsIngress } from '../../../simulation/manager/allocator/services.ts';
+import { spacesOf } from '../../../simulation/manager/allocator/state.ts';
+import { parseSubnet } from '../../../simulation/model/ip.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import type { NetworkSpec } from '../../../simulation/model/spec.ts';
+import { overlap } from '../../../simulation/model/subnets.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { type Advice, changeService, runsInSlot, verifiedAdvice } from '../future/advice.ts';
+import { list, quantity } from '../phrases.ts';
+import { type Change, managerOn, type RunRecord } from '../record.ts';
+
+export function explainNew(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
+  const name = record.taskName(task);
+  const links = causesOf(record, last);
+  const leader = record.leader();
+  const allocator = leader && managerOn(record.world, leader[0])?.leadership?.reactors?.allocator;
+  const shortage = allocator && findShortage(record, allocator, task);
+  if (shortage === undefined) {
+    return {
+      subject: name,
+      line: msg('notAllocatedYet', name),
+      chain: chainOf(links),
+      rule: {
+        text: msg('ruleAllocator'),
+        tag: 'src',
+        reference: 'R-A1',
+      },
+      ...(allocator === undefined && { ifQuiet: msg('untilLeader') }),
+    };
+  }
+  const advice = shortage.remedy && verifiedAdvice(record, [shortage.remedy], runsInSlot(record, task));
+  const missing: Step = {
+    at: record.world.now,
+    actor: 'allocator',
+    sentence: shortage.sentence,
+    facts: {},
+    event: record.last.seq,
+  };
+  return {
+    subject: name,
+    line: msg('allocationBlocked', name, shortage.what),
+    chain: chainOf([...links, missing]),
+    rule: {
+      text: msg('ruleAllocatorRetry'),
+      tag: 'src',
+      reference: 'R-A3',
+    },
+    ifQuiet: shortage.ifQuiet,
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** What the allocator is missing. */
+interface Shortage {
+  /** A phrase to follow "the allocator has". */
+  readonly what: Message;
+  readonly sentence: Message;
+  readonly ifQuiet: Message;
+  readonly remedy?: Advice | undefined;
+}
+
+const untilAddress = msg('untilAddress');
+const untilSubnet = msg('untilSubnet');
+
+/** A network that has no address to allocate. */
+interface ExhaustedNetwork {
+  /** Its name and its problem. */
+  readonly text: Message;
+  /** It has no subnet at all. */
+  readonly hasNoSubnet: boolean;
+}
+
+function nextStepFor(networks: readonly ExhaustedNetwork[]): Message {
+  return networks.some(({ hasNoSubnet }) => hasNoSubnet) ? untilSubnet : untilAddress;
+}
+
+/**
+ * What blocks the allocation of a task; undefined if the allocator has not tried yet or nothing is missing.
+ */
+function findShortage(record: RunRecord, allocator: AllocatorState, task: Task): Shortage | undefined {
+  if (!allocator.parkedTasks.has(task.id)) return undefined;
+  const service = record.state()?.get('service', task.serviceId);
+  const problem = allocator.parkedServices.get(task.serviceId);
+  if (service !== undefined && problem !== undefined)
+    return serviceShortage(record, allocator, service, problem);
+  const name = record.taskName(task);
+  // The only shortage for which a service is not parked (R-A24).
+  if (service !== undefined && needsIngress(service) && allocator.ingressId === '') {
+    return {
+      what: msg('noIngress', service.spec.name),
+      sentence: msg('needsIngress', service.spec.name),
+      ifQuiet: msg('untilIngress'),
+    };
+  }
+  const full = exhaustedNetworks(record, allocator, networksOf(allocator, task, service));
+  if (full.length === 0) return undefined;
+  return {
+    what: msg('noAddress', quantity(full.length, 'network')),
+    sentence: msg('needsAddress', name, list(full.map(({ text }) => text))),
+    ifQuiet: nextStepFor(full),
+  };
+}
+
+/** A service without its ports or virtual IPs blocks all its new tasks (R-A1, R-A31). */
+function serviceShortage(
+  record: RunRecord,
+  allocator: AllocatorState,
+  service: Service,
+  problem: string,
+): Shortage {
+  const { name } = service.spec;
+  const taken = takenPorts(record, allocator, service);
+  const [first] = taken;
+  if (first !== undefined) {
+    return {
+      what: msg('portTaken', first.port, name, first.holder),
+      sentence: msg('needsPorts', list(taken.map(({ port }) => port)), name, first.holder, first.port),
+      ifQuiet: msg('untilPortReleased', first.holder),
+      remedy: publishFreePorts(record, allocator, service, taken),
+    };
+  }
+  if (problem === 'no bit available') {
+    return {
+      what: msg('noDynamicPort', name),
+      sentence: msg('needsDynamicPort', firstDynamicPort, lastDynamicPort, name),
+      ifQuiet: msg('untilDynamicPort'),
+    };
+  }
+  const wanted = service.spec.task.networks.map(({ target }) => target);
+  const networks = needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
+  const exhausted = exhaustedNetworks(record, allocator, networks);
+  return {
+    what: msg('noVirtualIp', name),
+    sentence: msg('needsVirtualIp', name, list(exhausted.map(({ text }) => text))),
+    ifQuiet: nextStepFor(exhausted),
+  };
+}
+
+/** Replaces each port that another service holds with the next free one. */
+function publishFreePorts(
+  record: RunRecord,
+  { services }: AllocatorState,
+  service: Service,
+  taken: readonly { readonly port: string }[],
+): Advice | undefined {
+  const { endpoint, name } = service.spec;
+  if (endpoint === undefined) return undefined;
+  const held = new Set(
+    [...services.values()].flatMap(({ ports }) => ports.map((each) => `${each.protocol}/${each.port}`)),
+  );
+  const flags: string[] = [];
+  const ports = endpoint.ports.map((port) => {
+    const { protocol, publishedPort, targetPort } = port;
+    if (!taken.some((each) => each.port === `${protocol}/${publishedPort}`)) return port;
+    let free = publishedPort + 1;
+    while (held.has(`${protocol}/${free}`)) free += 1;
+    held.add(`${protocol}/${free}`);
+    flags.push(`--publish-rm ${publishedPort}:${targetPort} --publish-add ${free}:${targetPort}`);
+    return { ...port, publishedPort: free };
+  });
+  const fix = { text: msg('publishOtherPort'), command: `docker service update ${flags.join(' ')} ${name}` };
+  return changeService(record, fix, service, (spec) => ({ ...spec, endpoint: { ...endpoint, ports } }));
+}
+
+/** The fixed ports of a service that other services hold. */
+function takenPorts(
+  record: RunRecord,
+  allocator: AllocatorState,
+  service: Service,
+): readonly { readonly port: string; readonly holder: string }[] {
+  const fixed = (service.spec.endpoint?.ports ?? []).filter(
+    (port) => isIngress(port) && port.publishedPort !== 0,
+  );
+  return fixed.flatMap(({ protocol, publishedPort }) => {
+    for (const [id, { ports }] of allocator.services) {
+      const holds = ports.some((held) => held.protocol === protocol && held.port === publishedPort);
+      const holder = record.state()?.get('service', id)?.spec.name;
+      if (id !== service.id && holds && holder !== undefined) {
+        return [{ port: `${protocol}/${publishedPort}`, holder }];
+      }
+    }
+    return [];
+  });
+}
+
+/** The networks on which a task needs an address (R-A8). */
+function networksOf(allocator: AllocatorState, task: Task, service: Service | undefined): readonly string[] {
+  const wanted = task.spec.networks.map(({ target }) => target);
+  return service !== undefined && needsIngress(service) ? [allocator.ingressId, ...wanted] : wanted;
+}
+
+/** The networks among `networks` that have no free address or no subnet. */
+function exhaustedNetworks(
+  record: RunRecord,
+  allocator: AllocatorState,
+  networks: readonly string[],
+): readonly ExhaustedNetwork[] {
+  return networks.flatMap((id): readonly ExhaustedNetwork[] => {
+    const network = record.state()?.get('network', id);
+    if (network === undefined) return [];
+    const known = allocator.networks.get(id);
+    const { name } = network.spec;
+    if (known === undefined) {
+      const holder = overlappingNetwork(record, allocator, network.spec);
+      const why = holder === undefined ? msg('noSubnet') : msg('subnetOverlaps', holder);
+      return [{ text: msg('withDetail', name, why), hasNoSubnet: true }];
+    }
+    const subnets = exhaustedSubnets(allocator, network);
+    return subnets === undefined ? [] : [{ text: msg('withDetail', name, subnets), hasNoSubnet: false }];
+  });
+}
+
+/** The name of the network with a subnet that overlaps one of the spec. */
+function overlappingNetwork(
+  record: RunRecord,
+  { networks }: AllocatorState,
+  { subnets }: NetworkSpec,
+): string | undefined {
+  const wanted = subnets.flatMap(({ subnet }) => parseSubnet(subnet) ?? []);
+  for (const [id, known] of networks) {
+    if (spacesOf(known).some(({ subnet }) => wanted.some((each) => overlap(each, subnet))))
+      return record.state()?.get('network', id)?.spec.name;
+  }
+  return undefined;
+}

@@ -1,0 +1,107 @@
+// Explains why a task is still preparing: its node is waiting for its own address on one of the task's
+// networks, which no docker command shows.
+
+import { missingAttachments } from '../../../simulation/agent/task.ts';
+import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
+import type { AllocatorState } from '../../../simulation/manager/allocator/state.ts';
+import type { Network, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import type { Diagnosis, Fix, Step } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { changeService, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
+import { list, quantity } from '../phrases.ts';
+import type { Change, RunRecord } from '../record.ts';
+
+/** The network on which the task's node is waiting for an address, if any. */
+export function awaitedNetwork(record: RunRecord, task: Task): Network | undefined {
+  const state = record.world.stateOf(record.nodeName(task.nodeId));
+  const agent = state?.role === 'node' ? state.agent : undefined;
+  const local = agent?.tasks.get(task.id);
+  if (agent === undefined || local?.unattachedSince === undefined) return undefined;
+  if (local.task.status.state !== TaskState.Preparing) return undefined;
+  const [first] = missingAttachments(agent, local.task);
+  return first && record.state()?.get('network', first.networkId);
+}
+
+export function explainUnattached(
+  record: RunRecord,
+  task: Task,
+  last: Change<'task'>,
+): Diagnosis | undefined {
+  const network = awaitedNetwork(record, task);
+  if (network === undefined) return undefined;
+  const name = record.taskName(task);
+  const node = record.nodeName(task.nodeId);
+  const waits = msg('waitsForAttachment', name, node, network.spec.name);
+  const links = causesOf(record, last);
+  const allocator = record.leader()?.[1].leadership?.reactors?.allocator;
+  const subnets = allocator && exhaustedSubnets(allocator, network);
+  if (allocator === undefined || subnets === undefined) {
+    return {
+      subject: name,
+      line: msg('sentence', waits),
+      chain: chainOf(links),
+    };
+  }
+  const full: Step = {
+    at: record.world.now,
+    actor: 'allocator',
+    sentence: msg('networkFull', network.spec.name, subnets, holdersOf(allocator, network.id)),
+    facts: {},
+    event: record.last.seq,
+  };
+  const advice = scaleDown(record, allocator, task, network.id);
+  return {
+    subject: name,
+    line: msg('noAddressLeft', waits),
+    chain: chainOf([...links, full]),
+    rule: {
+      text: msg('ruleNodeAttachment'),
+      tag: 'src',
+      reference: 'R-A53',
+    },
+    ...(advice !== undefined && { youCan: advice }),
+  };
+}
+
+/** Counts the owners of a network's addresses. */
+function holdersOf({ services, tasks, nodes }: AllocatorState, networkId: string): Message {
+  const on = (held: Iterable<readonly { readonly networkId: string }[]>) =>
+    [...held].filter((addresses) => addresses.some((each) => each.networkId === networkId)).length;
+  const counts = [
+    [on([...services.values()].map(({ virtualIps }) => virtualIps)), 'service'],
+    [on(tasks.values()), 'task'],
+    [on(nodes.values()), 'node'],
+  ] as const;
+  const several = counts.flatMap(([number, what]) => (number === 0 ? [] : [quantity(number, what)]));
+  return list([...several, msg('gateway')]);
+}
+
+/** Suggests halving the replicas, which frees one address for the node of each remaining task. */
+function scaleDown(
+  record: RunRecord,
+  { tasks }: AllocatorState,
+  task: Task,
+  networkId: string,
+): readonly Fix[] | undefined {
+  const service = record.state()?.get('service', task.serviceId);
+  if (service?.spec.mode.kind !== 'replicated') return undefined;
+  const holders = (record.state()?.tasksOfService(service.id) ?? []).filter(({ id }) =>
+    tasks.get(id)?.some((address) => address.networkId === networkId),
+  );
+  const replicas = Math.floor(holders.length / 2);
+  if (replicas === 0) return undefined;
+  const { name } = service.spec;
+  const down = changeService(
+    record,
+    { text: msg('scaleDown'), command: `docker service scale ${name}=${replicas}` },
+    service,
+    (spec) => ({
+      ...spec,
+      mode: { kind: 'replicated', replicas },
+    }),
+  );
+  return down && verifiedAdvice(record, [down], runsMoreSlots(record, service.id));
+}

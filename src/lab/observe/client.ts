@@ -1,0 +1,170 @@
+// The client with which conditions and the stack check send requests. It only injects inputs and watches
+// events, so it works no matter who steps the world.
+
+import type { RequestOutcome, RequestsCommand, Target } from '../../simulation/cluster/requests.ts';
+import { clientName } from '../../simulation/cluster/shape.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { second } from '../../simulation/model/duration.ts';
+import type { PortConfig } from '../../simulation/model/spec.ts';
+
+const requestTimeout = second;
+
+export interface Route {
+  /** The machine that sends the request. */
+  readonly from: string;
+  readonly target: Target;
+}
+
+/** A request from outside the swarm to a published port of a machine. */
+export function publishedRoute(host: string, { publishedPort: port, protocol }: PortConfig): Route {
+  return { from: clientName, target: { kind: 'port', host, port, protocol } };
+}
+
+export function isFailedRequest(ending: RequestOutcome): boolean {
+  return ending.kind !== 'response' || ending.status >= 400;
+}
+
+export interface RequestFailure {
+  /** Undefined if there was nowhere to send the request. */
+  readonly target: Target | undefined;
+  readonly ending: RequestOutcome;
+  /** How long it took, microseconds. */
+  readonly time: number;
+}
+
+/** Requests that were sent at the same moment. */
+export interface Batch {
+  /** Virtual time, microseconds. */
+  readonly sentAt: number;
+  /** The number of faults that had been applied by then. */
+  readonly struck: number;
+  /** Undefined if all requests succeeded. */
+  failure: RequestFailure | undefined;
+  /** The streams of the requests in flight. */
+  readonly open: Map<number, Route>;
+}
+
+/** What a client remembers, as plain data. */
+export interface ClientState {
+  /** Oldest first. */
+  readonly pending: Batch[];
+  /** The stream whose next request is the time to poll. */
+  timer?: number;
+}
+
+const clients = new WeakMap<Swarm, Set<Client>>();
+
+export class Client {
+  readonly #swarm: Swarm;
+  readonly #onResult: (batch: Batch) => void;
+  readonly state: ClientState;
+  #onTime: (() => void) | undefined;
+
+  /**
+   * @param onResult called when a batch has ended, in the order of sending. It may not read the swarm.
+   * @param state that of a client in the world of which this one is a copy
+   */
+  constructor(swarm: Swarm, onResult: (batch: Batch) => void, state: ClientState = { pending: [] }) {
+    this.state = state;
+    this.#swarm = swarm;
+    this.#onResult = onResult;
+    if (!swarm.world.hostNames().includes(clientName)) swarm.addClient(clientName);
+    Client.#openIn(swarm).add(this);
+  }
+
+  /** The open clients of a swarm share one watcher, because a watcher stays for the life of its world. */
+  static #openIn(swarm: Swarm): Set<Client> {
+    const known = clients.get(swarm);
+    if (known !== undefined) return known;
+    const open = new Set<Client>();
+    clients.set(swarm, open);
+    swarm.watch({
+      note: (_host, note) => {
+        if (note.kind !== 'request.ended') return;
+        for (const client of open) client.#end(note.stream, note.ending, note.time);
+      },
+      handled: ({ kind, body }) => {
+        if (kind === 'fault')
+          for (const client of open) client.#afterFault(body.kind === 'restart' && body.host);
+        else if (body.kind === 'requests.next')
+          for (const client of open) if (client.state.timer === body.stream) client.#onTime?.();
+      },
+    });
+    return open;
+  }
+
+  close(): void {
+    clients.get(this.#swarm)?.delete(this);
+  }
+
+  /** Sends one request on each route. A batch without a route fails. */
+  send(routes: readonly Route[]): void {
+    this.#addBatch(routes.map((route) => [this.#start(route, 1, second), route]));
+  }
+
+  /**
+   * Sends a batch from the external machine now, and then every `interval` microseconds. Its clock is the
+   * timer of a stream that is stopped after its first request: a journal has no other way to set one.
+   */
+  poll(interval: number, nextRoutes: () => readonly Route[]): void {
+    this.#onTime = () => this.#sendPolled(interval, nextRoutes());
+    // A copy has its timer already.
+    if (this.state.timer === undefined) this.#onTime();
+  }
+
+  #sendPolled(interval: number, routes: readonly Route[]): void {
+    const first = routes[0]?.from === clientName ? routes[0] : undefined;
+    const more = routes.slice(first === undefined ? 0 : 1);
+    const nowhere: Route = {
+      from: clientName,
+      target: { kind: 'port', host: clientName, port: 0, protocol: 'tcp' },
+    };
+    const stream = this.#start(first ?? nowhere, 2, interval);
+    this.#inject(clientName, { kind: 'requests.stop', stream });
+    this.state.timer = stream;
+    const others = more.map((route) => [this.#start(route, 1, interval), route] as const);
+    this.#addBatch(first === undefined ? others : [[stream, first], ...others]);
+  }
+
+  /** @returns the ID of the stream. It is negative, because `Swarm` assigns the positive ones. */
+  #start({ from, target }: Route, count: number, every: number): number {
+    const stream = -this.#swarm.world.journal.length;
+    this.#inject(from, { kind: 'requests.start', stream, target, every, timeout: requestTimeout, count });
+    return stream;
+  }
+
+  #inject(host: string, body: RequestsCommand): void {
+    this.#swarm.world.inject({ kind: 'command', host, body });
+  }
+
+  #addBatch(streams: readonly (readonly [stream: number, route: Route])[]): void {
+    const { now: sentAt, struck } = this.#swarm.world;
+    const failure: RequestFailure | undefined =
+      streams.length === 0 ? { target: undefined, ending: { kind: 'unknown' }, time: 0 } : undefined;
+    this.state.pending.push({ sentAt, struck, failure, open: new Map(streams) });
+    this.#report();
+  }
+
+  #end(stream: number, ending: RequestOutcome, time: number): void {
+    const batch = this.state.pending.find(({ open }) => open.has(stream));
+    if (batch === undefined) return;
+    if (isFailedRequest(ending)) batch.failure ??= { target: batch.open.get(stream)?.target, ending, time };
+    batch.open.delete(stream);
+    this.#report();
+  }
+
+  /** A machine that goes down loses its requests and timers, and one that is frozen does not end them. */
+  #afterFault(restarted: string | false): void {
+    const { world } = this.#swarm;
+    for (const [stream, { from }] of this.state.pending.flatMap(({ open }) => [...open]))
+      if (!world.isUp(from) || world.isPaused(from)) this.#end(stream, { kind: 'closed' }, 0);
+    if (restarted === clientName) this.#onTime?.();
+  }
+
+  #report(): void {
+    for (let [first] = this.state.pending; first?.open.size === 0; [first] = this.state.pending) {
+      this.state.pending.shift();
+      this.#onResult(first);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+// Decides whether services have converged to their desired state.
+
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { isDirty } from '../../simulation/manager/orchestrator/dirty.ts';
+import { isUnusable, meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import type { Node, Service, Task } from '../../simulation/model/objects.ts';
+import { TaskState } from '../../simulation/model/state.ts';
+import type { Reader } from '../../simulation/store/reader.ts';
+import { runsOn } from './running.ts';
+
+/**
+ * Caches what last prevented convergence. Checking that first usually avoids a full scan after each event.
+ */
+export class ConvergenceCache {
+  serviceId = '';
+  /** By service. */
+  readonly taskIds = new Map<string, string>();
+  /** The task lists of unfinished jobs. The store returns the same array until one of the tasks changes. */
+  readonly undone = new WeakMap<Service, readonly Task[]>();
+}
+
+export function areAllConverged(world: SwarmWorld, state: Reader, blocking: ConvergenceCache): boolean {
+  const lags = (service: Service): boolean => !isConverged(world, state, service, blocking);
+  const last = state.get('service', blocking.serviceId);
+  if (last !== undefined && lags(last)) return false;
+  blocking.serviceId = state.list('service').find(lags)?.id ?? '';
+  return blocking.serviceId === '';
+}
+
+/**
+ * Whether a job has completed, or a service runs the desired number of containers on ready nodes with no
+ * update in progress. A powered-off machine runs nothing, even if the managers have not detected it yet.
+ */
+export function isConverged(
+  world: SwarmWorld,
+  state: Reader,
+  service: Service,
+  blocking: ConvergenceCache,
+): boolean {
+  if (service.jobStatus !== undefined) {
+    const tasks = state.tasksOfService(service.id);
+    if (blocking.undone.get(service) !== tasks && jobProgress(service, tasks).isDone) return true;
+    blocking.undone.set(service, tasks);
+    return false;
+  }
+  const update = service.updateStatus?.state;
+  if (update === 'updating' || update === 'rollback_started') return false;
+  const last = state.get('task', blocking.taskIds.get(service.id) ?? '');
+  if (last !== undefined && shouldRun(last) && !isSettled(world, state, service, last)) return false;
+  const wanted = state.tasksOfService(service.id).filter(shouldRun);
+  const waiting = wanted.findLast((task) => !isSettled(world, state, service, task));
+  if (waiting === undefined) return wanted.length === desiredTaskCount(state, service);
+  blocking.taskIds.set(service.id, waiting.id);
+  return false;
+}
+
+/** Whether a task's desired state is running, or an earlier state. */
+export function shouldRun({ desiredState }: Task): boolean {
+  return desiredState <= TaskState.Running;
+}
+
+/** Whether a task is running on a ready node with the service's current spec. */
+function isSettled(world: SwarmWorld, state: Reader, service: Service, task: Task): boolean {
+  if (task.status.state !== TaskState.Running) return false;
+  const node = state.get('node', task.nodeId);
+  const host = node?.description?.hostname;
+  if (node?.status.state !== 'ready' || node.spec.availability === 'drain' || host === undefined)
+    return false;
+  // A paused update leaves old tasks in place. Otherwise every task must match the current spec.
+  const update = service.updateStatus?.state;
+  const paused = update === 'paused' || update === 'rollback_paused';
+  return (paused || !isDirty(state, service, task)) && runsOn(world, host, task.id);
+}
+
+/** The desired number of tasks of a replicated or global service. */
+export function desiredTaskCount(state: Reader, service: Service): number {
+  const { mode } = service.spec;
+  return mode.kind === 'replicated' ? mode.replicas : eligibleNodesOf(state, service).length;
+}
+
+/** The nodes on which a global service should have a task. */
+export function eligibleNodesOf(state: Reader, { spec }: Service): readonly Node[] {
+  const { constraints } = spec.task.placement;
+  return state.list('node').filter((node) => !isUnusable(node) && meetsConstraints(constraints, node));
+}
+
+export interface JobProgress {
+  readonly complete: number;
+  readonly total: number;
+  readonly isDone: boolean;
+}
+
+/**
+ * The progress of the current iteration of a job (R-O59). A global job needs one completion on each node that
+ * got a task, except where the orchestrator has given it up because the node was lost or drained (R-O65).
+ */
+export function jobProgress({ spec: { mode }, jobStatus }: Service, all: readonly Task[]): JobProgress {
+  const tasks = all.filter(({ jobIteration }) => jobIteration === jobStatus?.iteration);
+  const completed = tasks.filter(({ status }) => status.state === TaskState.Complete);
+  if (mode.kind === 'replicated-job') {
+    const total = mode.totalCompletions;
+    return { complete: completed.length, total, isDone: completed.length >= total };
+  }
+  const oldestFirst = tasks.toSorted((a, b) => a.meta.createdAt - b.meta.createdAt);
+  const newest = new Map(oldestFirst.map((task) => [task.nodeId, task]));
+  const doneNodes = new Set(completed.map(({ nodeId }) => nodeId));
+  const open = [...newest.values()].filter(
+    ({ nodeId, desiredState, status: { state } }) =>
+      !doneNodes.has(nodeId) &&
+      (desiredState <= TaskState.Complete || state === TaskState.Failed || state === TaskState.Rejected),
+  );
+  const complete = doneNodes.size;
+  return { complete, total: complete + open.length, isDone: complete > 0 && open.length === 0 };
+}

@@ -1,0 +1,205 @@
+// The read-only queries of the lab object. They read the simulator's state directly, so they see more than
+// any node can. They take no virtual time and change nothing.
+
+import { resolveName } from '../../simulation/agent/network/names.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { shortImage } from '../../simulation/docker/tasks.ts';
+import { second } from '../../simulation/model/duration.ts';
+import type { Service, UpdateStatus } from '../../simulation/model/objects.ts';
+import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import type { Reader } from '../../simulation/store/reader.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { formatTime } from '../base/time.ts';
+import { text } from '../base/validate.ts';
+import { areAllConverged, ConvergenceCache, isConverged } from './converged.ts';
+import { NodeViews } from './node-views.ts';
+import { type LogEntryView, raftLog } from './raft-log.ts';
+import {
+  type ContainerView,
+  containersOn,
+  type NodeView,
+  runningContainer,
+  type TaskView,
+  taskView,
+} from './views.ts';
+import { Volume } from './volume.ts';
+
+/** More queries than this at one instant mean that the script is in a busy loop. */
+const maxQueries = 200_000;
+
+export class Inspector {
+  readonly #swarm: Swarm;
+  readonly #blocking = new ConvergenceCache();
+  readonly #nodes = new NodeViews();
+  /** The number of queries since the world last advanced. */
+  readonly #queries = { times: 0, handled: 0, now: 0 };
+
+  constructor(swarm: Swarm) {
+    this.#swarm = swarm;
+  }
+
+  /** @throws ScenarioFailure if a machine does not exist */
+  protected check(hosts: readonly string[]): void {
+    this.#countQuery();
+    const known = this.#swarm.world.hostNames();
+    for (const host of hosts) {
+      if (known.includes(host)) continue;
+      text('the name of a machine', host);
+      throw new ScenarioFailure(
+        `at ${this.time}: there is no machine ${host}; there are ${known.join(', ')}`,
+      );
+    }
+  }
+
+  /** Virtual time since the start, as the story shows it. */
+  get time(): string {
+    this.#countQuery();
+    return formatTime(this.#swarm.world.now);
+  }
+
+  /** Virtual seconds since the start, with a fraction. */
+  get seconds(): number {
+    this.#countQuery();
+    return this.#swarm.world.now / second;
+  }
+
+  /** The name of the leader; undefined if there is none. */
+  leader(): string | undefined {
+    this.#countQuery();
+    return this.#swarm.leader();
+  }
+
+  /** The Raft term that a manager is in. */
+  term(host: string): number {
+    this.check([host]);
+    return this.#swarm.managerOf(host)?.raft.term ?? 0;
+  }
+
+  /**
+   * The newest entries of a manager's Raft log, oldest first: what each changes, and which managers have it.
+   */
+  log(host: string, last = 20): readonly LogEntryView[] {
+    this.check([host]);
+    return raftLog(this.#swarm, host, last);
+  }
+
+  /** Managers that are up, in order. */
+  managers(): readonly string[] {
+    this.#countQuery();
+    return this.#swarm.managers().map(([host]) => host);
+  }
+
+  /** All nodes, sorted by name, from the store of the most up-to-date manager. */
+  nodes(): readonly NodeView[] {
+    return this.#nodes.of(this.#swarm, this.#state().list('node'));
+  }
+
+  /** All tasks of a service, old ones included, by slot or node, the newest first. */
+  tasks(service: string): readonly TaskView[] {
+    const state = this.#state();
+    return [...state.tasksOfService(this.#service(service).id)]
+      .sort((a, b) => a.slot - b.slot || b.meta.createdAt - a.meta.createdAt)
+      .map((task) => taskView(state, task));
+  }
+
+  /** The tasks of a service whose state and desired state are both running. */
+  running(service: string): readonly TaskView[] {
+    return this.tasks(service).filter((task) => task.state === 'running' && task.desired === 'running');
+  }
+
+  /** What `docker service inspect` calls UpdateStatus. */
+  updateStatus(service: string): UpdateStatus | undefined {
+    return this.#service(service).updateStatus;
+  }
+
+  /** The stored service object. Image names omit the digest that docker adds. */
+  inspect(service: string): Service {
+    const found = this.#service(service);
+    const { spec, previousSpec } = found;
+    return {
+      ...found,
+      spec: withShortImage(spec),
+      ...(previousSpec && { previousSpec: withShortImage(previousSpec) }),
+    };
+  }
+
+  /** The names of the tasks whose containers run on a machine, regardless of what the managers know. */
+  containers(host: string): readonly string[] {
+    this.check([host]);
+    return containersOn(this.#swarm, host).map(({ name }) => name);
+  }
+
+  /** The running container of a task, by task name (`web.1`), with its environment, mounts and files. */
+  container(task: string): ContainerView {
+    const view = runningContainer(this.#swarm, task);
+    if (view === undefined) throw new ScenarioFailure(`at ${this.time}: no container of ${task} runs`);
+    return view;
+  }
+
+  /**
+   * A named volume on a machine, or a host directory if `name` is an absolute path, for reading and writing.
+   */
+  volume(host: string, name: string): Volume {
+    this.check([host]);
+    return new Volume(this.#swarm, host, name);
+  }
+
+  /**
+   * Resolves a name in the embedded DNS server of a container (`web.1`). Returns a service's virtual IP, or
+   * its task addresses for `tasks.NAME` and in dnsrr mode, in ascending order. Empty if the name is unknown.
+   */
+  resolve(name: string, { from }: { readonly from: string }): readonly string[] {
+    const { node, taskId } = this.container(from);
+    const agent = this.#swarm.memoryOf(node)?.agent;
+    const task = agent?.tasks.get(taskId)?.task;
+    if (agent === undefined || task === undefined) return [];
+    return resolveName(agent, task, name)?.addresses ?? [];
+  }
+
+  /** Whether a service, or every service, runs the containers of all its tasks with no update in progress. */
+  converged(service?: string): boolean {
+    const state = this.#swarm.state();
+    if (state === undefined) return false;
+    const { world } = this.#swarm;
+    if (service === undefined) return areAllConverged(world, state, this.#blocking);
+    return isConverged(world, state, this.#service(service), this.#blocking);
+  }
+
+  /**
+   * Counts a query. Queries take no time, so a loop that polls without waiting would never end.
+   * @throws ScenarioFailure for such a loop
+   */
+  #countQuery(): void {
+    const { handled, now } = this.#swarm.world;
+    const queries = this.#queries;
+    queries.times = queries.handled === handled && queries.now === now ? queries.times + 1 : 0;
+    queries.handled = handled;
+    queries.now = now;
+    if (queries.times < maxQueries) return;
+    throw new ScenarioFailure(
+      `at ${formatTime(now)}: the script has queried the lab ${maxQueries} times without advancing virtual time: wait with lab.until, lab.untilLeader or lab.wait`,
+    );
+  }
+
+  #state(): Reader {
+    this.#countQuery();
+    const state = this.#swarm.state();
+    if (state === undefined)
+      throw new ScenarioFailure(`at ${this.time}: no manager runs, so there is no swarm state to read`);
+    return state;
+  }
+
+  #service(name: string): Service {
+    const service = this.#state().findByName('service', name);
+    if (service === undefined) throw new ScenarioFailure(`at ${this.time}: there is no service ${name}`);
+    return service;
+  }
+}
+
+function withShortImage(spec: ServiceSpec): ServiceSpec {
+  const { container } = spec.task;
+  return {
+    ...spec,
+    task: { ...spec.task, container: { ...container, image: shortImage(container.image) } },
+  };
+}

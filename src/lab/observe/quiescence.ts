@@ -1,0 +1,155 @@
+// Detects that a swarm will not change any more by itself, also while faults are in force.
+
+import type { Container } from '../../simulation/agent/container.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isConnected } from '../../simulation/manager/peers.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
+import type { Node, Service, Task } from '../../simulation/model/objects.ts';
+import { isTerminal, TaskState } from '../../simulation/model/state.ts';
+import { majority } from '../../simulation/raft/quorum.ts';
+import type { Reader } from '../../simulation/store/reader.ts';
+import { countReachedMembers, isAbleToVote, reachesManager } from './blockers.ts';
+
+/** Longer than the managers need to notice a silent node (three heartbeats of 5 s), and than an agent's longest backoff. */
+export const quietPeriod = 30 * second;
+
+/** A command that sleeps longer than this, such as `sleep 1d`, only keeps its container alive. */
+const longestSleep = 15 * minute;
+
+export class Quiescence {
+  readonly #swarm: Swarm;
+  readonly #awaitsExitsFrom: number;
+  #checkedAt = Number.NEGATIVE_INFINITY;
+  #isReached = false;
+  #versions = '';
+  #quietSince: number;
+  /** When every command that slept at the last change will have continued. It may then exit. */
+  #wakeAt = 0;
+  #updatedTasks = 0;
+  #busySince: number;
+
+  /**
+   * @param awaitsExitsFrom virtual time. That a container may later exit or turn unhealthy by itself is a
+   *   pending change only if it started then or later.
+   */
+  constructor(swarm: Swarm, awaitsExitsFrom = Number.NEGATIVE_INFINITY) {
+    this.#swarm = swarm;
+    this.#awaitsExitsFrom = awaitsExitsFrom;
+    this.#quietSince = swarm.world.now;
+    this.#busySince = swarm.world.now;
+  }
+
+  /** Whether nothing has changed or been pending for the quiet period. Ask at least once per virtual second. */
+  isReached(): boolean {
+    const { now } = this.#swarm.world;
+    if (now >= this.#checkedAt + second) {
+      this.#checkedAt = now;
+      this.#isReached = this.#check(now);
+    }
+    return this.#isReached;
+  }
+
+  /** For how long the swarm has had no scheduled fault and no update that advances, in microseconds. */
+  get withoutProgressFor(): number {
+    return this.#swarm.world.now - this.#busySince;
+  }
+
+  #check(now: number): boolean {
+    const swarm = this.#swarm;
+    const state = swarm.state();
+    const updating = state?.list('service').filter(isUpdating) ?? [];
+    const pause = Math.max(0, ...updating.map(longestPause));
+    const updatedTasks = updating.flatMap(({ id, specVersion }) =>
+      (state?.tasksOfService(id) ?? []).filter(
+        (task) => task.specVersion === specVersion && task.desiredState <= TaskState.Running,
+      ),
+    ).length;
+    if (updatedTasks !== this.#updatedTasks || swarm.hasScheduledInputs) this.#busySince = now + pause;
+    this.#updatedTasks = updatedTasks;
+
+    const versions = [swarm.world.struck, ...swarm.managers().map(([, { store }]) => store.version)].join();
+    const containers = swarm.machines.flatMap(({ name }) =>
+      swarm.world.isPaused(name) ? [] : [...(swarm.memoryOf(name)?.agent?.containers.values() ?? [])],
+    );
+    const awaited = containers.filter(({ startedAt }) => startedAt >= this.#awaitsExitsFrom);
+    const isPending =
+      versions !== this.#versions ||
+      swarm.hasScheduledInputs ||
+      containers.some(isChanging) ||
+      awaited.some(isSetToFail) ||
+      willManagersAct(swarm, state);
+    this.#versions = versions;
+    if (isPending) {
+      this.#quietSince = now;
+      this.#wakeAt = awaited
+        .flatMap(({ commands }) => [...(commands?.table.processes.values() ?? [])])
+        .map(({ waiting }) => waiting?.until ?? 0)
+        .reduce((latest, until) => (until > now + longestSleep ? latest : Math.max(latest, until)), 0);
+    }
+    const quietFor = now - this.#quietSince;
+    // A health check notices a change only at its next run.
+    return (
+      quietFor >= quietPeriod + pause &&
+      now > this.#wakeAt + second &&
+      containers.every(
+        ({ healthCheck: check }) => check === undefined || quietFor >= check.interval + check.timeout,
+      )
+    );
+  }
+}
+
+function isUpdating({ updateStatus }: Service): boolean {
+  return updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
+}
+
+/** After its last delay, an update monitors the new tasks for at least as long as that delay. */
+function longestPause({ spec, updateStatus }: Service): number {
+  const { delay = 0, monitor = 0 } = (updateStatus?.state === 'updating' ? spec.update : spec.rollback) ?? {};
+  return delay + Math.max(monitor, delay);
+}
+
+/** Changes that may take longer than the quiet period: reconnects, elections, missed heartbeats, restart delays, pulls. */
+function willManagersAct(swarm: Swarm, state: Reader | undefined): boolean {
+  const electable = swarm
+    .managers()
+    .filter(([host, { members }]) => countReachedMembers(swarm, host) >= majority(members.size))
+    .filter(([host]) => isAbleToVote(swarm, host));
+  if (state === undefined || electable.length === 0) return false;
+  const hosts = electable.map(([host]) => host);
+  return (
+    !hosts.includes(swarm.leader() ?? '') ||
+    electable.some(([host, manager]) =>
+      [...manager.members.values()].some(
+        ({ raftId, host: peer }) =>
+          hosts.includes(peer) && reachesManager(swarm, host, peer) && !isConnected(manager, raftId),
+      ),
+    ) ||
+    state.list('node').some((node) => willBeMarkedDown(swarm, node, hosts)) ||
+    state.list('task').some(isStarting)
+  );
+}
+
+function willBeMarkedDown(swarm: Swarm, { status, description }: Node, managers: readonly string[]): boolean {
+  if (status.state !== 'ready') return status.state === 'unknown';
+  const host = swarm.machines.find(({ name }) => name === description?.hostname)?.name;
+  if (host === undefined) return false;
+  const isSilent = swarm.memoryOf(host)?.agent === undefined || swarm.world.isPaused(host);
+  return isSilent || !managers.some((manager) => reachesManager(swarm, host, manager));
+}
+
+function isStarting({ desiredState, status: { state } }: Task): boolean {
+  if (desiredState > TaskState.Complete || isTerminal(state)) return false;
+  return state >= TaskState.Assigned && state < TaskState.Running;
+}
+
+function isChanging({ phase, stopped, healthCheck, health }: Container): boolean {
+  if (phase !== 'running') return phase === 'starting';
+  return stopped || (healthCheck !== undefined && (health.failures > 0 || health.hungAt !== undefined));
+}
+
+/** The image's behaviour says in advance whether a container will exit or become unhealthy. */
+function isSetToFail({ phase, healthCheck, behaviour: { run, health } }: Container): boolean {
+  const turnsUnhealthy =
+    healthCheck !== undefined && (health?.kind === 'never' || health?.until !== undefined);
+  return phase === 'running' && (turnsUnhealthy || (run !== undefined && run.kind !== 'forever'));
+}

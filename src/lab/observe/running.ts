@@ -1,0 +1,191 @@
+// Which containers run at this moment, which the managers learn only from later reports.
+
+import type { Container } from '../../simulation/agent/container.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import type { Task } from '../../simulation/model/objects.ts';
+import type { SimEvent } from '../../simulation/sim/event.ts';
+
+/** Whether a task's container runs on a machine. On a frozen machine nothing runs. */
+export function runsOn(world: SwarmWorld, host: string, taskId: string): boolean {
+  const state = world.stateOf(host);
+  if (state?.role !== 'node' || world.isPaused(host)) return false;
+  return state.agent?.containers.get(taskId)?.phase === 'running';
+}
+
+/** The number of tasks whose container runs, on all machines. */
+export function countRunningTasks(world: SwarmWorld): number {
+  let count = 0;
+  for (const host of world.hostNames()) {
+    const state = world.stateOf(host);
+    if (state?.role !== 'node' || world.isPaused(host)) continue;
+    for (const { taskId, phase } of state.daemon.containers.values()) {
+      if (taskId !== '' && phase === 'running') count += 1;
+    }
+  }
+  return count;
+}
+
+/** The running container of a task. */
+export interface RunningContainer {
+  readonly task: Task;
+  readonly machine: string;
+  readonly container: Container;
+  /** It is not paused, and its health check, if it has one, says `healthy`. */
+  readonly isHealthy: boolean;
+}
+
+export function runningContainersOn(world: SwarmWorld, machine: string): readonly RunningContainer[] {
+  const state = world.stateOf(machine);
+  const agent = state?.role === 'node' && !world.isPaused(machine) ? state.agent : undefined;
+  const running: RunningContainer[] = [];
+  for (const container of agent?.containers.values() ?? []) {
+    const task = container.phase === 'running' ? agent?.tasks.get(container.taskId)?.task : undefined;
+    if (task === undefined) continue;
+    const { status } = container.health;
+    const isHealthy = container.paused === undefined && (status === 'none' || status === 'healthy');
+    running.push({ task, machine, container, isHealthy });
+  }
+  return running;
+}
+
+/**
+ * The service of each container that still runs although its agent has dropped the task, as in an orderly shutdown.
+ * A task's container is named after its service, whose name has no dot.
+ */
+function lingeringOn(world: SwarmWorld, machine: string): readonly string[] {
+  const state = world.stateOf(machine);
+  if (state?.role !== 'node' || world.isPaused(machine)) return [];
+  const services: string[] = [];
+  for (const { taskId, phase, config } of state.daemon.containers.values()) {
+    if (taskId !== '' && phase === 'running' && !state.agent?.tasks.has(taskId))
+      services.push(config.name.slice(0, config.name.indexOf('.')));
+  }
+  return services;
+}
+
+interface ServiceContainers {
+  readonly members: Set<RunningContainer>;
+  healthy: number;
+  /** The number of containers without a task, which are not members. */
+  lingering: number;
+  /** The members in the order of their machines; undefined after a change. */
+  list: readonly RunningContainer[] | undefined;
+}
+
+const trackers = new WeakMap<Swarm, ContainerTracker>();
+
+/**
+ * The running containers of all services. It is read after every event, so it rescans only the machines that
+ * have handled an event since the last read. Do not read it while an event is being handled.
+ */
+export class ContainerTracker {
+  readonly #swarm: Swarm;
+  readonly #byMachine = new Map<string, readonly RunningContainer[]>();
+  readonly #lingering = new Map<string, readonly string[]>();
+  readonly #byService = new Map<string, ServiceContainers>();
+  readonly #staleMachines = new Set<string>();
+  /** The number of faults at the last full scan. A fault may affect any machine. */
+  #struck = -1;
+  #version = 0;
+
+  /** A swarm has one tracker, because a watcher stays for the life of its world. */
+  static of(swarm: Swarm): ContainerTracker {
+    const tracker = trackers.get(swarm) ?? new ContainerTracker(swarm);
+    trackers.set(swarm, tracker);
+    return tracker;
+  }
+
+  private constructor(swarm: Swarm) {
+    this.#swarm = swarm;
+    swarm.watch({
+      event: ({ to, body }) => {
+        if (!isBackgroundTraffic(body)) this.#staleMachines.add(to);
+      },
+    });
+  }
+
+  /** The containers of a service, by its name. The array stays the same until one of them changes. */
+  list(service: string): readonly RunningContainer[] {
+    this.#refresh();
+    const containers = this.#containersOf(service);
+    containers.list ??= [...this.#byMachine.values()].flat().filter((each) => containers.members.has(each));
+    return containers.list;
+  }
+
+  /** The containers on a machine. */
+  on(machine: string): readonly RunningContainer[] {
+    this.#refresh();
+    return this.#byMachine.get(machine) ?? [];
+  }
+
+  /** Increases whenever a container starts, exits or changes `isHealthy`. */
+  get version(): number {
+    this.#refresh();
+    return this.#version;
+  }
+
+  /** `total` includes the containers that have lost their task and are still stopping. */
+  count(service: string): { readonly healthy: number; readonly total: number } {
+    this.#refresh();
+    const { members, healthy, lingering } = this.#containersOf(service);
+    return { healthy, total: members.size + lingering };
+  }
+
+  #containersOf(service: string): ServiceContainers {
+    const known = this.#byService.get(service);
+    if (known !== undefined) return known;
+    const created: ServiceContainers = { members: new Set(), healthy: 0, lingering: 0, list: [] };
+    this.#byService.set(service, created);
+    return created;
+  }
+
+  #refresh(): void {
+    const { world, machines } = this.#swarm;
+    if (world.struck !== this.#struck) for (const { name } of machines) this.#scan(name);
+    else for (const host of this.#staleMachines) if (this.#byMachine.has(host)) this.#scan(host);
+    this.#struck = world.struck;
+    if (this.#staleMachines.size > 0) this.#staleMachines.clear();
+  }
+
+  #scan(machine: string): void {
+    const before = this.#byMachine.get(machine) ?? [];
+    const after = runningContainersOn(this.#swarm.world, machine).map((each, i) => {
+      const known = before[i];
+      return known?.container === each.container && known.isHealthy === each.isHealthy ? known : each;
+    });
+    this.#byMachine.set(machine, after);
+    const lingering = lingeringOn(this.#swarm.world, machine);
+    for (const service of this.#lingering.get(machine) ?? []) this.#containersOf(service).lingering -= 1;
+    for (const service of lingering) this.#containersOf(service).lingering += 1;
+    this.#lingering.set(machine, lingering);
+    for (const [i, each] of before.entries()) if (after[i] !== each) this.#update(each, -1);
+    for (const [i, each] of after.entries()) if (before[i] !== each) this.#update(each, 1);
+  }
+
+  #update(running: RunningContainer, change: 1 | -1): void {
+    const containers = this.#containersOf(running.task.serviceAnnotations.name);
+    if (change > 0) containers.members.add(running);
+    else containers.members.delete(running);
+    if (running.isHealthy) containers.healthy += change;
+    containers.list = undefined;
+    this.#version += 1;
+  }
+}
+
+/** The most frequent events of an idle swarm. None of them changes a container or an agent's tasks. */
+function isBackgroundTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
+  switch (body.kind) {
+    case 'gossip.ping':
+    case 'gossip.pong':
+    case 'gossip.news':
+    case 'manager.tick':
+    case 'raft':
+    case 'call':
+      return true;
+    case 'agent.network':
+      return body.what === 'probe' || body.what === 'news';
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,145 @@
+// The simplifications that let a running container do better than a real one would (docs/fidelity.md).
+
+import { defaultPorts } from '../../../simulation/agent/commands/listening.ts';
+import type { Container } from '../../../simulation/agent/container.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { NodeMemory } from '../../../simulation/cluster/types.ts';
+import { backingAt, entriesAt } from '../../../simulation/cluster/volume-files.ts';
+import { tryParseImage } from '../../../simulation/model/image.ts';
+import { buildOf } from '../../../simulation/model/known-images.ts';
+import type { Simplification } from '../../../simulation/model/not-simulated.ts';
+import type { NetworkSpec } from '../../../simulation/model/spec.ts';
+
+export interface Site {
+  readonly swarm: Swarm;
+  readonly host: string;
+  readonly memory: NodeMemory;
+  readonly container: Container;
+}
+
+type Check = (site: Site) => Simplification | undefined;
+
+/** For a container that has just started. */
+export const startChecks: readonly Check[] = [
+  wrongPort,
+  ingressPort,
+  foreignPlatform,
+  remoteLogs,
+  missingSubpath,
+];
+/** For such a container too, and for every container after a change of the network. */
+export const networkChecks: readonly Check[] = [unreachableShare, filteredEncryption];
+
+function imageOf({ config }: Container): string {
+  return config.image.replace(/@.*/, '');
+}
+
+/** The overlays of a container, without the ingress network. */
+export function overlaysOf({ swarm, container }: Site): readonly NetworkSpec[] {
+  return container.networks
+    .flatMap(({ networkId }) => swarm.state()?.get('network', networkId)?.spec ?? [])
+    .filter(({ driver, ingress }) => driver === 'overlay' && !ingress);
+}
+
+function wrongPort({ memory, container }: Site): Simplification | undefined {
+  const usual = container.behaviour.serves === undefined ? defaultPorts(container) : undefined;
+  const published = memory.daemon.tasks.get(container.key)?.task.endpoint?.ports ?? container.config.ports;
+  const targets = published.filter(({ protocol }) => protocol === 'tcp').map(({ targetPort }) => targetPort);
+  // Further ports, such as 443 beside 80, are often published before they are configured.
+  if (usual === undefined || targets.length === 0 || targets.some((port) => usual.includes(port)))
+    return undefined;
+  return {
+    what: `${imageOf(container)} responds on port ${targets[0]}, but the real image listens on ${usual.join(', ')}`,
+    remedy: 'correct the target port',
+  };
+}
+
+/**
+ * The routing mesh holds the ports of services, and those of their old tasks until gossip has removed the last one.
+ * Only a standalone container fails for that here, on a node that takes part in gossip.
+ */
+function ingressPort({ swarm, memory, container }: Site): Simplification | undefined {
+  if (container.ports.length === 0) return undefined;
+  const published = (swarm.state()?.list('service') ?? [])
+    .flatMap(({ endpoint }) => endpoint?.ports ?? [])
+    .filter(({ publishMode }) => publishMode === 'ingress');
+  const balanced = [...memory.daemon.network.balancers.values()].flatMap(({ ports }) => ports);
+  const taken = [...published, ...balanced].find((port) =>
+    container.ports.some((own) => own.publishedPort === port.publishedPort && own.protocol === port.protocol),
+  );
+  return (
+    taken && {
+      what: `a container binds port ${taken.publishedPort}, which the routing mesh holds on a real node`,
+      remedy: 'choose another port, or wait until the last task that publishes it has stopped',
+    }
+  );
+}
+
+function foreignPlatform({ swarm, host, container }: Site): Simplification | undefined {
+  const config = swarm.world.configOf(host);
+  if (config.role !== 'node' || container.behaviour.platforms !== undefined) return undefined;
+  const { os, architecture } = config.description.platform;
+  const image = imageOf(container);
+  const isOfficial = (): boolean =>
+    tryParseImage(image)?.path.startsWith('library/') === true && buildOf(image) !== undefined;
+  const isBuiltFor =
+    /^(?:x86_64|amd64)$/.test(architecture) || (/^(?:aarch64|arm64)$/.test(architecture) && isOfficial());
+  if (os === 'linux' && isBuiltFor) return undefined;
+  return {
+    what: `${image} runs on ${os}/${architecture}, because its platforms are not known`,
+    remedy: 'state them in a scenario with `lab.image(IMAGE, { platforms })`',
+  };
+}
+
+function remoteLogs({ container: { config } }: Site): Simplification | undefined {
+  const { name = '', options = [] } = config.logDriver ?? {};
+  const option = (key: string): string => options.find(([own]) => own === `${name}-${key}`)?.[1] ?? '';
+  const connectsAtStart =
+    (name === 'fluentd' && option('async') !== 'true') ||
+    (name === 'splunk' && option('verify-connection') !== 'false') ||
+    ((name === 'syslog' || name === 'gelf') && option('address').startsWith('tcp'));
+  return connectsAtStart
+    ? {
+        what: `the log driver ${name} connects to nothing, but a real container fails to start while its log server is down`,
+      }
+    : undefined;
+}
+
+function missingSubpath({ swarm, memory, container }: Site): Simplification | undefined {
+  for (const { source, volume } of container.mounts) {
+    const subpath = volume?.subpath?.replace(/^\.\/|\/+$/g, '');
+    if (!subpath) continue;
+    const files = [...entriesAt(swarm.world, memory, source).keys()];
+    if (!files.some((path) => `${path}/`.startsWith(`${subpath}/`)))
+      return {
+        what: `a container starts without ${subpath} in the volume ${source}, but a real one needs that subpath to exist`,
+        remedy: 'create it first',
+      };
+  }
+  return undefined;
+}
+
+function unreachableShare({ swarm, host, memory, container }: Site): Simplification | undefined {
+  const hasShare = container.mounts.some(
+    ({ type, source }) => type === 'volume' && backingAt(memory, source).kind === 'share',
+  );
+  if (!hasShare) return undefined;
+  const others = swarm.machines.filter(({ name }) => name !== host);
+  return others.length > 0 && others.every(({ name }) => swarm.world.isCut(host, name))
+    ? {
+        what: 'an isolated machine still reaches its NFS or CIFS server, where real reads and writes would hang',
+      }
+    : undefined;
+}
+
+function filteredEncryption(site: Site): Simplification | undefined {
+  const { world } = site.swarm;
+  if (world.admits(world.firewallOf(site.host), site.host, '0/esp')) return undefined;
+  const network = overlaysOf(site).find(({ options = [] }) => options.some(([key]) => key === 'encrypted'));
+  return (
+    network && {
+      what: `the network ${network.name} is not encrypted here, but its real traffic is ESP, which a firewall drops`,
+      remedy: 'allow the protocol esp',
+    }
+  );
+}

@@ -1,0 +1,88 @@
+// The simplifications that show in a change of the swarm's state (docs/fidelity.md).
+
+import { advertisedIp } from '../../../simulation/cluster/address.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import type { Simplification } from '../../../simulation/model/not-simulated.ts';
+import type { Cluster, Service } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import type { StoreEvent } from '../../../simulation/store/event.ts';
+
+export function simplificationsOfChange(swarm: Swarm, event: StoreEvent): readonly Simplification[] {
+  if (event.kind === 'node' && event.action === 'create') return foreignAddresses(swarm);
+  if (event.action === 'remove') return [];
+  if (event.kind === 'cluster')
+    return certificates(swarm, event.action === 'update' ? event.before : undefined, event.after);
+  return event.kind === 'service' && event.action === 'update'
+    ? rollbackRace(swarm, event.before, event.after)
+    : [];
+}
+
+/** An address matters once another node uses it. */
+function foreignAddresses(swarm: Swarm): readonly Simplification[] {
+  const members = swarm.machines.flatMap(({ name }) => {
+    const config = swarm.world.configOf(name);
+    const memory = swarm.memoryOf(name);
+    const node = memory?.identity ?? memory?.joining;
+    return config.role === 'node' && node
+      ? { name, own: config.addr, advertised: advertisedIp(config, node) }
+      : [];
+  });
+  return members
+    .filter(({ own, advertised }) => members.length > 1 && advertised !== own)
+    .map(({ name, own, advertised }) => ({
+      what: `${name} is reached at ${advertised} as if through NAT, although its address is ${own}`,
+      remedy: 'advertise its own address, unless your network forwards the other',
+    }));
+}
+
+function certificates(swarm: Swarm, before: Cluster | undefined, after: Cluster): readonly Simplification[] {
+  const isRotated = before !== undefined && before.rootCaDigest !== after.rootCaDigest;
+  const found: Simplification[] = [];
+  if (
+    isRotated &&
+    swarm
+      .state()
+      ?.list('node')
+      .some(({ status }) => status.state === 'down')
+  )
+    found.push({
+      what: 'a root rotation completes at once, but a real one waits for the nodes that are down',
+      remedy: 'bring them back or remove them first',
+    });
+  if (after.spec.externalCas?.length)
+    found.push({
+      what: 'the external CA is never contacted, so nodes join and renew their certificates without it',
+    });
+  return found;
+}
+
+/**
+ * Here the restart always comes first, so the rollback replaces its task without the restart delay. The default delay
+ * is within the margin that docs/fidelity.md asks for, and nearly every rollback would be listed for it.
+ */
+function rollbackRace(swarm: Swarm, before: Service, after: Service): readonly Simplification[] {
+  if (before.updateStatus?.state !== 'updating' || after.updateStatus?.state !== 'rollback_started')
+    return [];
+  const { update, task } = before.spec;
+  const delay = task.restart?.delay ?? defaultRestartDelay;
+  if (update?.order === 'start-first' || delay <= defaultRestartDelay) return [];
+  const tasks =
+    swarm
+      .state()
+      ?.tasksOfService(after.id)
+      .filter(({ specVersion }) => specVersion === before.specVersion) ?? [];
+  const failed = tasks.filter(
+    ({ status }) => status.state === TaskState.Failed || status.state === TaskState.Rejected,
+  );
+  const isRestarting = tasks.some(
+    ({ desiredState, slot }) => desiredState === TaskState.Ready && failed.some((each) => each.slot === slot),
+  );
+  return isRestarting
+    ? [
+        {
+          what: `a rollback of ${after.spec.name} replaces a failed task at once, but on a real swarm it can wait for the restart delay`,
+        },
+      ]
+    : [];
+}

@@ -1,0 +1,163 @@
+// Notices when a run reaches a simplification that can turn a violation into a pass (docs/fidelity.md). What only a
+// program of the world can see, it reports itself, with a note.
+
+import { managersPort } from '../../../simulation/cluster/ports.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { NodeMemory, SwarmTypes } from '../../../simulation/cluster/types.ts';
+import { maxReconnectDelay } from '../../../simulation/manager/connection.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { Simplification } from '../../../simulation/model/not-simulated.ts';
+import type { Intervention, SimEvent } from '../../../simulation/sim/event.ts';
+import type { Watcher } from '../../../simulation/sim/watcher.ts';
+import { networkChecks, overlaysOf, type Site, startChecks } from './containers.ts';
+import { simplificationsOfChange } from './store.ts';
+
+/** `StartLimitBurst` and `StartLimitIntervalSec` (moby: contrib/init/systemd/docker.service). */
+const startLimit = { burst: 3, interval: 60 * second };
+/** How long a node that joins a network waits for a peer's reply (moby: libnetwork/networkdb/cluster.go). */
+const bulkSyncTimeout = 30 * second;
+
+/** What has happened to a daemon since its machine booted. */
+interface DaemonHistory {
+  /** When it last started. Absent: before the run, or while it is stopped. */
+  startedAt?: number;
+  /** The starts in systemd's current interval. */
+  starts: number[];
+  /** The overlays on which it has run containers, each with the daemon's boot count at the last one. */
+  readonly overlays: Map<string, number>;
+}
+
+export class SimplificationWatcher implements Watcher<SwarmTypes> {
+  readonly #swarm: Swarm;
+  readonly #onFound: (found: Simplification) => void;
+  readonly #daemons = new Map<string, DaemonHistory>();
+  /** Since when a firewall keeps another manager from each manager. */
+  readonly #filteredSince = new Map<string, number>();
+
+  constructor(swarm: Swarm, onFound: (found: Simplification) => void) {
+    this.#swarm = swarm;
+    this.#onFound = onFound;
+  }
+
+  handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
+    if (event.kind === 'fault') this.#afterFault(event.body);
+    else if (
+      event.body.kind === 'agent.container' &&
+      event.body.what === 'started' &&
+      state?.role === 'node'
+    ) {
+      const container = state.daemon.containers.get(event.body.taskId);
+      if (container?.phase === 'running')
+        this.#afterStart({ swarm: this.#swarm, host: event.to, memory: state, container });
+    }
+  }
+
+  note(_host: string, note: SwarmTypes['note']): void {
+    if (note.kind !== 'store.changed') return;
+    for (const event of note.events)
+      for (const found of simplificationsOfChange(this.#swarm, event)) this.#onFound(found);
+  }
+
+  #historyOf(host: string): DaemonHistory {
+    const history = this.#daemons.get(host) ?? { starts: [], overlays: new Map() };
+    this.#daemons.set(host, history);
+    return history;
+  }
+
+  #report(found: Simplification | undefined): void {
+    if (found !== undefined) this.#onFound(found);
+  }
+
+  #afterFault(fault: Intervention<SwarmTypes>): void {
+    if (fault.kind === 'crash' || (fault.kind === 'stop' && !fault.exited)) this.#daemons.delete(fault.host);
+    else if (fault.kind === 'restart') this.#report(this.#countStart(fault.host));
+    else if (['cut', 'partition', 'close', 'open', 'firewall', 'heal'].includes(fault.kind)) {
+      this.#report(this.#filteredManager());
+      for (const { name: host } of this.#swarm.machines) {
+        const memory = this.#swarm.memoryOf(host);
+        if (memory === undefined) continue;
+        this.#report(this.#filteredListenPort(host, memory));
+        for (const container of memory.daemon.containers.values()) {
+          if (container.phase !== 'running') continue;
+          for (const check of networkChecks)
+            this.#report(check({ swarm: this.#swarm, host, memory, container }));
+        }
+      }
+    }
+  }
+
+  #afterStart(site: Site): void {
+    for (const check of startChecks) this.#report(check(site));
+    for (const check of networkChecks) this.#report(check(site));
+    const { overlays } = this.#historyOf(site.host);
+    const boots = this.#swarm.world.bootsOf(site.host);
+    for (const { name } of overlaysOf(site)) {
+      if ((overlays.get(name) ?? boots) < boots)
+        this.#onFound({
+          what: 'an overlay works again after a restart of the engine, but a real one can fail with "error creating vxlan interface: file exists" until the machine is rebooted',
+          remedy: 'reboot the machine instead, or check its overlay tasks afterwards',
+        });
+      overlays.set(name, boots);
+      if (this.#mayJoinLate(site))
+        this.#onFound({
+          what: 'a worker that returns while others are away starts its overlay tasks at once, but a real one often needs 30 s more',
+        });
+    }
+  }
+
+  #mayJoinLate({ host, memory }: Site): boolean {
+    const { world, machines } = this.#swarm;
+    const hasReturned = (name: string): boolean =>
+      world.now - (this.#daemons.get(name)?.startedAt ?? Number.NEGATIVE_INFINITY) < bulkSyncTimeout;
+    return (
+      memory.identity?.role === 'worker' &&
+      hasReturned(host) &&
+      machines.some(({ name }) => name !== host && (!world.isUp(name) || hasReturned(name)))
+    );
+  }
+
+  #countStart(host: string): Simplification | undefined {
+    const { now } = this.#swarm.world;
+    const history = this.#historyOf(host);
+    const [first = now] = history.starts;
+    history.starts = now - first > startLimit.interval ? [now] : [...history.starts, now];
+    history.startedAt = now;
+    if (history.starts.length <= startLimit.burst) return undefined;
+    return {
+      what: 'Docker starts for the fourth time within a minute, which systemd would refuse',
+      remedy: 'wait longer between the restarts',
+    };
+  }
+
+  #filteredListenPort(host: string, { manager }: NodeMemory): Simplification | undefined {
+    const { world } = this.#swarm;
+    const port = `${manager?.self.addr.split(':').at(-1)}/tcp`;
+    if (manager === undefined || !world.isClosed(host, port) || world.isClosed(host, managersPort))
+      return undefined;
+    return {
+      what: `${host} is reached on ${managersPort}, but a real manager listens on ${port}, which its firewall closes`,
+      remedy: 'allow that port',
+    };
+  }
+
+  /** Up to `maxReconnectDelay`, TCP retransmits at the same times with and without ARP (R-R232). */
+  #filteredManager(): Simplification | undefined {
+    const { world } = this.#swarm;
+    const managers = this.#swarm.managers().map(([host]) => host);
+    let longest = 0;
+    for (const host of managers) {
+      const since = this.#filteredSince.get(host) ?? world.now;
+      if (managers.some((other) => other !== host && world.isClosed(host, managersPort, other))) {
+        this.#filteredSince.set(host, since);
+      } else {
+        this.#filteredSince.delete(host);
+        longest = Math.max(longest, world.now - since);
+      }
+    }
+    return longest > maxReconnectDelay
+      ? {
+          what: 'managers reconnect within 53 s after a firewall has kept them apart, but real ones can need 120 s',
+        }
+      : undefined;
+  }
+}

@@ -1,0 +1,80 @@
+// The condition language as data. `lab wait`, `lab expect` and properties all use it (docs/reference/properties.md).
+
+import type { NodeState, UpdateState } from '../../../simulation/model/state.ts';
+import type { Comparison } from './comparison.ts';
+
+/** 100%, in the millionths in which a share of requests is given. */
+export const allRequests = 1_000_000;
+
+/** How requests reach a service. */
+export interface RequestPath {
+  readonly service: string;
+  /** Default: its first published TCP port; from a service, the target of that port, or else 80. */
+  readonly port?: number;
+  /** A load balancer. Default: those that stand in front of the port, or else an ideal one. */
+  readonly via?: string;
+  /** The service whose containers send the requests. Default: a client outside the swarm. */
+  readonly from?: string;
+}
+
+/** A statement about a swarm that is true or false at each moment. */
+export type Condition =
+  // What really happens on the machines.
+  | {
+      readonly kind: 'running';
+      readonly service: string;
+      readonly comparison: Comparison;
+      readonly count: number;
+    }
+  | ({ readonly kind: 'responds' } & RequestPath)
+  | ({
+      readonly kind: 'success';
+      readonly comparison: Comparison;
+      /** Millionths. */
+      readonly share: number;
+      /** Microseconds. */
+      readonly window: number;
+    } & RequestPath)
+  | { readonly kind: 'keeps its data'; readonly service: string }
+  | { readonly kind: 'has quorum' }
+  | { readonly kind: 'converged'; readonly service?: string }
+  | { readonly kind: 'all converged' }
+  | { readonly kind: 'all settled'; readonly withExemptions?: true }
+  | { readonly kind: 'leader'; readonly node?: string }
+  | { readonly kind: 'managers'; readonly count: number }
+  // What the managers have recorded.
+  | { readonly kind: 'node'; readonly node: string; readonly state: NodeState }
+  | { readonly kind: 'tasks'; readonly service: string; readonly count: number; readonly node?: string }
+  | { readonly kind: 'update'; readonly service: string; readonly state: UpdateState | 'ended' }
+  | { readonly kind: 'failed'; readonly service: string }
+  | { readonly kind: 'image'; readonly service: string; readonly image: string };
+
+export type ConditionOf<K extends Condition['kind']> = Extract<Condition, { readonly kind: K }>;
+
+/** When a property's condition must be true. */
+export type Operator = 'always' | 'never' | 'eventually' | 'sometimes';
+
+/** A condition with a temporal operator, such as `always web.running >= 1 within 30s`. */
+export interface Property {
+  /** As the user wrote it. */
+  readonly text: string;
+  readonly operator: Operator;
+  readonly condition: Condition;
+  /** Microseconds; undefined selects the default of the condition and operator. */
+  readonly within: number | undefined;
+}
+
+/** Undefined for a property whose condition is a function. */
+export function conditionOf(
+  property: Omit<Property, 'condition'> & { readonly condition?: Condition },
+): Condition | undefined {
+  return property.condition;
+}
+
+export function serviceOf(condition: Condition): string | undefined {
+  return 'service' in condition ? condition.service : undefined;
+}
+
+export function nodeOf(condition: Condition): string | undefined {
+  return 'node' in condition ? condition.node : undefined;
+}

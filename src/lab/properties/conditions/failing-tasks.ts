@@ -1,0 +1,76 @@
+// Whether the tasks of a spec keep failing. A swarm settles even then, but those tasks never do.
+
+import { findImage } from '../../../simulation/agent/local-images.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { LedSwarm } from '../../../simulation/invariants/harness/convergence.ts';
+import { slotKey } from '../../../simulation/invariants/orchestration/slots.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import { behaviourOf, type ImageBehaviour } from '../../../simulation/model/image-behaviour.ts';
+import { imageConfig } from '../../../simulation/model/image-config.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import type { TaskSpec } from '../../../simulation/model/spec.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+
+const failedStates: readonly TaskState[] = [TaskState.Complete, TaskState.Failed, TaskState.Rejected];
+
+/**
+ * Whether there is a reason to fail and tasks have failed: one if they are bound to, and otherwise two in one
+ * slot, since a single one may have been killed.
+ */
+export function keepsFailing(led: LedSwarm, { serviceId, spec }: Pick<Task, 'serviceId' | 'spec'>): boolean {
+  const { swarm, state } = led;
+  const slots = state
+    .tasksOfService(serviceId)
+    .filter((task) => failedStates.includes(task.status.state) && equalData(task.spec, spec))
+    .map((task) => slotKey(state, task));
+  if (slots.length === 0) return false;
+  if (!mayFail(led, spec)) return false;
+  return new Set(slots).size < slots.length || behavioursOf(swarm, spec).some(isBroken);
+}
+
+/** Whether anything but a fault can end a task. What a command or health check will do is not known beforehand. */
+export function mayFail({ swarm, state }: LedSwarm, spec: TaskSpec): boolean {
+  const { container, networks, attachment } = spec;
+  if (networks.some(({ target }) => state.get('network', target) === undefined)) return true;
+  // A network attachment has no image.
+  if (attachment !== undefined) return false;
+  return (
+    container.secrets.some(({ id }) => state.get('secret', id) === undefined) ||
+    container.configs.some(({ id }) => state.get('config', id) === undefined) ||
+    runsCommand(swarm, spec) ||
+    // A container that becomes healthy only after a while may be killed before then.
+    behavioursOf(swarm, spec).some(
+      (it) => isBroken(it) || (it.health?.kind === 'passes' && it.health.after > 0),
+    )
+  );
+}
+
+function runsCommand(swarm: Swarm, { container: { command, args, healthCheck, image } }: TaskSpec): boolean {
+  const hasCheck = !['', 'true'].includes(healthCheck?.test.slice(1).join(' ') ?? '');
+  if (command.length + args.length > 0 || hasCheck) return true;
+  return swarm.machines.some(({ name }) => {
+    const images = swarm.memoryOf(name)?.images;
+    const local = images?.get(findImage(images, image) ?? '');
+    return local !== undefined && (local.built !== undefined || imageConfig(local).commandKnown);
+  });
+}
+
+/** The image's behaviour on each node. */
+function behavioursOf(swarm: Swarm, { container, attachment }: TaskSpec): readonly ImageBehaviour[] {
+  return swarm.machines.flatMap(({ name }) => {
+    const config = swarm.world.configOf(name);
+    return config.role === 'node' && attachment === undefined
+      ? behaviourOf(config.images, name, container.image)
+      : [];
+  });
+}
+
+function isBroken({ pull, start, run, health }: ImageBehaviour): boolean {
+  return (
+    (pull !== undefined && pull.kind !== 'time') ||
+    start?.kind === 'error' ||
+    (run !== undefined && run.kind !== 'forever') ||
+    health?.kind === 'never' ||
+    health?.until !== undefined
+  );
+}

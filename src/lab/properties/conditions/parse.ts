@@ -1,0 +1,318 @@
+// The parser of conditions and properties. It checks the syntax only: a service or node may be created later.
+
+import { hour, second } from '../../../simulation/model/duration.ts';
+import { ScenarioFailure } from '../../base/failure.ts';
+import { duration, isNonNegativeInteger, nearestWord } from '../../base/validate.ts';
+import { nodeStates, updateStates } from '../../observe/views.ts';
+import type { Comparison } from './comparison.ts';
+import { allRequests, type Condition, type Operator, type Property } from './condition.ts';
+
+/** The syntax of conditions, for `--help`. */
+export const conditionHelp = `Conditions:
+  SERVICE.running >= N     N containers run and are healthy; also <=, >, < and =
+  SERVICE responds         a client outside the swarm gets a response
+  SERVICE.success >= P% over DURATION
+                           that share of the client's requests succeeded
+  SERVICE.success = 100%   no request is lost
+  ... via BALANCER         the same three through a \`lab balancer\`
+  ... from SERVICE         or from that service's containers; SERVICE:PORT names a port
+  SERVICE keeps its data   each task finds what its predecessor wrote
+  has quorum               a leader reaches a majority of the managers
+  converged [SERVICE]      all tasks run and no update is in progress
+  all converged            every service has converged, under a leader
+  all settled              the swarm has done all that it can do
+  leader [NODE]            a manager, or NODE, is the leader
+  managers N               N managers run
+  node NODE STATE          ${nodeStates.join(', ')}
+  tasks SERVICE N [NODE]   the managers count N running tasks
+  update SERVICE STATE     ${updateStates.slice(0, 4).join(', ')},
+                           ${updateStates.slice(4).join(', ')} or ended
+  failed SERVICE           a task has failed or was rejected
+  image SERVICE IMAGE      all running tasks have this image`;
+
+/** Conditions without arguments, under their current and their released spellings. */
+const phrases: ReadonlyMap<string, Condition> = new Map<string, Condition>([
+  ['has quorum', { kind: 'has quorum' }],
+  ['commands are taken', { kind: 'has quorum' }],
+  ['all converged', { kind: 'all converged' }],
+  ['all back', { kind: 'all converged' }],
+  ['all settled', { kind: 'all settled' }],
+  ['all settled with exemptions', { kind: 'all settled', withExemptions: true }],
+  ['all at rest', { kind: 'all settled' }],
+]);
+
+const operators: ReadonlyMap<string, Operator> = new Map<string, Operator>([
+  ['always', 'always'],
+  ['never', 'never'],
+  ['eventually', 'eventually'],
+  ['in the end', 'eventually'],
+  ['sometimes', 'sometimes'],
+]);
+
+const comparisons: ReadonlyMap<string, Comparison> = new Map<string, Comparison>([
+  ['>=', '>='],
+  ['<=', '<='],
+  ['>', '>'],
+  ['<', '<'],
+  ['=', '='],
+  ['==', '='],
+]);
+
+/** A condition that starts with a keyword. */
+interface Form {
+  /** The arguments; optional ones are in brackets. */
+  readonly usage: string;
+  readonly parse: (args: readonly string[], usage: string) => Condition;
+}
+
+const forms: ReadonlyMap<string, Form> = new Map<string, Form>([
+  ['leader', { usage: '[NODE]', parse: ([node]) => ({ kind: 'leader', ...(node && { node }) }) }],
+  [
+    'converged',
+    { usage: '[SERVICE]', parse: ([service]) => ({ kind: 'converged', ...(service && { service }) }) },
+  ],
+  [
+    'node',
+    {
+      usage: 'NODE STATE',
+      parse: ([node = '', state = ''], usage) => ({
+        kind: 'node',
+        node,
+        state: parseState(nodeStates, state, usage),
+      }),
+    },
+  ],
+  [
+    'tasks',
+    {
+      usage: 'SERVICE COUNT [NODE]',
+      parse: ([service = '', count = '', node], usage) => ({
+        kind: 'tasks',
+        service,
+        count: parseCount(count, usage),
+        ...(node && { node }),
+      }),
+    },
+  ],
+  [
+    'update',
+    {
+      usage: 'SERVICE STATE',
+      parse: ([service = '', state = ''], usage) => ({
+        kind: 'update',
+        service,
+        state: parseState([...updateStates, 'ended'], state, usage),
+      }),
+    },
+  ],
+  ['failed', { usage: 'SERVICE', parse: ([service = '']) => ({ kind: 'failed', service }) }],
+  [
+    'image',
+    { usage: 'SERVICE IMAGE', parse: ([service = '', image = '']) => ({ kind: 'image', service, image }) },
+  ],
+  [
+    'managers',
+    {
+      usage: 'COUNT',
+      parse: ([count = ''], usage) => ({ kind: 'managers', count: parseCount(count, usage) }),
+    },
+  ],
+]);
+
+/** The forms that the shell completes, as alternatives of a usage line. */
+export const conditionForms = [
+  ...[...forms].map(([keyword, { usage }]) => `${keyword} ${usage}`),
+  'has quorum',
+  'all (converged|settled)',
+].join(' | ');
+
+/**
+ * Parses the arguments of a command as a condition. It may be quoted as a whole or given word by word.
+ *
+ * @throws ScenarioFailure if it is malformed
+ */
+export function parseCondition(args: readonly string[]): Condition {
+  const text = joinArguments(args);
+  const { operator, within } = splitProperty(text);
+  if (operator !== undefined || within !== undefined) {
+    throw new ScenarioFailure(
+      `${JSON.stringify(text)} is a property, not a condition: state it with \`lab property\`, or limit a wait with --timeout`,
+    );
+  }
+  return parseWords(text.split(/\s+/));
+}
+
+/**
+ * Parses `[always | never | eventually | sometimes] CONDITION [within DURATION]`.
+ *
+ * @throws ScenarioFailure if it is malformed
+ */
+export function parseProperty(...args: readonly string[]): Property {
+  const text = joinArguments(args);
+  const { operator, rest, within } = splitProperty(text);
+  const condition = parseWords(rest.split(/\s+/));
+  if (operator === 'sometimes' && within !== undefined)
+    throw new ScenarioFailure(
+      `${JSON.stringify(text)}: "sometimes" covers the whole run, so remove "within"`,
+    );
+  const isAboutTheEnd = condition.kind === 'all converged' || condition.kind === 'all settled';
+  return {
+    text,
+    operator: operator ?? (isAboutTheEnd ? 'eventually' : 'always'),
+    condition,
+    within: within === undefined ? undefined : parseWithin('within DURATION, such as 30s', within),
+  };
+}
+
+/** @throws ScenarioFailure that names the place of a malformed property, such as a flag or a key in a file */
+export function checkProperty(place: string, text: string): void {
+  try {
+    parseProperty(text);
+  } catch (error) {
+    throw error instanceof ScenarioFailure ? new ScenarioFailure(`${place}: ${error.message}`) : error;
+  }
+}
+
+/** @returns microseconds */
+export function parseWithin(place: string, text: unknown): number {
+  const within = duration(place, text);
+  if (within < 0) throw new ScenarioFailure(`${place}: a duration cannot be negative`);
+  return within;
+}
+
+/** An empty argument is usually an unset variable. Dropping it would check another condition. */
+function joinArguments(args: readonly string[]): string {
+  const text = args.join(' ').trim();
+  if (text === '') throw new ScenarioFailure(`a condition is missing: write one such as ${examples}`);
+  if (args.some((arg) => arg.trim() === ''))
+    throw new ScenarioFailure(`${JSON.stringify(text)} has an empty argument: is a variable unset?`);
+  return text;
+}
+
+interface PropertyParts {
+  readonly operator: Property['operator'] | undefined;
+  readonly rest: string;
+  readonly within: string | undefined;
+}
+
+function splitProperty(text: string): PropertyParts {
+  const [, word = '', rest = '', within] =
+    /^(?:(always|never|eventually|in the end|sometimes)[\s,:]+)?(.*?)(?:\s+within\s+(\S+))?$/is.exec(text) ??
+    [];
+  // `never responds` is about a service named never.
+  if (/^(?:responds|answers|keeps its data)$/.test(rest))
+    return { operator: undefined, rest: `${word} ${rest}`.trim(), within };
+  return { operator: operators.get(word.toLowerCase()), rest, within };
+}
+
+/** A condition about requests may end with their route, and may name a port after its service. */
+function parseWords(words: readonly string[]): Condition {
+  const [, service, port, rest = '', route] =
+    /^([\w.-]+)(?::(\d+))?((?: responds| answers|\.success\b).*?)((?: (?:via|from) \S+)*)$/.exec(
+      words.join(' '),
+    ) ?? [];
+  if (service === undefined || (port === undefined && route === '')) return parsePlain(words);
+  const condition = parsePlain(`${service}${rest}`.split(' '));
+  const [, word, name = '', ...more] = route?.split(' ') ?? [];
+  if (more.length > 0)
+    throw new ScenarioFailure(`${JSON.stringify(words.join(' '))}: give one route, with "via" or "from"`);
+  if (port !== undefined && (Number(port) < 1 || Number(port) > maxPort))
+    throw new ScenarioFailure(`${JSON.stringify(words.join(' '))}: a port is from 1 to ${maxPort}`);
+  return {
+    ...condition,
+    ...(port !== undefined && { port: Number(port) }),
+    ...(word === 'via' && { via: name }),
+    ...(word === 'from' && { from: name }),
+  };
+}
+
+const maxPort = 65_535;
+
+function parsePlain(words: readonly string[]): Condition {
+  const text = words.join(' ');
+  const [first = '', ...args] = words;
+  const predicate = args.join(' ');
+  // `image responds` is about a service named image; `converged answers` is about a service named answers.
+  const takesService = first === 'converged' || first === 'failed';
+  if (/^[\w.-]+$/.test(first)) {
+    if (/^(?:responds|answers)$/.test(predicate) && !takesService)
+      return { kind: 'responds', service: first };
+    if (predicate === 'keeps its data') return { kind: 'keeps its data', service: first };
+  }
+  const condition = phrases.get(text) ?? parseQuantity(text) ?? parseForm(first, args);
+  if (condition !== undefined) return condition;
+  const meant = nearestWord(text, [
+    ...phrases.keys(),
+    ...[...forms.keys()].map((keyword) => [keyword, ...args].join(' ')),
+    ...(args.length === 0 ? [] : [`${first} responds`, `${first} keeps its data`]),
+  ]);
+  const remedy = meant === undefined ? `write one such as ${examples}` : `did you mean "${meant}"?`;
+  throw new ScenarioFailure(`${JSON.stringify(text)} is not a condition: ${remedy}`);
+}
+
+const examples = '"web.running >= 2", "web responds" or "converged web" (`lab expect --help` lists all)';
+
+/** `SERVICE.running` or `SERVICE.success`, with a comparison. */
+function parseQuantity(text: string): Condition | undefined {
+  const [, service, quantity, sign = '', value = ''] =
+    /^([\w.-]+)\.(running|success)\b ?([^\w\s-]*) ?(.*)$/.exec(text) ?? [];
+  if (service === undefined) return undefined;
+  const usage =
+    quantity === 'running' ? 'SERVICE.running >= COUNT' : 'SERVICE.success >= PERCENT% over DURATION';
+  // Unquoted, the shell takes `>` and `<` for redirections.
+  if (sign === '')
+    throw new ScenarioFailure(`${usage}: the comparison is missing; put the condition in quotes`);
+  const comparison = comparisons.get(sign);
+  if (comparison === undefined)
+    throw new ScenarioFailure(`${usage}: a comparison is >=, <=, >, < or =, not ${JSON.stringify(sign)}`);
+  if (quantity === 'running')
+    return { kind: 'running', service, comparison, count: parseCount(value, usage) };
+  const [, percent = '', over] = /^(.*?)(?: over (.*))?$/.exec(value) ?? [];
+  const share = parseShare(percent, usage);
+  if (over === undefined && share !== allRequests)
+    throw new ScenarioFailure(`${usage}: the window is missing; add one such as "over 5m"`);
+  const window = over === undefined ? second : duration(usage, over);
+  if (window < second || window > maxWindow)
+    throw new ScenarioFailure(`${usage}: a window is from 1s to 24h, not ${JSON.stringify(over)}`);
+  return { kind: 'success', service, comparison, share, window };
+}
+
+const maxWindow = 24 * hour;
+
+/** @returns millionths */
+function parseShare(word: string, usage: string): number {
+  const [, percent] = /^(\d+(?:\.\d{1,4})?) ?%$/.exec(word) ?? [];
+  if (percent !== undefined && Number(percent) <= 100)
+    return Math.round((Number(percent) * allRequests) / 100);
+  throw new ScenarioFailure(
+    `${usage}: a share is from 0% to 100%, such as 99.5%, not ${JSON.stringify(word)}`,
+  );
+}
+
+function parseForm(keyword: string, args: readonly string[]): Condition | undefined {
+  const form = forms.get(keyword);
+  if (form === undefined) return undefined;
+  const usage = `${keyword} ${form.usage}`;
+  const parameters = form.usage.split(' ');
+  rejectExtra(args.slice(parameters.length), usage);
+  const missing = parameters[args.length];
+  if (missing !== undefined && !missing.startsWith('['))
+    throw new ScenarioFailure(`${usage}: ${missing} is missing`);
+  return form.parse(args, usage);
+}
+
+function parseCount(word: string, usage: string): number {
+  if (isNonNegativeInteger(word)) return Number(word);
+  throw new ScenarioFailure(`${usage}: a count is a whole number, not ${JSON.stringify(word)}`);
+}
+
+function parseState<S extends string>(states: readonly S[], word: string, usage: string): S {
+  const state = states.find((each) => each === word);
+  if (state !== undefined) return state;
+  throw new ScenarioFailure(`${usage}: a state is one of ${states.join(', ')}, not ${JSON.stringify(word)}`);
+}
+
+/** @throws ScenarioFailure if there are arguments left */
+export function rejectExtra(extra: readonly string[], usage: string): void {
+  if (extra.length > 0) throw new ScenarioFailure(`${usage}: unexpected ${JSON.stringify(extra.join(' '))}`);
+}

@@ -1,0 +1,105 @@
+// Creates the probe of each kind of condition.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import {
+  areRolesChanging,
+  blockingTaskError,
+  convergenceBlocker,
+  leaderBlocker,
+} from '../../observe/blockers.ts';
+import type { PropertyHost } from '../host.ts';
+import type { Condition } from './condition.ts';
+import { dataHistoryProbe, dataMarkerProbe } from './keeps-data.ts';
+import type { Probe, ProbeState, ProbeUse } from './probe.ts';
+import { quorumProbe } from './quorum.ts';
+import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
+import { respondsProbe, successProbe } from './requests.ts';
+import { afterStartup, runningProbe } from './running.ts';
+import { settledProbe } from './settled.ts';
+
+export function createProbe(
+  condition: Condition,
+  host: PropertyHost,
+  use: ProbeUse,
+  saved?: ProbeState,
+): Probe {
+  const { swarm } = host;
+  const startup = saved?.kind === 'startup' ? saved : undefined;
+  switch (condition.kind) {
+    case 'running':
+      return afterStartup(runningProbe(condition, swarm, use), condition.service, host, use, startup);
+    case 'responds':
+      return respondsProbe(condition, swarm, use, saved?.kind === 'responds' ? saved : undefined);
+    case 'success':
+      return successProbe(condition, swarm, use, saved?.kind === 'success' ? saved : undefined);
+    case 'keeps its data':
+      if (use === 'command') return dataHistoryProbe(condition.service, swarm);
+      return dataMarkerProbe(condition.service, swarm, saved?.kind === 'markers' ? saved : undefined);
+    case 'has quorum':
+      return quorumProbe(swarm);
+    case 'converged':
+      return convergedProbe(condition.service, host);
+    case 'all converged':
+      return allConvergedProbe(host);
+    case 'all settled':
+      return settledProbe(condition, host);
+    case 'leader':
+      return leaderProbe(condition.node, swarm);
+    case 'managers':
+      return managersProbe(condition.count, swarm);
+    case 'node':
+      return nodeProbe(condition, host);
+    case 'tasks':
+      return afterStartup(tasksProbe(condition, host), condition.service, host, use, startup);
+    case 'update':
+      return updateProbe(condition, host);
+    case 'failed':
+      return failedProbe(condition, host);
+    case 'image':
+      return imageProbe(condition, host);
+  }
+}
+
+function convergedProbe(service: string | undefined, host: PropertyHost): Probe {
+  const { lab, swarm } = host;
+  const holds = () => lab.converged(service);
+  const probe: Probe = {
+    holds,
+    found: () => {
+      if (service !== undefined) return `${service} has ${holds() ? '' : 'not '}converged`;
+      return `${holds() ? 'every' : 'not every'} service has converged`;
+    },
+    stuck: () => convergenceBlocker(swarm, service),
+    blocker: () => blockingTaskError(swarm, service, (name) => lab.converged(name)),
+  };
+  return service === undefined ? probe : serviceProbe(service, swarm, probe);
+}
+
+function allConvergedProbe(host: PropertyHost): Probe {
+  const converged = convergedProbe(undefined, host);
+  const { swarm } = host;
+  const hasLeader = () => swarm.leader() !== undefined;
+  return {
+    ...converged,
+    holds: () => hasLeader() && converged.holds(),
+    found: () => (hasLeader() ? converged.found() : 'there is no leader'),
+  };
+}
+
+function leaderProbe(node: string | undefined, swarm: Swarm): Probe {
+  return {
+    holds: () => swarm.leader() !== undefined && (node === undefined || swarm.leader() === node),
+    found: () => (swarm.leader() === undefined ? 'there is no leader' : `the leader is ${swarm.leader()}`),
+    stuck: () => leaderBlocker(swarm),
+  };
+}
+
+function managersProbe(count: number, swarm: Swarm): Probe {
+  const running = () => swarm.managers().length;
+  const found = () => `${running()} ${running() === 1 ? 'manager runs' : 'managers run'}`;
+  return {
+    holds: () => running() === count,
+    found,
+    stuck: () => (areRolesChanging(swarm) ? undefined : found()),
+  };
+}

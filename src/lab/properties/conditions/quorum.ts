@@ -1,0 +1,28 @@
+// The probe of `has quorum`.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { majority } from '../../../simulation/raft/quorum.ts';
+import { cachedUntilChange, countReachedMembers, leaderBlocker } from '../../observe/blockers.ts';
+import type { Probe } from './probe.ts';
+
+export function quorumProbe(swarm: Swarm): Probe {
+  const reason = cachedUntilChange(swarm, () => leaderBlocker(swarm) ?? whyNoQuorum(swarm));
+  return {
+    holds: () => reason() === undefined,
+    found: () => reason() ?? 'the leader reaches a majority',
+    stuck: () => leaderBlocker(swarm),
+  };
+}
+
+/** A leader that is cut off or frozen cannot commit, long before it steps down. */
+function whyNoQuorum(swarm: Swarm): string | undefined {
+  const { world } = swarm;
+  const leader = swarm.leader();
+  if (leader === undefined) return 'there is no leader';
+  if (world.isPaused(leader)) return `${leader} leads and is frozen`;
+  const members = swarm.managerOf(leader)?.members.size ?? 0;
+  const reached = countReachedMembers(swarm, leader);
+  const needed = majority(members);
+  if (reached >= needed) return undefined;
+  return `${leader} leads and reaches ${reached} of ${members} managers, and ${needed} are needed`;
+}

@@ -1,0 +1,115 @@
+// Probes of what the managers have recorded in their store. That can lag behind what really runs.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { tryParseImage } from '../../../simulation/model/image.ts';
+import { imageName } from '../../../simulation/model/image-behaviour.ts';
+import {
+  cachedUntilChange,
+  finishedUpdateBlocker,
+  leaderBlocker,
+  nodeBlocker,
+  pausedUpdateBlocker,
+} from '../../observe/blockers.ts';
+import type { PropertyHost } from '../host.ts';
+import type { ConditionOf } from './condition.ts';
+import type { Probe } from './probe.ts';
+
+const noManager = 'no manager runs';
+
+export function nodeProbe({ node, state }: ConditionOf<'node'>, { lab, swarm }: PropertyHost): Probe {
+  const status = cachedUntilChange(swarm, () => lab.nodes().find(({ name }) => name === node)?.status);
+  return {
+    unavailable: () => (swarm.state() === undefined ? noManager : undefined),
+    holds: () => status() === state,
+    found: () => `${node} is ${status() ?? 'not in the swarm'}`,
+    stuck: () => nodeBlocker(swarm, node, state),
+  };
+}
+
+export function tasksProbe(
+  { service, count, node }: ConditionOf<'tasks'>,
+  { lab, swarm }: PropertyHost,
+): Probe {
+  const running = cachedUntilChange(
+    swarm,
+    () => lab.running(service).filter((task) => node === undefined || task.node === node).length,
+  );
+  return serviceProbe(service, swarm, {
+    holds: () => running() === count,
+    found: () =>
+      `the managers count ${running()} running ${running() === 1 ? 'task' : 'tasks'}${node === undefined ? '' : ` on ${node}`}`,
+  });
+}
+
+export function updateProbe({ service, state }: ConditionOf<'update'>, { lab, swarm }: PropertyHost): Probe {
+  const current = () => lab.updateStatus(service)?.state;
+  const hasEnded = () => ![undefined, 'updating', 'rollback_started'].includes(current());
+  return serviceProbe(service, swarm, {
+    holds: state === 'ended' ? hasEnded : () => current() === state,
+    found: () => (current() === undefined ? `${service} has no update` : `the update is ${current()}`),
+    impossible: () => pausedUpdateBlocker(lab.inspect(service), state),
+    stuck: () => finishedUpdateBlocker(current(), state),
+  });
+}
+
+export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: PropertyHost): Probe {
+  const failed = cachedUntilChange(swarm, () =>
+    lab.tasks(service).find(({ state }) => state === 'failed' || state === 'rejected'),
+  );
+  return serviceProbe(service, swarm, {
+    holds: () => failed() !== undefined,
+    found: () => {
+      const task = failed();
+      return task === undefined ? 'no task has failed' : `${task.name}: ${task.error}`;
+    },
+  });
+}
+
+export function imageProbe({ service, image }: ConditionOf<'image'>, { lab, swarm }: PropertyHost): Probe {
+  const isWanted = (other: string): boolean => isImage(other, image);
+  const images = cachedUntilChange(swarm, () => [...new Set(lab.running(service).map((task) => task.image))]);
+  return serviceProbe(service, swarm, {
+    holds: () => images().length > 0 && images().every(isWanted),
+    found: () => (images().length === 0 ? 'no task runs' : `the tasks run ${images().join(' and ')}`),
+    stuck: () => {
+      const { spec, updateStatus } = lab.inspect(service);
+      const update = updateStatus?.state;
+      const desired = lab
+        .tasks(service)
+        .filter((task) => task.desired === 'ready' || task.desired === 'running');
+      // The tasks that an update created before it paused still start.
+      if (desired.length > 0 && desired.every((task) => isWanted(task.image))) return undefined;
+      const isInProgress = update === 'updating' || update === 'rollback_started';
+      const specified = spec.task.container.image;
+      if (!isWanted(specified) && !isInProgress) return `its spec has the image ${specified}`;
+      return update === 'paused' || update === 'rollback_paused' ? `its update is ${update}` : undefined;
+    },
+  });
+}
+
+/** `nginx` is `docker.io/library/nginx:latest`, with any digest. */
+function isImage(actual: string, wanted: string): boolean {
+  const [one, other] = [tryParseImage(actual), tryParseImage(wanted)];
+  if (one === undefined || other === undefined) return actual === wanted;
+  return (
+    imageName(actual) === imageName(wanted) && (other.digest ?? one.digest) === (one.digest ?? other.digest)
+  );
+}
+
+/** Guards a probe that reads the record of a service: it needs a manager and the service, and is stuck without a leader. */
+export function serviceProbe(service: string, swarm: Swarm, probe: Probe): Probe {
+  const unavailable = (): string | undefined => {
+    const state = swarm.state();
+    if (state === undefined) return noManager;
+    return state.findByName('service', service) === undefined ? `there is no service ${service}` : undefined;
+  };
+  return {
+    ...probe,
+    unavailable,
+    impossible: () => {
+      if (swarm.state() === undefined) return undefined;
+      return unavailable() === undefined ? probe.impossible?.() : `${service} was removed`;
+    },
+    stuck: () => leaderBlocker(swarm) ?? (unavailable() === undefined ? probe.stuck?.() : undefined),
+  };
+}

@@ -1,0 +1,73 @@
+// The probe of `SERVICE.running`, and the start-up rule of the conditions that count containers or tasks.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { ContainerTracker } from '../../observe/running.ts';
+import type { PropertyHost } from '../host.ts';
+import { isCertain, isPossible } from './comparison.ts';
+import type { ConditionOf } from './condition.ts';
+import type { Probe, ProbeUse } from './probe.ts';
+
+/** A container that is not healthy counts in whichever way is worse for the property. */
+export function runningProbe(condition: ConditionOf<'running'>, swarm: Swarm, use: ProbeUse): Probe {
+  const { service, comparison, count } = condition;
+  const tracker = ContainerTracker.of(swarm);
+  const compare = use === 'never' ? isPossible : isCertain;
+  return {
+    holds: () => {
+      const { healthy, total } = tracker.count(service);
+      return compare(comparison, healthy, total, count);
+    },
+    found: () => {
+      const { healthy, total } = tracker.count(service);
+      const running = `${total} of ${service} ${total === 1 ? 'runs' : 'run'}`;
+      const doubtful = total - healthy;
+      return doubtful === 0
+        ? running
+        : `${running}, and ${doubtful} ${doubtful === 1 ? 'is' : 'are'} not healthy`;
+    },
+  };
+}
+
+/** Whether a task of a service was running `ago` microseconds ago, or earlier. */
+export function hasRun(swarm: Swarm, service: string, ago = 0): boolean {
+  const state = swarm.state();
+  if (state === undefined) return ContainerTracker.of(swarm).count(service).healthy > 0;
+  return state
+    .tasksOfService(state.findByName('service', service)?.id ?? '')
+    .some(({ status }) => status.state >= TaskState.Running && status.timestamp <= swarm.world.now - ago);
+}
+
+export interface StartupState {
+  readonly kind: 'startup';
+  hasStarted: boolean;
+}
+
+/**
+ * Every service starts from zero, which must neither violate `never web.running < 2` nor satisfy `sometimes`.
+ * The count of a new service is ignored until the condition is false, or the service has converged.
+ */
+export function afterStartup(
+  probe: Probe,
+  service: string,
+  { swarm, lab }: PropertyHost,
+  use: ProbeUse,
+  saved?: StartupState,
+): Probe {
+  if (use !== 'never' && use !== 'sometimes') return probe;
+  const record = () => swarm.state()?.findByName('service', service);
+  const state = saved ?? { kind: 'startup', hasStarted: hasRun(swarm, service) };
+  return {
+    ...probe,
+    state,
+    endStartup: () => {
+      state.hasStarted ||= use === 'never';
+    },
+    unavailable: () => {
+      const reason = probe.unavailable?.();
+      if (reason !== undefined) return reason;
+      state.hasStarted ||= !probe.holds() || (record() !== undefined && lab.converged(service));
+      return state.hasStarted ? undefined : `${service} has not finished starting: ${probe.found()}`;
+    },
+  };
+}

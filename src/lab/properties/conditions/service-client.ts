@@ -1,0 +1,129 @@
+// The client of the conditions `responds` and `success`: it sends requests to a service on each of its routes in turn.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { PortConfig } from '../../../simulation/model/spec.ts';
+import { type Batch, Client, type ClientState, type Route } from '../../observe/client.ts';
+import { ContainerTracker } from '../../observe/running.ts';
+import type { RequestPath } from './condition.ts';
+import { type Routes, routesOf } from './request-routes.ts';
+
+/** How a batch was spread over the swarm. */
+export interface Spread extends Omit<Routes, 'routes'> {
+  readonly containers: number;
+}
+
+export type Listener = (batch: Batch, spread: Spread) => void;
+
+export interface Pace {
+  /** Microseconds between two batches. */
+  readonly interval: number;
+  /** The most requests in a batch, each through another machine. */
+  readonly width: number;
+}
+
+/** 2^32 divided by the golden ratio. Its multiples have no period. */
+const goldenRatio = 0x9e3779b9;
+
+/** What a client remembers, as plain data. */
+export interface ServiceClientState {
+  readonly client: ClientState;
+  readonly shifter: ClientState;
+  /** The last ports that the managers knew. A service responds without managers. */
+  ports?: readonly PortConfig[];
+  spread: Spread;
+  turn: number;
+}
+
+/** By path and pace. */
+export type SavedClients = Map<string, ServiceClientState>;
+
+const shared = new WeakMap<Swarm, Map<string, ServiceClient>>();
+const restored = new WeakMap<Swarm, SavedClients>();
+
+export function clientStates(swarm: Swarm): SavedClients {
+  return new Map(Array.from(shared.get(swarm) ?? [], ([key, { state }]) => [key, state]));
+}
+
+/** In a copy of a world, the next listener of each of these clients continues where that was. */
+export function restoreClients(swarm: Swarm, states: SavedClients): void {
+  restored.set(swarm, states);
+}
+
+/**
+ * Listeners with the same path and pace share the requests: two clients in step could each be given the same
+ * container every time.
+ * @returns a function that unsubscribes
+ */
+export function listenToRequests(
+  swarm: Swarm,
+  path: RequestPath,
+  pace: Pace,
+  listener: Listener,
+): () => void {
+  const clients = shared.get(swarm) ?? new Map<string, ServiceClient>();
+  const key = [path.service, path.port, path.via, path.from, pace.interval, pace.width].join(' ');
+  const client = clients.get(key) ?? new ServiceClient(swarm, path, pace, restored.get(swarm)?.get(key));
+  restored.get(swarm)?.delete(key);
+  shared.set(swarm, clients.set(key, client));
+  client.listeners.add(listener);
+  return () => {
+    if (!client.listeners.delete(listener) || client.listeners.size > 0) return;
+    client.close();
+    clients.delete(key);
+  };
+}
+
+class ServiceClient {
+  readonly listeners = new Set<Listener>();
+  readonly #swarm: Swarm;
+  readonly #path: RequestPath;
+  readonly #client: Client;
+  /** Sends the requests that only move a round robin on. */
+  readonly #shifter: Client;
+  readonly state: ServiceClientState;
+  #routes: (Routes & { readonly version: string }) | undefined;
+
+  constructor(swarm: Swarm, path: RequestPath, { interval, width }: Pace, saved?: ServiceClientState) {
+    this.#swarm = swarm;
+    this.#path = path;
+    const spread = { machines: 0, containers: 0 };
+    this.state = saved ?? { client: { pending: [] }, shifter: { pending: [] }, spread, turn: 0 };
+    this.#shifter = new Client(swarm, () => {}, this.state.shifter);
+    const onResult = (batch: Batch): void => {
+      for (const listener of this.listeners) listener(batch, this.state.spread);
+    };
+    this.#client = new Client(swarm, onResult, this.state.client);
+    this.#client.poll(interval, () => this.#nextRoutes(width));
+  }
+
+  close(): void {
+    this.#client.close();
+    this.#shifter.close();
+  }
+
+  #nextRoutes(width: number): readonly Route[] {
+    const { routes, version: _, ...spread } = this.#currentRoutes();
+    this.state.spread = {
+      ...spread,
+      containers: ContainerTracker.of(this.#swarm).list(this.#path.service).length,
+    };
+    // A load balancer takes its backends in turn. Beside another client with the same pace, this one would always
+    // get the same backend, so it skips one at irregular intervals.
+    if (routes.length > 0 && !spread.isIdeal && Math.imul(this.state.turn + 1, goldenRatio) >>> 30 === 0)
+      this.#shifter.send(routes);
+    const length = routes.length === 0 ? 0 : Math.min(width, Math.max(routes.length, spread.machines));
+    return Array.from({ length }).flatMap(() => routes[this.state.turn++ % routes.length] ?? []);
+  }
+
+  #currentRoutes(): Routes & { readonly version: string } {
+    const [swarm, { service }] = [this.#swarm, this.#path];
+    const tracker = ContainerTracker.of(swarm);
+    const version = `${swarm.changes} ${tracker.version}`;
+    if (this.#routes?.version === version) return this.#routes;
+    const state = swarm.state();
+    if (state !== undefined) this.state.ports = state.findByName('service', service)?.endpoint?.ports ?? [];
+    const ports = this.state.ports ?? tracker.list(service)[0]?.task.endpoint?.ports ?? [];
+    this.#routes = { ...routesOf(this.#path, ports, swarm), version };
+    return this.#routes;
+  }
+}

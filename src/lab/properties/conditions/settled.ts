@@ -1,0 +1,60 @@
+// The probe of `all settled`. A swarm that differs from its desired state only as an exemption allows is
+// settled for the self-test. For a user that is no evidence, so the condition is not tested.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { differencesOf } from '../../../simulation/invariants/harness/convergence.ts';
+import { minute, second } from '../../../simulation/model/duration.ts';
+import type { PropertyHost } from '../host.ts';
+import type { ConditionOf } from './condition.ts';
+import { type Exemption, exemptions } from './exemptions.ts';
+import type { Probe } from './probe.ts';
+import { workloadDifferences } from './unsettled.ts';
+
+export interface Settlement {
+  /** The first difference from the desired state that no exemption allows. */
+  readonly difference?: string;
+  /** If there is none: the exemptions that apply, each with a difference that it allows. */
+  readonly exempt: ReadonlyMap<Exemption, string>;
+}
+
+export function settlementOf(swarm: Swarm): Settlement {
+  const exempt = new Map<Exemption, string>();
+  for (const difference of differencesOf(swarm, workloadDifferences)) {
+    const exemption = exemptions.find(({ allows }) => allows(difference));
+    if (exemption === undefined) return { difference: difference.text, exempt: new Map() };
+    if (!exempt.has(exemption)) exempt.set(exemption, difference.text);
+  }
+  return { exempt };
+}
+
+/** Some exemptions also match a state that passes by itself, so the self-test waits this long before it accepts one. */
+const exemptionDelay = minute;
+
+export function settledProbe({ withExemptions }: ConditionOf<'all settled'>, host: PropertyHost): Probe {
+  const { swarm } = host;
+  if (withExemptions) host.exemptions ??= new Set();
+  let checkedAt = Number.NEGATIVE_INFINITY;
+  let exemptAt = Number.POSITIVE_INFINITY;
+  let settlement: Settlement = { exempt: new Map() };
+  // The check reads the whole swarm, so it runs at most once per virtual second.
+  const check = (): Settlement => {
+    if (swarm.world.now < checkedAt + second) return settlement;
+    checkedAt = swarm.world.now;
+    settlement = settlementOf(swarm);
+    if (settlement.exempt.size > 0) exemptAt = Math.min(exemptAt, checkedAt);
+    if (withExemptions && checkedAt >= exemptAt + exemptionDelay && settlement.exempt.size > 0) {
+      for (const { name } of settlement.exempt.keys()) host.exemptions?.add(name);
+      settlement = { exempt: new Map() };
+    }
+    return settlement;
+  };
+  const untested = (): string | undefined =>
+    [...check().exempt].map(([{ reason }, difference]) => `${difference} (${reason})`).join('; ') ||
+    undefined;
+  return {
+    holds: () => check().difference === undefined,
+    found: () => check().difference ?? 'the swarm has settled',
+    untested,
+    unavailable: () => (check().exempt.size === 0 ? undefined : `it was not tested: ${untested()}`),
+  };
+}

@@ -1,0 +1,73 @@
+// Whether the service or node that a condition names exists, so that a misspelled name cannot pass.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
+import type { Watcher } from '../../../simulation/sim/world.ts';
+import { nearestWord } from '../../base/validate.ts';
+import { listOf } from '../../base/wording.ts';
+import { type Condition, nodeOf, serviceOf } from './condition.ts';
+
+/** The most names that a message lists. */
+const maxListed = 10;
+
+export interface SubjectsState {
+  readonly services: Set<string>;
+  readonly removed: Set<string>;
+}
+
+/** Remembers the names of all services of a world, including removed ones. */
+export class Subjects implements Watcher<SwarmTypes> {
+  readonly #swarm: Swarm;
+  state: SubjectsState = { services: new Set(), removed: new Set() };
+
+  constructor(swarm: Swarm) {
+    this.#swarm = swarm;
+    for (const { spec } of swarm.state()?.list('service') ?? []) this.state.services.add(spec.name);
+    swarm.watch(this);
+  }
+
+  note(_host: string, note: SwarmTypes['note']): void {
+    if (note.kind !== 'store.changed') return;
+    for (const event of note.events) {
+      if (event.kind !== 'service') continue;
+      if (event.action === 'create') this.state.services.add(event.after.spec.name);
+      if (event.action === 'remove') this.state.removed.add(event.before.spec.name);
+    }
+  }
+
+  /** Whether a service was removed, and no other has taken its name. */
+  isRemoved(service: string): boolean {
+    return (
+      this.state.removed.has(service) && this.#swarm.state()?.findByName('service', service) === undefined
+    );
+  }
+
+  /** Says which name of a condition has never existed, and suggests the nearest one. */
+  unknownIn(condition: Condition): string | undefined {
+    const service = serviceOf(condition);
+    // A world that was loaded while its managers were off reveals its services later.
+    for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.state.services.add(spec.name);
+    const names = [service, 'from' in condition ? condition.from : undefined];
+    const unknown = names.find((name) => name !== undefined && !this.state.services.has(name));
+    if (unknown !== undefined) return unknownText('service', unknown, [...this.state.services]);
+    const { world } = this.#swarm;
+    const balancers = world.hostNames().filter((name) => world.configOf(name).role === 'load-balancer');
+    if ('via' in condition && condition.via !== undefined && !balancers.includes(condition.via))
+      return unknownText('load balancer', condition.via, balancers);
+    const node = nodeOf(condition);
+    const machines = this.#swarm.machines.map(({ name }) => name);
+    return node === undefined || machines.includes(node) ? undefined : unknownText('machine', node, machines);
+  }
+}
+
+function unknownText(
+  kind: 'service' | 'machine' | 'load balancer',
+  name: string,
+  known: readonly string[],
+): string {
+  // The services of a stack are named STACK_SERVICE.
+  const meant = known.find((each) => each.endsWith(`_${name}`)) ?? nearestWord(name, known);
+  if (meant !== undefined) return `there is no ${kind} ${name}; did you mean ${meant}?`;
+  if (known.length === 0) return `there is no ${kind} ${name}; no ${kind} was created`;
+  return `there is no ${kind} ${name}; there ${known.length === 1 ? 'is' : 'are'} ${listOf(known, maxListed)}`;
+}

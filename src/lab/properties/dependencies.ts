@@ -1,0 +1,66 @@
+// The hosts that a condition depends on. A fault on one of them exposes its property.
+
+import { registryHost } from '../../simulation/cluster/shape.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import { shouldRun } from '../observe/converged.ts';
+import { runningContainersOn } from '../observe/running.ts';
+import { type Condition, serviceOf } from './conditions/condition.ts';
+
+/**
+ * It may be called while an event is handled.
+ * @param condition undefined for one that is written in TypeScript
+ * @param waitedFor a task without a node counts only if it has waited this long, in microseconds
+ * @returns undefined while the condition's service does not exist
+ */
+export function dependenciesOf(
+  condition: Condition | undefined,
+  swarm: Swarm,
+  waitedFor = 0,
+): ReadonlySet<string> | undefined {
+  if (condition?.kind === 'node') return new Set([condition.node]);
+  if (condition?.kind === 'has quorum' || condition?.kind === 'leader' || condition?.kind === 'managers')
+    return managersOf(swarm);
+  const service = condition && serviceOf(condition);
+  if (condition === undefined || service === undefined) return new Set(swarm.world.hostNames());
+  const own = hostsOfService(service, swarm, waitedFor);
+  if (own === undefined) return undefined;
+  const client =
+    'from' in condition && condition.from !== undefined && hostsOfService(condition.from, swarm, waitedFor);
+  return new Set([...own, ...(client || []), registryHost]);
+}
+
+/** Those that run, and the members of their Raft groups that do not. */
+export function managersOf(swarm: Swarm): ReadonlySet<string> {
+  return new Set(
+    swarm.managers().flatMap(([, { members }]) => Array.from(members.values(), ({ host }) => host)),
+  );
+}
+
+/** The machines that run one of its tasks, or should: that of a task that has none is any that its constraints allow. */
+function hostsOfService(name: string, swarm: Swarm, waitedFor: number): readonly string[] | undefined {
+  const { world } = swarm;
+  const running = swarm.machines.flatMap((machine) =>
+    runningContainersOn(world, machine.name).some(({ task }) => task.serviceAnnotations.name === name)
+      ? machine.name
+      : [],
+  );
+  const state = swarm.state();
+  if (state === undefined) return running;
+  const service = state.findByName('service', name);
+  if (service === undefined) return undefined;
+  const all = state.tasksOfService(service.id);
+  const tasks = all.filter(shouldRun);
+  const isWaiting = (all.length === 0 ? [service] : tasks.filter(({ nodeId }) => nodeId === '')).some(
+    ({ meta }) => waitedFor === 0 || meta.createdAt <= world.now - waitedFor,
+  );
+  const assigned = new Set(tasks.map(({ nodeId }) => nodeId));
+  const nodes = state
+    .list('node')
+    .filter(
+      (node) =>
+        assigned.has(node.id) ||
+        (isWaiting && meetsConstraints(service.spec.task.placement.constraints, node)),
+    );
+  return [...running, ...nodes.flatMap(({ description }) => description?.hostname ?? [])];
+}

@@ -1,0 +1,170 @@
+// What happens after the last command of a run, so that every property gets a verdict (docs/reference/properties.md, "The end of a run").
+
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { clearFaults, hasFaults } from '../../simulation/faults/repair.ts';
+import { minute } from '../../simulation/model/duration.ts';
+import { Quiescence, quietPeriod } from '../observe/quiescence.ts';
+import type { Operator } from './conditions/condition.ts';
+import type { PropertyHost } from './host.ts';
+import type { Monitor } from './monitor.ts';
+import type { StatedProperty } from './properties.ts';
+
+/** In a swarm that keeps changing, the last command counts as having taken effect after this long. */
+const effectHorizon = 5 * minute;
+/** In a swarm that keeps changing, an `eventually` property holds once it has been true for this long. */
+const eventuallyHorizon = 15 * minute;
+
+/** A moment of a run. */
+export interface RunPosition {
+  /** Virtual time, microseconds. */
+  readonly time: number;
+  readonly events: number;
+  readonly digest: string;
+}
+
+export function positionOf({ now, handled, digest }: SwarmWorld): RunPosition {
+  return { time: now, events: handled, digest };
+}
+
+export class EndOfRun {
+  readonly #stated: readonly StatedProperty[];
+  readonly #host: PropertyHost;
+  /** A container that was up well before the end, and exits later, is no effect of the last command. */
+  readonly #recently: number;
+  #effects: Quiescence;
+  /** When all properties that had been started were first met. */
+  #allMetAt: RunPosition | undefined;
+  /** What only confirmed the verdicts before the repair. */
+  #uncounted = { time: 0, events: 0 };
+
+  constructor(stated: readonly StatedProperty[], host: PropertyHost) {
+    this.#stated = stated;
+    this.#host = host;
+    this.#recently = host.swarm.world.now - quietPeriod;
+    this.#effects = new Quiescence(host.swarm, this.#recently);
+  }
+
+  /**
+   * Simulates until all properties are decided or one fails. The monitors report the failures, except that of
+   * a property without evidence.
+   *
+   * @returns the first moment at which all properties were met
+   */
+  run(skipsRepair: boolean): RunPosition | undefined {
+    const eventually = this.#stated.filter(
+      ({ property, monitor }) => property.operator === 'eventually' && !monitor.hasFailed,
+    );
+    if (eventually.length > 0) {
+      // Without a fault there is nothing to wait for, and the wait would add to the `within` of `eventually`.
+      if (!skipsRepair && this.#active().length > 0 && hasFaults(this.#host.swarm))
+        this.#awaitEffects(() => {});
+      if (!skipsRepair) this.#awaitStops();
+      if (this.#host.properties.endsRun) return undefined;
+      const { now, handled } = this.#host.swarm.world;
+      const { time = now, events = handled } = this.#allMetAt ?? {};
+      this.#uncounted = { time: now - time, events: handled - events };
+      this.#allMetAt = undefined;
+      if (!skipsRepair) this.#repair();
+      for (const { monitor } of eventually) monitor.start();
+      this.#awaitSettling(eventually);
+    }
+    this.#awaitEffects((monitor) => monitor.stop());
+    const [end, { time, events }] = [this.#allMetAt, this.#uncounted];
+    return end && { ...end, time: end.time - time, events: end.events - events };
+  }
+
+  #active(operator?: Operator): readonly Monitor[] {
+    return this.#stated.flatMap(({ monitor, property }) =>
+      monitor.isActive && (operator ?? property.operator) === property.operator ? monitor : [],
+    );
+  }
+
+  /** Simulates, without repairs, until the last command has taken effect and each property is met or out of time. */
+  #awaitEffects(onDone: (monitor: Monitor) => void): void {
+    this.#simulateUntilEach(this.#active(), (monitor) => {
+      const { measurement } = monitor.probe;
+      const isEndless = this.#effects.withoutProgressFor >= effectHorizon;
+      const isCurrent = measurement?.isCurrent() ?? true;
+      const hasTakenEffect = isEndless || (this.#effects.isReached() && isCurrent);
+      const isDone = !monitor.isActive || (hasTakenEffect && isDecided(monitor));
+      if (isDone) onDone(monitor);
+      return isDone;
+    });
+  }
+
+  /** The repair would miss an engine that is still stopping, which would then stay down. */
+  #awaitStops(): void {
+    const { swarm } = this.#host;
+    this.#simulateUntilEach(
+      swarm.machines,
+      ({ name }) => swarm.memoryOf(name)?.shutdown?.restart !== false || swarm.world.isPaused(name),
+    );
+  }
+
+  /** Clears all faults. An `always` property that only the repair could make true has not held under any fault. */
+  #repair(): void {
+    const { swarm } = this.#host;
+    const neverTrue = this.#active('always').flatMap((monitor) =>
+      monitor.hasEvidence ? [] : monitor.prepareNoEvidence(),
+    );
+    const hadFaults = hasFaults(swarm);
+    this.#host.addStoryLine('say', '', 'All faults are repaired.');
+    clearFaults(swarm);
+    if (!hadFaults) return;
+    this.#effects = new Quiescence(swarm, this.#recently);
+    for (const fail of neverTrue) fail();
+  }
+
+  /** Simulates until each `eventually` property is true in a swarm that has stopped changing, or is violated. */
+  #awaitSettling(eventually: readonly StatedProperty[]): void {
+    const { swarm } = this.#host;
+    const quiescence = new Quiescence(swarm);
+    this.#simulateUntilEach(eventually, ({ property, monitor }) => {
+      // `all settled` is itself a statement about the final state.
+      const isFinal = 'condition' in property && property.condition.kind === 'all settled';
+      const isSettled =
+        isFinal || (quiescence.isReached() && (monitor.probe.measurement?.isCurrent() ?? true));
+      const since = monitor.metSince;
+      if (since === undefined) return monitor.hasFailed;
+      const isEndless =
+        swarm.world.now - since >= eventuallyHorizon && quiescence.withoutProgressFor >= effectHorizon;
+      if (isSettled || isEndless) monitor.stop();
+      return !monitor.isActive;
+    });
+  }
+
+  #simulateUntilEach<T>(items: readonly T[], isDone: (item: T) => boolean): void {
+    const { properties, fibers, swarm } = this.#host;
+    const open = new Set(items);
+    while (!properties.endsRun) {
+      if (this.#allMetAt === undefined && this.#stated.every(({ monitor }) => isMet(monitor)))
+        this.#allMetAt = positionOf(swarm.world);
+      for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#host);
+      this.#effects.isReached();
+      for (const item of open) if (isDone(item)) open.delete(item);
+      if (open.size === 0) return;
+      fibers.step(Number.POSITIVE_INFINITY);
+    }
+  }
+}
+
+/** Removing a service as the last act is a teardown, which ends the properties that it has met so far. */
+export function endIfTornDown(monitor: Monitor, { subjects }: PropertyHost): void {
+  const { operator, service } = monitor.result;
+  if (operator === 'eventually' || service === undefined || !monitor.isActive) return;
+  if (monitor.metSince === undefined || !subjects.isRemoved(service)) return;
+  const incomplete = monitor.probe.measurement?.incomplete();
+  if (incomplete !== undefined) monitor.fail('not tested', `${service} was removed, and ${incomplete}`);
+  monitor.stop();
+}
+
+/** A `sometimes` property may be left to another run. */
+function isMet({ isActive, metSince, result }: Monitor): boolean {
+  return !isActive || metSince !== undefined || result.operator === 'sometimes';
+}
+
+/** Whether a property is met, or has never been and has had its time. An outage is followed to its end. */
+export function isDecided(monitor: Monitor): boolean {
+  if (monitor.metSince === undefined) return monitor.isOverdue;
+  return monitor.probe.measurement?.incomplete() === undefined;
+}

@@ -1,0 +1,24 @@
+// What conditions and properties need of the session in which they are evaluated.
+
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { Lab } from '../api/lab.ts';
+import type { Fibers } from '../base/fibers.ts';
+import type { StoryKind } from '../observe/story.ts';
+import type { Subjects } from './conditions/subjects.ts';
+import type { Properties } from './properties.ts';
+
+export interface PropertyHost {
+  readonly swarm: Swarm;
+  readonly lab: Lab;
+  readonly fibers: Fibers;
+  readonly subjects: Subjects;
+  readonly properties: Properties;
+  /** The injector of a test's faults. */
+  readonly faults: { readonly hasSource: boolean; readonly isActing: boolean };
+  /** The command lines of this world, from which its plan is made. */
+  readonly history: { add(at: number, machine: string, line: string): void } | undefined;
+  /** The exemptions that `all settled with exemptions` has needed, by name; undefined unless it was stated. */
+  exemptions: Set<string> | undefined;
+  addStoryLine(kind: StoryKind, who: string, text: string): void;
+  onWorldReplaced(listener: () => void): void;
+}

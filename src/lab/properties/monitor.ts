@@ -1,0 +1,190 @@
+// The state machine of one property: it follows the value of the condition over virtual time.
+
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { formatTime } from '../base/time.ts';
+import { type Probe, whyFalse } from './conditions/probe.ts';
+import type { FailedVerdict, PropertyFailure } from './failure.ts';
+import { beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
+
+/** Thrown by a probe whose condition is unusable, such as a function that returns a Promise. */
+export class InvalidCondition extends Error {}
+
+/** What a monitor remembers besides its result, as plain data. */
+export interface MonitorState {
+  /** When evaluation started; undefined before that and after a verdict. */
+  startedAt?: number | undefined;
+  metSince?: number | undefined;
+  /** The current or latest outage. It is one of the result's. */
+  outage?: Outage;
+  wasMet: boolean;
+  isStartupOver: boolean;
+  wasEvaluated: boolean;
+  hasFailed: boolean;
+}
+
+/** A property is *met* while its condition is true; for `never`, while it is not. */
+export class Monitor {
+  /** The monitor adds what it observes. */
+  readonly result: PropertyResult;
+  readonly probe: Probe;
+  readonly #world: SwarmWorld;
+  readonly #onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void;
+  readonly state: MonitorState;
+
+  constructor(
+    result: PropertyResult,
+    probe: Probe,
+    world: SwarmWorld,
+    onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void,
+    state: MonitorState = { wasMet: false, isStartupOver: false, wasEvaluated: false, hasFailed: false },
+  ) {
+    this.state = state;
+    this.result = result;
+    this.probe = probe;
+    this.#world = world;
+    this.#onFailure = onFailure;
+  }
+
+  /** The virtual time of the monitored world. */
+  get now(): number {
+    return this.#world.now;
+  }
+
+  get isActive(): boolean {
+    return this.state.startedAt !== undefined;
+  }
+
+  get hasFailed(): boolean {
+    return this.state.hasFailed;
+  }
+
+  /** When the property last became met; undefined while it is not. */
+  get metSince(): number | undefined {
+    return this.state.metSince;
+  }
+
+  /** Whether the run says anything in favour of the property. */
+  get hasEvidence(): boolean {
+    return this.result.operator === 'never' ? this.state.wasEvaluated : this.state.wasMet;
+  }
+
+  /** The last virtual time at which the property may still be unmet; Infinity while no limit applies. */
+  get deadline(): number {
+    // A service has to start before it can stay up, so `always` has no outage before it is first met or a fault comes.
+    if (!this.isActive || this.state.metSince !== undefined || this.state.outage === undefined)
+      return Number.POSITIVE_INFINITY;
+    return this.state.outage.from + this.result.within;
+  }
+
+  /** Whether the property has never been met although `within` has passed since the start. */
+  get isOverdue(): boolean {
+    return !this.state.wasMet && this.#world.now >= (this.state.startedAt ?? 0) + this.result.within;
+  }
+
+  /** Whether its service may still be starting, during which no limit counts. */
+  get isStarting(): boolean {
+    return (
+      this.isActive && !this.state.isStartupOver && (this.result.operator === 'never' || !this.state.wasMet)
+    );
+  }
+
+  /** A fault has come, so the limit counts from now on, also for a service that has not started yet. */
+  endStartup(): void {
+    if (!this.isStarting || !limitsOutages(this.result)) return;
+    this.state.isStartupOver = true;
+    this.probe.endStartup?.();
+    if (!this.state.wasMet) this.state.outage = beginOutage(this.result, this.#world.now);
+  }
+
+  start(): void {
+    const { now } = this.#world;
+    this.state.startedAt = now;
+    if (this.result.operator === 'eventually') this.state.outage = beginOutage(this.result, now);
+    if (this.result.operator === 'never') this.#record(true);
+    this.sample();
+  }
+
+  stop(): void {
+    this.state.startedAt = undefined;
+    const { measurement, assumes } = this.probe;
+    measurement?.stop();
+    if (measurement?.disruptions !== undefined) this.result.disruptions = measurement.disruptions;
+    const assumption = assumes?.();
+    if (assumption !== undefined) this.result.assumes = assumption;
+  }
+
+  /** Evaluates the condition. Call it after every event, and as soon as the deadline has passed. */
+  sample(): void {
+    if (!this.isActive) return;
+    try {
+      if (this.#world.now > this.deadline) this.#violate(this.deadline);
+      else {
+        const isAvailable = this.probe.unavailable?.() === undefined;
+        const isTrue = isAvailable && this.probe.holds();
+        this.state.wasEvaluated ||= isAvailable;
+        this.result.wasTrue ||= isTrue;
+        this.#record(isTrue !== (this.result.operator === 'never'));
+      }
+    } catch (error) {
+      if (!(error instanceof InvalidCondition)) throw error;
+      this.fail('not tested', error.message);
+    }
+  }
+
+  #record(isMet: boolean): void {
+    const metSince = this.state.metSince;
+    if (isMet === (metSince !== undefined)) return;
+    const { now } = this.#world;
+    const { operator, within } = this.result;
+    this.state.metSince = isMet ? now : undefined;
+    if (metSince === undefined) {
+      this.state.wasMet = true;
+      if (this.state.outage !== undefined) this.state.outage.to = now;
+      if (operator === 'sometimes') this.stop();
+    } else if (operator === 'eventually') {
+      delete this.state.outage?.to;
+      if (now > this.deadline)
+        this.fail('violated', `it was true at ${formatTime(metSince)}, but not for good: ${this.#found()}`);
+    } else {
+      this.state.outage = beginOutage(this.result, now);
+      if (within === 0) this.#violate(now);
+    }
+  }
+
+  #found(): string {
+    return this.result.operator === 'never' ? this.probe.found() : whyFalse(this.probe);
+  }
+
+  #violate(at: number): void {
+    const verdict = this.state.wasEvaluated ? 'violated' : 'not tested';
+    if (this.state.wasMet || this.result.operator !== 'always') this.fail(verdict, this.#found(), { at });
+    else
+      this.fail(verdict, `it was never true: ${this.#found()}; its limit counts from the first fault`, {
+        at,
+        never: true,
+      });
+  }
+
+  /** Returns a function that fails the property for lack of evidence, with the reason of this moment. */
+  prepareNoEvidence(): () => void {
+    const reason = whyFalse(this.probe);
+    const verdict = this.state.wasEvaluated ? 'violated' : 'not tested';
+    if (this.result.operator === 'never') return () => this.fail(verdict, reason);
+    return () => this.fail(verdict, `it was never true: ${reason}`, { never: true });
+  }
+
+  fail(
+    verdict: FailedVerdict,
+    found: string,
+    more: Pick<Partial<PropertyFailure>, 'at' | 'never'> = {},
+  ): void {
+    if (this.state.hasFailed) return;
+    this.state.hasFailed = true;
+    this.stop();
+    const failure = { promise: this.result.text, verdict, at: this.#world.now, found, ...more };
+    const untested = this.probe.untested?.();
+    this.#onFailure(
+      untested === undefined ? failure : { ...failure, verdict: 'not tested', found: untested },
+    );
+  }
+}

@@ -1,0 +1,403 @@
+// The properties of a session: it monitors them during the run and gives their verdicts at its end (docs/reference/properties.md).
+
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
+import { equalData } from '../../simulation/model/equal.ts';
+import { copyPlain } from '../../simulation/sim/copy.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import {
+  type Condition,
+  conditionOf,
+  nodeOf,
+  type Operator,
+  type Property,
+  serviceOf,
+} from './conditions/condition.ts';
+import type { Probe, ProbeState } from './conditions/probe.ts';
+import { createProbe } from './conditions/probes.ts';
+import { clientStates, restoreClients, type SavedClients } from './conditions/service-client.ts';
+import type { SubjectsState } from './conditions/subjects.ts';
+import { EndOfRun, endIfTornDown, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
+import { Exposures } from './exposure.ts';
+import { type PropertyFailure, verdictText } from './failure.ts';
+import type { PropertyHost } from './host.ts';
+import { propertyLine } from './lines.ts';
+import { Monitor, type MonitorState } from './monitor.ts';
+import type { PropertyResult } from './result.ts';
+
+/** A property whose condition is a function, as `swarmlab/testing` accepts it. */
+export interface CustomProperty extends Omit<Property, 'condition'> {
+  readonly createProbe: (host: PropertyHost) => Probe;
+}
+
+export interface StatedProperty {
+  readonly property: Property | CustomProperty;
+  readonly monitor: Monitor;
+  /** Virtual time, microseconds. */
+  readonly statedAt: number;
+  /** Whether it also applies to the worlds that replace this one. */
+  readonly isPersistent: boolean;
+  /** Says which of its names has never existed in its world. */
+  readonly unknownSubject: () => string | undefined;
+}
+
+/** The properties of a run at one moment, as plain data. */
+export interface SavedProperties {
+  readonly results: readonly PropertyResult[];
+  readonly stated: readonly SavedMonitor[];
+  readonly held: readonly string[];
+  readonly clients: SavedClients;
+  readonly subjects: SubjectsState;
+}
+
+interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
+  readonly property: Property;
+  /** One of `results`. */
+  readonly result: PropertyResult;
+  readonly monitor: MonitorState;
+  readonly probe: ProbeState | undefined;
+}
+
+export interface FinishOptions {
+  /** A `sometimes` property that was never true is no failure, because another run may satisfy it. Default: false. */
+  readonly sharesSometimes?: boolean;
+  /** `eventually` properties must come true while the faults stay in force. Default: false. */
+  readonly skipsRepair?: boolean;
+}
+
+/** Defaults of `within`. A swarm of healthy services stays inside them when it loses a machine. */
+const defaultWithin: Partial<Record<Condition['kind'], number>> = {
+  responds: 10 * second,
+  'has quorum': minute,
+  'all settled': 15 * minute,
+};
+const defaultEventually = 5 * minute;
+
+export class Properties {
+  readonly #host: PropertyHost;
+  #stated: StatedProperty[] = [];
+  /** The texts of the closed properties that held, and a way to fail each `sometimes` that was never true. */
+  readonly #held: string[] = [];
+  readonly #unmet: (() => void)[] = [];
+  readonly #results = new Set<PropertyResult>();
+  #isWatching = false;
+  /** Properties that were undecided when their world was replaced, by text. */
+  readonly #abandoned = new Map<string, PropertyFailure>();
+  readonly #failures: PropertyFailure[] = [];
+  #end: RunPosition | undefined;
+  readonly exposures: Exposures;
+  /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
+  keepsGoing = false;
+  /** Called at the moment of each failure. */
+  onFailure: (failure: PropertyFailure) => void = () => {};
+
+  constructor(host: PropertyHost) {
+    this.#host = host;
+    this.exposures = new Exposures(host);
+    host.onWorldReplaced(() => this.#enterWorld());
+  }
+
+  /** The properties that did not hold, earliest first. The order in which they were stated has no effect. */
+  get failures(): readonly PropertyFailure[] {
+    return this.#failures;
+  }
+
+  /** What was observed of each property, in the order of statement. A persistent property has one entry for all worlds. */
+  get results(): readonly Readonly<PropertyResult>[] {
+    return [...this.#results];
+  }
+
+  get hasFailed(): boolean {
+    return this.#failures.length > 0;
+  }
+
+  /** Whether the violations so far end the run. */
+  get endsRun(): boolean {
+    return this.hasFailed && (!this.keepsGoing || this.#stated.every(({ monitor }) => monitor.hasFailed));
+  }
+
+  /** The properties that are still to get their verdicts. */
+  get inForce(): readonly StatedProperty[] {
+    return this.#stated.filter(
+      ({ monitor, property }) =>
+        monitor.isActive || (property.operator === 'eventually' && !monitor.hasFailed),
+    );
+  }
+
+  get isEmpty(): boolean {
+    return this.#stated.length === 0;
+  }
+
+  /** How many of the session's fibers only serve properties. */
+  get fiberCount(): number {
+    return this.#isWatching ? 1 : 0;
+  }
+
+  /** The end of the run as it is reported. Time that only confirmed that all properties stay true is not counted. */
+  get endOfRun(): RunPosition {
+    return this.#end ?? positionOf(this.#host.swarm.world);
+  }
+
+  /** Starts to monitor a property. */
+  add(property: Property | CustomProperty, isPersistent = false): void {
+    const { text, operator } = property;
+    const condition = conditionOf(property);
+    const service = condition && serviceOf(condition);
+    const within = property.within ?? defaultWithinOf(operator, condition);
+    const result = { text, operator, within, ...(service && { service }), wasTrue: false, outages: [] };
+    this.#results.add(result);
+    this.#monitor(property, isPersistent, result);
+  }
+
+  /** @returns undefined after a failure, and for a property whose state is not plain data */
+  save(): SavedProperties | undefined {
+    const { swarm, subjects } = this.#host;
+    const stated = this.#stated.flatMap(
+      ({ property, monitor: { result, state, probe }, statedAt, isPersistent }) =>
+        'condition' in property && property.condition.kind !== 'all settled'
+          ? { property, statedAt, isPersistent, result, monitor: state, probe: probe.state }
+          : [],
+    );
+    if (stated.length < this.#stated.length || this.hasFailed || this.#abandoned.size > 0) return undefined;
+    const results = [...this.#results];
+    return copyPlain({
+      results,
+      stated,
+      held: this.#held,
+      clients: clientStates(swarm),
+      subjects: subjects.state,
+    });
+  }
+
+  /** Continues in a copy of the world in which they were saved. */
+  restore(saved: SavedProperties): void {
+    const { results, stated, held, clients, subjects } = copyPlain(saved);
+    this.#host.subjects.state = subjects;
+    restoreClients(this.#host.swarm, clients);
+    this.#held.push(...held);
+    for (const result of results) this.#results.add(result);
+    for (const each of stated) this.#monitor(each.property, each.isPersistent, each.result, each);
+  }
+
+  #monitor(
+    property: Property | CustomProperty,
+    isPersistent: boolean,
+    result: PropertyResult,
+    saved?: SavedMonitor,
+  ): void {
+    const host = this.#host;
+    const { swarm, subjects } = host;
+    const condition = conditionOf(property);
+    const probe =
+      'condition' in property
+        ? createProbe(property.condition, host, property.operator, saved?.probe)
+        : property.createProbe(host);
+    const subject = subjectOf(condition);
+    const monitor = new Monitor(
+      result,
+      probe,
+      swarm.world,
+      (failure) => this.#fail({ ...failure, subject }),
+      saved?.monitor,
+    );
+    this.#abandoned.delete(property.text);
+    const unknownSubject = () => condition && subjects.unknownIn(condition);
+    this.#stated.push({
+      property,
+      monitor,
+      statedAt: saved?.statedAt ?? swarm.world.now,
+      isPersistent,
+      unknownSubject,
+    });
+    if (saved === undefined && property.operator !== 'eventually') monitor.start();
+    if (this.#isWatching) return;
+    this.#isWatching = true;
+    // A watcher, because a command such as `lab crash` changes the world without resuming any fiber.
+    swarm.watch({ handled: () => this.#sample() });
+    this.exposures.watch();
+    host.fibers.start(this.#timer());
+  }
+
+  /**
+   * Stops monitoring a property, or all but the `eventually` ones. An outage is first followed to its end.
+   * @throws ScenarioFailure if there is no such property, or it is an `eventually` property
+   */
+  *end(property: Property | undefined, isInterrupted: () => boolean): Fiber<void> {
+    if (property?.operator === 'eventually')
+      throw new ScenarioFailure(
+        `"${property.text}" is about the end of the run, so it cannot be ended earlier`,
+      );
+    const candidates = this.#stated.filter((each) => each.property.operator !== 'eventually');
+    const open = new Set(
+      candidates.filter((each) => property === undefined || isSame(each.property, property)),
+    );
+    if (open.size === 0) {
+      const stated = candidates.map((each) => JSON.stringify(each.property.text)).join(', ');
+      throw new ScenarioFailure(
+        `there is no such property to end; ${stated ? `in force: ${stated}` : 'none is in force'}`,
+      );
+    }
+    const isOver = ({ monitor }: StatedProperty) => !monitor.isActive || isDecided(monitor);
+    while (open.size > 0 && !isInterrupted()) {
+      for (const each of [...open].filter(isOver)) {
+        open.delete(each);
+        this.#stated = this.#stated.filter((other) => other !== each);
+        this.#close(each);
+      }
+      const until = () => [...open].some(isOver) || isInterrupted();
+      if (open.size > 0) yield { until, deadline: Number.POSITIVE_INFINITY };
+    }
+  }
+
+  /** Gives the verdict of a property that is no longer monitored. That of an unmet `sometimes` waits for `finish`. */
+  #close({ monitor, unknownSubject }: StatedProperty): void {
+    const { operator, text, wasTrue } = monitor.result;
+    const unknown = unknownSubject();
+    monitor.stop();
+    monitor.result.isJudged = true;
+    if (unknown !== undefined) monitor.fail('not tested', unknown);
+    else if (operator === 'sometimes' && !wasTrue) this.#unmet.push(monitor.prepareNoEvidence());
+    else if (operator !== 'sometimes' && !monitor.hasEvidence) monitor.prepareNoEvidence()();
+    else this.#held.push(text);
+  }
+
+  /** Ends the properties of the services that the workload has removed as its last act. */
+  endTornDown(): void {
+    for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#host);
+  }
+
+  /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
+  reject(text: string, reason: string): void {
+    const at = this.#host.swarm.world.now;
+    this.#failures.push({ promise: text, verdict: 'not tested', at, found: reason, subject: 'last' });
+  }
+
+  /** Gives every property its verdict after the last command. Lets virtual time pass as needed. */
+  finish({ sharesSometimes = false, skipsRepair = false }: FinishOptions = {}): void {
+    this.#sample();
+    if (this.endsRun) return;
+    for (const failure of this.#abandoned.values()) this.#fail(failure);
+    for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
+    const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#host).run(skipsRepair);
+    if (this.endsRun) return;
+    for (const each of this.#stated) {
+      const { probe, hasEvidence } = each.monitor;
+      const doubt =
+        hasEvidence && each.property.operator !== 'never' && each.property.operator !== 'sometimes'
+          ? probe.unconfirmed?.()
+          : undefined;
+      if (doubt !== undefined) each.monitor.fail('violated', doubt);
+      this.#close(each);
+    }
+    if (!sharesSometimes) for (const fail of this.#unmet) fail();
+    if (this.hasFailed) return;
+    this.#end = end;
+    for (const text of this.#held) this.#host.addStoryLine('kept', '', text);
+  }
+
+  /** Forgets all properties and their verdicts. Call it just before the world is replaced. */
+  clear(): void {
+    this.#stated = [];
+    for (const list of [this.#held, this.#unmet, this.#failures]) list.length = 0;
+    this.#results.clear();
+    this.#abandoned.clear();
+    this.#end = undefined;
+  }
+
+  #sample(): void {
+    for (const { monitor } of this.#stated) monitor.sample();
+  }
+
+  /** Samples when no event does: once per virtual second, and right after each deadline. */
+  *#timer(): Fiber<void> {
+    const { world } = this.#host.swarm;
+    const stated = () => this.#stated;
+    let tick = 0;
+    // An object with a getter is slow to create, so there is only one.
+    const wait = {
+      until: () => false,
+      // Deadlines move with every event.
+      get deadline() {
+        let first = tick;
+        for (const { monitor } of stated()) first = Math.min(first, monitor.deadline + 1);
+        return first;
+      },
+    };
+    for (;;) {
+      tick = world.now - (world.now % second) + second;
+      yield wait;
+      this.#sample();
+      if (world.now >= tick) this.exposures.recheck();
+    }
+  }
+
+  #fail(failure: PropertyFailure): void {
+    this.#failures.push(failure);
+    this.#failures.sort((a, b) => a.at - b.at || (a.promise < b.promise ? -1 : 1));
+    this.onFailure(failure);
+    this.#host.addStoryLine('trouble', '', verdictText(failure));
+  }
+
+  /** After `lab cluster`, `lab seed` or `lab load-world`. */
+  #enterWorld(): void {
+    const previous = this.#stated;
+    this.#stated = [];
+    this.#isWatching = false;
+    for (const each of previous) {
+      const { property, monitor, statedAt, isPersistent, unknownSubject } = each;
+      // A property that is stated right before the world is replaced is meant for the new one.
+      if (isPersistent || statedAt === monitor.now) {
+        if (statedAt === monitor.now) monitor.result.wasTrue = false;
+        this.#carryOver(each);
+      } else if (property.operator === 'sometimes') this.#close(each);
+      else this.#abandon(each, unknownSubject() ?? whyUndecided(monitor));
+    }
+  }
+
+  #carryOver({ property, monitor, isPersistent }: StatedProperty): void {
+    this.#monitor(property, isPersistent, monitor.result);
+    // The plan of the new world starts without the lines of the old one.
+    const { history, swarm } = this.#host;
+    const line = propertyLine(property.text, isPersistent);
+    if ('condition' in property) history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', line);
+  }
+
+  /** Stating the property again withdraws this failure. */
+  #abandon({ property, monitor: { now: at, result } }: StatedProperty, found: string | undefined): void {
+    result.isJudged = true;
+    if (found === undefined) return;
+    const subject = subjectOf(conditionOf(property));
+    this.#abandoned.set(property.text, { promise: property.text, verdict: 'not tested', at, found, subject });
+  }
+}
+
+function defaultWithinOf(operator: Operator, condition: Condition | undefined): number {
+  if (operator === 'never' || operator === 'sometimes') return 0;
+  const limit = condition && defaultWithin[condition.kind];
+  if (operator === 'always') return limit ?? 0;
+  // The failures from before the repair have to leave the window first.
+  return limit ?? defaultEventually + (condition?.kind === 'success' ? condition.window : 0);
+}
+
+/** The spelling may differ, and `within` may be left out. */
+function isSame(stated: Property | CustomProperty, { operator, condition, within }: Property): boolean {
+  return (
+    stated.operator === operator &&
+    equalData(conditionOf(stated), condition) &&
+    (within ?? stated.within) === stated.within
+  );
+}
+
+function whyUndecided({ result, metSince, hasEvidence, probe }: Monitor): string | undefined {
+  if (metSince !== undefined && hasEvidence && probe.measurement?.incomplete() === undefined)
+    return undefined;
+  const isFalse = result.operator === 'always' && metSince === undefined;
+  const when = isFalse ? 'while it was false' : 'before the end of the run';
+  return `its world was replaced ${when}; state it again after that, or use --persistent`;
+}
+
+function subjectOf(condition: Condition | undefined): string {
+  if (condition === undefined) return 'last';
+  if (['has quorum', 'leader', 'managers'].includes(condition.kind)) return 'leader';
+  return serviceOf(condition) ?? nodeOf(condition) ?? 'last';
+}

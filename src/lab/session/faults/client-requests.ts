@@ -1,0 +1,164 @@
+// The requests of a test's client as places for faults. It counts them, lets the injector act just before and after
+// each, and injects the faults that hit a request itself.
+
+import { attemptFiber, type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
+import {
+  ConnectionLost,
+  type Endpoint,
+  type Request,
+  type Response,
+} from '../../../simulation/engine/http.ts';
+import { isRecord } from '../../base/validate.ts';
+import type { Session } from '../session.ts';
+import {
+  isVersioned,
+  plainPath,
+  type RequestFault,
+  type RequestName,
+  type RequestPlace,
+  routeOf,
+} from './request-place.ts';
+
+export interface SeenRequest extends Pick<Request, 'method' | 'target'> {
+  /** Microseconds of virtual time. */
+  readonly at: number;
+  readonly machine: string;
+  readonly leader: string | undefined;
+  readonly number: number;
+  readonly route: string;
+  /** Its number among those of its route. */
+  readonly numberInRoute: number;
+}
+
+export interface RequestHooks {
+  /** Resumes the fibers that wait for a request, at once. */
+  readonly wake: () => void;
+  /** Gets a fault that has hit a request as a comment of a script, and the number of the requests before it. */
+  readonly onFault: (comment: string, requests: number) => void;
+}
+
+export class ClientRequests {
+  /** Those that have reached an engine since faults began. */
+  readonly seen: SeenRequest[] = [];
+  /** The faults that have hit a request. */
+  readonly injected: RequestFault[] = [];
+  /** While the injector acts at a place that it has waited for: that place. */
+  place: RequestPlace | undefined;
+  readonly #session: Session;
+  readonly #hooks: RequestHooks;
+  readonly #countsByRoute = new Map<string, number>();
+  #planned: readonly RequestFault[] = [];
+  #moment: { readonly when: RequestPlace['when']; readonly request: SeenRequest } | undefined;
+  #waiting = 0;
+  #haveEnded = false;
+
+  constructor(session: Session, hooks: RequestHooks) {
+    this.#session = session;
+    this.#hooks = hooks;
+  }
+
+  /** Whether the injector waits for a request that has not come yet. */
+  get areAwaited(): boolean {
+    return this.#waiting > 0;
+  }
+
+  /** Passes a request of the client to its engine. */
+  *serve(machine: string, engine: Endpoint, request: Request): Fiber<Response> {
+    const { swarm, faults } = this.#session;
+    if (faults.beganAt === undefined) return yield* engine.request(request);
+    const { method, target } = request;
+    const route = routeOf(method, target);
+    const numberInRoute = (this.#countsByRoute.get(route) ?? 0) + 1;
+    this.#countsByRoute.set(route, numberInRoute);
+    const number = this.seen.length + 1;
+    const seen = { at: swarm.world.now, machine, leader: swarm.leader(), method, target };
+    const own = { ...seen, number, route, numberInRoute };
+    this.#reach('before', own);
+    this.seen.push(own);
+    const conflict = isVersioned(route) ? this.#plannedFor('conflict', own) : undefined;
+    if (conflict !== undefined && (yield* rewrite(engine, target)))
+      this.#record(conflict, own, `another writer updates the object of request ${number} first`);
+    const response = yield* attemptFiber(ConnectionLost, engine.request(request));
+    const loss = response && this.#plannedFor('lost-response', own);
+    if (loss !== undefined) this.#record(loss, own, `the response to request ${number} is lost`);
+    this.#reach('after', own);
+    if (response !== undefined && loss === undefined) return response;
+    if (typeof response?.body === 'object') response.body.close();
+    throw new ConnectionLost();
+  }
+
+  /** @returns false if the client has ended before that place */
+  *waitFor(place: RequestPlace): Fiber<boolean> {
+    const isReached = (): boolean =>
+      this.#moment?.when === place.when && isNamed(this.#moment.request, place);
+    yield* this.#wait(isReached);
+    if (isReached()) this.place = place;
+    return isReached();
+  }
+
+  plan(faults: readonly RequestFault[]): void {
+    this.#planned = faults;
+  }
+
+  /** @returns the planned faults that have hit nothing by the end of the client */
+  *missed(): Fiber<readonly RequestFault[]> {
+    const left = () => this.#planned.filter((fault) => !this.injected.includes(fault));
+    yield* this.#wait(() => this.injected.length === this.#planned.length);
+    return left();
+  }
+
+  /** No more requests will come. */
+  end(): void {
+    this.#haveEnded = true;
+    if (this.areAwaited) this.#hooks.wake();
+  }
+
+  *#wait(until: () => boolean): Fiber<void> {
+    this.#waiting += 1;
+    yield* sleepUntil(Number.POSITIVE_INFINITY, () => this.#haveEnded || until());
+    this.#waiting -= 1;
+  }
+
+  #reach(when: RequestPlace['when'], request: SeenRequest): void {
+    if (!this.areAwaited) return;
+    this.#moment = { when, request };
+    this.#hooks.wake();
+    [this.#moment, this.place] = [undefined, undefined];
+  }
+
+  #plannedFor(kind: RequestFault['kind'], request: SeenRequest): RequestFault | undefined {
+    return this.#planned.find((fault) => fault.kind === kind && isNamed(request, fault.request));
+  }
+
+  /** The fault exposes the properties of the service that the request changes, and else those of its machine. */
+  #record(fault: RequestFault, { machine, method, target, number }: SeenRequest, text: string): void {
+    const { swarm, properties } = this.#session;
+    const [, key] = /^\/services\/([^/]+)/.exec(method === 'GET' ? '' : plainPath(target)) ?? [];
+    const service = key && (swarm.state()?.get('service', key)?.spec.name ?? key);
+    const hosts = service === undefined ? [machine] : swarm.world.hostNames();
+    properties.exposures.beforeFault()({ hosts, service, reach: [machine], endsStartup: false });
+    this.injected.push(fault);
+    this.#hooks.onFault(`# ${text}`, fault.kind === 'conflict' ? number - 1 : number);
+  }
+}
+
+function isNamed(request: SeenRequest, { number, route }: RequestName): boolean {
+  if (route === undefined) return request.number === number;
+  return request.route === route && request.numberInRoute === number;
+}
+
+/**
+ * Another writer: it reads the object of an update and writes it back, which gives it a new version.
+ * @returns whether that has succeeded
+ */
+function* rewrite(engine: Endpoint, update: string): Fiber<boolean> {
+  const path = plainPath(update);
+  const headers = new Map([['content-type', 'application/json']]);
+  const send = (method: string, target: string, body = '') =>
+    attemptFiber(ConnectionLost, engine.request({ method, target, headers, body }));
+  const read = yield* send('GET', path.replace(/\/update$/, ''));
+  const object: unknown = read?.status === 200 && typeof read.body === 'string' && JSON.parse(read.body);
+  if (!isRecord(object) || !isRecord(object.Version)) return false;
+  const written = yield* send('POST', `${path}?version=${object.Version.Index}`, JSON.stringify(object.Spec));
+  return written?.status === 200;
+}

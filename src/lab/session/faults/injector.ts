@@ -1,0 +1,407 @@
+// Injects and repairs the faults of a test beside its workload, and records them as a schedule that repeats the run.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
+import { handOver, taskOn } from '../../../simulation/faults/actions.ts';
+import {
+  injectFault,
+  injectionLine,
+  lasts,
+  repairFault,
+  repairLine,
+  type TargetedFault,
+} from '../../../simulation/faults/inject.ts';
+import { type FaultKind, faultKindRecords } from '../../../simulation/faults/kinds.ts';
+import { minute, second } from '../../../simulation/model/duration.ts';
+import { assert } from '../../../simulation/sim/assert.ts';
+import { copyPlain } from '../../../simulation/sim/copy.ts';
+import { ScenarioFailure } from '../../base/failure.ts';
+import { type FiberHandle, Fibers } from '../../base/fibers.ts';
+import { count } from '../../base/wording.ts';
+import { limitsOutages } from '../../properties/result.ts';
+import type { Session } from '../session.ts';
+import { ClientRequests } from './client-requests.ts';
+import { layoutOf, selectMachines } from './layout.ts';
+import { OwnChanges } from './own-changes.ts';
+import {
+  endOf,
+  type FaultSchedule,
+  type LeaderChange,
+  leadLine,
+  type ScheduledFault,
+  type Step,
+  scheduleText,
+} from './schedule.ts';
+
+/** Decides the faults of a run. It starts when faults begin, and hands them to `injector.play`. */
+export type FaultSource = (injector: FaultInjector, session: Session) => Fiber<void>;
+
+/** A fault whose machines are chosen when it starts. */
+export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
+  readonly targets: () => readonly string[];
+  /** The machines to which the user has limited the faults. Default: all. */
+  readonly reach?: (targets: readonly string[]) => readonly string[] | undefined;
+}
+
+/**
+ * The source of a given schedule. Its targets may be selectors (`selectMachines`).
+ * @param mayMiss a fault that changes nothing is no problem
+ */
+export function fromSchedule(
+  { faults, leaders, requestFaults = [], until = 0 }: FaultSchedule,
+  { mayMiss = false } = {},
+): FaultSource {
+  return function* (injector, { swarm, properties }) {
+    const { requests } = injector;
+    requests.plan(requestFaults);
+    const hits = yield* injector.play(
+      faults.map((fault) => plannedFault(fault, swarm)),
+      leaders,
+    );
+    yield* injector.waitUntil(until);
+    const missed = {
+      faults: faults.filter((_, i) => hits[i] === undefined),
+      requestFaults: yield* requests.missed(),
+    };
+    const all = [...missed.faults, ...missed.requestFaults];
+    if (all.length === 0 || mayMiss || properties.endsRun) return;
+    const reason = all.some(({ request }) => request !== undefined)
+      ? `, or that request never came: a client sent ${count(requests.seen.length, 'request')}`
+      : '';
+    throw new ScenarioFailure(`"${scheduleText(missed)}" changed nothing at that moment${reason}`);
+  };
+}
+
+function plannedFault(fault: ScheduledFault, swarm: Swarm): PlannedFault {
+  const { service, ...rest } = fault;
+  // `kill worker1` hits any container there.
+  if (fault.targets.length === 0 && swarm.machines.some(({ name }) => name === service))
+    return plannedFault({ ...rest, targets: [String(service)] }, swarm);
+  const targets = (): readonly string[] => {
+    if (fault.kind === 'registry') return fault.targets;
+    const layout = layoutOf(swarm);
+    const machines =
+      fault.targets.length === 0
+        ? layout.machines.filter(({ name }) => taskOn(swarm, name, service)).slice(0, 1)
+        : fault.targets.flatMap((selector) => selectMachines(layout, selector));
+    return [...new Set(machines.map(({ name }) => name))];
+  };
+  return { ...fault, targets, reach: (chosen) => chosen };
+}
+
+/** About as long as Swarm takes to notice a lost machine and to replace its tasks. */
+export const reactionTime = 30 * second;
+/** How long a torn write waits for the next write of its machine. */
+const writeTimeout = 30 * second;
+/** How long the repair of a drain is tried again, which needs a leader, and a machine may take to come back. */
+const repairTimeout = 5 * minute;
+
+/** What an injector has done so far, as plain data. */
+export interface SavedInjector {
+  readonly beganAt: number;
+  readonly schedule: FaultSchedule;
+  /** Their positions in the journal. */
+  readonly inputs: readonly number[];
+}
+
+export class FaultInjector {
+  readonly #session: Session;
+  readonly #source: FaultSource | undefined;
+  readonly #ownChanges: OwnChanges;
+  /** The source and each fault. They share one fiber of the session, so their order among its others is fixed. */
+  #fibers: Fibers | undefined;
+  /** That fiber of the session. */
+  #runner: FiberHandle<void> | undefined;
+  #injected: ScheduledFault[] = [];
+  #leaders: LeaderChange[] = [];
+  #active: readonly ScheduledFault[] = [];
+  /** When each fault that ends by itself has done so; Infinity until then. */
+  readonly #returns = new WeakMap<ScheduledFault, number>();
+  #until: number | undefined;
+  #resumesAt: number | undefined;
+  /** The terminal on which a plan of the run has the faults: one that the workload does not keep busy. */
+  #terminal = '';
+  /** When faults began, in microseconds of virtual time. */
+  beganAt: number | undefined;
+  /** Whether they began by `lab faults begin`, and not at the end of the workload. */
+  isDuringWorkload = false;
+  isWorkloadOver = false;
+  /** True while the injector itself changes the world. */
+  isActing = false;
+  /** What the injector has done so far. It does nothing more once a property is violated. */
+  steps: Step[] = [];
+  /** Called just before each injection. */
+  beforeFault: (fault: TargetedFault) => void = () => {};
+  /** Called after each injection, and before each repair, with the command line that does the same. */
+  onLine: (line: string, isRepair: boolean) => void = () => {};
+  /** Why the source could not do what it was asked to. */
+  problem: string | undefined;
+  requests: ClientRequests;
+
+  constructor(session: Session, source: FaultSource | undefined) {
+    this.#session = session;
+    this.#source = source;
+    this.#ownChanges = new OwnChanges(session);
+    this.requests = this.#newRequests();
+    // Faults begin again in the new world.
+    session.onWorldReplaced(() => {
+      this.requests = this.#newRequests();
+      [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
+      [this.#injected, this.#leaders, this.#active, this.steps] = [[], [], [], []];
+    });
+  }
+
+  /** The faults that have been injected, each with the machines that it hit and its planned duration. */
+  get schedule(): FaultSchedule {
+    const { injected: requestFaults } = this.requests;
+    return {
+      faults: this.#injected,
+      ...(this.#leaders.length > 0 && { leaders: this.#leaders }),
+      ...(requestFaults.length > 0 && { requestFaults }),
+      ...(this.#until !== undefined && { until: this.#until }),
+    };
+  }
+
+  /** Whether a fault has hit a machine or a request. */
+  get hasInjected(): boolean {
+    return this.#injected.length + this.requests.injected.length > 0;
+  }
+
+  /** Whether the run is a test under faults. */
+  get hasSource(): boolean {
+    return this.#source !== undefined;
+  }
+
+  /** Whether an injected fault had a machine off or cut off at a virtual time, or until just before. */
+  madeUnreachable(machine: string, at: number): boolean {
+    const time = at - (this.beganAt ?? at);
+    return this.#injected.some((fault) => {
+      const end = this.#returns.get(fault) ?? endOf(fault);
+      const isOver = (fault.duration !== undefined || !lasts(fault.kind)) && end + reactionTime < time;
+      return (
+        faultKindRecords[fault.kind].disconnects &&
+        fault.targets.includes(machine) &&
+        fault.start <= time &&
+        !isOver
+      );
+    });
+  }
+
+  /** Whether a fault or a repair is still to come. */
+  get isRunning(): boolean {
+    return this.#fibers !== undefined && this.#fibers.size > 0;
+  }
+
+  /** Whether a fault or a repair will come even if a client sends no more requests. */
+  get isBusy(): boolean {
+    const awaitsRepair = this.#active.some(({ duration }) => duration !== undefined);
+    return this.isRunning && (awaitsRepair || !this.requests.areAwaited);
+  }
+
+  /** Microseconds since faults began. */
+  get elapsed(): number {
+    const { now } = this.#session.swarm.world;
+    return now - (this.beganAt ?? now);
+  }
+
+  /** How long a fault has to last, in microseconds, so that Swarm must recover by itself to meet every limit. */
+  get outlastingTime(): number {
+    const limits = this.#session.properties.results.filter(limitsOutages).map(({ within }) => within);
+    return Math.max(reactionTime, ...limits) + reactionTime;
+  }
+
+  /** Call it while no fault waits for its repair. */
+  save(): SavedInjector {
+    const { beganAt = 0, schedule } = this;
+    return copyPlain({ beganAt, schedule, inputs: this.#ownChanges.injectedPositions });
+  }
+
+  /** In a copy of the world in which it was saved, faults continue with that time and schedule when they begin. */
+  restore({ beganAt, schedule: { faults, leaders = [] }, inputs }: SavedInjector): void {
+    [this.#resumesAt, this.#injected, this.#leaders] = [beganAt, [...faults], [...leaders]];
+    this.#ownChanges.injectedPositions = inputs;
+  }
+
+  /** Starts the faults. Does nothing if they have begun, or if there is no source. */
+  begin(isDuringWorkload = true): void {
+    const session = this.#session;
+    if (this.#source === undefined || this.beganAt !== undefined) return;
+    this.beganAt = this.#resumesAt ?? session.swarm.world.now;
+    this.isDuringWorkload = isDuringWorkload;
+    this.#terminal = session.swarm.machines.at(isDuringWorkload ? -1 : 0)?.name ?? '';
+    const fibers = new Fibers(session.swarm);
+    this.#fibers = fibers;
+    this.#start(this.#source(this, session));
+    this.#runner = session.fibers.start(fibers.asFiber());
+  }
+
+  #newRequests(): ClientRequests {
+    const wake = (): void => {
+      if (this.#fibers === undefined) return;
+      this.#fibers.poll();
+      // The session has to learn the new deadlines.
+      this.#runner?.cancel();
+      this.#runner = this.#session.fibers.start(this.#fibers.asFiber());
+    };
+    return new ClientRequests(this.#session, {
+      wake,
+      onFault: (comment, requests) => this.#addStep(comment, false, requests),
+    });
+  }
+
+  /** Begins the faults if the workload has not, and runs until they are over or a property is violated. */
+  finish(): void {
+    const { fibers, properties } = this.#session;
+    if (this.#source === undefined) return;
+    this.isWorkloadOver = true;
+    properties.endTornDown();
+    this.begin(false);
+    this.requests.end();
+    while (this.isRunning && !properties.endsRun) fibers.step(Number.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Injects and repairs faults at their times.
+   * @returns when all are over: for each, what it hit, or undefined if it changed nothing
+   */
+  *play(
+    faults: readonly PlannedFault[],
+    leaders: readonly LeaderChange[] = [],
+  ): Fiber<readonly (ScheduledFault | undefined)[]> {
+    const changes = leaders.map((change) => this.#start(this.#lead(change)));
+    const running = faults.map((fault) => this.#start(this.#play(fault)));
+    const all = [...changes, ...running];
+    yield* sleepUntil(Number.POSITIVE_INFINITY, () => all.every(({ end }) => end !== undefined));
+    return running.map(({ end }) => (end !== undefined && 'result' in end ? end.result : undefined));
+  }
+
+  /** Keeps the run going until `time` after faults began. */
+  *waitUntil(time: number): Fiber<void> {
+    if (time <= this.elapsed) return;
+    this.#until = time;
+    yield* this.#sleepUntil(time);
+  }
+
+  #start<R>(fiber: Fiber<R>): FiberHandle<R> {
+    assert(this.#fibers !== undefined, 'faults have begun');
+    return this.#fibers.start(fiber, (end) => {
+      if (!('error' in end)) return;
+      if (!(end.error instanceof ScenarioFailure)) throw end.error;
+      this.problem ??= end.error.message;
+    });
+  }
+
+  *#sleepUntil(time: number): Fiber<void> {
+    yield* sleepUntil((this.beganAt ?? 0) + time);
+  }
+
+  /** @throws ScenarioFailure if the manager cannot lead */
+  *#lead({ manager, start }: LeaderChange): Fiber<void> {
+    const session = this.#session;
+    const { swarm } = session;
+    yield* this.#sleepUntil(start);
+    swarm.advance(0);
+    if (session.properties.endsRun || swarm.leader() === session.machine(manager)) return;
+    if (!this.#act(() => handOver(swarm, manager)))
+      throw new ScenarioFailure(
+        `${manager} cannot take over: it is no running manager, or there is no leader`,
+      );
+    this.#leaders.push({ manager, start: this.elapsed });
+    this.#record(leadLine(manager), false);
+  }
+
+  *#play(planned: PlannedFault): Fiber<ScheduledFault | undefined> {
+    const { kind, targets, service, reach, start, request, duration } = planned;
+    const { swarm, properties } = this.#session;
+    if (request === undefined) yield* this.#sleepUntil(start);
+    else if (!(yield* this.requests.waitFor(request))) return undefined;
+    swarm.advance(0);
+    const wanted = { kind, targets: targets(), ...(service !== undefined && { service }) };
+    const isWriting = () => wanted.targets.some((name) => swarm.world.isWriting(name));
+    if (kind === 'torn-write' && !isWriting()) {
+      yield* sleepUntil(swarm.world.now + writeTimeout, isWriting);
+      // A replay wakes at a time, not at an event.
+      yield* sleepUntil(swarm.world.now + 1);
+    }
+    if (properties.endsRun) return undefined;
+    this.beforeFault(wanted);
+    const position = swarm.world.journal.length;
+    const expose = properties.exposures.beforeFault();
+    const chosen = reach?.(wanted.targets);
+    const hit = this.#act(() => injectFault(swarm, wanted));
+    if (hit === undefined) return undefined;
+    const place = request ?? this.requests.place;
+    const fault = {
+      ...hit,
+      start: this.elapsed,
+      ...(place && { request: place }),
+      ...(duration !== undefined && lasts(kind) && { duration }),
+    };
+    this.#injected.push(fault);
+    const isAway = () => hit.targets.some((name) => faultKindRecords[kind].isAway?.(swarm, name));
+    expose({
+      hosts: hit.targets,
+      // A task is named after its service, whose name has no dot.
+      service: hit.service?.split('.')[0],
+      reach: chosen,
+      lasts: () => this.#active.includes(fault) || this.#returns.get(fault) === Number.POSITIVE_INFINITY,
+    });
+    this.#record(injectionLine(fault, this.#machines), false, kind);
+    if (isAway()) {
+      this.#returns.set(fault, Number.POSITIVE_INFINITY);
+      const deadline = swarm.world.now + repairTimeout;
+      while (isAway() && swarm.world.now < deadline) yield* sleepUntil(swarm.world.now + second);
+      this.#returns.set(fault, this.elapsed);
+    }
+    if (!lasts(kind)) return fault;
+    this.#active = [...this.#active, fault];
+    if (duration === undefined) return fault;
+    yield* this.#sleepUntil(fault.start + duration);
+    if (!properties.endsRun) yield* this.#repair(fault, position);
+    return fault;
+  }
+
+  /** @param position the length of the journal before the fault */
+  *#repair(fault: ScheduledFault, position: number): Fiber<void> {
+    const { swarm } = this.#session;
+    this.#active = this.#active.filter(
+      (other) => other.duration === undefined || endOf(other) > this.elapsed,
+    );
+    const deadline = swarm.world.now + repairTimeout;
+    const left = (): TargetedFault => ({
+      kind: fault.kind,
+      targets: this.#ownChanges.unclaimed(fault, position),
+    });
+    if (left().targets.length === 0) return;
+    const links = this.#ownChanges.linkChanges(fault);
+    this.#record(repairLine(left(), this.#machines, this.#active, links), true, fault.kind);
+    while (!this.#act(() => repairFault(swarm, left(), this.#active, links)) && swarm.world.now < deadline)
+      yield* sleepUntil(swarm.world.now + second);
+  }
+
+  #act<R>(action: () => R): R {
+    this.isActing = true;
+    try {
+      return this.#ownChanges.inject(action);
+    } finally {
+      this.isActing = false;
+    }
+  }
+
+  get #machines(): readonly string[] {
+    return this.#session.swarm.machines.map(({ name }) => name);
+  }
+
+  #record(line: string | undefined, isRepair: boolean, kind?: FaultKind): void {
+    if (line === undefined) return;
+    const { swarm, history } = this.#session;
+    const leader = kind === 'drain' ? swarm.leader() : undefined;
+    history?.add(swarm.world.now, leader ?? this.#terminal, line);
+    this.#addStep(line, isRepair);
+  }
+
+  #addStep(line: string, isRepair: boolean, requests = this.requests.seen.length): void {
+    this.steps.push({ at: this.elapsed, line, ...(requests > 0 && { requests }) });
+    this.onLine(line, isRepair);
+  }
+}

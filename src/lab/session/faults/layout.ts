@@ -1,0 +1,117 @@
+// The machines of a swarm as targets of faults: their roles and labels, and the words that select them.
+
+import type { MachineShape } from '../../../simulation/cluster/shape.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { lookupLabel, makeLabels } from '../../../simulation/model/labels.ts';
+import type { Labels } from '../../../simulation/model/spec.ts';
+import type { NodeRole } from '../../../simulation/model/state.ts';
+import { type ClusterRequest, clusterShape } from '../../api/cluster.ts';
+import { ScenarioFailure } from '../../base/failure.ts';
+import { listOf } from '../../base/wording.ts';
+
+export interface Machine {
+  readonly name: string;
+  readonly role: NodeRole;
+  /** Node labels and engine labels. */
+  readonly labels: Labels;
+  /** On, and not frozen. */
+  readonly isAlive: boolean;
+}
+
+export interface Layout {
+  readonly machines: readonly Machine[];
+  readonly leader: string | undefined;
+  /** The labels whose values may fail together, such as `zone`. */
+  readonly domains: readonly string[];
+}
+
+/** The swarm as it is now. While no manager runs, roles and labels are those that the machines began with. */
+export function layoutOf(swarm: Swarm): Layout {
+  const state = swarm.state();
+  const records = state?.list('node') ?? [];
+  const byId = new Map(records.map((node) => [node.id, node]));
+  const byName = new Map(records.map((node) => [node.description?.hostname, node]));
+  const machines = swarm.machines.map((shape) => {
+    const { name } = shape;
+    const node = byId.get(swarm.memoryOf(name)?.identity?.nodeId ?? '') ?? byName.get(name);
+    const current = node === undefined ? shape : { ...shape, role: node.role, labels: node.spec.labels };
+    return machineOf(current, swarm.world.isUp(name) && !swarm.world.isPaused(name));
+  });
+  const spread = (state?.list('service') ?? []).flatMap(({ spec }) => spec.task.placement?.spread ?? []);
+  const keys = spread.map((descriptor) => descriptor.replace(/^(?:node|engine)\.labels\./i, ''));
+  return { machines, leader: swarm.leader(), domains: domainsOf(machines, keys) };
+}
+
+/** A swarm as it is formed: the first manager leads. */
+export function initialLayout(cluster: ClusterRequest): Layout {
+  const machines = clusterShape(cluster).machines.map((shape) =>
+    machineOf(shape, cluster.nodes?.[shape.name]?.off !== true),
+  );
+  return { machines, leader: machines[0]?.name, domains: domainsOf(machines, []) };
+}
+
+function machineOf({ name, role, labels = [], engineLabels = [] }: MachineShape, isAlive: boolean): Machine {
+  return { name, role, labels: makeLabels([...engineLabels, ...labels]), isAlive };
+}
+
+const domainKey = /(?:^|[./_-])(?:zone|az|rack|region|dc|datacenter|site)$/i;
+
+/** @param spread the labels over which services are spread */
+function domainsOf(machines: readonly Machine[], spread: readonly string[]): readonly string[] {
+  return labelKeys(machines).filter((key) => domainKey.test(key) || spread.includes(key));
+}
+
+function labelKeys(machines: readonly Machine[]): readonly string[] {
+  return [...new Set(machines.flatMap(({ labels }) => labels.map(([key]) => key)))];
+}
+
+/** The machines that have a label, by its value. */
+export function groupsBy(machines: readonly Machine[], key: string): ReadonlyMap<string, readonly Machine[]> {
+  const groups = new Map<string, Machine[]>();
+  for (const machine of machines) {
+    const value = lookupLabel(machine.labels, key);
+    if (value === undefined) continue;
+    if (!groups.has(value)) groups.set(value, []);
+    groups.get(value)?.push(machine);
+  }
+  return groups;
+}
+
+/** @throws ScenarioFailure if no machine has the label */
+export function requireLabel({ machines }: Layout, key: string): void {
+  const keys = labelKeys(machines);
+  if (keys.includes(key)) return;
+  const remedy =
+    keys.length === 0
+      ? `add it, as with \`lab cluster --label worker1:${key}=a\``
+      : `there is ${listOf(keys)}`;
+  throw new ScenarioFailure(`no machine has the label ${key}; ${remedy}`);
+}
+
+/**
+ * @param selector a machine's name, `managers`, `workers`, `leader`, or a label as `KEY=VALUE`
+ * @returns no machine for `leader` while there is none
+ * @throws ScenarioFailure if it selects nothing
+ */
+export function selectMachines({ machines, leader }: Layout, selector: string): readonly Machine[] {
+  const named = machines.filter(({ name }) => name === selector);
+  if (named.length > 0) return named;
+  if (selector === 'leader') return machines.filter(({ name }) => name === leader);
+  const [, key = '', value = ''] = /^([^=]+)=(.*)$/.exec(selector) ?? [];
+  const selected =
+    groupsBy(machines, key).get(value) ?? machines.filter(({ role }) => `${role}s` === selector);
+  if (selected.length > 0) return selected;
+  const names = listOf(
+    machines.map(({ name }) => name),
+    20,
+  );
+  throw new ScenarioFailure(
+    `the target ${JSON.stringify(selector)} selects no machine: give managers, workers, leader, a label as KEY=VALUE, or one of ${names}`,
+  );
+}
+
+/** The running managers, beginning with the leader. None without a leader. */
+export function leadersOf({ machines, leader }: Layout): readonly string[] {
+  const managers = machines.flatMap(({ name, role, isAlive }) => (role === 'manager' && isAlive ? name : []));
+  return leader === undefined ? [] : [...new Set([leader, ...managers])];
+}

@@ -1,0 +1,19 @@
+// Distinguishes commands that change a world from read-only ones.
+
+import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
+
+/** Whether a command sent to a machine can change state. */
+export function isMutation(body: SwarmTypes['body']): boolean {
+  switch (body.kind) {
+    case 'node.call':
+      return body.call.method !== 'get' && body.call.method !== 'list';
+    case 'node.logs':
+    case 'node.close-logs':
+    case 'node.look-up':
+    case 'requests.start':
+    case 'requests.stop':
+      return false;
+    default:
+      return true;
+  }
+}

@@ -1,0 +1,96 @@
+// The history of commands run in a world, stored as plan lines.
+
+import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import { namesOf } from '../../api/cluster.ts';
+import type { WorldSetup } from '../../api/world-setup.ts';
+import { continuationPrompt } from '../../base/screen.ts';
+import type { Plan, PlanLine } from './plan.ts';
+
+/** Lines that only start a new world, or only export the plan. Plans omit them. */
+const onlyStartsWorld = /^\s*lab\s+(?:cluster|seed)\b[^;&|\n]*$/;
+const onlyExportsPlan = /^\s*lab\s+plan\b[^;&|\n]*$/;
+
+/** Ctrl-C and Ctrl-D, as lines. */
+export const interruptLine = '^C';
+export const endLine = '^D';
+
+/** The machine of lines that have no `on`. */
+const firstMachine = 'manager1';
+
+export class CommandHistory {
+  readonly #lines: PlanLine[];
+  /** The last line that was entered at a shell's prompt, and not as a program's input. */
+  #lastCommand: PlanLine | undefined;
+
+  constructor(lines: readonly PlanLine[] = []) {
+    this.#lines = [...lines];
+  }
+
+  /** The lines entered up to and including `moment`, in microseconds. */
+  until(moment: number): readonly PlanLine[] {
+    return this.#lines.filter(({ at }) => parseDuration(at) <= moment);
+  }
+
+  /** @param at microseconds */
+  add(at: number, machine: string, type: string): void {
+    this.#lines.push({ at: formatDuration(at), ...(machine !== firstMachine && { on: machine }), type });
+  }
+
+  /** Returns a function that changes the text of the line that was added last, wherever it is by then. */
+  editorOfLast(): (edit: (type: string) => string) => void {
+    const line = this.#lines.at(-1);
+    return (edit) => {
+      const index = line === undefined ? -1 : this.#lines.indexOf(line);
+      if (line !== undefined && index >= 0) this.#lines[index] = { ...line, type: edit(line.type) };
+    };
+  }
+
+  /** Records input at a prompt. A multi-line command becomes one plan line, at the time of its last line. */
+  addAtPrompt(at: number, machine: string, prompt: string, type: string): void {
+    if (prompt === continuationPrompt) {
+      const previous = this.#takeLast(machine)?.type ?? '';
+      if (type !== interruptLine) this.add(at, machine, `${previous}\n${type}`);
+    } else if (prompt === '' || type !== interruptLine) this.add(at, machine, type);
+    if (prompt !== '') this.#lastCommand = this.#lines.at(-1);
+  }
+
+  /** Records a line that a replay must run before the command that is running now. */
+  addBeforeLastCommand(type: string): void {
+    const command = this.#lastCommand;
+    if (command !== undefined) this.#lines.splice(this.#lines.lastIndexOf(command), 0, { ...command, type });
+  }
+
+  #takeLast(machine: string): PlanLine | undefined {
+    const last = this.#lines.findLastIndex(({ on = firstMachine }) => on === machine);
+    return last < 0 ? undefined : this.#lines.splice(last, 1)[0];
+  }
+
+  /** The history after `lab cluster` or `lab seed`: empty, unless that line also ran other commands. */
+  inNewWorld(): CommandHistory {
+    const previous = this.#lines.findLast(({ type }) => /\blab\s+(?:cluster|seed)\b/.test(type));
+    const history = new CommandHistory(
+      previous === undefined || onlyStartsWorld.test(previous.type) ? [] : [{ ...previous, at: '0s' }],
+    );
+    history.#lastCommand = history.#lines[0];
+    return history;
+  }
+
+  /** @param now the end of the plan, in microseconds */
+  plan({ seed, cluster, fresh }: WorldSetup, now: number): Plan {
+    // A line without `on` goes to the first machine, which need not be manager1 even if there is one.
+    const isExplicit = namesOf(cluster).findIndex(({ name }) => name === firstMachine) > 0;
+    return {
+      swarmlab: 'plan',
+      version: 1,
+      seed,
+      cluster,
+      ...(fresh && { fresh }),
+      // A script's commands are recorded when they end, so they need sorting by start time.
+      lines: this.#lines
+        .filter(({ type }) => !onlyExportsPlan.test(type))
+        .map((line) => (isExplicit ? { at: line.at, on: line.on ?? firstMachine, type: line.type } : line))
+        .sort((a, b) => parseDuration(a.at) - parseDuration(b.at)),
+      until: formatDuration(now),
+    };
+  }
+}

@@ -1,0 +1,25 @@
+// A plan: a cluster, a seed, and timed command lines to run on its machines. It is plain data that users can
+// read and edit. The same plan always gives the same run.
+
+import type { ClusterRequest } from '../../api/cluster.ts';
+
+export interface PlanLine {
+  /** Virtual time, such as `26.45s` or `1m30s`. The line is entered after all events of that microsecond. */
+  readonly at: string;
+  /** The machine whose terminal runs the line. Default: the first machine. */
+  readonly on?: string;
+  /** The command line; `^C` for Ctrl-C, `^D` for Ctrl-D. It is queued if the terminal is still busy. */
+  readonly type: string;
+}
+
+export interface Plan {
+  readonly swarmlab: 'plan';
+  readonly version: 1;
+  readonly seed: string;
+  readonly cluster: ClusterRequest;
+  /** Start without forming a swarm. Default: false. */
+  readonly fresh?: boolean;
+  readonly lines: readonly PlanLine[];
+  /** The virtual time at which the run ends. Default: when every line has finished. */
+  readonly until?: string;
+}

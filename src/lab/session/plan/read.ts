@@ -1,0 +1,201 @@
+// Parses, validates and formats plan files.
+
+import { parseDocument } from 'yaml';
+import { formatDuration, minute, parseDuration } from '../../../simulation/model/duration.ts';
+import { type ClusterRequest, clusterShape } from '../../api/cluster.ts';
+import { isInspectOutput } from '../../api/real-swarm/read.ts';
+import { ScenarioFailure } from '../../base/failure.ts';
+import { release } from '../../base/release.ts';
+import { boolean, duration, isRecord, list, options, type Shape, text, time } from '../../base/validate.ts';
+import { listOf } from '../../base/wording.ts';
+import type { Plan, PlanLine } from './plan.ts';
+
+/** The version of the format that this release writes. */
+const version = 1;
+/** Size limits of a plan. Anything larger is almost certainly an error. */
+export const maxPlanLength = 16 * 1024 * 1024;
+const maxLines = 100_000;
+/** The maximum length for the lenient parser, which is meant for hand-written plans. */
+const maxLenientLength = 1024 * 1024;
+/** The latest virtual time that a plan may use, in microseconds. */
+export const maxPlanTime = 24 * 60 * minute;
+
+/** The same default as for scripts. */
+const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
+
+/** A plan before validation: fields may be omitted, and the seed may be a number. */
+type RawPlan = { readonly [K in keyof Plan]?: unknown };
+
+const acceptAny = () => {};
+const shape: Shape<RawPlan> = {
+  swarmlab: acceptAny,
+  version: acceptAny,
+  seed: (what, value) => (typeof value === 'number' ? undefined : text(what, value)),
+  // Validated by `clusterShape`.
+  cluster: acceptAny,
+  fresh: boolean,
+  lines: list(options<PlanLine>({ at: time, on: text, type: text })),
+  until: time,
+};
+const check = options<RawPlan>(shape);
+
+/** Whether a text starts like a plan. The rest may be invalid or truncated. */
+export function isPlan(text: string): boolean {
+  return /^\s*\{[^{}[\]]*"swarmlab"\s*:\s*"plan"/.test(text.slice(0, 4_096));
+}
+
+/** @throws ScenarioFailure with the location of the error and a remedy */
+export function readPlan(text: string): Plan {
+  if (text.length > maxPlanLength) {
+    throw new ScenarioFailure(`the plan is too large: the limit is ${maxPlanLength / 1024 / 1024} MiB`);
+  }
+  if (isInspectOutput(text)) {
+    throw new ScenarioFailure(
+      'this is docker inspect output, not a plan: open it with `swarmlab shell --from FILE` or `swarmlab play FILE`',
+    );
+  }
+  return checkPlan(parse(text));
+}
+
+/**
+ * Validates parsed data as a plan and fills in the defaults.
+ * @throws ScenarioFailure if it is invalid
+ */
+export function checkPlan(data: unknown): Plan {
+  if (!isRecord(data) || data.swarmlab !== 'plan') {
+    throw new ScenarioFailure('this is not a plan: a plan is an object that begins with "swarmlab": "plan"');
+  }
+  const planVersion = data.version ?? version;
+  if (typeof planVersion === 'number' && planVersion > version) {
+    throw new ScenarioFailure(
+      `the plan has version ${planVersion}, and this is swarmlab ${release}, which reads version ${version}: run it with a newer one`,
+    );
+  }
+  if (planVersion !== version) {
+    throw new ScenarioFailure(`plan.version must be ${version}, not ${JSON.stringify(planVersion)}`);
+  }
+  check('plan', data);
+  const { seed = '1', cluster = defaultCluster, fresh, until } = data;
+  if (seed === '') throw new ScenarioFailure('plan.seed must not be empty');
+  checkMoment('plan.until', until);
+  const lines = linesOf(data.lines);
+  if (!isCluster(cluster))
+    throw new ScenarioFailure('plan.cluster must be like { "managers": 3, "workers": 3 }');
+  const { machines } = clusterShape(cluster);
+  checkMachines(
+    lines,
+    machines.map(({ name }) => name),
+  );
+  return {
+    swarmlab: 'plan',
+    version,
+    seed: String(seed),
+    cluster,
+    ...(fresh === true && { fresh }),
+    lines,
+    ...(typeof until === 'string' && { until }),
+  };
+}
+
+/** Formats a plan as JSON, with one plan line per line of the file. */
+export function planText(plan: Plan): string {
+  const { lines, until, ...head } = plan;
+  const rows = lines.map((line) => `    ${spaced(line)}`).join(',\n');
+  const parts = [
+    ...Object.entries(head).map(([key, value]) => `  ${JSON.stringify(key)}: ${spaced(value)}`),
+    lines.length === 0 ? '  "lines": []' : `  "lines": [\n${rows}\n  ]`,
+    ...(until === undefined ? [] : [`  "until": ${JSON.stringify(until)}`]),
+  ];
+  return `{\n${parts.join(',\n')}\n}\n`;
+}
+
+/** Single-line JSON with spaces after commas and colons. */
+function spaced(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(spaced).join(', ')}]`;
+  if (!isRecord(value)) return JSON.stringify(value);
+  const fields = Object.entries(value).filter(([, each]) => each !== undefined);
+  return fields.length === 0
+    ? '{}'
+    : `{ ${fields.map(([key, each]) => `${JSON.stringify(key)}: ${spaced(each)}`).join(', ')} }`;
+}
+
+/** A plan line with its time in microseconds and its machine resolved. */
+export interface TimedLine {
+  readonly at: number;
+  readonly on: string;
+  readonly type: string;
+}
+
+/**
+ * The lines sorted by time. Lines with equal times keep their order.
+ * @param first the machine of lines that have no `on`
+ */
+export function timedLines({ lines }: Pick<Plan, 'lines'>, first: string): readonly TimedLine[] {
+  return lines
+    .map(({ at, on = first, type }) => ({ at: parseDuration(at), on, type }))
+    .sort((a, b) => a.at - b.at);
+}
+
+/** Parses JSON, falling back to YAML to accept trailing commas, `#` comments and unquoted strings. */
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    if (text.length > maxLenientLength)
+      throw new ScenarioFailure('the plan is not valid JSON, or is truncated');
+    const document = parseDocument(text, { logLevel: 'silent' });
+    const [error] = document.errors;
+    if (error === undefined) return document.toJS({ maxAliasCount: 0 });
+    const { line = 1, col = 1 } = error.linePos?.[0] ?? {};
+    throw new ScenarioFailure(
+      `the plan is not valid JSON: at line ${line}, column ${col}, or before it, a comma, a quote or a bracket is missing`,
+    );
+  }
+}
+
+function checkMoment(what: string, value: unknown): void {
+  if (value === undefined) return;
+  const moment = duration(what, value);
+  if (moment >= 0 && moment <= maxPlanTime) return;
+  throw new ScenarioFailure(
+    `${what} must be from 0s to ${formatDuration(maxPlanTime)}, not ${String(value)}`,
+  );
+}
+
+function linesOf(data: unknown): readonly PlanLine[] {
+  if (!Array.isArray(data)) {
+    throw new ScenarioFailure(
+      'plan.lines is missing: it must be a list like [{ "at": "10s", "type": "docker node ls" }]',
+    );
+  }
+  if (data.length > maxLines) {
+    throw new ScenarioFailure(`plan.lines has ${data.length} lines, but the limit is ${maxLines}`);
+  }
+  return data.map((line: unknown, i) => {
+    const what = `plan.lines[${i}]`;
+    if (!isLine(line)) throw new ScenarioFailure(`${what} needs "at", such as "10s", and "type", the line`);
+    checkMoment(`${what}.at`, line.at);
+    return line;
+  });
+}
+
+function isLine(data: unknown): data is PlanLine {
+  return isRecord(data) && typeof data.at === 'string' && typeof data.type === 'string';
+}
+
+export function isCluster(data: unknown): data is ClusterRequest {
+  return isRecord(data) && typeof data.managers === 'number';
+}
+
+/** Commands that can change the set of machines. */
+const changesMachines = /\b(?:node\s+add|cluster|load-world)\b/;
+
+function checkMachines(lines: readonly PlanLine[], names: readonly string[]): void {
+  if (lines.some(({ type }) => changesMachines.test(type))) return;
+  for (const [i, { on }] of lines.entries()) {
+    if (on === undefined || names.includes(on)) continue;
+    throw new ScenarioFailure(
+      `plan.lines[${i}].on: there is no machine ${on}; there are ${listOf(names, 20)}`,
+    );
+  }
+}

@@ -1,0 +1,126 @@
+// The saved-session file format: header, checksum and migration of older formats (docs/dev/determinism.md).
+
+import { type SavedSwarm, Swarm } from '../../simulation/cluster/swarm.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { sha256 } from '../../simulation/model/sha256.ts';
+import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../../simulation/sim/codec.ts';
+import type { WorldSetup } from '../api/world-setup.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { release } from '../base/release.ts';
+import type { StoryLine } from '../observe/story.ts';
+import { type Fields, fieldsOf, isFields, MissingField } from './fields.ts';
+import { migrations } from './migrations.ts';
+import type { PlanLine } from './plan/plan.ts';
+
+export interface SessionContent {
+  readonly beginning: WorldSetup;
+  readonly story: readonly StoryLine[];
+  readonly swarm: SavedSwarm;
+  /** The commands run in this world; absent in format 1. */
+  readonly lines?: readonly PlanLine[];
+}
+
+/** The version of the format. Each migration leads from one to the next. */
+export const formatVersion = migrations.length + 1;
+
+/** Serializes a session. The checksum comes last, so a file without it is truncated. */
+export function sessionText(content: SessionContent): string {
+  const text = JSON.stringify(content);
+  const head = JSON.stringify({ swarmlab: 'session', version: formatVersion, release });
+  return `${head.slice(0, -1)},"content":${text},"checksum":"${sha256(text)}"}\n`;
+}
+
+/** A loaded session, ready to run. */
+export interface OpenSession extends Omit<SessionContent, 'swarm'> {
+  readonly swarm: Swarm;
+}
+
+/** @throws ScenarioFailure if the text is not a session, is damaged or has a newer format */
+export function openSession(text: string): OpenSession {
+  const file = parse(text);
+  if (!isFields(file) || file.swarmlab !== 'session' || typeof file.version !== 'number') throw notSession();
+  const { version } = file;
+  if (version > formatVersion) {
+    throw new ScenarioFailure(
+      `this session was saved by swarmlab ${String(file.release)} in format ${version}; this is swarmlab ${release}, which reads formats up to ${formatVersion}: open it with a newer one`,
+    );
+  }
+  // Format 1 had no `content` wrapper and no checksum.
+  const content = version === 1 ? file : file.content;
+  if (version > 1 && sha256(JSON.stringify(content) ?? '') !== file.checksum) {
+    throw new ScenarioFailure('this saved session is damaged: its content does not match its checksum');
+  }
+  try {
+    const session = migrated(content, version);
+    if (!isContent(session)) throw new MissingField('its beginning, its story or its swarm is missing');
+    // Without a checksum, only a trial run shows whether the state is complete.
+    if (version === 1) Swarm.load(session.swarm).advance(30 * second);
+    return { ...session, swarm: Swarm.load(session.swarm) };
+  } catch (error) {
+    if (error instanceof MissingField) {
+      throw new ScenarioFailure(`this saved session is damaged: ${error.message}`);
+    }
+    if (version === 1) {
+      throw new ScenarioFailure('this saved session is damaged: parts of its world are missing');
+    }
+    const why = error instanceof Error ? error.message : String(error);
+    throw new ScenarioFailure(`this session cannot be opened because of a bug in swarmlab: ${why}`);
+  }
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    if (!/^\s*\{\s*"swarmlab":\s*"session"/.test(text)) throw notSession();
+    const hasEnd = /"(?:checksum":\s*"\w+"|lastCommand":\s*\d+\s*\})\s*\}\s*$/.test(text);
+    throw new ScenarioFailure(
+      hasEnd
+        ? 'this saved session is damaged: it is not JSON'
+        : 'this saved session is cut short: its end is missing',
+    );
+  }
+}
+
+function notSession(): ScenarioFailure {
+  return new ScenarioFailure(
+    'this is not a saved session: create one with `lab save` or `swarmlab serve --save`',
+  );
+}
+
+/** Migrates the content to the current format. */
+function migrated(content: unknown, version: number): unknown {
+  if (version === formatVersion) return content;
+  const session = { ...fieldsOf({ content }, 'content') };
+  const { world } = fieldsOf(session, 'swarm');
+  if (!isGraph(world) || !isCompleteGraph(world)) throw new MissingField('parts of its world are missing');
+  const data = decodeGraph(world, (decoded) => {
+    session.swarm = { ...fieldsOf(session, 'swarm'), world: decoded };
+    for (const migrate of migrations.slice(version - 1)) migrate(session);
+    return fieldsOf(fieldsOf(session, 'swarm'), 'world');
+  });
+  session.swarm = { ...fieldsOf(session, 'swarm'), world: encodeGraph(data) };
+  return session;
+}
+
+function isGraph(value: unknown): value is EncodedGraph<Fields> {
+  return isFields(value) && Array.isArray(value.root) && Array.isArray(value.containers);
+}
+
+/** A shallow check: the checksum or the migrations have validated the rest. */
+function isContent(value: unknown): value is SessionContent {
+  return (
+    isFields(value) && isBeginning(value.beginning) && Array.isArray(value.story) && isFields(value.swarm)
+  );
+}
+
+/** Checks the fields that `lab seed` needs to recreate the world. */
+function isBeginning(value: unknown): value is WorldSetup {
+  return (
+    isFields(value) &&
+    typeof value.seed === 'string' &&
+    typeof value.fresh === 'boolean' &&
+    isFields(value.cluster) &&
+    typeof value.cluster.managers === 'number'
+  );
+}

@@ -1,0 +1,439 @@
+// A session: a world that is driven by commands, with its story, the engines that docker clients connect to,
+// and the fibers running in it. The world can be replaced by a new or saved one, which cancels those fibers.
+
+import { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
+import { type DockerConfig, emptyConfig } from '../../simulation/docker/process.ts';
+import { createEngine, createReadOnlyEngine } from '../../simulation/engine/engine.ts';
+import type { Endpoint } from '../../simulation/engine/http.ts';
+import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
+import { standardView, type View } from '../../simulation/engine/view.ts';
+import { watchInvariants, withUnchecked } from '../../simulation/invariants/harness/watch.ts';
+import { readClock } from '../../simulation/sim/clock.ts';
+import { createTrace } from '../../simulation/sim/trace.ts';
+import type { Watcher } from '../../simulation/sim/world.ts';
+import { clusterShape } from '../api/cluster.ts';
+import { formSwarm } from '../api/form-swarm.ts';
+import { Lab } from '../api/lab.ts';
+import type { LabListener } from '../api/listener.ts';
+import { RequestSender } from '../api/traffic.ts';
+import type { WorldSetup } from '../api/world-setup.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { Fibers, noLimits } from '../base/fibers.ts';
+import { listOf } from '../base/wording.ts';
+import { watchFirstTasks } from '../observe/first-tasks.ts';
+import { NotSimulatedList } from '../observe/not-simulated.ts';
+import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
+import { Subjects } from '../properties/conditions/subjects.ts';
+import type { PropertyHost } from '../properties/host.ts';
+import { Properties } from '../properties/properties.ts';
+import type { Check } from './checks.ts';
+import { FaultInjector, type FaultSource } from './faults/injector.ts';
+import { CommandHistory } from './plan/command-history.ts';
+import type { Plan } from './plan/plan.ts';
+import { openSession, sessionText } from './saved-session.ts';
+
+export type { WorldSetup as Beginning } from '../api/world-setup.ts';
+
+export interface SessionOptions {
+  /** Checks the invariants after every event. Default: false. */
+  readonly invariants?: boolean;
+  /** Called with each line of the trace. */
+  readonly trace?: (line: string) => void;
+  /** Called with each new or loaded world, before it runs. */
+  readonly onStart?: (world: SwarmWorld) => void;
+  /** Called with each line of the story, from the forming of the first swarm on. */
+  readonly onLine?: (line: StoryLine) => void;
+  /** False leaves the events of the world out of the story, which is faster. Default: true. */
+  readonly hasStory?: boolean;
+  /** The faults that `faults` injects once they begin. Default: none. */
+  readonly faults?: FaultSource | undefined;
+  /** Every new world gets the first seed, whatever `lab cluster` and `lab seed` say. Default: false. */
+  readonly keepsSeed?: boolean;
+}
+
+export class Session implements PropertyHost {
+  /** How the engines show dates and process IDs. It has no effect on the world. */
+  view: View = standardView;
+  readonly #invariants: boolean;
+  readonly #trace: ((line: string) => void) | undefined;
+  readonly #onStart: SessionOptions['onStart'];
+  readonly #keepsSeed: boolean;
+  readonly #hasStory: boolean;
+  readonly faults: FaultInjector;
+  readonly #listeners = new Set<(line: StoryLine) => void>();
+  readonly #worldListeners: (() => void)[] = [];
+  #beginning: WorldSetup;
+  #swarm: Swarm;
+  #lab: Lab;
+  #outside: RequestSender;
+  #fibers: Fibers;
+  #subjects: Subjects;
+  #story = new Story((line) => this.#onStoryLine(line));
+  #storyLines: StoryLine[] = [];
+  #typed: CommandHistory | undefined = new CommandHistory();
+  #isPastConcealed = false;
+  /** While it has a `refusal`, as in an exercise, nothing is explained. Copies of the session share it. */
+  explanations: { refusal?: string | undefined } = {};
+  /** The worlds saved by `lab fork`, serialized, by name. */
+  readonly forks = new Map<string, string>();
+  /** The docker client's configuration (`~/.docker`). */
+  readonly docker: DockerConfig = emptyConfig();
+  /** What was asked for and not simulated, in all worlds of the session. */
+  readonly notSimulated = new NotSimulatedList();
+  /** The machines on which Docker was last stopped without `docker.socket`. */
+  readonly openSockets = new Set<string>();
+
+  constructor(
+    beginning: WorldSetup,
+    {
+      invariants = false,
+      trace,
+      onStart,
+      onLine,
+      hasStory = true,
+      faults,
+      keepsSeed = false,
+    }: SessionOptions = {},
+  ) {
+    this.#keepsSeed = keepsSeed;
+    this.#hasStory = hasStory;
+    if (onLine !== undefined) this.listen(onLine);
+    this.faults = new FaultInjector(this, faults);
+    this.#invariants = invariants;
+    this.#trace = trace;
+    this.#onStart = onStart;
+    this.#beginning = beginning;
+    this.#swarm = this.#create(beginning);
+    this.#lab = this.#labOf(this.#swarm);
+    this.#outside = this.#outsideOf(this.#swarm);
+    this.#fibers = new Fibers(this.#swarm);
+    this.#subjects = new Subjects(this.#swarm);
+    this.machinesChanged();
+  }
+
+  get swarm(): Swarm {
+    return this.#swarm;
+  }
+
+  get lab(): Lab {
+    return this.#lab;
+  }
+
+  /** Sends client requests to services. Its blocking methods must not be used in a session. */
+  get outside(): RequestSender {
+    return this.#outside;
+  }
+
+  get fibers(): Fibers {
+    return this.#fibers;
+  }
+
+  /** The names that conditions may use in this world. */
+  get subjects(): Subjects {
+    return this.#subjects;
+  }
+
+  get beginning(): WorldSetup {
+    return this.#beginning;
+  }
+
+  /** The date that a machine's own clock shows. */
+  dateOn(host: string): number {
+    const { world } = this.#swarm;
+    return this.view.calendar.dateOf(readClock(world.hostOf(host).clock, world.now));
+  }
+
+  /** The current simulated date, in microseconds since 1970. */
+  get date(): number {
+    return this.view.calendar.dateOf(this.#swarm.world.now);
+  }
+
+  /**
+   * The engine of a machine.
+   * @throws ScenarioFailure if there is no such machine
+   */
+  engine(host: string, view = this.view): Endpoint {
+    return this.notSimulated.watching(createEngine(this.#swarm, this.machine(host), view));
+  }
+
+  /** A read-only engine for conditions. Where possible, it responds without advancing virtual time. */
+  readOnlyEngine(host: string): Endpoint {
+    const engine = this.engine(host);
+    const readOnly = createReadOnlyEngine(this.#swarm, host, this.view);
+    return {
+      *request(request) {
+        try {
+          return yield* readOnly.request(request);
+        } catch (error) {
+          // Some reads, such as logs, take virtual time and need the normal engine.
+          if (error instanceof ReadOnlyViolation && request.method === 'GET')
+            return yield* engine.request(request);
+          throw error;
+        }
+      },
+    };
+  }
+
+  /**
+   * Returns `name` if it is a machine with an engine.
+   * @throws ScenarioFailure otherwise
+   */
+  machine(name: string): string {
+    return requireMachine(
+      this.#swarm.machines.map((machine) => machine.name),
+      name,
+    );
+  }
+
+  /**
+   * Returns `name` if it can be the target of a fault: a machine, the registry or a load balancer.
+   * @throws ScenarioFailure otherwise
+   */
+  host(name: string): string {
+    return requireMachine(this.#swarm.world.hostNames(), name);
+  }
+
+  /** Replaces the world with a new one. */
+  reset(setup: WorldSetup): void {
+    const beginning = this.#keepsSeed ? { ...setup, seed: this.#beginning.seed } : setup;
+    const [storyLines, story] = [this.#storyLines, this.#story];
+    let swarm: Swarm;
+    try {
+      swarm = this.#create(beginning);
+    } catch (error) {
+      // The new world could not be created, so keep the current one.
+      [this.#storyLines, this.#story] = [storyLines, story];
+      throw error;
+    }
+    this.#beginning = beginning;
+    this.#isPastConcealed = false;
+    this.#typed = this.#typed?.inNewWorld() ?? new CommandHistory();
+    this.#enter(swarm);
+  }
+
+  /** Registers a listener that is called after the world is replaced. */
+  onWorldReplaced(listener: () => void): void {
+    this.#worldListeners.push(listener);
+  }
+
+  /** Serializes the session. `load` can read the result in this and every later release. */
+  save(): string {
+    return this.saveAt(this.#swarm);
+  }
+
+  /** Like `save`, for an earlier state of the swarm. */
+  saveAt(swarm: Swarm): string {
+    const story = this.#storyLines.filter(({ at }) => at <= swarm.world.now);
+    const lines = this.#typed?.until(swarm.world.now);
+    return sessionText({ beginning: this.#beginning, story, swarm: swarm.save(), ...(lines && { lines }) });
+  }
+
+  /**
+   * Replaces the world with a saved one.
+   * @throws ScenarioFailure if the text is not a valid saved session; the session is then unchanged
+   */
+  load(text: string): void {
+    const { beginning, story, swarm, lines } = openSession(text);
+    this.#beginning = beginning;
+    this.#typed = lines && new CommandHistory(lines);
+    for (const watcher of this.#watchers(story)) swarm.watch(watcher);
+    this.#onStart?.(swarm.world);
+    const state = swarm.state();
+    if (state !== undefined) this.#story.loadNames(state);
+    this.#story.resume(swarm);
+    this.#watch(swarm);
+    this.#enter(swarm);
+  }
+
+  /** Replaces the world with a copy of another session's. Its running fibers are not copied. @param from an earlier state of it */
+  copy(other: Session, from = other.swarm): void {
+    const swarm = from.at(from.world.fork());
+    this.#beginning = other.#beginning;
+    this.#isPastConcealed = other.#isPastConcealed;
+    this.explanations = other.explanations;
+    for (const entry of other.notSimulated.entries) this.notSimulated.add(entry);
+    this.#typed = other.#typed && new CommandHistory(other.#typed.until(swarm.world.now));
+    for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
+    this.#story.resume(swarm);
+    this.#watch(swarm);
+    this.#enter(swarm);
+  }
+
+  /** @throws ScenarioFailure while nothing may be explained */
+  requireExplanations(): void {
+    if (this.explanations.refusal !== undefined) throw new ScenarioFailure(this.explanations.refusal);
+  }
+
+  /** Whether this world is that of an exercise. */
+  get isPastConcealed(): boolean {
+    return this.#isPastConcealed;
+  }
+
+  /** Drops the story and the commands so far, which are the hidden setup of an exercise. */
+  concealPast(): void {
+    this.#storyLines = [];
+    this.#typed = undefined;
+    this.#isPastConcealed = true;
+  }
+
+  // Command history.
+
+  /** The commands run in this world; undefined if it was saved without them. */
+  get history(): CommandHistory | undefined {
+    return this.#typed;
+  }
+
+  /**
+   * A plan that replays this world up to now.
+   * @throws ScenarioFailure if the world was saved without its commands
+   */
+  get plan(): Plan {
+    if (this.#typed !== undefined) return this.#typed.plan(this.#beginning, this.#swarm.world.now);
+    if (this.#isPastConcealed)
+      throw new ScenarioFailure('there is no plan for an exercise: its setup is hidden');
+    throw new ScenarioFailure(
+      'there is no plan for this world: it was saved by a release that did not record commands',
+    );
+  }
+
+  readonly properties = new Properties(this);
+
+  // The story.
+
+  /** The actors that have already been introduced in the story shown on screen. */
+  readonly introduced = new Set<string>();
+
+  /** How many assertions and properties held, in all worlds of the session. */
+  heldCount = 0;
+  /** The assertions that have not succeeded, and the waits that have failed, in all worlds of the session. */
+  readonly openChecks = new Set<Check>();
+
+  /** The assertions that fail the run. Read them at its end: until then one may still finish, or be tested. */
+  get failedAssertions(): readonly Check[] {
+    return [...this.openChecks].filter(({ command, isTested }) => command !== 'lab wait' && !isTested);
+  }
+
+  /** How many waits have timed out or given up without a test of their status. */
+  get timedOutWaits(): number {
+    return [...this.openChecks].filter(({ command, isTested }) => command === 'lab wait' && !isTested).length;
+  }
+
+  exemptions: Set<string> | undefined;
+
+  /** The story so far. */
+  get story(): readonly StoryLine[] {
+    return this.#storyLines;
+  }
+
+  /** Subscribes to new story lines. Returns a function that unsubscribes. */
+  listen(listener: (line: StoryLine) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Adds a story line that does not come from a world event. */
+  addStoryLine(kind: StoryKind, who: string, text: string): void {
+    this.#story.addLine(this.#swarm.world.now, kind, who, text);
+  }
+
+  #onStoryLine(line: StoryLine): void {
+    this.#storyLines.push(line);
+    if (line.kind === 'kept') this.heldCount += 1;
+    // Bound the memory of long sessions by dropping the older half.
+    if (this.#storyLines.length > maxStoryLines)
+      this.#storyLines = this.#storyLines.slice(-maxStoryLines / 2);
+    for (const listener of this.#listeners) listener(line);
+  }
+
+  /** As in `Outcome`. */
+  unchecked: string | undefined;
+
+  #watch(swarm: Swarm): void {
+    this.notSimulated.watch(swarm);
+    watchFirstTasks(swarm);
+    if (!this.#invariants) return;
+    watchInvariants(swarm, undefined, (text) => {
+      this.unchecked = withUnchecked(this.unchecked, text);
+    });
+  }
+
+  #create({ seed, cluster, fresh }: WorldSetup): Swarm {
+    const shape = clusterShape(cluster);
+    const swarm = Swarm.create(seed, shape, this.#watchers());
+    this.#story.follow(swarm.world);
+    this.#onStart?.(swarm.world);
+    this.#watch(swarm);
+    if (!fresh) formSwarm(swarm, cluster);
+    return swarm;
+  }
+
+  /**
+   * Starts a new story, since each world has its own, and returns the watchers for that world.
+   * @param storyLines the story of the world so far
+   */
+  #watchers(storyLines: readonly StoryLine[] = []): readonly Watcher<SwarmTypes>[] {
+    this.#storyLines = [...storyLines];
+    this.#story = new Story((line) => this.#onStoryLine(line));
+    return [
+      ...(this.#hasStory ? [this.#story] : []),
+      ...(this.#trace ? [createTrace<SwarmTypes>(this.#trace)] : []),
+    ];
+  }
+
+  #enter(swarm: Swarm): void {
+    this.#fibers.abortAll();
+    this.#swarm = swarm;
+    this.#lab = this.#labOf(swarm);
+    this.#outside = this.#outsideOf(swarm);
+    this.#fibers = new Fibers(swarm);
+    this.#subjects = new Subjects(swarm);
+    this.machinesChanged();
+    for (const listener of this.#worldListeners) listener();
+  }
+
+  #labOf(swarm: Swarm): Lab {
+    return new Lab(swarm, noLimits, this.#labListener());
+  }
+
+  #outsideOf(swarm: Swarm): RequestSender {
+    return new RequestSender(swarm, this.#labListener(), () => {
+      throw new Error('a session must wait in a fiber, not block');
+    });
+  }
+
+  #labListener(): LabListener {
+    const tell = (kind: StoryKind) => (who: string, text: string) => this.addStoryLine(kind, who, text);
+    return {
+      onSay: (text) => this.addStoryLine('say', '', text),
+      onRaft: tell('raft'),
+      onRequest: tell('request'),
+      onAssertion: (promise) => this.addStoryLine('kept', '', promise),
+      onCommand: (host, command) => this.addStoryLine('command', 'operator', `on ${host}: ${command}`),
+      onStderr: tell('trouble'),
+    };
+  }
+
+  /** Gives each machine a docker context of the same name, as in `docker --context worker1 ps`. */
+  machinesChanged(): void {
+    for (const { name } of this.#swarm.machines) {
+      this.docker.contexts.set(name, { description: `the engine of ${name}`, host: engineAddress(name) });
+    }
+  }
+}
+
+function requireMachine(names: readonly string[], name: string): string {
+  if (names.includes(name)) return name;
+  throw new ScenarioFailure(`there is no machine ${name}; there are ${listOf(names, maxListed)}`);
+}
+
+/** The maximum number of machines listed in an error message. */
+const maxListed = 20;
+
+/** The maximum number of story lines kept in memory. */
+const maxStoryLines = 100_000;
+
+/** The address of a machine's engine, for docker clients both inside and outside the simulation. */
+export function engineAddress(machine: string, port = 2375): string {
+  return `tcp://127.0.0.1:${port}/${machine}`;
+}

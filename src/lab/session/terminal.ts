@@ -1,0 +1,92 @@
+// The environment of a running command: standard streams, environment variables and files. It is provided by
+// whatever runs the command: a script, the shell or the server.
+
+import type { DockerHost, InputStream } from '../../simulation/docker/process.ts';
+import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
+import { connect } from '../api/connect.ts';
+import type { Screen } from '../base/screen.ts';
+import type { Place, StatusCause } from '../bash/status-causes.ts';
+import type { Session } from './session.ts';
+
+export interface Terminal {
+  readonly out: (text: string) => void;
+  readonly err: (text: string) => void;
+  /** The display; absent if output goes to a file, a pipe or an HTTP response. */
+  readonly screen?: Screen;
+  /** All of standard input, as text. */
+  readonly stdin: () => string;
+  /** Reads the next line from the user; absent if standard input is not a terminal. */
+  readonly ask?: NonNullable<DockerHost['ask']>;
+  /** Standard input as it arrives; absent where there is no shell. */
+  readonly input?: InputStream;
+  /** @throws FileError with Go's message: `open x: no such file or directory` */
+  readonly readFile: (path: string) => string;
+  readonly listFolder?: NonNullable<DockerHost['listFolder']>;
+  readonly trees?: NonNullable<DockerHost['trees']>;
+  /** @throws FileError */
+  readonly writeFile: (path: string, text: string) => void;
+  readonly env: ReadonlyMap<string, string>;
+  readonly cwd: string;
+  /** Ctrl-C was pressed since the command began. */
+  readonly interrupted: () => boolean;
+  /** Resets `interrupted`, so that the command is not killed. */
+  readonly clearInterrupt?: () => void;
+  /** Other users may run commands in the same world concurrently. */
+  readonly isShared?: true;
+  /**
+   * Set while a condition is evaluated, when commands must be read-only and add nothing to the story. Called
+   * with the reason if a command is rejected.
+   */
+  readonly rejectWrite?: (refused: string) => void;
+  /** The line of the script that runs the command. */
+  readonly place?: Place | undefined;
+  /** Has the shell note whether the command's exit status is tested. Absent where there is no shell. */
+  readonly followStatus?: (cause: StatusCause) => void;
+  /** Runs a shell command line as a condition, stopping at `deadline`. Absent where there is no shell. */
+  readonly attempt?: (line: string, deadline: number) => Fiber<Attempt>;
+}
+
+/** The result of running a command line as a condition. */
+export interface Attempt {
+  readonly status: number;
+  /** Its standard error, or the reason it was rejected; empty if there is neither. */
+  readonly errorText: string;
+  /** Retrying cannot succeed. */
+  readonly isFatal: boolean;
+}
+
+/** The machine that a terminal is logged in to, from `HOSTNAME`. Default: the first machine. */
+export function machineAt({ env }: Pick<Terminal, 'env'>, session: Session): string {
+  return env.get('HOSTNAME') ?? session.swarm.machines[0]?.name ?? '';
+}
+
+/**
+ * The environment of a docker client run at a terminal.
+ * @throws ScenarioFailure if the terminal's machine does not exist
+ */
+export function dockerHost(session: Session, terminal: Terminal): DockerHost {
+  const { out, err, screen, stdin, readFile, env, cwd, interrupted, rejectWrite } = terminal;
+  const { swarm } = session;
+  const engine = (host: string) => (rejectWrite ? session.readOnlyEngine(host) : session.engine(host));
+  return {
+    endpoint: engine(machineAt(terminal, session)),
+    connect: (address) => connect({ swarm, engine }, address),
+    now: () => session.date,
+    sleep: (microseconds, until) => sleepUntil(session.swarm.world.now + microseconds, until),
+    changes: () => session.swarm.changes,
+    stdin,
+    ...(terminal.ask && { ask: terminal.ask }),
+    ...(terminal.input && { input: terminal.input }),
+    readFile,
+    ...(terminal.listFolder && { listFolder: terminal.listFolder }),
+    ...(terminal.trees && { trees: terminal.trees }),
+    env,
+    cwd,
+    out,
+    err,
+    ...(screen && { columns: screen.columns, rows: screen.rows }),
+    interrupted,
+    ...(terminal.clearInterrupt && { clearInterrupt: terminal.clearInterrupt }),
+    config: session.docker,
+  };
+}

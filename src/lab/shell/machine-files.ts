@@ -1,0 +1,152 @@
+// The file systems of a session's machines. Each machine of each world has its own; the script's folder is
+// shared.
+
+import { isSimulatedPath } from '../../simulation/agent/mounts.ts';
+import { cleanPath } from '../../simulation/model/volume-options.ts';
+import { DiskSpace } from '../bash/disk-space.ts';
+import { Device, FileNode, FileTree, Folder } from '../bash/files.ts';
+import type { Call, Program } from '../bash/shell.ts';
+import type { Session } from '../session/session.ts';
+import { BindSource } from './bind-source.ts';
+import { SwarmFolder } from './swarm-folder.ts';
+
+/** Where the script's folder is mounted on every machine. */
+export const scriptFolder = '/lab';
+
+/** Folders that exist on every Linux machine. */
+const usualFolders =
+  '/dev/fd /etc /home /mnt /opt /proc /root /run /srv /sys /tmp /usr/bin /usr/local/bin /var/log /var/run';
+
+export class MachineFiles {
+  readonly #session: Session;
+  /** The folder of the script, on all machines. */
+  readonly #shared: Folder;
+  readonly #binaries: Folder;
+  /** The files of each world's machines. */
+  readonly #trees = new WeakMap<Session['swarm'], Map<string, FileTree>>();
+  /** The bind-mounted paths of each world, by `HOST:PATH`. */
+  readonly #bindSources = new WeakMap<Session['swarm'], Map<string, BindSource>>();
+  /** The swarm folders that commands have looked at, and may have changed. */
+  readonly #openFolders = new Set<SwarmFolder>();
+  readonly #space = new DiskSpace(() =>
+    [...(this.#trees.get(this.#session.swarm)?.values() ?? [])].map(({ root }) => root),
+  );
+
+  constructor(session: Session) {
+    this.#session = session;
+    this.#shared = new Folder(session.date);
+    this.#binaries = new Folder(session.date);
+  }
+
+  /** Adds the programs that are missing from `/usr/bin`, which all machines share. */
+  install(programs: Iterable<string>): void {
+    const { entries, time } = this.#binaries;
+    for (const name of programs) if (!entries.has(name)) entries.set(name, new FileNode('', 0o755, time));
+  }
+
+  of(host: string): FileTree {
+    const { swarm } = this.#session;
+    const trees = this.#trees.get(swarm) ?? new Map<string, FileTree>();
+    this.#trees.set(swarm, trees);
+    const known = trees.get(host);
+    if (known !== undefined) return known;
+    const tree = this.#createTree(host);
+    tree.space = this.#space;
+    trees.set(host, tree);
+    return tree;
+  }
+
+  /** Gives a machine the files of a new one. */
+  erase(host: string): void {
+    this.#trees.get(this.#session.swarm)?.delete(host);
+    const sources = this.#bindSources.get(this.#session.swarm);
+    for (const key of sources?.keys() ?? []) if (key.startsWith(`${host}:`)) sources?.delete(key);
+  }
+
+  /**
+   * Wraps a program so that it sees what containers have written to bind mounts, and its changes to those and
+   * to a swarm folder reach the machine's disk. A rejected change makes it fail.
+   */
+  withMachineDisks(name: string, program: Program): Program {
+    const commit = (call: Call, culprit: string): boolean => {
+      const isReadOnly = call.shell.system.rejectWrite !== undefined;
+      if (!isReadOnly) {
+        for (const source of this.#bindSources.get(this.#session.swarm)?.values() ?? []) source.synchronize();
+      }
+      const folders = [...this.#openFolders];
+      this.#openFolders.clear();
+      const problems = folders.flatMap((folder) => folder.commit(isReadOnly) ?? []);
+      for (const problem of problems) call.errors.print(`${culprit}: ${problem}\n`);
+      return problems.length === 0;
+    };
+    return function* (call) {
+      // The shell itself may have changed a file with a redirection.
+      if (!commit(call, 'bash')) return 1;
+      const status = yield* program(call);
+      return commit(call, name) ? status : 1;
+    };
+  }
+
+  #createTree(host: string): FileTree {
+    const tree = new FileTree(() => this.#session.dateOn(host));
+    for (const path of usualFolders.split(' ')) tree.makeFolder(path, true);
+    const { swarm } = this.#session;
+    new SwarmFolder(
+      swarm,
+      host,
+      tree,
+      () => this.#session.date,
+      (folder) => this.#openFolders.add(folder),
+      (found) => this.#session.notSimulated.add({ kind: 'simplification', ...found }),
+    );
+    tree.put(scriptFolder, this.#shared);
+    tree.put('/usr/bin', this.#binaries);
+    tree.link('/usr/bin', '/bin');
+    tree.write('/etc/hostname', `${host}\n`);
+    tree.write('/etc/hosts', `127.0.0.1\tlocalhost\n127.0.1.1\t${host}\n`);
+    tree.write(
+      '/etc/os-release',
+      'NAME="Debian GNU/Linux"\nID=debian\nVERSION_ID="12"\nVERSION_CODENAME=bookworm\n',
+    );
+    tree.write('/var/run/docker.sock', '');
+    const random = (bound: number): number => this.#session.lab.random('script', bound);
+    for (const name of ['null', 'tty', 'zero', 'random', 'urandom'])
+      tree.put(`/dev/${name}`, new Device(name, random, this.#session.date));
+    tree.onFolder = (path) => this.#registerFolder(host, path);
+    return tree;
+  }
+
+  /** Registers a new folder with its machine, so that tasks can bind-mount it. */
+  #registerFolder(host: string, path: string): void {
+    const { swarm } = this.#session;
+    if (path.startsWith(`${scriptFolder}/`) || !swarm.world.isUp(host)) return;
+    if (swarm.memoryOf(host)?.volumes.has(path) === true) return;
+    swarm.postCommand(host, { kind: 'node.make-volume', name: path, options: [], labels: [] });
+  }
+
+  /** Registers a path with every running machine that has it, so that tasks can bind-mount it. */
+  registerMountSource(path: string): void {
+    const { swarm } = this.#session;
+    for (const { name } of swarm.machines) {
+      if (!swarm.world.isUp(name) || swarm.memoryOf(name)?.volumes.has(path) === true) continue;
+      if (this.of(name).find(path) === undefined) continue;
+      swarm.postCommand(name, { kind: 'node.make-volume', name: path, options: [], labels: [] });
+    }
+  }
+
+  /** From now on, the shell and the containers of each machine share the files below this path. */
+  shareBindSource(source: string): void {
+    const path = cleanPath(source);
+    if (!isSimulatedPath(path)) return;
+    const { swarm } = this.#session;
+    const sources = this.#bindSources.get(swarm) ?? new Map<string, BindSource>();
+    this.#bindSources.set(swarm, sources);
+    for (const { name } of swarm.machines) {
+      const key = `${name}:${path}`;
+      const shared =
+        sources.get(key) ?? new BindSource(swarm, name, path, this.of(name), () => this.#session.date);
+      sources.set(key, shared);
+      shared.synchronize();
+    }
+  }
+}

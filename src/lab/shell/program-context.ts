@@ -1,0 +1,75 @@
+// What the programs of a simulated machine (`docker`, `lab`, `ssh`, `sleep` ...) need from the shell's host.
+
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import type { Keyboard } from '../bash/interact.ts';
+import { until } from '../bash/processes.ts';
+import type { Program, Shell, System } from '../bash/shell.ts';
+import type { Tools } from '../bash/tools/tools.ts';
+import type { Session } from '../session/session.ts';
+import type { Terminal } from '../session/terminal.ts';
+import type { EditRequest, EditResult } from './programs/editors.ts';
+import type { Recorder } from './recorder.ts';
+
+/** The state of Ctrl-C. A program that watches it exits gracefully; the rest of its command line is skipped. */
+export class Interrupt {
+  isPressed = false;
+  /** The number of running programs that handle Ctrl-C themselves. */
+  watchers = 0;
+
+  /** Returns whether Ctrl-C was pressed, and resets the flag. */
+  take(): boolean {
+    const { isPressed } = this;
+    this.isPressed = false;
+    return isPressed;
+  }
+}
+
+/** What an interactive shell adds. */
+export interface Typing {
+  readonly keyboard: Keyboard;
+  readonly promptOf: (shell: Shell) => string;
+  /** Opens the user's editor. Absent, or returns undefined, where there is none. */
+  readonly edit?: ((request: EditRequest) => EditResult | undefined) | undefined;
+  /** Whether time runs at the prompt. Absent where it never does, or where the host has controls of its own. */
+  readonly promptClock?: { isPaused: boolean } | undefined;
+}
+
+export interface ProgramContext {
+  readonly session: Session;
+  readonly tools: Tools;
+  readonly interrupt: Interrupt;
+  /** Other terminals may run commands at the same time. */
+  readonly isShared?: true;
+  readonly onFailure?: System['onFailure'];
+  readonly onError?: System['onError'];
+  /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
+  readonly skipsLab?: ((args: readonly string[]) => boolean) | undefined;
+  /** Additional programs, by name. */
+  readonly programs?: readonly (readonly [string, Program])[];
+  /** Records the commands of a script as a plan. */
+  readonly recorder?: Recorder;
+  /** Absent in scripts. */
+  readonly typing?: Typing;
+  /** The command history, newest first. */
+  readonly history?: () => readonly string[];
+  /** Makes `lab` use the real disk, or say that it does not. By default it uses the machines' in-memory files. */
+  readonly withRealFiles?: (terminal: Terminal) => Terminal;
+}
+
+/**
+ * Runs a fiber in the session's world and waits for its result. Killing the caller cancels the fiber.
+ * @param hasInput whether input that the fiber waits for has arrived. The fiber then resumes before time advances.
+ */
+export function* inWorld<R>(session: Session, fiber: Fiber<R>, hasInput = () => false): Fiber<R> {
+  const task = session.fibers.start(fiber);
+  try {
+    while (task.end === undefined) {
+      yield until(() => task.end !== undefined || hasInput());
+      if (task.end === undefined) session.fibers.poll();
+    }
+  } finally {
+    task.cancel();
+  }
+  if ('error' in task.end) throw task.end.error;
+  return task.end.result;
+}

@@ -1,0 +1,267 @@
+// `docker`, `lab` and `curl` as programs of a shell.
+
+import { docker } from '../../../simulation/docker/docker.ts';
+import type { FolderEntry } from '../../../simulation/docker/process.ts';
+import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
+import type { Endpoint } from '../../../simulation/engine/http.ts';
+import { millisecond } from '../../../simulation/model/duration.ts';
+import { ScenarioFailure } from '../../base/failure.ts';
+import { quoted } from '../../base/shell-words.ts';
+import { wrapped } from '../../base/wrap.ts';
+import type { Node } from '../../bash/files.ts';
+import type { Call, Program } from '../../bash/shell.ts';
+import { lab } from '../../commands/lab.ts';
+import { readOnlyDocker } from '../../commands/read-only-docker.ts';
+import { dockerHost, type Terminal } from '../../session/terminal.ts';
+import { curl } from '../curl.ts';
+import { curlArguments } from '../curl-options.ts';
+import { EmptyLogs } from '../empty-logs.ts';
+import { fileTreesOf, withGoError } from '../file-trees.ts';
+import { ForwardedInput } from '../forwarded-input.ts';
+import { inWorld, type ProgramContext } from '../program-context.ts';
+import type { LabSystem } from '../system.ts';
+import { attempt } from '../wait-until.ts';
+import { forBuildx, forCompose } from './out-of-scope.ts';
+
+/** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
+const clientStart = 50 * millisecond;
+
+const socketActivation = {
+  kind: 'simplification',
+  what: 'Docker stays stopped, but on a real machine docker.socket starts it for the next docker command',
+  remedy: 'stop docker.socket too',
+} as const;
+
+export function dockerProgram(surroundings: ProgramContext, system: LabSystem): Program {
+  const { session } = surroundings;
+  const emptyLogs = new EmptyLogs();
+  return reporting('docker', surroundings, function* (args, terminal) {
+    if (commandLine(args).startsWith('compose ')) {
+      terminal.err(`docker compose: ${forCompose}\n`);
+      return 1;
+    }
+    if (commandLine(args).startsWith('buildx ')) system.onErrorText(forBuildx, terminal.place);
+    if (terminal.rejectWrite) return yield* readOnlyDocker(args, dockerHost(session, terminal), terminal);
+    yield* sleepUntil(session.swarm.world.now + clientStart);
+    session.addStoryLine(
+      'command',
+      'operator',
+      `on ${terminal.env.get('HOSTNAME')}: docker ${args.map(quoted).join(' ')}`,
+    );
+    const host = dockerHost(session, terminal);
+    const machine = terminal.env.get('HOSTNAME') ?? '';
+    const socket: Endpoint = {
+      request(request) {
+        if (session.openSockets.has(machine) && session.swarm.world.hasExited(machine))
+          session.notSimulated.add(socketActivation);
+        return host.endpoint.request(request);
+      },
+    };
+    const wrap = (endpoint: Endpoint): Endpoint =>
+      emptyLogs.explaining(withFolders(endpoint, system), terminal.err);
+    const running = docker(args, {
+      ...host,
+      endpoint: wrap(socket),
+      connect: (address) => {
+        const endpoint = host.connect(address);
+        return endpoint && wrap(endpoint);
+      },
+    });
+    // A command that waits for such a job would never say why.
+    const stopListening = session.notSimulated.listen(({ kind, what, remedy }) => {
+      if (kind === 'job' && /^(?:service|stack) /.test(commandLine(args)))
+        terminal.err(`swarmlab: ${what}; ${remedy}\n`);
+    });
+    try {
+      return yield* running;
+    } finally {
+      stopListening();
+    }
+  });
+}
+
+export function labProgram(surroundings: ProgramContext): Program {
+  const { session, skipsLab, withRealFiles = (terminal) => terminal } = surroundings;
+  return reporting('lab', surroundings, function* (args, terminal) {
+    if (skipsLab?.(args)) return 0;
+    return yield* lab(args, session, withRealFiles(withWordWrap(terminal)));
+  });
+}
+
+/** Reports a failure with its message, also where the shell would drop the status: in a pipeline, or before `&&`. */
+function reporting(
+  name: string,
+  surroundings: ProgramContext,
+  command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
+  report: 'reportFailure' | 'reportError' = 'reportFailure',
+): Program {
+  if (surroundings.onFailure === undefined) return terminalProgram(surroundings, command);
+  return function* (call) {
+    let message = '';
+    const status = yield* terminalProgram(surroundings, (args, terminal) => {
+      const err = (text: string): void => {
+        message += text;
+        terminal.err(text);
+      };
+      return command(args, { ...terminal, err });
+    })(call);
+    if (status !== 0) call.shell[report]({ status, words: [name, ...call.args], message });
+    return status;
+  };
+}
+
+export function curlProgram(surroundings: ProgramContext): Program {
+  return reporting(
+    'curl',
+    surroundings,
+    (args, terminal) => curl(args, surroundings.session, terminal),
+    'reportError',
+  );
+}
+
+/** `wget -qO- URL...`: 4 for an error of the network, else 8 for one of the server. */
+export function wgetProgram(surroundings: ProgramContext): Program {
+  return terminalProgram(surroundings, function* (args, terminal) {
+    const commands = curlArguments(args);
+    if (typeof commands === 'string') {
+      terminal.err(`wget: ${commands}\n`);
+      return 2;
+    }
+    const failures: number[] = [];
+    for (const command of commands) {
+      const code = yield* curl(command, surroundings.session, terminal);
+      if (code !== 0) failures.push(code === 22 ? 8 : 4);
+    }
+    return failures.length === 0 ? 0 : Math.min(...failures);
+  });
+}
+
+/** Registers the folders that a service or a container bind-mounts with the machines that have them. */
+function withFolders(endpoint: Endpoint, system: LabSystem): Endpoint {
+  return {
+    request: (request) => {
+      if (request.method === 'POST' && /\/services\/|\/containers\/create/.test(request.target)) {
+        for (const [, text = ''] of request.body.matchAll(/"Source":("\/(?:[^"\\]|\\.)*")/g)) {
+          const path: unknown = JSON.parse(text);
+          if (typeof path !== 'string') continue;
+          system.files.registerMountSource(path);
+          system.files.shareBindSource(path);
+        }
+        // `--volume` creates a missing source, so it needs no registration.
+        const [, binds = '[]'] = /"Binds":(\[(?:"(?:[^"\\]|\\.)*",?)*\])/.exec(request.body) ?? [];
+        const specs: readonly string[] = JSON.parse(binds);
+        for (const spec of specs)
+          if (/^\/.*:/.test(spec)) system.files.shareBindSource(spec.replace(/:.*/, ''));
+      }
+      return endpoint.request(request);
+    },
+  };
+}
+
+/** Wraps the output of `lab` between words on a screen. */
+function withWordWrap(terminal: Terminal): Terminal {
+  const { screen, out, err } = terminal;
+  if (screen === undefined) return terminal;
+  const shown = (text: string): string => wrapped(text, screen.columns());
+  return { ...terminal, out: (text) => out(shown(text)), err: (text) => err(shown(text)) };
+}
+
+/** Runs a command that acts on the world, with the streams and files of the shell that started it. */
+function terminalProgram(
+  { session, interrupt, isShared }: ProgramContext,
+  command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
+): Program {
+  return function* (call) {
+    const input = readsInput(call.args) && !call.input.isTerminal ? yield* call.input.all() : '';
+    const { proc } = call.shell;
+    const outerHandler = proc.onSignal;
+    let isSignalled = false;
+    const interrupted = () => isSignalled || interrupt.isPressed;
+    proc.onSignal = (signal) => {
+      if (signal !== 'INT' || interrupted()) return outerHandler?.(signal) ?? false;
+      isSignalled = true;
+      session.fibers.poll();
+      return true;
+    };
+    const stream = new ForwardedInput(call.input, () => {
+      isSignalled = true;
+    });
+    const terminal: Terminal = {
+      ...terminalOf(call, input, interrupted),
+      input: stream,
+      // A question reads one line, so that `yes | docker ...` ends.
+      ...((stream.isTerminal || !readsInput(call.args)) && { ask: (isSecret) => stream.line(isSecret) }),
+      clearInterrupt: () => {
+        isSignalled = false;
+        interrupt.take();
+      },
+      ...(isShared && { isShared }),
+      attempt: (line, deadline) => attempt(line, deadline, call.shell, session),
+    };
+    interrupt.watchers += 1;
+    try {
+      return yield* inWorld(session, command(call.args, terminal), () => stream.isReady);
+    } catch (error) {
+      if (!(error instanceof ScenarioFailure)) throw error;
+      call.errors.print(`${error.message}\n`);
+      return 1;
+    } finally {
+      interrupt.watchers -= 1;
+      proc.onSignal = outerHandler;
+    }
+  };
+}
+
+/**
+ * Whether a command asks for standard input. Other commands must leave it to an enclosing `while read` loop.
+ */
+function readsInput(args: readonly string[]): boolean {
+  // These commands stream their input, and a `-` among their arguments belongs to the container's command.
+  if (startsProcess(args)) return / --env-file[ =]\/dev\/stdin /.test(args.join(' '));
+  return (
+    args.some((arg) => /(?:^|[=@]|^-c)-$|^\/dev\/stdin$|^--password-stdin$|^@\/dev\/stdin$/.test(arg)) ||
+    /\b(?:unlock|login)\b/.test(args.slice(0, 4).join(' '))
+  );
+}
+
+function startsProcess(args: readonly string[]): boolean {
+  return /^(?:container )?(?:run|create|exec) ./.test(commandLine(args));
+}
+
+/** The arguments after the global flags, each followed by a space. */
+function commandLine(args: readonly string[]): string {
+  return `${args.join(' ')} `.replace(/^(?:(?:-H|-c|--host|--context) \S+ |-\S+ )*/, '');
+}
+
+function terminalOf(
+  { output, errors, env, shell }: Call,
+  input: string,
+  interrupted: () => boolean,
+): Terminal {
+  return {
+    out: (text) => output.print(text),
+    err: (text) => errors.print(text),
+    ...(output.screen && { screen: output.screen }),
+    stdin: () => input,
+    readFile: (path) => {
+      if (path === '/dev/stdin') return input;
+      return withGoError(path, () => shell.files.read(shell.path(path)));
+    },
+    listFolder: (path) => withGoError(path, () => entriesOf(shell.files.find(shell.path(path)))),
+    trees: fileTreesOf(shell.files),
+    writeFile: (path, text) => withGoError(path, () => shell.files.write(shell.path(path), text)),
+    env,
+    cwd: shell.cwd,
+    interrupted,
+    place: shell.place,
+    followStatus: (cause) => shell.proc.causes.add(cause),
+    ...(shell.system.rejectWrite && { rejectWrite: shell.system.rejectWrite }),
+  };
+}
+
+function entriesOf(folder: Node | undefined): readonly FolderEntry[] | undefined {
+  if (folder?.kind !== 'folder') return undefined;
+  return [...folder.entries]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, node]) => ({ name, kind: node.kind, size: node.kind === 'file' ? node.size : 0 }));
+}

@@ -1,0 +1,180 @@
+// The programs of systemd: `systemctl`, `service`, `reboot`, `poweroff`, `halt` and `shutdown`. The only unit is Docker.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
+import { hour, minute } from '../../../simulation/model/duration.ts';
+import { strftime } from '../../../simulation/text/calendar.ts';
+import { ToolFailure } from '../../../simulation/text/failure.ts';
+import { type Tool, type ToolCall, tool } from '../../bash/tools/tool.ts';
+import { inWorld, type ProgramContext } from '../program-context.ts';
+import { controlDaemon, daemonPid, shutDownMachine, signalDaemon, unitState, waitForUnit } from './daemon.ts';
+import { signalNumber } from './process-tools.ts';
+import { listUnits } from './systemd-units.ts';
+
+const systemctlOptions =
+  's,signal= p,property= P= n,lines= t,type= plain kill-whom,kill-who= value now wait no-block f,force q,quiet l,full a,all system no-pager no-legend no-wall no-ask-password i';
+const powerOptions = 'f,force p,poweroff reboot halt d,no-wtmp no-wall';
+const shutdownOptions = 'r,reboot P,poweroff H,halt h c k no-wall';
+
+/** Actions that do not affect the swarm. `reload` only makes dockerd read its configuration again. */
+const harmlessActions: readonly string[] = ['enable', 'reenable', 'unmask', 'reload', 'reset-failed'];
+/** The exit codes of `systemctl` for a unit that is not active, and for one that does not exist. */
+const notActive = 3;
+const noSuchUnit = 5;
+
+/** What `shutdown TIME` has scheduled, by world and machine. */
+const scheduledShutdowns = new WeakMap<Swarm, Map<string, { cancel(): void }>>();
+
+export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
+  function shutDown({ shell: { host }, options }: ToolCall, restart: boolean): Fiber<void> {
+    scheduledShutdowns.get(session.swarm)?.get(host)?.cancel();
+    return inWorld(session, shutDownMachine(session.swarm, host, restart, options.has('f')));
+  }
+
+  const power = (name: string): Tool =>
+    tool(name, { options: powerOptions }, (call) =>
+      shutDown(call, (call.options.last('p', 'halt', 'reboot') ?? name) === 'reboot'),
+    );
+
+  function* shutdown(call: ToolCall): Fiber<void> {
+    const { options, operands, shell, errors } = call;
+    const { swarm } = session;
+    const { host } = shell;
+    const [time = '+1'] = options.has('c') ? [] : operands;
+    const delay = delayUntil(time, shell.now());
+    const restart = options.last('r', 'P', 'H', 'h') === 'r';
+    const scheduled = scheduledShutdowns.get(swarm) ?? new Map<string, { cancel(): void }>();
+    scheduledShutdowns.set(swarm, scheduled);
+    scheduled.get(host)?.cancel();
+    if (options.has('c', 'k')) return;
+    if (delay === 0) return yield* shutDown(call, restart);
+    const at = swarm.world.now + delay;
+    function* later(): Fiber<void> {
+      yield* sleepUntil(at);
+      yield* shutDownMachine(swarm, host, restart);
+    }
+    scheduled.set(host, session.fibers.start(later()));
+    const date = strftime('%a %F %T UTC', shell.now() + delay);
+    errors.print(`${restart ? 'Reboot' : 'Shutdown'} scheduled for ${date}, use 'shutdown -c' to cancel.\n`);
+  }
+
+  function* control(call: ToolCall, action: 'start' | 'stop' | 'restart'): Fiber<void> {
+    const { swarm } = session;
+    controlDaemon(swarm, call.shell.host, action);
+    if (!call.options.has('no-block')) yield* inWorld(session, waitForUnit(swarm, call.shell.host));
+  }
+
+  function* actOnDocker(call: ToolCall, action: string): Fiber<void> {
+    const { options, output, shell } = call;
+    const { swarm } = session;
+    const state = unitState(swarm, shell.host);
+    const pid = daemonPid(swarm, shell.host);
+    switch (action) {
+      case 'start':
+      case 'stop':
+      case 'restart':
+        return yield* control(call, action);
+      case 'try-restart':
+      case 'condrestart':
+        if (state === 'active') yield* control(call, 'restart');
+        return;
+      case 'kill':
+        signalDaemon(swarm, shell.host, signalNumber(options.value('s') ?? 'TERM'));
+        return;
+      case 'is-active':
+      case 'status': {
+        const title = 'docker.service - Docker Application Container Engine\n     Active: ';
+        if (!options.has('q')) yield* output.write(`${action === 'status' ? title : ''}${state}\n`);
+        call.status = state === 'active' ? 0 : notActive;
+        return;
+      }
+      case 'is-failed':
+        if (!options.has('q')) yield* output.write(`${state}\n`);
+        call.status = 1;
+        return;
+      case 'is-enabled':
+        if (!options.has('q')) yield* output.write('enabled\n');
+        return;
+      case 'show':
+        return yield* output.write(propertiesText(call, { MainPID: String(pid ?? 0), ActiveState: state }));
+      case 'disable':
+        call.errors.print('systemctl: `disable` has no effect in swarmlab: docker starts at every boot\n');
+        return;
+      default:
+        if (!harmlessActions.includes(action)) throw notSimulated(`'${action}'`);
+    }
+  }
+
+  function* act(call: ToolCall, action: string, units: readonly string[]): Fiber<void> {
+    if (['reboot', 'poweroff', 'halt'].includes(action)) return yield* shutDown(call, action === 'reboot');
+    if (action === 'daemon-reload' || action === 'daemon-reexec') return;
+    if (action === 'list-unit-files' || action === 'list-units') {
+      const isActive = unitState(session.swarm, call.shell.host) === 'active';
+      return yield* listUnits(call, action, units, isActive);
+    }
+    const isDocker = (unit: string): boolean => /^docker(?:\.service|\.socket)?$/.test(unit);
+    // The unit of ufw only loads the rules at boot, which the simulated firewall always does.
+    const isFirewall = (unit: string): boolean =>
+      /^ufw(?:\.service)?$/.test(unit) && /^(?:enable|start|restart|reload)$/.test(action);
+    // containerd always runs.
+    const isRuntime = (unit: string): boolean =>
+      /^containerd(?:\.service)?$/.test(unit) && /^(?:enable|start)$/.test(action);
+    const unknown = units.find((unit) => !isDocker(unit) && !isFirewall(unit) && !isRuntime(unit));
+    if (unknown !== undefined) {
+      call.errors.print(
+        `Failed to ${action} ${unknown}: Unit ${unknown} not found: swarmlab only simulates docker.\n`,
+      );
+      call.status = noSuchUnit;
+    }
+    if (units.some(isDocker) && action === 'stop') {
+      if (units.includes('docker.socket')) session.openSockets.delete(call.shell.host);
+      else if (unitState(session.swarm, call.shell.host) === 'active')
+        session.openSockets.add(call.shell.host);
+    }
+    if (units.some(isDocker) || units.length === 0) yield* actOnDocker(call, action);
+  }
+
+  return [
+    ...['reboot', 'poweroff', 'halt'].map(power),
+    tool('shutdown', { options: shutdownOptions }, shutdown),
+    tool('systemctl', { options: systemctlOptions }, (call) => {
+      const [action = 'list-units', ...units] = call.operands;
+      const immediate = { enable: 'start', disable: 'stop' }[action];
+      return act(call, (call.options.has('now') && immediate) || action, units);
+    }),
+    tool('service', { operands: [1] }, (call) => {
+      const [unit = '', action = 'status'] = call.operands;
+      return act(call, action, [unit]);
+    }),
+  ];
+}
+
+function notSimulated(what: string): ToolFailure {
+  return new ToolFailure(
+    `${what} is not simulated in swarmlab; use \`systemctl stop docker\`, \`lab crash\` or \`lab pause\``,
+  );
+}
+
+/** The output of `systemctl show`. */
+function propertiesText({ options }: ToolCall, properties: Readonly<Record<string, string>>): string {
+  const known = Object.keys(properties);
+  const asked = [...options.values('p'), ...options.values('P')].flatMap((list) => list.split(','));
+  const unknown = asked.find((name) => !known.includes(name));
+  if (unknown !== undefined) {
+    throw new ToolFailure(`the property ${unknown} is not simulated in swarmlab; use ${known.join(' or ')}`);
+  }
+  return known
+    .filter((name) => asked.length === 0 || asked.includes(name))
+    .map((name) => `${options.has('value', 'P') ? '' : `${name}=`}${properties[name]}\n`)
+    .join('');
+}
+
+/** Microseconds from the date `now` until `now`, `+MINUTES` or the next `HH:MM`. */
+function delayUntil(time: string, now: number): number {
+  if (time === 'now') return 0;
+  if (/^\+?\d{1,6}$/.test(time)) return Number(time) * minute;
+  const [, hours, minutes] = /^([01]?\d|2[0-3]):([0-5]\d)$/.exec(time) ?? [];
+  if (hours === undefined) throw new ToolFailure(`Failed to parse time specification: ${time}`);
+  const day = 24 * hour;
+  return (Number(hours) * hour + Number(minutes) * minute - (now % day) + day) % day;
+}

@@ -1,0 +1,67 @@
+// The baseline run of a campaign: its workload with seed 1 and without faults. A workload that fails there would
+// test nothing.
+
+import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
+import { verdictText } from '../../lab/properties/failure.ts';
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { groupsBy, type Layout, layoutOf } from '../../lab/session/faults/layout.ts';
+import { emptySchedule } from '../../lab/session/faults/schedule.ts';
+import { checkTest } from '../run/check-test.ts';
+import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
+import type { Workload } from '../run/workload.ts';
+import type { FaultOptions } from './fault-options.ts';
+import { kindsOf } from './fault-rounds.ts';
+import { checkTargets } from './fault-targets.ts';
+import type { Inventory } from './gaps.ts';
+import { machineClasses } from './machine-classes.ts';
+
+/** The property of a test that has no other. */
+export const defaultProperty = 'all converged';
+
+export interface Baseline {
+  /** The given properties, or the default one if neither they nor the workload have any. */
+  readonly properties: readonly string[];
+  readonly inventory: Inventory;
+}
+
+/** @throws ScenarioFailure if the workload fails, or the fault options do not fit its swarm */
+export async function runBaseline(
+  workload: Workload,
+  { properties, faults }: { readonly properties: readonly string[]; readonly faults: FaultOptions },
+): Promise<Baseline> {
+  const test = { workload, seed: '1', faults: fromSchedule(emptySchedule) };
+  const { run, broken, failed } = await checkTest(test, { sharesSometimes: true });
+  const { session, failure, location, error } = run;
+  if (error instanceof ScenarioFailure) throw error;
+  // A property or assertion that is violated even without faults is a finding. Anything else is an error in the file.
+  const fixFirst = (what: string): ScenarioFailure =>
+    new ScenarioFailure(`${location ?? 'it'} fails even without faults, so fix that first: ${what}`);
+  if (broken?.verdict === 'not tested')
+    throw new ScenarioFailure(`it fails even without faults, so fix that first: ${verdictText(broken)}`);
+  if (failure !== undefined && session.failedAssertions.length === 0) throw fixFirst(failure.message);
+  const command = await firstUnexplained(test, failed);
+  if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
+  const layout = layoutOf(session.swarm);
+  // A run that a violation has stopped may not have added all machines and labels.
+  if (broken === undefined) asUsageError(() => checkTargets(layout, faults));
+  const hasProperty = properties.length > 0 || session.properties.results.length > 0;
+  return {
+    properties: hasProperty ? properties : [defaultProperty],
+    inventory: {
+      ...inventoryOf(layout, faults.by),
+      classes: machineClasses(session.swarm),
+      kinds: [...new Set(kindsOf(faults))],
+    },
+  };
+}
+
+function inventoryOf({ machines, domains }: Layout, by: string | undefined): Inventory {
+  const names = (some: Layout['machines']): readonly string[] => some.map(({ name }) => name);
+  return {
+    machines: names(machines),
+    managers: names(machines.filter(({ role }) => role === 'manager')),
+    domains: (by === undefined ? domains : [by]).flatMap((key) =>
+      Array.from(groupsBy(machines, key), ([value, members]) => [`${key}=${value}`, names(members)] as const),
+    ),
+  };
+}

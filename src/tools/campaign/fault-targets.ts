@@ -1,0 +1,206 @@
+// Gives the faults of one round their machines, within the limits of the options.
+
+import { compareStrings } from '../../lab/base/wording.ts';
+import {
+  groupsBy,
+  type Layout,
+  type Machine,
+  requireLabel,
+  selectMachines,
+} from '../../lab/session/faults/layout.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { registryHost } from '../../simulation/cluster/shape.ts';
+import { faultKindRecords } from '../../simulation/faults/kinds.ts';
+import { lookupLabel } from '../../simulation/model/labels.ts';
+import { TaskState } from '../../simulation/model/state.ts';
+import { concurrentOf, type FaultOptions } from './fault-options.ts';
+import type { FaultPick } from './fault-rounds.ts';
+
+/** The most machines in one round, unless the user asks for more, or a whole zone fails. */
+const defaultMaxMachines = 5;
+
+export function minorityOf(count: number): number {
+  return Math.floor((count - 1) / 2);
+}
+
+/** The most machines, or values of `by`, that one round hits. */
+function maxPicksOf(machines: number, options: FaultOptions): number {
+  const usual = options.by === undefined ? Math.min(minorityOf(machines), defaultMaxMachines) : 1;
+  return Math.max(1, Math.min(concurrentOf(options) ?? usual, machines));
+}
+
+/** The most faults in one round, given that the registry is none of its machines. */
+export function maxFaultsOf(machines: number, options: FaultOptions): number {
+  return maxPicksOf(machines, options) + Number(options.kinds?.includes('registry') === true);
+}
+
+/** @throws ScenarioFailure if the options name a machine or label that the swarm does not have */
+export function checkTargets(layout: Layout, { targets = [], spare = [], by }: FaultOptions): void {
+  for (const selector of [...targets, ...spare]) selectMachines(layout, selector);
+  if (by !== undefined) requireLabel(layout, by);
+}
+
+/** The machines that the options let faults hit. */
+export function allowedMachines(
+  layout: Layout,
+  { targets, spare = [], by }: FaultOptions,
+): readonly Machine[] {
+  const select = (selectors: readonly string[]) => selectors.flatMap((each) => selectMachines(layout, each));
+  const spared = select(spare);
+  const chosen = [...new Set(targets === undefined ? layout.machines : select(targets))];
+  const labelled =
+    by === undefined ? chosen : chosen.filter(({ labels }) => lookupLabel(labels, by) !== undefined);
+  return labelled.filter((machine) => !spared.includes(machine));
+}
+
+/** The names of those machines; undefined unless the user has chosen them. */
+export function reachOf(layout: Layout, options: FaultOptions): readonly string[] | undefined {
+  const { targets, spare, by } = options;
+  return (targets ?? spare ?? by) === undefined
+    ? undefined
+    : allowedMachines(layout, options).map(({ name }) => name);
+}
+
+/** The services that a property names; all if none does. */
+export function servicesUnderTest({ swarm, properties }: Session): readonly string[] {
+  const names =
+    swarm
+      .state()
+      ?.list('service')
+      .map(({ spec }) => spec.name)
+      .sort(compareStrings) ?? [];
+  const named = names.filter((name) => properties.results.some(({ service }) => service === name));
+  return named.length > 0 ? named : names;
+}
+
+/** How many tasks of these services the managers know to run on each machine that has one. */
+export function taskCounts({ swarm }: Session, services: readonly string[]): ReadonlyMap<string, number> {
+  const state = swarm.state();
+  const counts = new Map<string, number>();
+  for (const name of services)
+    for (const { status, nodeId } of state?.tasksOfService(state.findByName('service', name)?.id ?? '') ??
+      []) {
+      const host = state?.get('node', nodeId)?.description?.hostname;
+      if (status.state === TaskState.Running && host !== undefined)
+        counts.set(host, (counts.get(host) ?? 0) + 1);
+    }
+  return counts;
+}
+
+/** What the first fault of a round may hit: single machines, and zones or the values of `by`. */
+export function firstTargets(
+  layout: Layout,
+  options: FaultOptions,
+): { readonly singles: readonly string[]; readonly groups: readonly (readonly string[])[] } {
+  const names = (machines: readonly Machine[]): readonly string[] => machines.map(({ name }) => name);
+  const free = allowedMachines(layout, options).filter(({ isAlive }) => isAlive);
+  if (options.by !== undefined)
+    return { singles: [], groups: [...groupsBy(free, options.by).values()].map(names) };
+  const spare = spareManagers(layout, options, new Set());
+  return {
+    singles: names(free.filter((machine) => spare > 0 || !isManager(machine))),
+    groups: losableDomains(layout, free, options)
+      .filter(({ length }) => length > 1)
+      .map(names),
+  };
+}
+
+/** The machines of each zone or rack that has no more than the swarm may lose. */
+function losableDomains(
+  layout: Layout,
+  free: readonly Machine[],
+  options: FaultOptions,
+): readonly (readonly Machine[])[] {
+  const most = concurrentOf(options) ?? minorityOf(layout.machines.length);
+  const spare = spareManagers(layout, options, new Set());
+  return layout.domains
+    .flatMap((key) => [...groupsBy(free, key).values()])
+    .filter((group) => group.length <= most && group.filter(isManager).length <= spare);
+}
+
+/** How many more managers a round may hit. By default the swarm keeps its quorum. */
+function spareManagers({ machines }: Layout, options: FaultOptions, hit: ReadonlySet<string>): number {
+  if (concurrentOf(options) !== undefined) return Number.POSITIVE_INFINITY;
+  const managers = machines.filter(isManager);
+  const lost = managers.filter(({ name, isAlive }) => !isAlive || hit.has(name)).length;
+  // One or two managers have no minority. They are hit if the user names them, or if there is nothing else.
+  const isOnlyChoice =
+    options.targets !== undefined || machines.every((each) => isManager(each) || !each.isAlive);
+  return Math.max(minorityOf(managers.length) - lost, isOnlyChoice && hit.size === 0 ? 1 : 0);
+}
+
+/** A round hits a machine at most once. */
+export class RoundTargets {
+  readonly #options: FaultOptions;
+  readonly #hit = new Set<string>();
+  #picks = 0;
+
+  constructor(options: FaultOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * @param serviceHosts the machines that run the services of the properties
+   * @returns the machines of the next fault; none if the round is full
+   * @throws ScenarioFailure as `checkTargets`
+   */
+  pick(pick: FaultPick, layout: Layout, serviceHosts: ReadonlySet<string>): readonly string[] {
+    const { by } = this.#options;
+    if (pick.kind === 'registry') return [registryHost];
+    checkTargets(layout, this.#options);
+    if (by !== undefined && this.#picks++ >= maxPicksOf(layout.machines.length, this.#options)) return [];
+    const free = allowedMachines(layout, this.#options).filter(
+      ({ name, isAlive }) => isAlive && !this.#hit.has(name),
+    );
+    const chosen =
+      by === undefined
+        ? (this.#domain(pick, layout, free) ?? this.#machines(pick, layout, free, serviceHosts))
+        : (nth([...groupsBy(free, by).values()], pick.index) ?? []);
+    for (const { name } of chosen) this.#hit.add(name);
+    return chosen.map(({ name }) => name);
+  }
+
+  #domain(
+    { aim, index }: FaultPick,
+    layout: Layout,
+    free: readonly Machine[],
+  ): readonly Machine[] | undefined {
+    if (aim !== 'domain' || this.#hit.size > 0) return undefined;
+    return nth(losableDomains(layout, free, this.#options), index);
+  }
+
+  #machines(
+    { kind, aim, index }: FaultPick,
+    layout: Layout,
+    free: readonly Machine[],
+    serviceHosts: ReadonlySet<string>,
+  ): readonly Machine[] {
+    const running = layout.machines.filter(({ name, isAlive }) => isAlive || this.#hit.has(name)).length;
+    const room = Math.min(maxPicksOf(running, this.#options) - this.#hit.size, free.length);
+    // A group is a partition, which needs a machine on its other side.
+    const isGroup = faultKindRecords[kind].targets === 'group';
+    const size = Math.min(room, isGroup ? Math.max(1, running - 1) : 1);
+    const fits = ({ name, role }: Machine): boolean =>
+      aim === role ||
+      (aim === 'leader' && name === layout.leader) ||
+      (aim === 'service' && serviceHosts.has(name));
+    const chosen: Machine[] = [];
+    let spare = spareManagers(layout, this.#options, this.#hit);
+    while (chosen.length < size) {
+      const left = free.filter((machine) => !chosen.includes(machine) && (spare > 0 || !isManager(machine)));
+      const machine = nth(left.filter(fits), index) ?? nth(left, index);
+      if (machine === undefined) break;
+      chosen.push(machine);
+      if (isManager(machine)) spare -= 1;
+    }
+    return chosen;
+  }
+}
+
+function isManager({ role }: Machine): boolean {
+  return role === 'manager';
+}
+
+function nth<T>(items: readonly T[], index: number): T | undefined {
+  return items[index % items.length];
+}

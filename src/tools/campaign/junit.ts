@@ -1,0 +1,24 @@
+// The JUnit XML report of a campaign: a test case for each seed, and a failed one for each problem.
+
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import { suiteText } from '../io/junit.ts';
+import type { SeedOutcome } from './outcome.ts';
+import type { CampaignSummary } from './summary.ts';
+
+/** @param replayOf the command that repeats a failed seed */
+export function junitText(
+  { outcomes, problems }: Pick<CampaignSummary, 'outcomes' | 'problems'>,
+  replayOf: (outcome: SeedOutcome) => string | undefined,
+): string {
+  const failureOf = (outcome: SeedOutcome, { promise, verdict, found }: PropertyFailure): string => {
+    const replay = replayOf(outcome);
+    return `${promise}: ${verdict === 'not tested' ? 'not tested: ' : ''}${found}${replay === undefined ? '' : `\nRun it again: ${replay}`}`;
+  };
+  return suiteText([
+    ...outcomes.map((outcome) => ({
+      name: `seed ${outcome.run}`,
+      ...(outcome.broken && { failure: failureOf(outcome, outcome.broken) }),
+    })),
+    ...problems.map(({ subject, message }) => ({ name: subject, failure: message })),
+  ]);
+}

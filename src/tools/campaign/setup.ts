@@ -1,0 +1,58 @@
+// Prepares a campaign: reads the user's file, and checks that it passes without faults.
+
+import { createHash } from 'node:crypto';
+import { inFile } from '../../lab/base/failure.ts';
+import { release } from '../../lab/base/release.ts';
+import { WorkloadFiles } from '../run/workload-files.ts';
+import type { StackOptions } from '../stack-check/files.ts';
+import { runBaseline } from './baseline.ts';
+import type { Inventory } from './gaps.ts';
+import { openSource, readSource, type SourceSpec } from './source.ts';
+import type { CampaignOptions, CampaignSpec } from './spec.ts';
+
+export interface PreparedCampaign {
+  readonly spec: CampaignSpec;
+  readonly files: WorkloadFiles;
+  /** A hash of the release, the files and the options: the same for all shards. */
+  readonly id: string;
+  /** Absent if whole swarms are generated. */
+  readonly inventory?: Inventory;
+}
+
+/**
+ * @param file without it and without `stack.swarm`, whole swarms are generated
+ * @throws ScenarioFailure for a file or an option with which the campaign would test nothing
+ */
+export async function prepareCampaign(
+  file: string | undefined,
+  given: CampaignOptions,
+  stack: StackOptions = {},
+): Promise<PreparedCampaign> {
+  const name = file ?? stack.swarm;
+  if (name === undefined)
+    return {
+      spec: given,
+      files: new WorkloadFiles({ listings: [], texts: [] }),
+      id: hashOf([release, given]),
+    };
+  const { spec: source, files } = readSource(file, stack);
+  // The workload of a stack states the given properties itself.
+  const { workload } = openSource(source, files, true).subject(given.properties);
+  const baseline = await runBaseline(workload, given).catch((error: unknown) => {
+    throw inFile(name, error);
+  });
+  const options = { ...given, properties: baseline.properties };
+  const id = hashOf([release, options, sourceHash(source), files.data.texts]);
+  return { spec: { ...options, ...source }, files, id, inventory: baseline.inventory };
+}
+
+/** A hash of a source that does not depend on where its file is. */
+export function sourceHash({ workload, stack }: SourceSpec): string {
+  if (stack !== undefined) return hashOf(stack);
+  const { file: _, ...content } = workload;
+  return hashOf(content);
+}
+
+export function hashOf(data: unknown): string {
+  return createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 12);
+}

@@ -1,0 +1,100 @@
+// Shrinks the fault schedule of a failing run until no fault can be removed or shortened. The workload and the
+// seed stay as they are, so the result is about the user's program.
+
+import {
+  endOf,
+  type FaultSchedule,
+  type ScheduledFault,
+  scheduleText,
+} from '../../lab/session/faults/schedule.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
+
+/**
+ * @param fails whether the run fails in the same way under another schedule
+ * @param mayContinue awaited before each run; once it returns false, the smallest schedule so far is the result
+ */
+export async function shrinkSchedule(
+  found: FaultSchedule,
+  fails: (schedule: FaultSchedule) => Promise<boolean>,
+  mayContinue: () => Promise<boolean> | boolean,
+): Promise<FaultSchedule> {
+  // One pass shortens a time and another rounds it up again, so skipping known schedules is needed to terminate.
+  const seen = new Set([scheduleText(found)]);
+  let smallest = found;
+  for (let hasShrunk = true; hasShrunk; ) {
+    hasShrunk = false;
+    for (const schedule of smallerSchedules(smallest)) {
+      const text = scheduleText(schedule);
+      if (seen.has(text)) continue;
+      seen.add(text);
+      if (!(await mayContinue())) return smallest;
+      hasShrunk = await fails(schedule);
+      if (!hasShrunk) continue;
+      smallest = schedule;
+      break;
+    }
+  }
+  return smallest;
+}
+
+/** The largest reductions come first. */
+export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSchedule, void, void> {
+  const { faults, until } = schedule;
+  const replaced = (old: ScheduledFault, ...others: readonly ScheduledFault[]): FaultSchedule => ({
+    ...schedule,
+    faults: faults.flatMap((fault) => (fault === old ? others : fault)),
+  });
+  yield { faults: [] };
+  if (until !== undefined) yield { faults };
+  for (const fault of faults.toReversed()) yield { ...schedule, faults: [fault] };
+  for (const fault of faults) yield replaced(fault);
+  // A fault that only keeps the run going becomes a wait.
+  const end = Math.max(until ?? 0, ...faults.map(endOf));
+  for (const fault of faults) if (endOf(fault) === end) yield { ...replaced(fault), until: end };
+  for (const fault of faults.filter(({ targets }) => targets.length > 1)) {
+    const half = Math.floor(fault.targets.length / 2);
+    for (const targets of [fault.targets.slice(0, half), fault.targets.slice(half)])
+      yield replaced(fault, { ...fault, targets });
+    for (const spared of fault.targets)
+      yield replaced(fault, { ...fault, targets: fault.targets.filter((name) => name !== spared) });
+  }
+  yield* earlier(schedule);
+  for (const fault of faults)
+    for (const duration of shorter(fault.duration ?? 0)) yield replaced(fault, { ...fault, duration });
+  for (const time of shorter(until ?? 0)) yield { faults, until: time };
+  for (const fault of faults)
+    for (const round of [Math.floor, Math.ceil]) {
+      yield replaced(fault, { ...fault, start: round(fault.start / second) * second });
+    }
+}
+
+/** Whole seconds: none, half, three quarters and so on, up to one less. */
+function* shorter(time: number): Generator<number, void, void> {
+  const seconds = Math.ceil(time / second);
+  for (let less = seconds; less >= 1; less = Math.floor(less / 2)) yield (seconds - less) * second;
+}
+
+/**
+ * Moves a fault and all later ones earlier. A swarm keeps a minute to recover from the faults before, or more
+ * machines could be down at once than the campaign allows.
+ */
+function* earlier(schedule: FaultSchedule): Generator<FaultSchedule, void, void> {
+  const { faults } = schedule;
+  for (const { start } of faults) {
+    const before = faults.filter((fault) => fault.start < start);
+    const isOverlapping = before.some((fault) => endOf(fault) > start);
+    const earliest = Math.max(
+      0,
+      ...before.map((fault) => (isOverlapping ? fault.start : endOf(fault) + minute)),
+    );
+    if (start <= earliest) continue;
+    // The faults that are in effect keep their end, relative to those that move.
+    const less = start - earliest;
+    const moved = faults.map((fault) => {
+      if (fault.start >= start) return { ...fault, start: fault.start - less };
+      const isCut = fault.duration !== undefined && endOf(fault) > start;
+      return isCut ? { ...fault, duration: endOf(fault) - less - fault.start } : fault;
+    });
+    yield { ...schedule, faults: moved };
+  }
+}

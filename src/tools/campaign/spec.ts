@@ -1,0 +1,80 @@
+// A campaign as plain data, and the run of one of its seeds. The command, its processes and the workers of a
+// queue all run seeds from this.
+
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { parseSchedule } from '../../lab/session/faults/schedule.ts';
+import type { Plan } from '../../lab/session/plan/plan.ts';
+import { withProperties } from '../../lab/session/plan/with-properties.ts';
+import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
+import { checkSubject, type Subject } from '../run/check-test.ts';
+import { WorkloadFiles } from '../run/workload-files.ts';
+import { generatePlan } from '../self-test/generate.ts';
+import { generateSelfTest, selfTestProperty } from '../self-test/self-test.ts';
+import { readRunName } from '../sweep/run-name.ts';
+import type { FaultOptions } from './fault-options.ts';
+import { readOutcomes } from './json-lines.ts';
+import { outcomeOfGenerated, type SeedOutcome, seedOutcome } from './outcome.ts';
+import { runUnderFaults } from './random-run.ts';
+import { openSource, type SourceSpec } from './source.ts';
+import { runWithVariations } from './vary.ts';
+
+export interface CampaignOptions {
+  readonly properties: readonly string[];
+  readonly faults: FaultOptions;
+  readonly invariants: boolean;
+  /** The names of the runs of saved counterexamples. */
+  readonly saved?: readonly string[];
+}
+
+/** Without a source, whole swarms are generated. */
+export type CampaignSpec = CampaignOptions &
+  (SourceSpec | { readonly workload?: never; readonly stack?: never });
+
+export function hasSource(spec: CampaignSpec): spec is CampaignOptions & SourceSpec {
+  return (spec.workload ?? spec.stack) !== undefined;
+}
+
+export const seedResults: QueueResults<SeedOutcome> = {
+  read: (text) => readOutcomes(text, ''),
+  remedy: (seeds) => `run again with --seeds ${seeds}`,
+};
+
+export type SeedRunner = (seed: string) => Promise<SeedOutcome>;
+
+/** @throws ScenarioFailure if a scenario cannot be loaded */
+export function seedRunner(spec: CampaignSpec, files: WorkloadFiles): SeedRunner {
+  const { properties, faults, saved = [] } = spec;
+  if (!hasSource(spec))
+    return async (seed) => outcomeOfGenerated(seed, await runWithVariations(generatedPlan(seed, properties)));
+  const subject = subjectOf(spec, files);
+  return async (run) => {
+    if (!saved.includes(run)) return seedOutcome(run, await runUnderFaults(subject, run, faults));
+    const { seed, faults: text } = readRunName(run);
+    const source = fromSchedule(parseSchedule('a saved counterexample', text), { mayMiss: true });
+    return { ...seedOutcome(seed, await checkSubject(subject, { seed, faults: source })), run };
+  };
+}
+
+export function subjectOf(
+  spec: SourceSpec & Pick<CampaignOptions, 'properties' | 'invariants'>,
+  files: WorkloadFiles,
+): Subject {
+  return { ...openSource(spec, files, true).subject(spec.properties), invariants: spec.invariants };
+}
+
+/** The plan of a seed in a campaign without a file. */
+export function generatedPlan(seed: string, properties: readonly string[] = []): Plan {
+  // A user's property refers to the services and machines of the ordinary generated plans.
+  const generate = properties.length > 0 ? generatePlan : generateSelfTest;
+  return withProperties(generate(seed), [...properties, selfTestProperty]);
+}
+
+/** Runs a job away from the folder of its workload. */
+export async function runJob({
+  spec,
+  files: data,
+  runs,
+}: Job<CampaignSpec>): Promise<readonly SeedOutcome[]> {
+  const files = new WorkloadFiles(data);
+  return await runEach(runs, files, seedRunner(spec, files));
+}

@@ -1,0 +1,171 @@
+// The result of a campaign: the judgement of its seeds, and what its faults have left out. Every report of a
+// campaign prints this.
+
+import { count } from '../../lab/base/wording.ts';
+import { parseSchedule } from '../../lab/session/faults/schedule.ts';
+import { faultCountsText } from '../run/fault-counts.ts';
+import { notSimulatedIn, notSimulatedText } from '../run/not-simulated.ts';
+import { coveragePoints, coveragePointText } from '../self-test/coverage.ts';
+import { exemptionCountsText } from '../self-test/self-test.ts';
+import { type Gap, type Judgement, judge } from '../sweep/judge.ts';
+import { readRunName } from '../sweep/run-name.ts';
+import { compareSeeds, seedsText } from '../sweep/shard.ts';
+import { type Gaps, gapLines, gapsOf } from './gaps.ts';
+import { isSaved, type SeedOutcome } from './outcome.ts';
+import type { RunRecord } from './record.ts';
+
+export interface CampaignRuns {
+  readonly outcomes: readonly SeedOutcome[];
+  /** Why seeds are missing. */
+  readonly problems: readonly Gap[];
+  /** Its summary line; for a merge, what those of the shards have in common. Absent in files of release 0.2.0. */
+  readonly run: RunRecord | Pick<RunRecord, 'file' | 'test'> | undefined;
+}
+
+export interface CampaignSummary extends Judgement<SeedOutcome>, Pick<CampaignRuns, 'run'> {
+  /** How many seeds passed. None has if no fault tested anything. */
+  readonly passed: number;
+  /** Such as `98 passed, 2 failed`. */
+  readonly counts: string;
+  /** The seeds, the faults and the coverage, a line for each. */
+  readonly facts: readonly string[];
+  /** Undefined if it is not known what the faults have left out, as for generated swarms. */
+  readonly gaps: Gaps | undefined;
+  /** The same as lines, with the judge's notes. */
+  readonly notTested: readonly string[] | undefined;
+}
+
+export function summaryOf({ outcomes: given, problems, run }: CampaignRuns): CampaignSummary {
+  const seeds = given.filter((each) => !isSaved(each));
+  const judgement = judge(
+    {
+      runs: [
+        ...given.filter(isSaved).map((each) => each.run),
+        ...seeds.map(({ seed }) => seed).sort(compareSeeds),
+      ],
+      // Generated swarms also test commands, but a file of the user's proves nothing without a fault.
+      isUnderFaults: run?.file !== undefined,
+      isPart: run !== undefined && 'shard' in run && run.shard.of > 1,
+      problems,
+    },
+    given,
+  );
+  const { outcomes, failed, properties, notes } = judgement;
+  const inventory = run?.test?.inventory;
+  const schedules = outcomes.map(({ schedule = 'none' }) => parseSchedule('schedule', schedule));
+  const gaps = inventory && gapsOf(inventory, schedules, properties);
+  const lacksEvidence = problems.length === 0 && judgement.problems.length > 0 && failed.length === 0;
+  const isVoid = lacksEvidence && !properties.some(({ verdict }) => verdict === 'held');
+  const untested = properties.filter(({ verdict }) => verdict === 'not tested').length;
+  const passed = isVoid ? 0 : outcomes.length - failed.length;
+  return {
+    ...judgement,
+    run,
+    passed,
+    counts: [
+      `${passed} passed, ${failed.length} failed`,
+      ...(isVoid ? [`${outcomes.length} not tested`] : []),
+      ...(lacksEvidence && !isVoid ? [`${untested} of ${properties.length} properties not tested`] : []),
+      ...(problems.length > 0 ? ['INCOMPLETE'] : []),
+    ].join(', '),
+    facts: [...faultLines(judgement), ...(run?.file === undefined ? coverageLines(outcomes) : [])],
+    gaps,
+    notTested: inventory && gaps && [...notes.map(({ message }) => message), ...gapLines(gaps, inventory)],
+  };
+}
+
+function faultLines({ outcomes, faults }: Judgement<SeedOutcome>): readonly string[] {
+  const unrecorded = outcomes.filter((outcome) => outcome.faults === undefined).length;
+  const faultless = outcomes.filter((outcome) => outcome.faults?.total === 0).length;
+  const injected = [
+    ...(unrecorded < outcomes.length ? [faultCountsText(faults)] : []),
+    ...(faults.total > 0 && faultless > 0 ? [`none in ${count(faultless, 'seed')}`] : []),
+    ...(unrecorded > 0 ? [`not recorded for ${count(unrecorded, 'seed')}`] : []),
+  ];
+  return [
+    `Seeds run: ${seedsText(outcomes.filter((each) => !isSaved(each)).map(({ seed }) => seed))}`,
+    ...savedLines(outcomes.filter(isSaved)),
+    `Faults injected: ${injected.join('; ')}`,
+  ];
+}
+
+function savedLines(outcomes: readonly SeedOutcome[]): readonly string[] {
+  if (outcomes.length === 0) return [];
+  const faultsIn = (text: string): number => parseSchedule('schedule', text).faults.length;
+  const passed = outcomes.filter((each) => each.passed);
+  const stale = passed.filter(
+    ({ run, schedule = 'none' }) => faultsIn(schedule) < faultsIn(readRunName(run).faults),
+  );
+  const remark = stale.length > 0 ? `; in ${stale.length} that passed, a fault no longer takes effect` : '';
+  return [
+    `Saved counterexamples, run first: ${passed.length} passed, ${outcomes.length - passed.length} failed${remark}`,
+  ];
+}
+
+function coverageLines(outcomes: readonly SeedOutcome[]): readonly string[] {
+  const reached = new Set(outcomes.flatMap((outcome) => outcome.marks));
+  const missed = coveragePoints.filter((point) => !reached.has(point)).map(coveragePointText);
+  return [
+    ...(missed.length > 0 ? [`Coverage points that no seed reached: ${missed.join('; ')}`] : []),
+    ...(outcomes.some(({ exemptions }) => exemptions !== undefined)
+      ? [exemptionCountsText(outcomes.flatMap(({ exemptions = [] }) => exemptions))]
+      : []),
+  ];
+}
+
+/** A list may be empty. */
+export type TitledList = readonly [heading: string, lines: readonly string[]];
+
+/**
+ * The failures other than those of properties, and what was not simulated.
+ * @param replayOf the command that repeats a seed
+ */
+export function failureLists(
+  { outcomes, failed, properties }: CampaignSummary,
+  replayOf: (outcome: SeedOutcome) => string | undefined,
+): readonly TitledList[] {
+  const others = failed.filter(
+    ({ broken }) => properties.length > 0 && !properties.some(({ property }) => property === broken?.promise),
+  );
+  const own = others.filter(({ broken }) => broken?.ownMachine !== undefined);
+  const machine = own[0]?.broken?.ownMachine;
+  const placeOf = ({ broken }: SeedOutcome) => (broken ? [broken.location ?? broken.promise] : []);
+  return [
+    [
+      'Other failures',
+      tally(
+        others.filter((each) => !own.includes(each)),
+        placeOf,
+      ),
+    ],
+    [
+      `Failures while the script's own machine was unreachable (--spare ${machine} leaves it out)`,
+      tally(own, placeOf),
+    ],
+    [
+      'Commands that failed without stopping the workload',
+      tally(outcomes, ({ failedCommands = [] }) => failedCommands, replayOf),
+    ],
+    ['Not simulated', notSimulatedIn(outcomes).notSimulated?.map(notSimulatedText) ?? []],
+  ];
+}
+
+/** Each text once, with the number of seeds that have it, and the first of them. */
+function tally(
+  outcomes: readonly SeedOutcome[],
+  textsOf: (outcome: SeedOutcome) => readonly string[],
+  replayOf: (outcome: SeedOutcome) => string | undefined = () => undefined,
+): readonly string[] {
+  const counts = new Map<string, { readonly first: SeedOutcome; readonly seeds: number }>();
+  for (const outcome of outcomes) {
+    for (const text of textsOf(outcome)) {
+      const { first = outcome, seeds = 0 } = counts.get(text) ?? {};
+      counts.set(text, { first, seeds: seeds + 1 });
+    }
+  }
+  return Array.from(counts, ([text, { first, seeds }]) => {
+    const replay = replayOf(first);
+    const which = seeds === 1 ? `seed ${first.seed}` : `${seeds} seeds, first seed ${first.seed}`;
+    return `${text} (${which})${replay === undefined ? '' : `: ${replay}`}`;
+  });
+}

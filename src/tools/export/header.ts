@@ -1,0 +1,32 @@
+// The comment at the top of an exported script.
+
+import { type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
+import { usualName } from '../../simulation/faults/kinds.ts';
+
+export function headerOf(
+  origin: string,
+  schedule: FaultSchedule,
+  needed: readonly string[],
+  notes: readonly string[],
+): readonly string[] {
+  const lines = [
+    `A test for a real swarm, exported by swarmlab from ${origin}.`,
+    `Faults: ${scheduleText(schedule, usualName)}`,
+    '',
+    '  bash THIS_FILE SWARM_FILE          checks the swarm, and prints what the test would do',
+    '  bash THIS_FILE SWARM_FILE --yes    runs the test. It takes machines down: never use a production swarm',
+    '',
+    'Exit code: 0 if everything held, 1 if not (or the status of a workload that fails), 2 if nothing was run.',
+    "It needs bash 5, GNU coreutils and the docker client. The workload's commands run on this computer, in the",
+    'current folder, and `docker` is connected to a manager.',
+    '',
+    'SWARM_FILE is a bash file that you write. sim-scenarios/real-swarm/over-ssh.bash in the package is an example.',
+    '  declare -A engines=([HOSTNAME]=ssh://USER@ADDRESS ...)    for docker -H, of every node',
+    ...(needed.length > 0 ? [`  and these functions, which the example explains: ${needed.join(', ')}`] : []),
+    '',
+    'Not carried over:',
+    ...notes.map((note) => `- ${note}`),
+  ];
+  // A line break in the user's text must not end the comment.
+  return lines.map((line) => `# ${line.replace(/\p{Cc}/gu, ' ')}`.trimEnd());
+}

@@ -1,0 +1,56 @@
+// The swarm that an exported test needs.
+
+import { listOf } from '../../lab/base/wording.ts';
+import type { MachineShape } from '../../simulation/cluster/shape.ts';
+import { labelWords } from './targets.ts';
+import { declaration } from './words.ts';
+
+/**
+ * @param texts the commands and properties, whose names of machines the script replaces
+ * @param services a machine that shares its name with one of them has to keep it
+ */
+export function machineLines(
+  machines: readonly MachineShape[],
+  texts: readonly string[],
+  services: readonly string[],
+): readonly string[] {
+  // A name in `lab cluster` or in a comment ties no machine to a part.
+  const words = new Set(
+    texts
+      .join('\n')
+      .replace(/^\s*(?:#|lab cluster\b(?:.*\\\n)*).*/gm, '')
+      .match(/[\w.-]+/g),
+  );
+  const named = machines.map(({ name }) => name).filter((name) => words.has(name));
+  return [
+    '# machine NAME ROLE AVAILABILITY LABEL...: the swarm must have one like each.',
+    ...machines.map(({ name, role, availability = 'active', labels = [], engineLabels = [] }) => {
+      const keepsName = services.some((service) => service === name || service.endsWith(`_${name}`));
+      const all = labelWords({ labels: [...labels, ...engineLabels] });
+      return declaration(
+        'machine',
+        name,
+        role,
+        availability,
+        ...all,
+        ...(keepsName ? [`hostname=${name}`] : []),
+      );
+    }),
+    ...(named.length === 0
+      ? []
+      : [
+          '# The workload names these. Their names are replaced by those of the real machines.',
+          declaration('named', ...named),
+        ]),
+  ];
+}
+
+export function sizeNotes(machines: readonly MachineShape[]): readonly string[] {
+  const sized = machines.filter(({ cpus, memoryBytes, platform, generic, plugins, csi }) =>
+    [cpus, memoryBytes, platform, generic, plugins, csi].some((each) => each !== undefined),
+  );
+  const own = sized.length === 0 ? '' : `, except as set for ${listOf(sized.map(({ name }) => name))}`;
+  return [
+    `the sizes, platforms and plugins of the machines are not checked: swarmlab's have 4 CPUs and 8 GiB${own}`,
+  ];
+}

@@ -1,0 +1,114 @@
+// Describes the machines that faults hit by what they do, so that the script can find their like in a real swarm.
+
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { type Machine, selectMachines } from '../../lab/session/faults/layout.ts';
+import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
+import { lasts, type TargetedFault } from '../../simulation/faults/inject.ts';
+import { usualName } from '../../simulation/faults/kinds.ts';
+import type { Placement } from './prediction.ts';
+import { declaration, secondsWord } from './words.ts';
+
+/** What the verdicts depend on. */
+export interface Focus {
+  /** The most important first. */
+  readonly services: readonly string[];
+  /** Whether the quorum matters more than any service. */
+  readonly isAboutManagers: boolean;
+}
+
+/** The `target` and `fault` declarations of a schedule. */
+export function faultLines(
+  faults: readonly ScheduledFault[],
+  placementAt: (start: number) => Placement,
+  focus: Focus,
+): readonly string[] {
+  const described = new Set<string>();
+  return faults
+    .toSorted((one, other) => one.start - other.start)
+    .flatMap((fault) => {
+      const { kind, start, duration } = fault;
+      const placement = placementAt(start);
+      const { targets, service } = kind === 'kill' ? killed(fault, placement) : fault;
+      const hit =
+        kind === 'registry'
+          ? []
+          : [...new Set(targets.flatMap((target) => selectMachines(placement, target)))];
+      const fresh = hit.filter(({ name }) => targets.includes(name) && !described.has(name));
+      for (const { name } of fresh) described.add(name);
+      const about =
+        service === undefined
+          ? focus
+          : { services: [...new Set([service, ...focus.services])], isAboutManagers: false };
+      const what = service === undefined ? usualName(kind) : `${kind}=${service}`;
+      const length = duration === undefined ? (lasts(kind) ? 'lasting' : 'once') : secondsWord(duration);
+      const facts = kind === 'registry' ? [] : factsOf(hit, placement, about);
+      return [
+        ...fresh.map((machine) =>
+          declaration('target', machine.name, ...traitsOf(machine, placement, about)),
+        ),
+        declaration('fault', what, targets.join(), secondsWord(start), length, ...facts),
+      ];
+    });
+}
+
+/** Equal for two runs whose faults hit as many managers, leaders and containers. */
+export function hitsOf(...args: Parameters<typeof faultLines>): string {
+  return faultLines(...args)
+    .filter((line) => line.startsWith('fault '))
+    .join('\n');
+}
+
+/** A kill may name only a machine, or only a service or task. */
+function killed(
+  { targets, service: given = '' }: TargetedFault,
+  { services }: Placement,
+): Pick<TargetedFault, 'targets' | 'service'> {
+  if (targets.length === 0 && services.has(given))
+    return { targets: [given], service: services.get(given)?.[0] ?? '' };
+  const [service = ''] = given.split('.');
+  const hosts = [...services].flatMap(([machine, running]) => (running.includes(service) ? machine : []));
+  return { targets: targets.length > 0 ? targets : hosts.slice(0, 1), service };
+}
+
+function countOn(machine: Machine, service: string, { services }: Placement): number {
+  return services.get(machine.name)?.filter((name) => name === service).length ?? 0;
+}
+
+/** The most important first. */
+function traitsOf(
+  machine: Machine,
+  placement: Placement,
+  { services, isAboutManagers }: Focus,
+): readonly string[] {
+  const counts = services.map((service) => [service, countOn(machine, service, placement)] as const);
+  const office = [
+    `is a ${machine.role}`,
+    ...(machine.role === 'manager' ? [machine.name === placement.leader ? 'leads' : 'does not lead'] : []),
+  ];
+  const runs = counts.flatMap(([service, count]) => (count > 0 ? `runs ${service}` : []));
+  return [
+    ...(isAboutManagers ? [...office, ...runs] : [...runs, ...office]),
+    ...counts.map(([service, count]) => `runs ${count} of ${service}`),
+    ...labelWords(machine).map((label) => `has ${label}`),
+  ];
+}
+
+function factsOf(hit: readonly Machine[], placement: Placement, { services }: Focus): readonly string[] {
+  const sum = (count: (machine: Machine) => number) => hit.reduce((all, machine) => all + count(machine), 0);
+  return [
+    `:managers=${sum(({ role }) => Number(role === 'manager'))}`,
+    `:leader=${sum(({ name }) => Number(name === placement.leader))}`,
+    ...services.map((service) => `${service}=${sum((machine) => countOn(machine, service, placement))}`),
+  ];
+}
+
+/** @throws ScenarioFailure for a label that is not one word */
+export function labelWords({ labels }: Pick<Machine, 'labels'>): readonly string[] {
+  return labels.map(([key, value]) => {
+    const label = `${key}=${value}`;
+    if (!/\s/.test(label)) return label;
+    throw new ScenarioFailure(
+      `the label ${JSON.stringify(label)} has a space, which the script cannot match: rename it`,
+    );
+  });
+}

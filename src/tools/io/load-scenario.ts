@@ -1,0 +1,118 @@
+// Loads the scenarios that a TypeScript or JavaScript module exports.
+
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { createRequire, Module } from 'node:module';
+import { resolve } from 'node:path';
+import type { Scenario } from '../../lab/api/scenario.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { locationIn } from './source-location.ts';
+
+/** @throws ScenarioFailure if the file is missing, fails to load, or exports no scenario */
+export function loadScenarios(file: string): readonly Scenario[] {
+  const path = resolve(file);
+  if (!existsSync(path) || !statSync(path).isFile()) {
+    throw new ScenarioFailure(`${file}: there is no such file`);
+  }
+  if (!/\.[cm]?[jt]s$/.test(path)) {
+    throw new ScenarioFailure(`${file}: a scenario is a .ts or .js module`);
+  }
+  let module: unknown;
+  const { stackTraceLimit } = Error;
+  try {
+    // In newer versions of Node.js, the loader's own frames push the file out of the default ten.
+    Error.stackTraceLimit = Math.max(stackTraceLimit, 50);
+    module = load(path);
+  } catch (error) {
+    throw new ScenarioFailure(loadFailure(file, path, error));
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+  // The export of a CommonJS module, of an ES module, or of an ES module that was compiled to CommonJS.
+  const defaultExport = defaultOf(module);
+  for (const found of [module, defaultExport, defaultOf(defaultExport)]) {
+    if (isScenario(found)) return [found];
+    if (isScenarios(found)) return found;
+  }
+  throw new ScenarioFailure(
+    `${file}: does not export a scenario: its default export must be an object with title (text), cluster (object) and script (function), or an array of them`,
+  );
+}
+
+/** Checks for a byte order mark. */
+function isUtf16(path: string): boolean {
+  const mark = readFileSync(path).toString('latin1', 0, 2);
+  return mark === '\xff\xfe' || mark === '\xfe\xff';
+}
+
+/**
+ * Loads the module at `path`. JavaScript goes to Node.js first, because tsx takes longer to load than a small
+ * scenario takes to run. tsx handles TypeScript, and JavaScript that Node.js rejects: files that import
+ * TypeScript, mix `import` with `require`, or omit extensions.
+ */
+function load(path: string): unknown {
+  if (isUtf16(path)) throw new Error('Node.js cannot read UTF-16: save the file as UTF-8');
+  const requireHere = createRequire(import.meta.url);
+  if (path.endsWith('js')) {
+    try {
+      return path.endsWith('.js') ? loadJavaScript(path, requireHere) : requireHere(path);
+    } catch (error) {
+      if (!isLoaderError(error)) throw error;
+    }
+  }
+  const tsx: typeof import('tsx/cjs/api') = requireHere('tsx/cjs/api');
+  // import() would lose the line numbers of a file outside a `"type": "module"` package.
+  return tsx.require(path, import.meta.url);
+}
+
+/** Treats a file with `export` as an ES module, even if `npm init` has set `"type": "commonjs"`. */
+function loadJavaScript(path: string, requireHere: NodeJS.Require): unknown {
+  const text = readFileSync(path, 'utf8');
+  const module: Module & { _compile?(text: string, path: string, format: 'module'): void } = new Module(path);
+  if (module._compile === undefined || !/^\s*export\b/m.test(text)) return requireHere(path);
+  module._compile(text, path, 'module');
+  return module.exports;
+}
+
+/** An ES module has used a name of CommonJS. Only newer versions of Node.js add "in ES module scope". */
+const commonJsNameError = /^(?:require|module|exports|__filename|__dirname) is not defined\b/;
+
+/** Whether Node.js failed to load a module, as opposed to the module throwing when it ran. */
+function isLoaderError(error: unknown): boolean {
+  return (
+    error instanceof SyntaxError ||
+    (error instanceof Error &&
+      (commonJsNameError.test(error.message) ||
+        ('code' in error && /^(?:ERR_|MODULE_NOT_FOUND$)/.test(String(error.code)))))
+  );
+}
+
+/** A one-line message with the location. Further lines of a loader's message are dropped. */
+function loadFailure(file: string, path: string, error: unknown): string {
+  const [first = '', ...others] = (error instanceof Error ? error.message : String(error)).split('\n');
+  // esbuild reports a syntax error as PATH:LINE:COLUMN: ERROR: TEXT.
+  const [, syntaxLocation, syntax] = /:(\d+:\d+): ERROR: (.*)$/.exec(others[0] ?? '') ?? [];
+  const location = syntaxLocation ?? (error instanceof Error ? locationIn(path, error.stack) : undefined);
+  return `${file}${location === undefined ? '' : `:${location}`}: cannot be loaded: ${syntax ?? first}`;
+}
+
+function defaultOf(value: unknown): unknown {
+  return typeof value === 'object' && value !== null && 'default' in value ? value.default : undefined;
+}
+
+function isScenarios(value: unknown): value is readonly Scenario[] {
+  return Array.isArray(value) && value.length > 0 && value.every(isScenario);
+}
+
+function isScenario(value: unknown): value is Scenario {
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    'title' in value &&
+    typeof value.title === 'string' &&
+    'cluster' in value &&
+    typeof value.cluster === 'object' &&
+    value.cluster !== null &&
+    'script' in value &&
+    typeof value.script === 'function'
+  );
+}

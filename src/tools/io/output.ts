@@ -1,0 +1,86 @@
+// Writes to stdout and stderr: messages, outcomes and a progress bar. Color is used only on a terminal, and
+// never if NO_COLOR is set.
+
+import process from 'node:process';
+import type { Outcome } from '../../lab/api/scenario.ts';
+import { colourCodes, type Paint } from '../../lab/base/screen.ts';
+import { formatTime } from '../../lab/base/time.ts';
+import { bytesOfText } from '../../simulation/model/bytes.ts';
+
+export function painter(stream: NodeJS.WriteStream): Paint {
+  const { NO_COLOR } = process.env;
+  const colours = stream.isTTY === true && (NO_COLOR === undefined || NO_COLOR === '');
+  return (colour, text) =>
+    colours && colour !== undefined ? `\u001b[${colourCodes[colour]}m${text}\u001b[0m` : text;
+}
+
+/**
+ * The outcome of a run in one line.
+ *
+ * @param wall the wall-clock time of the run, in milliseconds
+ */
+export function outcomeText(name: string, outcome: Outcome, wall: number, paint: Paint): string {
+  const verdict = outcome.passed ? paint('green', 'passed') : paint('red', 'FAILED');
+  const facts = [
+    `seed ${outcome.seed}`,
+    `${formatTime(outcome.time)} virtual`,
+    `${(wall / 1000).toFixed(2)} s wall`,
+    `${outcome.events} events`,
+    // A run that never started has no digest.
+    ...(outcome.digest === '' ? [] : [`digest ${outcome.digest}`]),
+  ];
+  const promises = `${outcome.promises} ${outcome.promises === 1 ? 'check' : 'checks'} held`;
+  const unchecked = outcome.unchecked === undefined ? '' : `; not checked: ${outcome.unchecked}`;
+  const { timedOutWaits: count } = outcome;
+  const waits = count === undefined ? '' : `, ${count} ${count === 1 ? 'wait' : 'waits'} timed out`;
+  return `${name}: ${verdict}, ${promises}${waits} (${facts.join(', ')})${unchecked}`;
+}
+
+/** Writes the output of a script to the real streams, byte for byte. */
+export class StreamWriter {
+  #isAtLineStart = true;
+
+  out = (text: string): void => this.#write(process.stdout, text);
+
+  err = (text: string): void => this.#write(process.stderr, text);
+
+  /** Ends an unfinished line, so that the next message starts on its own. */
+  endLine(): void {
+    if (!this.#isAtLineStart) this.err('\n');
+  }
+
+  #write(stream: NodeJS.WriteStream, text: string): void {
+    if (text === '') return;
+    this.#isAtLineStart = text.endsWith('\n');
+    stream.write(bytesOfText(text));
+  }
+}
+
+/** A progress bar on stderr. It is drawn only on a terminal. */
+export class Progress {
+  readonly #stream = process.stderr;
+
+  /**
+   * @param share the completed fraction, from 0 to 1
+   * @param text shown beside the bar, cut to the width of the terminal
+   */
+  draw(share: number, text: string): void {
+    if (this.#stream.isTTY !== true) return;
+    const width = 20;
+    const full = Math.round(width * Math.min(share, 1));
+    const bar = '\u2588'.repeat(full) + '\u2591'.repeat(width - full);
+    this.#stream.write(`\r${`${bar} ${text}`.slice(0, this.#stream.columns - 1)}\u001b[K`);
+  }
+
+  end(): void {
+    if (this.#stream.isTTY === true) this.#stream.write('\r\u001b[2K');
+  }
+}
+
+export function print(text: string): void {
+  process.stdout.write(`${text}\n`);
+}
+
+export function printError(text: string): void {
+  process.stderr.write(`${text}\n`);
+}

@@ -1,0 +1,50 @@
+// Maps the files that `lab` saves and loads under `/lab` to the real folder that the shell was started in,
+// so that they outlive the shell.
+
+import { join } from 'node:path';
+import { absolute } from '../../lab/bash/files.ts';
+import type { Terminal } from '../../lab/session/terminal.ts';
+import { scriptFolder } from '../../lab/shell/machine-files.ts';
+import { FileError } from '../../simulation/docker/process.ts';
+import { messageOf, readSessionFile, writeSessionFile } from './session-file.ts';
+
+/** Go's messages for system errors. */
+const goMessages: ReadonlyMap<unknown, string> = new Map([
+  ['ENOENT', 'no such file or directory'],
+  ['EACCES', 'permission denied'],
+  ['EISDIR', 'is a directory'],
+]);
+
+/** Wraps a terminal so that its files under `/lab` are read from and written to `folder`. */
+export function withRealFolder(terminal: Terminal, folder: string): Terminal {
+  const realPath = (path: string): string | undefined => {
+    const at = absolute(path, terminal.cwd);
+    return at.startsWith(`${scriptFolder}/`) ? join(folder, at.slice(scriptFolder.length)) : undefined;
+  };
+  return {
+    ...terminal,
+    readFile: (path) => {
+      const real = realPath(path);
+      return real === undefined ? terminal.readFile(path) : withGoErrors(path, () => readSessionFile(real));
+    },
+    writeFile: (path, text) => {
+      const real = realPath(path);
+      terminal.writeFile(path, text);
+      if (real !== undefined) withGoErrors(path, () => writeSessionFile(real, text));
+      else
+        terminal.err(
+          `${path} is on the simulated machine and is lost when the shell exits: use a name without a folder to save it in ${folder}\n`,
+        );
+    },
+  };
+}
+
+/** @throws FileError with the message that Go gives for the system error */
+function withGoErrors<R>(path: string, access: () => R): R {
+  try {
+    return access();
+  } catch (error) {
+    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    throw new FileError(`open ${path}: ${goMessages.get(code) ?? messageOf(error)}`);
+  }
+}

@@ -1,0 +1,29 @@
+// Imports a real swarm from a file of docker output, for `--from` and `--swarm`.
+
+import type { ClusterRequest } from '../../lab/api/cluster.ts';
+import { readRealSwarm } from '../../lab/api/real-swarm/cluster.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { printError } from './output.ts';
+import { messageOf, readSessionFile } from './session-file.ts';
+
+/**
+ * Prints a note for each value that had to be guessed.
+ *
+ * @throws ScenarioFailure if the file cannot be read or parsed
+ */
+export function clusterFromFile(path: string, flag = '--from'): ClusterRequest {
+  let text: string;
+  try {
+    text = readSessionFile(path);
+  } catch (error) {
+    throw new ScenarioFailure(`${flag} ${path}: ${messageOf(error)}`);
+  }
+  try {
+    const { cluster, notes } = readRealSwarm(text);
+    for (const note of notes) printError(`note: ${note}`);
+    return cluster;
+  } catch (error) {
+    if (error instanceof ScenarioFailure) throw new ScenarioFailure(`${flag} ${path}: ${error.message}`);
+    throw error;
+  }
+}

@@ -1,0 +1,64 @@
+// Child processes that run the jobs of a sweep.
+
+import { type ChildProcess, fork } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import process from 'node:process';
+import { fileURLToPath } from 'node:url';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { assert } from '../../simulation/sim/assert.ts';
+import type { Job } from './job.ts';
+
+/** A source file in a checkout, and a separate entry point in the package. */
+const program = ['../../apps/cli/job-program.ts', './cli/job-program.js']
+  .map((path) => fileURLToPath(new URL(path, import.meta.url)))
+  .find((path) => existsSync(path));
+
+/**
+ * A run allocates many short-lived objects, and takes a fifth less time with a young generation of 64 MiB.
+ */
+const youngGeneration = '--max-semi-space-size=64';
+
+export type JobReply<Outcome> = { readonly outcomes: readonly Outcome[] } | { readonly error: string };
+
+/** Runs jobs one after the other. The child process starts with the first. */
+export class JobProcess<Outcome> {
+  #child: ChildProcess | undefined;
+  /** The jobs that the child has been sent and has not answered, oldest first. */
+  readonly #waiting: { readonly runs: string; readonly settle: (reply: JobReply<Outcome>) => void }[] = [];
+
+  /** @throws ScenarioFailure if the job cannot run, or the process exits; the next job starts a new one */
+  async run(job: Job): Promise<readonly Outcome[]> {
+    const reply = await new Promise<JobReply<Outcome>>((settle) => {
+      this.#child ??= this.#start();
+      this.#waiting.push({ runs: job.runs.join(), settle });
+      // A send error means that the process has exited, which `exit` reports.
+      this.#child.send(job, () => {});
+    });
+    if ('error' in reply) throw new ScenarioFailure(reply.error);
+    return reply.outcomes;
+  }
+
+  #start(): ChildProcess {
+    assert(program !== undefined, 'the package has the program of its processes');
+    const child = fork(program, {
+      execArgv: [...process.execArgv, youngGeneration],
+      // A signal to the parent's process group would end the child before it has set its handlers.
+      detached: process.platform !== 'win32',
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    });
+    child.on('message', (reply: JobReply<Outcome>) => this.#waiting.shift()?.settle(reply));
+    child.once('exit', (code, signal) => {
+      if (this.#child !== child) return;
+      this.#child = undefined;
+      for (const { runs, settle } of this.#waiting.splice(0))
+        settle({ error: `the process of run ${runs} exited with ${signal ?? code}` });
+    });
+    return child;
+  }
+
+  /** Call it while no job is waiting. A later job starts a new process. */
+  end(): void {
+    this.#child?.disconnect();
+    this.#child = undefined;
+  }
+}

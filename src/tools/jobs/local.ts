@@ -1,0 +1,69 @@
+// Makes the runs of a sweep on this computer: in this process, in child processes, or in both.
+
+import { availableParallelism } from 'node:os';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { Work } from './job.ts';
+import { JobProcess } from './job-process.ts';
+
+export interface LocalOptions<Outcome> {
+  /** Does a run in this process. */
+  readonly run: (name: string) => Promise<Outcome>;
+  /** How many processes do runs. Default: this one, and one for each further core once that pays. */
+  readonly workers?: number | undefined;
+  /** Estimates how long this process alone would still take, in milliseconds. */
+  readonly timeLeft: () => number;
+}
+
+/** A process is slow for about this long, while it loads and compiles the simulator. In milliseconds. */
+const warmUp = 3_000;
+
+/** @throws ScenarioFailure when some runs have no outcome */
+export async function runLocally<Outcome>(
+  work: Work<Outcome>,
+  { run, workers, timeLeft }: LocalOptions<Outcome>,
+): Promise<void> {
+  const left = work.runs[Symbol.iterator]();
+  const lost: string[] = [];
+  const takeRuns = async (runOne: (name: string) => Promise<readonly Outcome[]>): Promise<void> => {
+    try {
+      while (!work.stop.aborted) {
+        const { value: name, done } = left.next();
+        if (done === true) return;
+        try {
+          (await runOne(name)).forEach(work.onOutcome);
+        } catch (error) {
+          if (!(error instanceof ScenarioFailure)) throw error;
+          lost.push(error.message);
+        }
+      }
+    } finally {
+      // After an unexpected error here, the other processes get no more runs either.
+      left.return?.();
+    }
+  };
+  /** @param ahead how many runs the child has at a time */
+  const inChild = async (ahead: number): Promise<void> => {
+    const child = new JobProcess<Outcome>();
+    const lanes = Array.from({ length: ahead }, () => takeRuns((name) => child.run(work.jobOf([name]))));
+    await Promise.all(lanes).finally(() => child.end());
+  };
+  const children: Promise<void>[] = [];
+  if (workers !== undefined && workers > 1)
+    await Promise.all(Array.from({ length: workers }, () => inChild(1)));
+  else {
+    await takeRuns(async (name) => {
+      const outcome = await run(name);
+      // Lets the event loop deliver signals and the outcomes of the children.
+      await new Promise(setImmediate);
+      const wanted =
+        workers === 1 ? 0 : Math.min(availableParallelism() - 1, Math.floor(timeLeft() / warmUp) - 1);
+      // This process answers only between its own runs, so each child has the next one ready.
+      while (children.length < wanted) children.push(inChild(2));
+      return [outcome];
+    });
+    await Promise.all(children);
+  }
+  const [first, ...others] = lost;
+  if (first !== undefined)
+    throw new ScenarioFailure(others.length === 0 ? first : `${first} (and ${others.length} more)`);
+}

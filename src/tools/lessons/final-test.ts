@@ -1,0 +1,100 @@
+// The final test: questions of the lessons and exercises, drawn by a seed, and its score.
+
+import { Streams } from '../../simulation/sim/random.ts';
+import { type CourseName, courseName, linkedEntry } from './course.ts';
+import { inlinesIn, isExercise, type Lesson, type Position, questionOf } from './lesson.ts';
+import type { PlayerState } from './player.ts';
+
+export interface TestItem {
+  /** The folder of a lesson, whose first question is asked, or of an exercise. */
+  readonly name: string;
+  readonly seed: string;
+  /** Absent until it is answered. Only the first result counts. */
+  readonly result?: TestResult;
+}
+
+export interface TestResult {
+  readonly isPassed: boolean;
+  /** The numbers of the lessons that teach it. */
+  readonly lessons: readonly number[];
+}
+
+export interface FinalTest {
+  readonly seed: string;
+  readonly items: readonly TestItem[];
+}
+
+export interface Score {
+  readonly points: number;
+  readonly of: number;
+  /** The numbers of the lessons to repeat, ascending. */
+  readonly repeat: readonly number[];
+}
+
+const itemCount = 10;
+const exerciseCount = 3;
+/** Exercises get one of this many seeds. */
+const seedCount = 1_000;
+
+/** The questions come first, in the order of the course. */
+export function drawTest(course: readonly CourseName[], seed: string): FinalTest {
+  const random = new Streams(seed, () => {}).stream('final-test');
+  const draw = (isExercise: boolean, count: number): CourseName[] => {
+    const rest = course.filter((entry) => entry.isExercise === isExercise);
+    while (rest.length > count) rest.splice(random.draw(rest.length), 1);
+    return rest;
+  };
+  const exercises = draw(true, exerciseCount);
+  const items = [
+    ...draw(false, itemCount - exercises.length).map(({ name }) => ({ name, seed: '1' })),
+    ...exercises.map(({ name }) => ({ name, seed: String(1 + random.draw(seedCount)) })),
+  ];
+  return { seed, items };
+}
+
+/** The step of a lesson that the test plays. */
+export function testPosition(lesson: Lesson): Position {
+  return { step: isExercise(lesson) ? 0 : Math.max(0, lesson.steps.findIndex(questionOf)) };
+}
+
+/**
+ * A question passes with the right prediction, and an exercise with a repair before the last hint and the
+ * solution. Undefined while that is open.
+ * @param lesson the variant that is played
+ */
+export function resultOf(name: string, lesson: Lesson, state: PlayerState): TestResult | undefined {
+  const { phase, grade, hintsShown, showsSolution } = state;
+  const hasEnded = phase === 'showing' || phase === 'done';
+  const [step] = lesson.steps;
+  if (!isExercise(lesson) || step === undefined) {
+    const lessons = [courseName(name)?.number ?? []].flat();
+    return hasEnded ? { isPassed: grade?.isCorrect === true, lessons } : undefined;
+  }
+  const hasGivenUp = showsSolution === true || hintsShown === step.hints.length;
+  const prose = step.after.flatMap((block) => (block.kind === 'prose' ? [block.prose] : []));
+  const lessons = inlinesIn(prose).flatMap((inline) => {
+    const entry = inline.kind === 'link' ? linkedEntry(inline.href) : undefined;
+    return entry === undefined || entry.isExercise ? [] : [entry.number];
+  });
+  return hasEnded || hasGivenUp ? { isPassed: !hasGivenUp, lessons } : undefined;
+}
+
+/** Records a result, unless the item has one. */
+export function withResult(test: FinalTest, name: string, result: TestResult): FinalTest {
+  return { ...test, items: test.items.map((item) => (item.name === name ? { result, ...item } : item)) };
+}
+
+/** The first item without a result; undefined when the test is over. */
+export function nextItem({ items }: FinalTest): TestItem | undefined {
+  return items.find(({ result }) => result === undefined);
+}
+
+export function scoreOf({ items }: FinalTest): Score {
+  const results = items.flatMap(({ result }) => result ?? []);
+  const repeat = new Set(results.flatMap(({ isPassed, lessons }) => (isPassed ? [] : lessons)));
+  return {
+    points: results.filter(({ isPassed }) => isPassed).length,
+    of: items.length,
+    repeat: [...repeat].sort((a, b) => a - b),
+  };
+}

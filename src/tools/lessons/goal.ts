@@ -1,0 +1,100 @@
+// Evaluates the goal of a step on copies of the learner's world.
+
+import { minute, second } from '../../simulation/model/duration.ts';
+import type { SourceLine } from './lesson.ts';
+import { type Damage, isPermanent, type Safeguard } from './safeguard.ts';
+import type { Sandbox } from './sandbox.ts';
+
+export interface FailedCondition {
+  readonly expected: SourceLine;
+  /** The condition's error message, or the output that it tests. May be empty, or have several lines. */
+  readonly found: string;
+  /** The condition is a mistake in the lesson. */
+  readonly isInvalid: boolean;
+  /** The goal holds now, and this is how it fails soon after. */
+  readonly isLater?: true;
+  /** What a repair has destroyed. The conditions may all hold. */
+  readonly damage?: Damage;
+}
+
+/** How far `isOnItsWay` looks ahead. */
+export const lookAhead = 2 * minute;
+/** How long a repair must hold. A task that keeps crashing also runs for a moment. */
+const repairDuration = 30 * second;
+/** The time between two evaluations in the future. */
+const sampleInterval = 3 * second;
+
+export class Goal {
+  readonly #conditions: readonly SourceLine[];
+  readonly #sandbox: Sandbox;
+  readonly #safeguard: Safeguard | undefined;
+
+  /** @param safeguard set for the repair of an exercise, which must also last */
+  constructor(conditions: readonly SourceLine[], sandbox: Sandbox, safeguard: Safeguard | undefined) {
+    this.#conditions = conditions;
+    this.#sandbox = sandbox;
+    this.#safeguard = safeguard;
+  }
+
+  /** The first condition that fails; undefined if the goal is reached. */
+  failure(): FailedCondition | undefined {
+    const [first] = this.#conditions;
+    if (first === undefined) return undefined;
+    const damage = this.#safeguard?.damage();
+    const harm = damage && { expected: first, found: '', isInvalid: false, damage };
+    // A service is often stopped for a moment during its repair, so the conditions say more about that.
+    if (damage !== undefined && damage.kind !== 'stopped') return harm;
+    this.#sandbox.refresh();
+    return this.#failureNow() ?? harm ?? this.#failureLater();
+  }
+
+  /** Like `failure`. `grep -q` and `test` fail silently, so it finds what they were given. */
+  describedFailure(): FailedCondition | undefined {
+    const failure = this.failure();
+    if (failure === undefined || failure.found !== '') return failure;
+    const { text } = failure.expected;
+    const [, source] = /"\$\((.+?)\)"/.exec(text) ?? /^!?(.+)\s\|\s/.exec(text) ?? [];
+    return source === undefined
+      ? failure
+      : { ...failure, found: this.#sandbox.condition(source).output.trimEnd() };
+  }
+
+  /** Whether a repair has destroyed something for good. */
+  get isLost(): boolean {
+    const damage = this.#safeguard?.damage();
+    return damage !== undefined && isPermanent(damage);
+  }
+
+  /** Whether the goal is reached within `limit` if the learner only waits. */
+  isOnItsWay(limit = lookAhead): boolean {
+    const sandbox = this.#sandbox;
+    const damage = this.#safeguard?.damage();
+    if (this.#conditions.length === 0 || (damage !== undefined && damage.kind !== 'stopped')) return false;
+    sandbox.refresh();
+    for (const start = sandbox.now; sandbox.now <= start + limit; ) {
+      if ((this.#failureNow() ?? this.#failureLater()) === undefined)
+        return (this.#safeguard?.stoppedIn(sandbox.swarm) ?? []).length === 0;
+      sandbox.pass(sandbox.now - start < lookAhead ? sampleInterval : minute);
+    }
+    return false;
+  }
+
+  #failureLater(): FailedCondition | undefined {
+    const sandbox = this.#sandbox;
+    const end = sandbox.now + (this.#safeguard === undefined ? 0 : repairDuration);
+    while (sandbox.now < end) {
+      sandbox.pass(sampleInterval);
+      const failure = this.#failureNow();
+      if (failure !== undefined) return { ...failure, isLater: true };
+    }
+    return undefined;
+  }
+
+  #failureNow(): FailedCondition | undefined {
+    for (const expected of this.#conditions) {
+      const { succeeded, error, isInvalid } = this.#sandbox.condition(expected.text);
+      if (!succeeded) return { expected, found: error, isInvalid };
+    }
+    return undefined;
+  }
+}

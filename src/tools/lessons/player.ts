@@ -1,0 +1,460 @@
+// Plays a lesson on a host, for the terminal, the playground and the checker. A player only moves forward:
+// to restart a step or to start a what-if branch, open a new player on a new host.
+
+import { isUnfinished } from '../../lab/bash/interact.ts';
+import type { CommandFailure, Shell } from '../../lab/bash/shell.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
+import { BlockRun } from './block-run.ts';
+import { type FailedCondition, Goal } from './goal.ts';
+import { type Grade, gradeOf, withMoments } from './grade.ts';
+import { createHost, firstMachine, type LessonHost } from './host.ts';
+import {
+  type CommandBlock,
+  commandBlocks,
+  isExercise,
+  isFunction,
+  type Language,
+  type Lesson,
+  type Position,
+  type Prose,
+  questionOf,
+  type Section,
+  type SourceLine,
+  sectionAt,
+  solutionOf,
+} from './lesson.ts';
+import { reasonFor } from './reason.ts';
+import { Safeguard } from './safeguard.ts';
+import { Sandbox } from './sandbox.ts';
+import { variantOf } from './variant.ts';
+
+/**
+ * `working` until the step's goal is reached, `showing` while the commands below `until` run, then `done`. A
+ * question ends as `differs` if the learner's commands gave another outcome than the suggested ones.
+ */
+export type Phase = 'working' | 'showing' | 'done' | 'differs';
+
+/** The progress within the current section, as plain data. */
+export interface PlayerState {
+  readonly position: Position;
+  readonly phase: Phase;
+  /** How many commands have run: first those of `before`, then those of `after`. */
+  readonly commandsRun: number;
+  readonly hintsShown: number;
+  /** The learner has asked for the hidden solution. */
+  readonly showsSolution?: true;
+  /** The index of the learner's choice. */
+  readonly answer?: number | 'skipped';
+  readonly grade?: Grade;
+}
+
+/** Why a step is not done. In a step without a goal, `expected` is the next command to run. */
+export interface Unmet extends FailedCondition {
+  /** The error of a suggested command that should not have failed. */
+  readonly commandError?: string;
+}
+
+export interface OpenOptions {
+  /** Called before each setup command. */
+  readonly onCommand?: (command: SourceLine) => void;
+  /** When each step ended in an earlier run with the same seed. It saves polling their conditions. */
+  readonly endTimes?: readonly number[];
+}
+
+/** The virtual time for which a command may run, and for which `wait` waits. */
+export const stepTimeout = 10 * minute;
+/** How long `wait` waits for a goal that the learner's commands will not reach. */
+const hopelessWait = 30 * second;
+/** How often `wait` looks at the swarm. */
+const pollInterval = second;
+/** How often conditions are evaluated while the swarm reports no change: a container can start to respond without one. */
+const idleInterval = 3 * second;
+
+const explanationRefusals = {
+  en: 'in an exercise, this comes with the last hint; look with docker first, or ask for the hints',
+  zh: '在练习中，查看最后一条提示之后才能使用；请先用 docker 命令排查，或依次查看提示',
+};
+
+export class LessonPlayer {
+  /** The variant for the host's seed. */
+  readonly lesson: Lesson;
+  readonly #host: LessonHost;
+  readonly #seed: string;
+  #loginShell: Shell | undefined;
+  #sandbox: Sandbox;
+  #section: Section;
+  #state: PlayerState;
+  /** The swarm when the conditions were last evaluated; undefined if a command has run since. */
+  #evaluated: { readonly changes: number; readonly at: number } | undefined;
+  /** The learner's own commands since the lesson was opened. */
+  readonly #ownCommands: string[] = [];
+  /** Whether any of them belongs to this section. */
+  #hasOwnCommands = false;
+  /** The suggested block that ran last, unless the learner has entered another command since. */
+  #running: BlockRun | undefined;
+  /** Set during the repair of an exercise. */
+  #safeguard: Safeguard | undefined;
+
+  /** Call `open` next. */
+  constructor(lesson: Lesson, host: LessonHost) {
+    this.#seed = host.session.beginning.seed;
+    this.lesson = variantOf(lesson, this.#seed);
+    this.#host = host;
+    this.#sandbox = new Sandbox(host.session, undefined);
+    [this.#section, this.#state] = this.#start({ step: 0 });
+  }
+
+  get state(): PlayerState {
+    return this.#state;
+  }
+
+  get section(): Section {
+    return this.#section;
+  }
+
+  /** Evaluates commands on a copy of the learner's world. */
+  get sandbox(): Sandbox {
+    return this.#sandbox;
+  }
+
+  /**
+   * Runs the setup, and the suggested commands of the steps before `position`. The host must be new.
+   * @throws RangeError if the lesson has no such position
+   */
+  async open(position: Position = { step: 0 }, { onCommand, endTimes }: OpenOptions = {}): Promise<void> {
+    const { session, terminals, type } = this.#host;
+    // One at a time, because `lab cluster` starts a new history of typed lines.
+    for (const { commands, hidden } of commandBlocks(this.lesson.intro))
+      for (const command of commands) {
+        onCommand?.(command);
+        // A function serves the lesson's conditions, and would puzzle the learner.
+        type(command.text, hidden !== undefined || isFunction(command.text));
+        if (!(await this.finishCommands())) return;
+      }
+
+    if (this.lesson.language === 'zh') type('export LANG=zh_CN.UTF-8', true);
+    // Without setup commands, an empty line starts the login shell.
+    else if (terminals.shellAt(firstMachine(session)) === undefined) type('');
+    await this.finishCommands();
+    if (isExercise(this.lesson)) this.#host.concealPast();
+    this.#loginShell = terminals.shellAt(firstMachine(session));
+    this.#sandbox = new Sandbox(session, this.#loginShell, isExercise(this.lesson));
+    for (let step = 0; step < position.step; step++) {
+      this.#enter({ step });
+      await this.#replay(endTimes?.[step]);
+    }
+    this.#enter(position);
+  }
+
+  /** Starts the next step in the same world. @returns false after the last step, and in a what-if branch */
+  next(): boolean {
+    const { step, whatIf } = this.#state.position;
+    if (whatIf !== undefined || step + 1 >= this.lesson.steps.length) return false;
+    this.#enter({ step: step + 1 });
+    return true;
+  }
+
+  /** Records the prediction. @returns false if there is no such choice, or the question is closed */
+  answer(answer: number | 'skipped'): boolean {
+    if (!(answer === 'skipped' ? this.isAsking : this.isQuestionOpen)) return false;
+    if (answer !== 'skipped' && questionOf(this.#section)?.choices[answer] === undefined) return false;
+    this.#state = { ...this.#state, answer };
+    return true;
+  }
+
+  /** Whether a choice is accepted. It may replace an earlier one until a suggested command has run. */
+  get isQuestionOpen(): boolean {
+    const { phase, answer, commandsRun } = this.#state;
+    return this.isAsking || (phase === 'working' && typeof answer === 'number' && commandsRun === 0);
+  }
+
+  /** Whether the section has a question that waits for its first answer. */
+  get isAsking(): boolean {
+    const { phase, answer } = this.#state;
+    return phase === 'working' && answer === undefined && questionOf(this.#section) !== undefined;
+  }
+
+  /** Reveals the next hint, if there is one. */
+  hint(): readonly Prose[] | undefined {
+    const { hintsShown } = this.#state;
+    const hint = this.#section.hints[hintsShown];
+    if (hint !== undefined) this.#state = { ...this.#state, hintsShown: hintsShown + 1 };
+    this.#lockExplanations();
+    return hint;
+  }
+
+  /** Offers the hidden solution like suggested commands. */
+  revealSolution(): void {
+    if (solutionOf(this.#section).length > 0) this.#state = { ...this.#state, showsSolution: true };
+    this.#lockExplanations();
+  }
+
+  /** Whether the learner has to find the commands that reach the goal. */
+  get isSolutionHidden(): boolean {
+    return solutionOf(this.#section).length > 0 && this.#state.showsSolution === undefined;
+  }
+
+  /** Whether the section is the repair of an exercise. */
+  get isRepair(): boolean {
+    const { step, whatIf } = this.#state.position;
+    return step === 0 && whatIf === undefined && isExercise(this.lesson);
+  }
+
+  /** Whether the cause of an exercise must not be shown: it is not solved, and its last hint is not out. */
+  get isCauseHidden(): boolean {
+    const { phase, hintsShown, showsSolution } = this.#state;
+    return this.isRepair && phase === 'working' && !showsSolution && hintsShown < this.#section.hints.length;
+  }
+
+  get goal(): Goal {
+    return new Goal(this.#section.until, this.#sandbox, this.#safeguard);
+  }
+
+  /** The block that `runNext` runs. */
+  get nextBlock(): CommandBlock | undefined {
+    return this.#remaining[0]?.block;
+  }
+
+  /** Types the commands of the next block that have not run yet. */
+  runNext(): void {
+    const { nextBlock } = this;
+    const commands = this.#remaining.filter(({ block }) => block === nextBlock);
+    this.#noteMoments();
+    this.#evaluated = undefined;
+    this.#count(commands.length);
+    for (const { command } of commands) this.#host.type(command.text);
+  }
+
+  /** The learner's own commands since the lesson was opened, oldest first. */
+  get ownCommands(): readonly string[] {
+    return this.#ownCommands;
+  }
+
+  /** The host calls this before each line that the learner enters, with the earlier lines of its command. */
+  onCommand(text: string): void {
+    const words = (command = ''): string => command.replaceAll('\\\n', ' ').trim().replace(/\s+/g, ' ');
+    this.#evaluated = undefined;
+    this.#safeguard?.record();
+    if (words(text) === '' || isUnfinished(text)) return;
+    const isWorking = this.#state.phase === 'working';
+    if (isWorking && words(text) === words(this.#remaining[0]?.command.text)) this.#count(1);
+    else {
+      this.#ownCommands.push(text);
+      this.#hasOwnCommands = true;
+      if (isWorking) this.#running = undefined;
+    }
+  }
+
+  /** The host calls this with the output of commands. */
+  onOutput(text: string): void {
+    this.#running?.onOutput(text);
+  }
+
+  /** The host calls this for each command that fails. */
+  onFailure(failure: CommandFailure): void {
+    this.#running?.onFailure(failure);
+  }
+
+  /** Whether the learner is in the lesson's own shell, and not in one that `ssh` has opened. */
+  get isAtLoginShell(): boolean {
+    const { terminals, session } = this.#host;
+    return terminals.shellAt(firstMachine(session)) === this.#loginShell;
+  }
+
+  /** Whether no command is running or incomplete. */
+  get isAtPrompt(): boolean {
+    const { terminals, session } = this.#host;
+    return !terminals.isBusy && terminals.promptOf(firstMachine(session))?.endsWith('$ ') === true;
+  }
+
+  /**
+   * Ends the step if its goal is reached, and then runs the blocks below `until`, one per call. It is cheap
+   * while nothing changes, so a host may call it for every frame.
+   * @returns whether `state` has changed
+   */
+  async poll(): Promise<boolean> {
+    const before = this.#state;
+    if (!this.isAtPrompt) this.#evaluated = undefined;
+    else if (before.phase === 'working') await this.#endIfReached();
+    else if (before.phase === 'showing' && this.nextBlock !== undefined) this.runNext();
+    else if (before.phase === 'showing') {
+      this.#noteMoments();
+      this.#running = undefined;
+      this.#state = { ...this.#state, phase: 'done' };
+    }
+    return this.#state !== before;
+  }
+
+  /** What the step still needs; undefined if its goal is reached. */
+  unmet(): Unmet | undefined {
+    if (this.#state.phase !== 'working') return undefined;
+    const commandError = this.#commandError;
+    const command =
+      commandError === undefined ? this.#remaining[0]?.command : this.#running?.block.commands[0];
+    const unmet =
+      this.#section.until.length > 0
+        ? this.goal.describedFailure()
+        : command && { expected: command, found: '', isInvalid: false };
+    return unmet && { ...unmet, ...(commandError !== undefined && { commandError }) };
+  }
+
+  /** What `lab explain` knows about an unmet condition. It replays the run, so it is slow. */
+  reason({ expected }: Unmet, language: Language): string | undefined {
+    return this.isRepair && this.isSolutionHidden
+      ? undefined
+      : reasonFor(expected.text, this.#host.session, language);
+  }
+
+  /** Whether the learner's own commands reach the goal within two minutes, so that the suggested ones are not needed. */
+  isOnItsWay(): boolean {
+    return this.#hasOwnCommands && this.goal.isOnItsWay();
+  }
+
+  /** Whether waiting cannot help: a suggested command has failed, or a repair has destroyed something. */
+  get isStuck(): boolean {
+    if (this.#state.phase !== 'working') return false;
+    return this.goal.isLost || (this.#commandError !== undefined && !this.goal.isOnItsWay(stepTimeout));
+  }
+
+  /** The virtual time after which a wait for the goal gives up. */
+  get waitLimit(): number {
+    if (this.#state.phase !== 'working') return stepTimeout;
+    if (this.isStuck) return 0;
+    const isAsWritten = this.#ownCommands.length === 0 && !this.isSolutionHidden;
+    return isAsWritten || this.goal.isOnItsWay(stepTimeout) ? stepTimeout : hopelessWait;
+  }
+
+  /** Advances time until the typed commands have ended, for at most `stepTimeout`. @returns whether they have */
+  async finishCommands(): Promise<boolean> {
+    const { session, terminals, advance } = this.#host;
+    await advance(session.swarm.world.now + stepTimeout, () => terminals.isBusy);
+    return this.isAtPrompt;
+  }
+
+  /** Advances time until the goal is reached, for at most `waitLimit`. @returns whether it is */
+  async wait(mayContinue: () => boolean = () => true): Promise<boolean> {
+    const { session, advance } = this.#host;
+    const limit = this.waitLimit;
+    for (let waited = 0; this.#state.phase === 'working'; waited += pollInterval) {
+      if (await this.poll()) break;
+      if (waited >= limit || this.#section.until.length === 0) return false;
+      if (!(await advance(session.swarm.world.now + pollInterval, mayContinue))) return false;
+    }
+    return true;
+  }
+
+  /** Plays the rest of the section with the suggested commands. @returns whether it is done */
+  async solve(): Promise<boolean> {
+    this.answer('skipped');
+    this.revealSolution();
+    while (this.#state.phase !== 'done') {
+      if (this.#state.phase === 'differs' || (this.#commandError !== undefined && this.isStuck)) return false;
+      if (this.nextBlock !== undefined) this.runNext();
+      else if (this.#state.phase === 'showing') await this.poll();
+      else if (!(await this.wait())) return false;
+      if (!(await this.finishCommands())) return false;
+    }
+    return true;
+  }
+
+  /** Like `solve`, but leaves out explanations below `until`, which are slow and change nothing. */
+  async #replay(endTime: number | undefined): Promise<void> {
+    await this.#reachGoal(endTime);
+    for (const { commands } of commandBlocks(this.#section.after))
+      await this.#run(commands.filter(({ text }) => !/^lab (?:explain|why-not) [\w .-]+$/.test(text)));
+  }
+
+  async #reachGoal(endTime: number | undefined): Promise<void> {
+    this.answer('skipped');
+    this.revealSolution();
+    this.#state = { ...this.#state, commandsRun: this.#remaining.length };
+    for (const { commands } of commandBlocks(this.#section.before)) await this.#run(commands);
+    if (endTime === undefined) await this.wait();
+    else await this.#host.advance(endTime, () => true);
+  }
+
+  async #run(commands: readonly SourceLine[]): Promise<void> {
+    for (const { text } of commands) this.#host.type(text);
+    await this.finishCommands();
+  }
+
+  #start(position: Position): [Section, PlayerState] {
+    const section = sectionAt(this.lesson, position);
+    if (section === undefined) throw new RangeError(`the lesson has no section ${JSON.stringify(position)}`);
+    return [section, { position, phase: 'working', commandsRun: 0, hintsShown: 0 }];
+  }
+
+  #enter(position: Position): void {
+    [this.#section, this.#state] = this.#start(position);
+    this.#evaluated = undefined;
+    this.#hasOwnCommands = false;
+    this.#running = undefined;
+    const solution = solutionOf(this.#section).flatMap(({ commands }) => commands.map(({ text }) => text));
+    this.#safeguard = this.isRepair ? new Safeguard(this.#host.session, solution) : undefined;
+    this.#lockExplanations();
+  }
+
+  #lockExplanations(): void {
+    const refusal = this.isCauseHidden ? explanationRefusals[this.lesson.language] : undefined;
+    this.#host.session.explanations.refusal = refusal;
+  }
+
+  /** The commands of the current phase that have not run, without a solution that is still hidden. */
+  get #remaining(): { readonly block: CommandBlock; readonly command: SourceLine }[] {
+    const { before, after } = this.#section;
+    const { phase, showsSolution } = this.#state;
+    const offered = commandBlocks(before).filter(({ hidden }) => hidden === undefined || showsSolution);
+    if (phase === 'differs') return [];
+    return (phase === 'working' ? offered : commandBlocks([...before, ...after]))
+      .flatMap((block) => block.commands.map((command) => ({ block, command })))
+      .slice(this.#state.commandsRun);
+  }
+
+  /** Notes that suggested commands are about to run. */
+  #count(commands: number): void {
+    const { nextBlock: block, state } = this;
+    if (block !== this.#running?.block) this.#running = block && new BlockRun(block);
+    this.#state = { ...state, commandsRun: state.commandsRun + commands };
+  }
+
+  /** Without a goal or a command of the learner's, a failure is the lesson's own, and must not block its step. */
+  get #commandError(): string | undefined {
+    const isAsWritten = this.#section.until.length === 0 && this.#ownCommands.length === 0;
+    return this.#state.phase !== 'working' || isAsWritten ? undefined : this.#running?.error;
+  }
+
+  async #endIfReached(): Promise<void> {
+    const { changes, world } = this.#host.session.swarm;
+    const { before, until } = this.#section;
+    const commandCount = commandBlocks(before).flatMap(({ commands }) => commands).length;
+    if (commandCount === 0 && this.isAsking) return;
+    if (until.length === 0 && (this.#remaining.length > 0 || this.#commandError !== undefined)) return;
+    if (this.#evaluated?.changes === changes && world.now - this.#evaluated.at < idleInterval) return;
+    this.#evaluated = { changes, at: world.now };
+    if (this.goal.failure() !== undefined) return;
+    const question = questionOf(this.#section);
+    const grade = question && gradeOf(question, this.#state.answer, this.#sandbox, world.now);
+    if (grade !== undefined && (await this.#differs(grade))) {
+      this.#state = { ...this.#state, phase: 'differs', grade: { ...grade, isCorrect: undefined } };
+    } else
+      this.#state = { ...this.#state, phase: 'showing', commandsRun: commandCount, ...(grade && { grade }) };
+    this.#running = undefined;
+    this.#lockExplanations();
+  }
+
+  /** Whether the suggested commands, played in a world of their own, make another choice right. */
+  async #differs({ right }: Grade): Promise<boolean> {
+    if (right.length !== 1) return this.#ownCommands.length > 0;
+    if (this.#ownCommands.length === 0) return false;
+    const reference = new LessonPlayer(this.lesson, createHost(this.lesson, this.#seed, { print: () => {} }));
+    await reference.open(this.#state.position);
+    await reference.#reachGoal(undefined);
+    return reference.state.grade?.right.join() !== right.join();
+  }
+
+  #noteMoments(): void {
+    const { grade } = this.#state;
+    if (grade !== undefined && this.#running !== undefined)
+      this.#state = { ...this.#state, grade: withMoments(grade, this.#running.moments) };
+  }
+}

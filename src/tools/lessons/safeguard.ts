@@ -1,0 +1,150 @@
+// What the repair of an exercise must not destroy: the services that were there, their applications, and the data in their volumes.
+
+import { ContainerTracker } from '../../lab/observe/running.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { volumeEntries } from '../../simulation/cluster/volume-files.ts';
+import { shortImage } from '../../simulation/docker/tasks.ts';
+import { equalData } from '../../simulation/model/equal.ts';
+import type { Service } from '../../simulation/model/objects.ts';
+
+export type Damage =
+  | { readonly kind: 'swarm replaced' }
+  /** `stopped`: it ran at the start, and has no running container now. */
+  | {
+      readonly kind: 'removed' | 'scaled to 0' | 'stopped' | 'application replaced';
+      readonly service: string;
+    }
+  | { readonly kind: 'data lost'; readonly volume: string };
+
+/** Whether only a restart of the exercise undoes the damage. */
+export function isPermanent({ kind }: Damage): boolean {
+  return kind === 'swarm replaced' || kind === 'removed' || kind === 'data lost';
+}
+
+export class Safeguard {
+  readonly #session: Session;
+  readonly #swarm: Swarm;
+  /** The commands of the solution that remove or stop something. What they name is not protected. */
+  readonly #removals: readonly string[];
+  readonly #solution: string;
+  /** Undefined until a manager has run. */
+  #services: readonly { readonly service: Service; readonly wasRunning: boolean }[] | undefined;
+  /** The files of each volume, by machine. A machine that is off at the start is read once it is on. */
+  readonly #files = new Map<string, ReadonlyMap<string, readonly string[]>>();
+
+  constructor(session: Session, solution: readonly string[]) {
+    this.#session = session;
+    this.#swarm = session.swarm;
+    this.#solution = solution.join('\n');
+    this.#removals = solution.filter((command) =>
+      /\b(?:service|stack|volume) (?:rm|remove|down)\b|\bscale\b.*=0\b|--replicas[ =]0\b/.test(command),
+    );
+    this.record();
+  }
+
+  /** Notes what could not be seen before, because its machine was off. */
+  record(): void {
+    const swarm = this.#swarm;
+    this.#services ??= swarm
+      .state()
+      ?.list('service')
+      .filter(({ spec }) => this.#isProtected(spec.name))
+      .map((service) => ({ service, wasRunning: runs(service, swarm) }));
+    if (this.#services === undefined) return;
+    const volumes = this.#services
+      .flatMap(({ service }) => service.spec.task.container.mounts.map(({ source }) => source))
+      .filter((volume) => volume !== '' && this.#isProtected(volume));
+    for (const { name } of swarm.machines) {
+      if (this.#files.has(name) || swarm.memoryOf(name) === undefined) continue;
+      const filesOf = (volume: string): string[] => [
+        ...(volumeEntries(swarm.world, name, volume)?.keys() ?? []),
+      ];
+      this.#files.set(name, new Map(volumes.map((volume) => [volume, filesOf(volume)])));
+    }
+  }
+
+  damage(): Damage | undefined {
+    if (this.#session.swarm !== this.#swarm) return { kind: 'swarm replaced' };
+    this.record();
+    const all = [...this.#serviceDamage(), ...this.#dataDamage()];
+    return all.find(isPermanent) ?? all[0];
+  }
+
+  *#serviceDamage(): Generator<Damage> {
+    const state = this.#swarm.state();
+    if (state === undefined) return;
+    for (const { service: before } of this.#services ?? []) {
+      const service = before.spec.name;
+      const now = state.get('service', before.id);
+      if (now === undefined) yield { kind: 'removed', service };
+      else if (isScaledToZero(now) && !isScaledToZero(before)) yield { kind: 'scaled to 0', service };
+      else if (!this.#isSameApplication(before, now)) yield { kind: 'application replaced', service };
+    }
+    for (const service of this.stoppedIn(this.#swarm)) yield { kind: 'stopped', service };
+  }
+
+  /**
+   * The repository and the command are those of the service's spec or previous spec at the start, unless the solution
+   * changes them too. One that deploys a stack file may change anything.
+   */
+  #isSameApplication({ spec, previousSpec = spec }: Service, now: Service): boolean {
+    const solution = this.#solution;
+    if (/\bstack (?:deploy|up)\b/.test(solution)) return true;
+    const known = [spec, previousSpec].map(({ task }) => task.container);
+    const { image, command, args } = now.spec.task.container;
+    const repository = repositoryOf(image);
+    const isKnownImage =
+      known.some((each) => repositoryOf(each.image) === repository) ||
+      [...solution.matchAll(/--image[ =](\S+)/g)].some(
+        ([, named = '']) => named.includes('$') || repositoryOf(named) === repository,
+      );
+    const isKnownCommand =
+      known.some((each) => equalData([each.command, each.args], [command, args])) ||
+      /--(?:args|entrypoint)\b/.test(solution);
+    return isKnownImage && isKnownCommand;
+  }
+
+  /** The services that ran at the start, and have no container in the swarm or in a copy of it. A job may end. */
+  stoppedIn(swarm: Swarm): string[] {
+    return (this.#services ?? [])
+      .filter(
+        ({ service, wasRunning }) => wasRunning && service.jobStatus === undefined && !runs(service, swarm),
+      )
+      .map(({ service }) => service.spec.name);
+  }
+
+  /** A file that was moved to the same volume of another machine is not lost. */
+  *#dataDamage(): Generator<Damage> {
+    const { world, machines } = this.#swarm;
+    for (const [machine, volumes] of this.#files) {
+      const isOff = world.hostNames().includes(machine) && this.#swarm.memoryOf(machine) === undefined;
+      for (const [volume, files] of isOff ? [] : volumes) {
+        const exists = (file: string): boolean =>
+          machines.some(({ name }) => volumeEntries(world, name, volume)?.has(file));
+        if (!files.every(exists)) yield { kind: 'data lost', volume };
+      }
+    }
+  }
+
+  /** The name of a stack stands for its services. */
+  #isProtected(name: string): boolean {
+    return !this.#removals.some((command) =>
+      command
+        .split(/[\s=;]+/)
+        .some((word) => word === name || (/\bstack\b/.test(command) && name.startsWith(`${word}_`))),
+    );
+  }
+}
+
+function runs({ spec }: Service, swarm: Swarm): boolean {
+  return ContainerTracker.of(swarm).count(spec.name).healthy > 0;
+}
+
+function repositoryOf(image: string): string {
+  return shortImage(image.replace(/['"]/g, '')).replace(/(?::[^:/]*)?(?:@.*)?$/, '');
+}
+
+function isScaledToZero({ spec: { mode } }: Service): boolean {
+  return mode.kind === 'replicated' && mode.replicas === 0;
+}

@@ -1,0 +1,159 @@
+// Runs command lines on a copy of the learner's world, so that they leave no trace in it or in its story.
+
+import { runShellToExit } from '../../lab/bash/lifecycle.ts';
+import { createShell, runText } from '../../lab/bash/programs.ts';
+import type { Program, Shell, System } from '../../lab/bash/shell.ts';
+import { Capture, TextInput } from '../../lab/bash/streams.ts';
+import { Tools } from '../../lab/bash/tools/tools.ts';
+import { replayUntil } from '../../lab/explain/replay.ts';
+import { Session } from '../../lab/session/session.ts';
+import { scriptFolder } from '../../lab/shell/machine-files.ts';
+import { Interrupt } from '../../lab/shell/program-context.ts';
+import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
+
+export interface CommandResult {
+  readonly succeeded: boolean;
+  readonly output: string;
+  /** Standard error, or the reason why the command was rejected or stopped. */
+  readonly error: string;
+  /** The command can never succeed: it is unknown, malformed or not read-only. */
+  readonly isInvalid: boolean;
+}
+
+/** The virtual time that a condition may take. `curl`, `docker service logs` and `responds` need some. */
+const conditionTimeout = 30 * second;
+const scriptTimeout = 30 * minute;
+/** Stops busy loops. */
+const maxCommands = 200_000;
+/** `lab` commands that post inputs to the world, but that a condition needs to read a volume or send requests. */
+const probingCommands: ReadonlySet<string | undefined> = new Set(['volume', 'load']);
+
+/** Errors that do not depend on the swarm. Those of `lab expect` that do start with the time or a missing name. */
+const invalidCommand = /command not found|syntax error|^Usage: |^lab expect: (?!at \d|there is no )/m;
+
+export class Sandbox {
+  readonly #original: Session;
+  readonly #session = new Session({ seed: '1', cluster: { managers: 1, workers: 0 }, fresh: true });
+  readonly #tools = new Tools();
+  readonly #system = new LabSystem({
+    session: this.#session,
+    tools: this.#tools,
+    interrupt: new Interrupt(),
+  });
+  /** The learner's login shell, whose files the commands see. */
+  readonly #loginShell: Shell | undefined;
+  /** As the setup has left them. The learner cannot redefine them. */
+  readonly #functions: Shell['functions'];
+  /** Set if the learner's own functions and variables are not used. */
+  readonly #sealedVariables: Shell['variables'] | undefined;
+
+  /** Create it when the setup has run. @param isSealed for an exercise */
+  constructor(original: Session, loginShell: Shell | undefined, isSealed = false) {
+    this.#original = original;
+    this.#loginShell = loginShell;
+    this.#functions = new Map(loginShell?.functions);
+    this.#sealedVariables = isSealed ? loginShell?.variables.copy() : undefined;
+  }
+
+  /** Discards the copy, and copies the learner's world as it is now, or as it was at the virtual time `at`. */
+  refresh(at?: number): void {
+    const { swarm } = this.#original;
+    this.#session.copy(this.#original, at === undefined ? swarm : swarm.at(replayUntil(swarm.world, at)));
+    this.#session.explanations = {};
+  }
+
+  /** The current copy. */
+  get swarm(): Swarm {
+    return this.#session.swarm;
+  }
+
+  /** The virtual time of the copy. */
+  get now(): number {
+    return this.#session.swarm.world.now;
+  }
+
+  /** Lets virtual time pass in the copy. */
+  pass(duration: number): void {
+    this.#session.swarm.world.runUntil(this.now + duration);
+  }
+
+  /** Runs a read-only command on the current copy. */
+  condition(command: string): CommandResult {
+    let rejection: string | undefined;
+    const writable = this.#writableSystem();
+    const lab = writable.program('lab');
+    const probingLab: Program | undefined =
+      lab &&
+      ((call) => {
+        const { shell, args } = call;
+        if (!probingCommands.has(args[0])) return lab(call);
+        return lab({ ...call, shell: shell.copy(shell.proc, shell.descriptors, writable) });
+      });
+    const system: System = {
+      ...writable,
+      program: (name) => (name === 'lab' ? probingLab : writable.program(name)),
+      rejectWrite: (reason) => {
+        rejection = reason;
+      },
+    };
+    const result = this.#run(command, system, conditionTimeout);
+    return rejection === undefined
+      ? result
+      : { ...result, succeeded: false, error: rejection, isInvalid: true };
+  }
+
+  /** Runs a command that may change the current copy and advance its time. */
+  script(command: string): CommandResult {
+    return this.#run(command, this.#writableSystem(), scriptTimeout);
+  }
+
+  #writableSystem(): System {
+    return { ...this.#system, filesOf: this.#loginShell?.system.filesOf ?? this.#system.filesOf };
+  }
+
+  /** The first manager that runs, or else the first machine. It does not depend on where the learner is logged in. */
+  get #host(): string {
+    const { swarm } = this.#session;
+    const managers = new Set(swarm.managers().map(([name]) => name));
+    const machine = swarm.machines.find(({ name }) => managers.has(name) && !swarm.world.isPaused(name));
+    return (machine ?? swarm.machines[0])?.name ?? '';
+  }
+
+  #run(command: string, system: System, timeout: number): CommandResult {
+    const [output, errors] = [new Capture(), new Capture()];
+    const main = system.processes.start((proc) => {
+      const host = this.#host;
+      const shell = createShell(system, proc, {
+        name: 'bash',
+        host,
+        cwd: scriptFolder,
+        env: loginEnvironment,
+      });
+      shell.variables = (this.#sealedVariables ?? this.#loginShell?.variables)?.copy() ?? shell.variables;
+      const own = this.#sealedVariables === undefined ? (this.#loginShell?.functions ?? []) : [];
+      for (const [name, body] of own)
+        if (name !== 'docker' && name !== 'lab') shell.functions.set(name, body);
+      for (const [name, body] of this.#functions) shell.functions.set(name, body);
+      shell.descriptors.set(0, new TextInput(''));
+      shell.descriptors.set(1, output);
+      shell.descriptors.set(2, errors);
+      const environment = `unset DOCKER_CONTEXT DOCKER_HOST LANG LC_ALL; HOSTNAME=${host}`;
+      return runShellToExit(shell, () => runText(shell, `${environment}; ${command}`));
+    });
+    const deadline = this.#session.swarm.world.now + timeout;
+    while (main.status === undefined && system.commands < maxCommands) {
+      if (system.processes.advance()) continue;
+      if (this.#tools.isWaiting) this.#tools.runNext();
+      else if (!this.#session.fibers.step(deadline)) break;
+    }
+    const { status } = main;
+    main.kill('KILL');
+    system.processes.advance();
+    const error =
+      status === undefined ? 'the command does not end' : errors.text.replace(/^bash: line \d+: /gm, '');
+    const isInvalid = status === 127 || invalidCommand.test(error);
+    return { succeeded: status === 0 && !isInvalid, output: output.text, error: error.trim(), isInvalid };
+  }
+}

@@ -1,0 +1,152 @@
+// Runs a test and gives its verdict as data, with the faults that reached the swarm and the commands that failed.
+
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { RunPosition } from '../../lab/properties/end-of-run.ts';
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import type { Check } from '../../lab/session/checks.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
+import { causeOf } from './cause.ts';
+import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
+import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
+import type { CommandError } from './workload.ts';
+
+export interface CheckOptions extends TestOptions {
+  /** A run with more events is stopped, and fails with `the run ends`. */
+  readonly maxEvents?: number;
+}
+
+export interface FailedCommand extends CommandError {
+  /** The faults that had been injected by then. */
+  readonly faults: FaultCounts;
+}
+
+export interface RunResult extends RunPosition {
+  /** The first property or invariant that did not hold, or else the failure of the workload. */
+  readonly broken: PropertyFailure | undefined;
+  /** The faults that reached the world. */
+  readonly faults: FaultCounts;
+}
+
+export interface CheckedRun extends RunResult {
+  readonly run: TestRun;
+  /** Any failure but that of a monitored property: an exit code, an assertion, or an error of the simulator. */
+  readonly workloadFailure: PropertyFailure | undefined;
+  /** The commands that failed without the workload handling it. */
+  readonly failed: readonly FailedCommand[];
+  /** What was observed when a property failed, and for a service what kept Swarm from restoring it. */
+  causeOf(failure: PropertyFailure): string;
+}
+
+/** A test without its seed and its faults: what the runs of a sweep have in common. */
+export interface Subject
+  extends Pick<Test, 'workload' | 'properties'>,
+    Pick<CheckOptions, 'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants'> {}
+
+/** Another run may satisfy a `sometimes` property. */
+export function checkSubject(
+  { workload, properties, ...settings }: Subject,
+  run: Pick<Test, 'seed' | 'faults'>,
+  options: CheckOptions = {},
+): Promise<CheckedRun> {
+  return checkTest({ workload, properties, ...run }, { ...options, ...settings, sharesSometimes: true });
+}
+
+/** The `promise` of a failure that is the workload's own: an exit code, an exception or a limit. */
+export const workloadSucceeds = 'the workload succeeds';
+
+/** @throws as `runTest` */
+export async function checkTest(
+  test: Test,
+  { maxEvents, ...options }: CheckOptions = {},
+): Promise<CheckedRun> {
+  const failed: FailedCommand[] = [];
+  const causes = new Map<PropertyFailure, string>();
+  const counter = new FaultCounter();
+  const run = await runTest(test, {
+    ...options,
+    onSession: (session) => {
+      counter.watch(session.swarm);
+      session.onWorldReplaced(() => counter.watch(session.swarm));
+      if (maxEvents !== undefined) stopAfter(session, maxEvents);
+      // The swarm goes on changing after a violation, so the cause is read at once.
+      session.properties.onFailure = (failure) => causes.set(failure, causeOf(failure, session));
+      options.onSession?.(session);
+    },
+    onFailure: (failure) => failed.push({ ...failure, faults: counter.counts }),
+  });
+  const { failures, results, endOfRun } = run.session.properties;
+  const own = workloadFailureOf(run);
+  return {
+    run,
+    failed,
+    broken: run.error === undefined ? (failures[0] ?? own) : own,
+    // A property that is malformed has no monitor.
+    workloadFailure: own ?? failures.find(({ promise }) => !results.some(({ text }) => text === promise)),
+    ...endOfRun,
+    faults: withRequestFaults(counter.counts, run.session.faults.requests.injected),
+    causeOf: (failure) => causes.get(failure) ?? failure.found,
+  };
+}
+
+function stopAfter(session: Session, events: number): void {
+  const handled = (): void => {
+    if (session.swarm.world.handled > events) throw new TooLong();
+  };
+  session.swarm.watch({ handled });
+  session.onWorldReplaced(() => session.swarm.watch({ handled }));
+}
+
+class TooLong extends Error {}
+
+function workloadFailureOf({
+  session,
+  failure,
+  error,
+  location,
+  workloadEnd,
+  strictProblem,
+}: TestRun): PropertyFailure | undefined {
+  const { now } = session.swarm.world;
+  if (error !== undefined) return failureOfError(error, now);
+  const violated = { verdict: 'violated', at: workloadEnd, subject: 'last' } as const;
+  const [assertion] = session.failedAssertions;
+  if (assertion !== undefined) return failureOfAssertion(assertion);
+  if (failure === undefined) {
+    const { problem } = session.faults;
+    const untested = { verdict: 'not tested', at: now, subject: 'last' } as const;
+    if (problem !== undefined) return { promise: 'the fault schedule', ...untested, found: problem };
+    if (strictProblem === undefined) return undefined;
+    return { promise: 'everything is simulated', ...untested, found: strictProblem };
+  }
+  if (location === undefined)
+    return { promise: 'every line can be typed', ...violated, found: failure.message };
+  const ownMachine = session.swarm.machines[0]?.name ?? '';
+  const isOwn = session.faults.madeUnreachable(ownMachine, failure.at ?? workloadEnd);
+  const cause = session.faults.hasInjected ? 'because of a fault' : 'without an injected fault';
+  return {
+    promise: workloadSucceeds,
+    ...violated,
+    found: `${location} fails ${cause}: ${failure.message}`,
+    location,
+    ...(isOwn && { ownMachine }),
+  };
+}
+
+function failureOfAssertion({ command, verdict, at, message, place }: Check): PropertyFailure {
+  const failure = { promise: command, verdict, at, found: message, subject: 'last' };
+  if (place === undefined) return failure;
+  const location = `${place.file}: line ${place.line}`;
+  return { ...failure, found: `${location}: ${message}`, location };
+}
+
+/** The failure of a run that could not continue. */
+export function failureOfError(error: unknown, at: number): PropertyFailure {
+  const violated = { verdict: 'violated', at, subject: 'last' } as const;
+  if (error instanceof BrokenInvariant)
+    return { promise: error.invariant, invariant: error.id, ...violated, found: error.details };
+  if (error instanceof TooLong) return { promise: 'the run ends', ...violated, found: 'it was stopped' };
+  const [found = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
+  const promise = error instanceof ScenarioFailure ? 'every line can be typed' : 'the simulation goes on';
+  return { promise, ...violated, found };
+}

@@ -1,0 +1,49 @@
+// The `swarmlab run` command line that repeats a run.
+
+import { quoted } from '../../lab/base/shell-words.ts';
+import { parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
+import { usualName } from '../../simulation/faults/kinds.ts';
+
+/** The values of the flags, as they are typed. */
+export interface ReplayFlags {
+  readonly seed: string;
+  readonly cluster?: string | undefined;
+  readonly property?: readonly string[];
+  readonly faults?: string;
+  readonly invariants?: boolean;
+  readonly strict?: boolean;
+  readonly keepGoing?: boolean;
+  /** False for `--no-repair`. */
+  readonly repair?: boolean;
+  /** These three only for a stack file or a real swarm. */
+  readonly swarm?: string | undefined;
+  readonly name?: string | undefined;
+  readonly envFile?: readonly string[] | undefined;
+}
+
+/** @param file absent for a real swarm without a stack file */
+export function runCommandLine(file: string | undefined, flags: ReplayFlags): string {
+  const { seed, cluster, property = [], faults, invariants, swarm, name, envFile = [] } = flags;
+  return [
+    ...['swarmlab', 'run', ...(file === undefined ? [] : [file]), '--seed', seed],
+    ...(swarm === undefined ? [] : ['--swarm', swarm]),
+    ...(name === undefined ? [] : ['--name', name]),
+    ...envFile.flatMap((path) => ['--dotenv', path]),
+    ...(cluster === undefined ? [] : ['--cluster', cluster]),
+    ...property.flatMap((text) => ['--property', text]),
+    ...(faults === undefined ? [] : ['--faults', scheduleText(parseSchedule('--faults', faults), usualName)]),
+    ...(invariants === true ? ['--invariants'] : []),
+    ...(flags.strict === true ? ['--strict'] : []),
+    ...(flags.keepGoing === true ? ['--keep-going'] : []),
+    ...(flags.repair === false ? ['--no-repair'] : []),
+  ]
+    .map(quoted)
+    .join(' ');
+}
+
+/** For a report with counterexamples of these files; undefined unless one is named like a script or a stack file. */
+export function exportHint(...files: readonly (string | undefined)[]): string | undefined {
+  return files.some((file) => /\.(?:sh|bash|ya?ml)$/.test(file ?? ''))
+    ? 'To confirm a counterexample on a real swarm, add --export confirm.sh to the command that repeats it.'
+    : undefined;
+}

@@ -1,0 +1,265 @@
+// A bash script as a workload.
+
+import type { ClusterRequest } from '../../lab/api/cluster.ts';
+import { LimitReached } from '../../lab/base/fibers.ts';
+import { quoted } from '../../lab/base/shell-words.ts';
+import { formatTime } from '../../lab/base/time.ts';
+import { LimitExceeded } from '../../lab/bash/errors.ts';
+import { runShellToExit } from '../../lab/bash/lifecycle.ts';
+import type { Process } from '../../lab/bash/processes.ts';
+import { createShell } from '../../lab/bash/programs.ts';
+import type { CommandFailure, Shell } from '../../lab/bash/shell.ts';
+import type { Place } from '../../lab/bash/status-causes.ts';
+import { Printer, TextInput } from '../../lab/bash/streams.ts';
+import { Tools } from '../../lab/bash/tools/tools.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { Terminal } from '../../lab/session/terminal.ts';
+import { isLineByLine, runMainScript } from '../../lab/shell/line-by-line.ts';
+import { scriptFolder } from '../../lab/shell/machine-files.ts';
+import { Interrupt } from '../../lab/shell/program-context.ts';
+import { Recorder } from '../../lab/shell/recorder.ts';
+import { startsWithCluster, stopOnFailedSetup } from '../../lab/shell/setup-guard.ts';
+import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
+import { hour, second } from '../../simulation/model/duration.ts';
+import {
+  type Execution,
+  errorLine,
+  type Fill,
+  firstSignalStatus,
+  mustStop,
+  type Workload,
+  type WorkloadFailure,
+  type WorkloadIo,
+} from './workload.ts';
+
+/** The virtual time after which a script is stopped. */
+const timeLimit = 24 * hour;
+/** How many simple commands may run without a pause before the script counts as a busy loop. */
+const maxCommandsWithoutPause = 500_000;
+/** The virtual time for which a script must be idle to count as paused. */
+const minPause = second;
+/** A script is stopped once it has polled an unchanged swarm for more than both of these. */
+const pollingLimit = { time: hour, commands: 30_000 };
+
+export interface Script {
+  /** Its path, for messages. */
+  readonly file: string;
+  readonly text: string;
+  /** The swarm until the script calls `lab cluster`. Default: 3 managers and 3 workers. */
+  readonly cluster?: ClusterRequest;
+}
+
+export function scriptWorkload(script: Script, fill: Fill): Workload {
+  return {
+    setup: { cluster: script.cluster ?? { managers: 3, workers: 3 }, fresh: false },
+    replacesWorld: startsWithCluster(script.text),
+    start: (session, io) => {
+      const execution = new ScriptExecution(script, session, io);
+      fill(execution.system.filesOf(session.swarm.machines[0]?.name ?? ''));
+      return execution;
+    },
+  };
+}
+
+class ScriptExecution implements Execution {
+  readonly system: LabSystem;
+  readonly #script: Script;
+  readonly #session: Session;
+  readonly #io: WorkloadIo;
+  readonly #tools = new Tools();
+  /** The latest failure that the script has not handled. With `set -e`, it is the one that ends the script. */
+  #lastFailure: WorkloadFailure | undefined;
+  /** The latest error of a program since the first injected fault, handled or not. */
+  #lastErrorUnderFaults: Required<Pick<WorkloadFailure, 'location' | 'message' | 'at'>> | undefined;
+  /** The latest line of standard error, and how many commands had run by then. */
+  #lastError = { text: '', commands: 0 };
+
+  constructor(script: Script, session: Session, io: WorkloadIo) {
+    this.#script = script;
+    this.#session = session;
+    this.#io = io;
+    const recorder = new Recorder(session);
+    const onFailure = (failure: CommandFailure): void => {
+      recorder.onFailure(failure);
+      this.#onFailure(failure);
+    };
+    const { skipsLab } = io;
+    this.system = new LabSystem({
+      session,
+      tools: this.#tools,
+      interrupt: new Interrupt(),
+      recorder,
+      onFailure,
+      onError: (failure) => this.#onError(failure),
+      skipsLab,
+      withRealFiles: withNoticeOfWrites,
+    });
+  }
+
+  /** The file and line of the last command that ran, which may be in a script that this one calls. */
+  location(place = this.system.at?.place): string {
+    const { file } = this.#script;
+    return place === undefined
+      ? file
+      : `${place.file === nameOf(file) ? file : place.file}: line ${place.line}`;
+  }
+
+  run(): WorkloadFailure | undefined {
+    const { system } = this;
+    const { file, text } = this.#script;
+    const { out = () => {}, err } = this.#io;
+    const session = this.#session;
+    const printError = (text: string): void => {
+      if (text.trim() !== '') this.#lastError = { text, commands: system.commands };
+      err?.(text);
+    };
+    const main = system.processes.start((proc) => {
+      const host = session.swarm.machines[0]?.name ?? '';
+      const shell = createShell(system, proc, {
+        name: nameOf(file),
+        host,
+        cwd: scriptFolder,
+        env: loginEnvironment,
+      });
+      stopOnFailedSetup(system, shell);
+      if (startsWithCluster(text)) countSecondsInNextWorld(shell, session);
+      shell.descriptors.set(0, new TextInput(''));
+      shell.descriptors.set(1, new Printer(out));
+      shell.descriptors.set(2, new Printer(printError));
+      return runShellToExit(shell, () => runMainScript(shell, text, session));
+    });
+    try {
+      drive(session, system, this.#tools, main, this.#io);
+    } catch (error) {
+      return { exitCode: 1, message: limitText(error, session), wasStopped: true };
+    }
+    const { status: exitCode = 0 } = main;
+    if (exitCode === 0) return undefined;
+    const last = this.#lastFailure;
+    const failure = last?.exitCode === exitCode ? last : { exitCode, message: this.#messageOf(exitCode) };
+    return { ...this.#withCause(failure), ...(isLineByLine(text) && { isComplete: true }) };
+  }
+
+  /** Names the program whose error has led to a failure, which the script may have hidden, or answered with `exit`. */
+  #withCause(failure: WorkloadFailure): WorkloadFailure {
+    const cause = this.#lastErrorUnderFaults;
+    if (cause === undefined) return failure;
+    const { location, message, at } = cause;
+    const isDirect =
+      failure.location === undefined ? at === this.#session.swarm.world.now : failure.location === location;
+    if (isDirect) return { ...failure, location, message, at };
+    return {
+      ...failure,
+      message: `${failure.message}; the last error before was in ${location}: ${message}`,
+      at,
+    };
+  }
+
+  #onError({ status, words = [], message = '', place }: CommandFailure): void {
+    const { faults, swarm } = this.#session;
+    if (faults.schedule.faults.length === 0 || (status >= firstSignalStatus && message === '')) return;
+    const text = `${words.map(quoted).join(' ')}: ${errorLine(message) || `exit status ${status}`}`;
+    this.#lastErrorUnderFaults = { location: this.location(place), message: text, at: swarm.world.now };
+  }
+
+  #onFailure({ status, words, message, place }: CommandFailure): void {
+    const location = this.location(place);
+    // The shell reports the status of a failed docker command again, for its statement.
+    if (message === undefined && this.#lastFailure?.location === location) return;
+    const failure = {
+      exitCode: status,
+      location,
+      message: errorLine(message ?? '') || this.#messageOf(status, place),
+    };
+    this.#lastFailure = failure;
+    if (words === undefined || message === undefined || status >= firstSignalStatus) return;
+    this.#io.onFailure?.({ line: words.map(quoted).join(' '), location, words, message: failure.message });
+  }
+
+  /** The error message of the command that has just ended, or of the one before it, as in `echo why >&2; exit 1`. */
+  #messageOf(status: number, place?: Place): string {
+    const { text, commands } = this.#lastError;
+    const { file, text: script } = this.#script;
+    const source = place?.file === nameOf(file) ? script.split('\n')[place.line - 1]?.trim() : undefined;
+    return (
+      (this.system.commands - commands <= 1 && errorLine(text)) ||
+      `${source ? `${source}: ` : ''}exit status ${status}`
+    );
+  }
+}
+
+/** A script never writes to the real disk, as `lab save` does in the interactive shell. So it says where a file is. */
+function withNoticeOfWrites(terminal: Terminal): Terminal {
+  return {
+    ...terminal,
+    writeFile: (path, text) => {
+      terminal.writeFile(path, text);
+      terminal.err(
+        `${path} is on the simulated machine, not on your disk, and is lost when the script ends: print it with \`cat\` to keep it\n`,
+      );
+    },
+  };
+}
+
+/** `$SECONDS` does not count the time in which a script's first swarm forms. */
+function countSecondsInNextWorld(shell: Shell, session: Session): void {
+  const first = shell.startedAt;
+  session.onWorldReplaced(() => {
+    if (shell.startedAt === first) shell.startedAt = session.date;
+  });
+}
+
+function nameOf(file: string): string {
+  return file.split(/[/\\]/).at(-1) ?? file;
+}
+
+/** Advances virtual time as fast as possible, until `main` has ended and no other process is runnable. */
+function drive(session: Session, system: LabSystem, tools: Tools, main: Process, io: WorkloadIo): void {
+  let lastActiveAt = 0;
+  let commandsAtPause = 0;
+  let lastChange = { version: 0, at: 0, commands: 0 };
+  for (;;) {
+    const { now } = session.swarm.world;
+    if (now - lastActiveAt >= minPause) commandsAtPause = system.commands;
+    if (system.commands - commandsAtPause > maxCommandsWithoutPause) {
+      throw new LimitExceeded(
+        'stopped: the script is in a busy loop; a loop that waits needs `sleep 1` or `lab wait`',
+      );
+    }
+    if (system.commands - lastChange.commands > pollingLimit.commands) {
+      const version = versionOf(session);
+      if (version === lastChange.version && now - lastChange.at > pollingLimit.time) {
+        throw new LimitExceeded(
+          'stopped: the script has polled an unchanged swarm for an hour; give the loop a limit, such as `timeout 10m`',
+        );
+      }
+      if (version !== lastChange.version) lastChange = { version, at: now, commands: system.commands };
+    }
+    const hasAdvanced = system.processes.advance();
+    if (hasAdvanced || tools.isWaiting) {
+      if (!hasAdvanced) tools.runNext();
+      lastActiveAt = now;
+      continue;
+    }
+    if (main.status !== undefined || mustStop(session, io)) return;
+    // A step skips cancelled events. It must not skip past the current microsecond, whose end `lab wait to`
+    // may be waiting for.
+    if ((session.swarm.world.nextAt ?? timeLimit) <= now && now < timeLimit) session.fibers.step(now);
+    else if (!session.fibers.step(timeLimit)) {
+      throw new LimitReached('stopped: the script has reached the limit of 24 hours of virtual time');
+    }
+  }
+}
+
+/** A number that increases with every change of the swarm's store. */
+function versionOf({ swarm }: Session): number {
+  return Math.max(0, ...swarm.managers().map(([, { store }]) => store.version));
+}
+
+/** @throws the error itself, unless it says that the script has reached a limit */
+function limitText(error: unknown, session: Session): string {
+  if (error instanceof LimitExceeded) return error.message;
+  if (error instanceof RangeError) return `stopped: the script exceeded a resource limit: ${error.message}`;
+  if (error instanceof LimitReached) return `at ${formatTime(session.swarm.world.now)}: ${error.message}`;
+  throw error;
+}

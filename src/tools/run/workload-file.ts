@@ -1,0 +1,108 @@
+// Reads a user's file as a workload. In between, the workload is plain data, which a job can carry.
+
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import type { ClusterRequest } from '../../lab/api/cluster.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { fileText } from '../../lab/base/file-text.ts';
+import { embeddedPlan } from '../../lab/session/export/embedded.ts';
+import type { Plan } from '../../lab/session/plan/plan.ts';
+import { isPlan, readPlan } from '../../lab/session/plan/read.ts';
+import { openSession } from '../../lab/session/saved-session.ts';
+import { fileKindOf } from '../io/file-kind.ts';
+import { readFolder } from '../io/folder.ts';
+import { messageOf, readSessionFile } from '../io/session-file.ts';
+import { planWorkload, sessionWorkload } from './plan-workload.ts';
+import { scenariosIn } from './scenario-file.ts';
+import { scriptWorkload } from './script-workload.ts';
+import type { Workload } from './workload.ts';
+import { WorkloadFiles } from './workload-files.ts';
+
+/** `file` is the path as the user gave it. A scenario is named by its hash: its code is never copied. */
+export type WorkloadSpec = { readonly file: string } & (
+  | { readonly kind: 'script'; readonly text: string; readonly cluster?: ClusterRequest }
+  | { readonly kind: 'plan'; readonly plan: Plan }
+  | { readonly kind: 'session'; readonly text: string }
+  | { readonly kind: 'scenario'; readonly hash: string }
+);
+
+/**
+ * Reads a script, plan, saved session or scenario.
+ * @throws ScenarioFailure with the name of the file
+ */
+export function readWorkload(file: string, kind = fileKindOf(file)): WorkloadSpec {
+  try {
+    if (!isFile(file)) throw new ScenarioFailure('there is no such file');
+    if (kind === 'scenario') return { file, kind, hash: scenarioHash(file) };
+    const text = kind === 'script' ? fileText(readFileSync(file)) : readSessionFile(file);
+    const plan = kind === 'script' ? embeddedPlan(text) : isPlan(text) ? text : undefined;
+    if (plan !== undefined) return { file, kind: 'plan', plan: readPlan(plan) };
+    if (kind === 'script') return { file, kind, text };
+    openSession(text);
+    return { file, kind: 'session', text };
+  } catch (error) {
+    throw new ScenarioFailure(`${file}: ${messageOf(error)}`);
+  }
+}
+
+/** The files beside a workload's file. */
+export function filesBeside(file: string): WorkloadFiles {
+  return new WorkloadFiles(readFolder(dirname(resolve(file))));
+}
+
+/**
+ * @param watchdog ends the process if a scenario computes without end
+ * @throws ScenarioFailure if a scenario cannot be loaded
+ */
+export function workloadOf(spec: WorkloadSpec, { fill }: WorkloadFiles, watchdog = false): Workload {
+  switch (spec.kind) {
+    case 'script':
+      return scriptWorkload(spec, fill);
+    case 'plan':
+      // Only a recording has an end time.
+      return {
+        ...planWorkload(spec.plan, fill),
+        ...(spec.plan.until !== undefined && { seed: spec.plan.seed }),
+      };
+    case 'session':
+      return sessionWorkload(spec.text, fill);
+    case 'scenario':
+      return loadScenario(spec.file, watchdog);
+  }
+}
+
+function loadScenario(file: string, watchdog: boolean): Workload {
+  const [scenario, ...others] = scenariosIn(file, watchdog);
+  if (scenario !== undefined && others.length === 0) return scenario.workload();
+  throw new ScenarioFailure(
+    `${file}: it has ${others.length + 1} scenarios: use a file that exports only one`,
+  );
+}
+
+const relativeImport = /\b(?:from|import|require)\s*\(?\s*['"](\.\.?\/[^'"]+)['"]/g;
+
+/** A hash of a module and of those that it imports by relative paths. Line endings do not count. */
+export function scenarioHash(file: string): string {
+  const hash = createHash('sha256');
+  const paths = new Set([resolve(file)]);
+  for (const path of paths) {
+    const text = readFileSync(path, 'latin1').replaceAll('\r\n', '\n');
+    hash.update(`${text.length}:${text}`);
+    for (const [, specifier = ''] of text.matchAll(relativeImport)) {
+      const base = resolve(dirname(path), specifier);
+      const others = ['.ts', '.js', '/index.ts', '/index.js'].map((ending) => base + ending);
+      const found = [base, base.replace(/js$/, 'ts'), ...others].find(isFile);
+      if (found !== undefined) paths.add(found);
+    }
+  }
+  return hash.digest('hex');
+}
+
+export function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,89 @@
+// A workload: the user's program, which every run of a test executes.
+
+import type { WorldSetup } from '../../lab/api/world-setup.ts';
+import type { FileTree } from '../../lab/bash/files.ts';
+import type { Session } from '../../lab/session/session.ts';
+
+export interface Workload {
+  /** The world in which it starts. */
+  readonly setup: Omit<WorldSetup, 'seed'>;
+  /** Whether it replaces that world before it uses it, so that no swarm has to be formed there. */
+  readonly replacesWorld?: boolean;
+  /** Set for a recording, which fits only the seed that it was made with. */
+  readonly seed?: string;
+  start(session: Session, io: WorkloadIo): Execution;
+}
+
+/** Puts the files that a workload can read into the folder in which its shells start. */
+export type Fill = (files: FileTree) => void;
+
+export interface WorkloadIo {
+  readonly out?: (text: string) => void;
+  readonly err?: (text: string) => void;
+  /** Called for each command that fails, unless the workload handles the failure. */
+  readonly onFailure?: (failure: CommandError) => void;
+  /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
+  readonly skipsLab?: (args: readonly string[]) => boolean;
+  /** Abandons the workload once it is true, as when a command waits for ever because of a fault that lasts. */
+  readonly isOverdue?: (session: Session) => boolean;
+}
+
+/** Whether a workload has to end before its last line. */
+export function mustStop(session: Session, { isOverdue }: WorkloadIo): boolean {
+  // In a run that keeps going, the workload gets its verdict too.
+  const { endsRun, keepsGoing } = session.properties;
+  return (endsRun && !keepsGoing) || isOverdue?.(session) === true;
+}
+
+export interface CommandError {
+  /** The line of a plan, or the words of a script's command. */
+  readonly line: string;
+  /** Such as `shop.sh: line 3`. Absent in a plan. */
+  readonly location?: string;
+  readonly words: readonly string[];
+  /** The first line of its error message, or its exit status. */
+  readonly message: string;
+}
+
+export interface Execution {
+  /**
+   * Runs the workload to its end, or until a property is violated.
+   * @returns undefined unless the workload itself has failed
+   */
+  run(): Promise<WorkloadFailure | undefined> | WorkloadFailure | undefined;
+  /** Checks what the workload has left behind. Called after the properties have their verdicts, if nothing has failed. */
+  verify?(): Promise<WorkloadFailure | undefined> | undefined;
+  /** Where the workload is now, such as `shop.sh: line 3`; undefined for a plan. */
+  location(): string | undefined;
+  /** The requests that a client has sent, as lines of a report. */
+  requests?(): readonly string[];
+  /** The last lines that a program of the host has printed. */
+  output?(): readonly string[] | undefined;
+  /** What was not held against a program, such as an exit code that the user allows. */
+  remarks?(): readonly string[];
+}
+
+export interface WorkloadFailure {
+  readonly exitCode: number;
+  readonly message: string;
+  /** Default: that of the execution. */
+  readonly location?: string;
+  /** When the command failed that ended the workload, in microseconds. Default: at its end. */
+  readonly at?: number;
+  /** A limit or an error has ended the workload, which has not printed the message itself. */
+  readonly wasStopped?: true;
+  /** The workload has run to its last line, so its properties still get their verdicts. */
+  readonly isComplete?: true;
+  /** A limit in real time has ended it, so another try would take as long. */
+  readonly hasTimedOut?: true;
+  /** What a client has thrown. */
+  readonly cause?: unknown;
+}
+
+/** Statuses from here on mean that a signal ended the command, such as Ctrl-C. */
+export const firstSignalStatus = 128;
+
+/** The first line of what a command wrote to standard error. */
+export function errorLine(text: string): string {
+  return text.trim().split('\n', 1)[0] ?? '';
+}

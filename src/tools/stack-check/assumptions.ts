@@ -1,0 +1,195 @@
+// Lists what the check assumed because the stack file does not say it.
+
+import type { ClusterRequest } from '../../lab/api/cluster.ts';
+import { listOf } from '../../lab/base/wording.ts';
+import { usableConstraints } from '../../simulation/model/constraint.ts';
+import { imageLine } from './deploy-lines.ts';
+import { rowOf, untagged } from './images.ts';
+import type { Assumption, ImageAssumption } from './result.ts';
+import { localData, type StackService } from './services.ts';
+import type { Settings } from './settings.ts';
+import { configuredScope } from './storage.ts';
+import type { UnsetVariable } from './variables.ts';
+
+/** For a generated swarm: which machines got the labels that the constraints require. */
+export function labelAssumptions(
+  services: readonly StackService[],
+  { nodes = {} }: ClusterRequest,
+  settings: Settings,
+): readonly Assumption[] {
+  const labels = new Map<string, { machines: readonly string[]; pinned: string[] }>();
+  for (const service of services) {
+    for (const { field, label, operator, value } of usableConstraints(
+      service.spec.task.placement.constraints,
+    )) {
+      if (operator !== '==' || label === '' || settings.labels.has(`${label}=${value}`)) continue;
+      const machines = Object.entries(nodes)
+        .filter(
+          ([, node]) =>
+            (field === 'node label' ? node.labels : node.engineLabels)?.[label]?.toLowerCase() ===
+            value.toLowerCase(),
+        )
+        .map(([name]) => name);
+      const entry = labels.get(`${label}=${value}`) ?? { machines, pinned: [] };
+      const hasData =
+        localData(service).length > 0 ||
+        service.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData);
+      if (hasData && service.spec.mode.kind === 'replicated') entry.pinned.push(service.name);
+      labels.set(`${label}=${value}`, entry);
+    }
+  }
+  return [...labels].map(([label, { machines, pinned }]) => {
+    const have = machines.length === 1 ? 'one machine has' : `${machines.length} machines have`;
+    const text =
+      pinned.length === 0
+        ? `${have} the label ${label}`
+        : `exactly ${have} the label ${label}; with more, ${listOf(pinned)} can start without the data`;
+    return { about: 'label', text, isCondition: pinned.length > 0 };
+  });
+}
+
+export function variableAssumptions(unset: readonly UnsetVariable[]): readonly Assumption[] {
+  const forContainers = unset.filter(({ standIn }) => standIn === undefined).map(({ name }) => name);
+  return [
+    ...unset.flatMap(({ name, standIn }) =>
+      standIn === undefined
+        ? []
+        : [`${name} is not set, so ${standIn === '' ? 'an empty string' : standIn} stands in for it`],
+    ),
+    ...(forContainers.length === 0
+      ? []
+      : [`not set, and read only by containers: ${forContainers.join(', ')}`]),
+  ].map((text) => ({ about: 'variable', text, isCondition: false }));
+}
+
+export function serviceAssumptions(
+  services: readonly StackService[],
+  settings: Settings,
+): readonly Assumption[] {
+  const mounts = services.flatMap((service) =>
+    service.storage
+      .filter(
+        ({ name, source }) =>
+          !settings.storage.has(name) && configuredScope(source, settings.storage) === undefined,
+      )
+      .flatMap(({ type, name, scope, target, holdsData, readOnly }): readonly Assumption[] => {
+        const { driver = '' } =
+          service.spec.task.container.mounts.find((each) => each.target === target) ?? {};
+        if (scope === 'shared' && driver !== '' && driver !== 'local')
+          return [
+            {
+              about: 'volume',
+              text: `the volume driver ${driver} gives every machine the same files`,
+              isCondition: true,
+            },
+          ];
+        if (type === 'bind' && scope === 'shared')
+          return [
+            {
+              about: 'path',
+              text: `every machine mounts the same file system at ${name}`,
+              isCondition: true,
+            },
+          ];
+        if (type === 'bind' && scope === 'local' && new Set(service.hosts).size > 1)
+          return [
+            {
+              about: 'path',
+              text: `every machine that runs ${service.name} has its own ${name}`,
+              isCondition: true,
+            },
+          ];
+        if (type === 'bind' && scope === 'local')
+          return [
+            {
+              about: 'path',
+              text: `${name} exists only on the machines where it is first mounted`,
+              isCondition: false,
+            },
+          ];
+        const isDisposable =
+          scope === 'local' && !holdsData && !readOnly && service.spec.mode.kind === 'replicated';
+        return isDisposable
+          ? [{ about: 'volume', text: `${service.name} can lose the files in ${target}`, isCondition: true }]
+          : [];
+      }),
+  );
+  const withCheck = services.filter(
+    ({ profile: { hasHealthCheck, stated } }) => hasHealthCheck && stated.isHealthCheckImplied,
+  );
+  const proxied = services.filter(({ probe }) => probe?.kind === 'proxy').map(({ name }) => name);
+  const all: readonly Assumption[] = [
+    ...mounts,
+    ...services.filter(forgetsData).map(
+      ({ name }): Assumption => ({
+        about: 'volume',
+        text: `${name} has no volume for its data, and is allowed to start empty`,
+        isCondition: true,
+      }),
+    ),
+    ...services.flatMap(startConditions),
+    ...withCheck.map(
+      ({ image }): Assumption => ({
+        about: 'health check',
+        text: `${image} has a HEALTHCHECK of its own`,
+        isCondition: true,
+      }),
+    ),
+    ...(proxied.length === 0
+      ? []
+      : [
+          {
+            about: 'proxy',
+            text: `the proxy reaches ${listOf(proxied, 6)} by service name, and does not retry`,
+            isCondition: false,
+          } as const,
+        ]),
+  ];
+  return [...new Map(all.map((assumption) => [assumption.text, assumption])).values()];
+}
+
+function startConditions({
+  name,
+  image,
+  profile,
+  storage,
+  missingVariables: [variable],
+}: StackService): readonly Assumption[] {
+  const { respondsWithin } = profile.stated;
+  const volume = storage.find(({ holdsData }) => holdsData);
+  const conditions: Assumption[] = [];
+  if (variable !== undefined && volume !== undefined)
+    conditions.push({
+      about: 'variable',
+      text: `${volume.name} already has the data of ${name}: without ${variable}, ${image} exits instead of creating it`,
+      isCondition: true,
+    });
+  const usual = rowOf(profile).respondsAfter;
+  if (respondsWithin !== undefined)
+    conditions.push({
+      about: 'health check',
+      text: `${image} responds within ${respondsWithin}, after which its health check kills it${usual === undefined ? '' : `; it can need ${usual}, so consider a longer start_period`}`,
+      isCondition: true,
+    });
+  return conditions;
+}
+
+/** A cache, or a server whose data is elsewhere, without a volume. For any other server, that is a finding. */
+function forgetsData({ profile, storage, role }: StackService): boolean {
+  const isServer = role === 'single writer' || role === 'quorum member';
+  return isServer && !profile.needsVolume && !storage.some(({ holdsData }) => holdsData);
+}
+
+/** The images whose startup time the user has not set. */
+export function imageAssumptions(services: readonly StackService[]): readonly ImageAssumption[] {
+  const profiles = new Map(services.map(({ image, profile }) => [image, profile]));
+  return [...profiles]
+    .filter(([, { stated }]) => stated.respondsAfter === undefined)
+    .map(([image, profile]) => ({
+      image,
+      services: services.filter((service) => service.image === image).map(({ name }) => name),
+      what: `responds after ${profile.respondsAfter}`,
+      entry: `${untagged(image)}: { responds_after: ${profile.respondsAfter} }`,
+      setting: imageLine(image, profile),
+    }));
+}

@@ -1,0 +1,117 @@
+// Generates the swarm that a stack file needs: machines with its hostnames, labels, plugins and enough
+// resources, and its external objects. The report lists everything created here.
+
+import type { ClusterRequest, MachineRequest } from '../../../lab/api/cluster.ts';
+import { listOf } from '../../../lab/base/wording.ts';
+import {
+  mappingAt,
+  mappingsAt,
+  numberAt,
+  pairsAt,
+  stringAt,
+  stringsAt,
+} from '../../../simulation/docker/compose/read.ts';
+import type { Mapping } from '../../../simulation/docker/compose/value.ts';
+import { usableConstraints } from '../../../simulation/model/constraint.ts';
+import { profileOf, settingsOfImage } from '../images.ts';
+import type { Settings } from '../settings.ts';
+import type { OpenStack } from '../stack-file.ts';
+import { isDataTarget, pathScope, volumeScope } from '../storage.ts';
+import { externalsOf } from './externals.ts';
+import { labelsFor } from './labels.ts';
+import { machinesFor, type Placement, platformsFor, type Size, workersNeeded } from './machines.ts';
+import { pluginsFor } from './plugins.ts';
+import { resourcesFor } from './resources.ts';
+
+export interface ClusterSetup {
+  readonly cluster: ClusterRequest;
+  /** Commands to run on the first manager before the stack is deployed. */
+  readonly lines: readonly string[];
+  /** Descriptions of what was created, for the report. */
+  readonly made: readonly string[];
+}
+
+/** The setup for an existing swarm: its machines are unchanged, and only external objects are added. */
+export function setupInSwarm(stack: OpenStack, cluster: ClusterRequest): ClusterSetup {
+  return { cluster, ...externalsOf(stack, cluster.content) };
+}
+
+const defaultSize: Size = { managers: 3, workers: 3 };
+
+export function generateSetup(stack: OpenStack, settings: Settings): ClusterSetup {
+  const { config } = stack;
+  const placed = [...config.services.values()].map((service) =>
+    placementOf(service, config.volumes, settings),
+  );
+  const { managers = defaultSize.managers } = settings;
+  const { workers = Math.max(defaultSize.workers, workersNeeded(placed, managers)) } = settings;
+  const size = { managers, workers };
+  const machines = machinesFor(
+    size,
+    placed.map(({ constraints }) => constraints),
+  );
+  const labels = labelsFor(placed, machines, settings.labels);
+  const platforms = platformsFor(placed, machines);
+  const resources = resourcesFor([...config.services.values()], machines.length);
+  const plugins = pluginsFor(config);
+  const nodes = machines.flatMap(({ name }): readonly (readonly [string, MachineRequest])[] => {
+    const machine = {
+      ...labels.get(name),
+      ...(platforms.has(name) && { platform: platforms.get(name) ?? '' }),
+      ...resources.machine,
+      ...(plugins.length > 0 && { plugins }),
+    };
+    return Object.keys(machine).length === 0 ? [] : [[name, machine]];
+  });
+  const externals = externalsOf(stack);
+  const namesOf = (wanted: string) => machines.filter(({ role }) => role === wanted).map(({ name }) => name);
+  const own = machines.map(({ name }) => name).filter((name) => !/^(?:manager|worker)\d+$/.test(name));
+  return {
+    cluster: {
+      ...size,
+      ...(own.length > 0 && { names: { managers: namesOf('manager'), workers: namesOf('worker') } }),
+      ...(nodes.length > 0 && { nodes: Object.fromEntries(nodes) }),
+    },
+    lines: externals.lines,
+    made: [
+      ...(own.length === 0 ? [] : [`${own.length === 1 ? 'a machine' : 'machines'} named ${listOf(own, 6)}`]),
+      ...[...new Set(platforms.values())].map((platform) => `${platform} machines`),
+      ...resources.made,
+      ...(plugins.length === 0 ? [] : [`the plugins ${listOf(plugins, 6)}`]),
+      ...externals.made,
+    ],
+  };
+}
+
+function placementOf(service: Mapping, volumes: ReadonlyMap<string, Mapping>, settings: Settings): Placement {
+  const deploy = mappingAt(service, 'deploy') ?? new Map();
+  const placement = mappingAt(deploy, 'placement') ?? new Map();
+  const image = stringAt(service, 'image');
+  const profile = profileOf(image, settingsOfImage(image, settings.images));
+  const isBound = mappingsAt(service, 'volumes').some((mount) => {
+    const source = stringAt(mount, 'source');
+    if (stringAt(mount, 'type') === 'bind') return pathScope(source, settings.storage) === 'local';
+    const volume = volumes.get(source);
+    if (volume === undefined) return false;
+    // Only the rest of the service shows where a known image keeps its data.
+    if (profile.kind === undefined && !isDataTarget(stringAt(mount, 'target'), profile)) return false;
+    const options = new Map(pairsAt(volume, 'driver_opts'));
+    return (
+      (settings.storage.get(source) ?? volumeScope(stringAt(volume, 'driver'), options, settings.storage)) ===
+      'local'
+    );
+  });
+  const isGlobal = stringAt(deploy, 'mode').startsWith('global');
+  const replicas = isGlobal ? undefined : (numberAt(deploy, 'replicas') ?? 1);
+  const hasHostPort = mappingsAt(service, 'ports').some(
+    (port) => stringAt(port, 'mode') === 'host' && numberAt(port, 'published') !== undefined,
+  );
+  return {
+    constraints: usableConstraints(stringsAt(placement, 'constraints')),
+    isBound,
+    isSingle: /^[^{]+$/.test(stringAt(service, 'hostname')) || (profile.isDatabase && !profile.isClustered),
+    cluster: profile.isClustered ? profile.kind : undefined,
+    replicas,
+    maxPerMachine: hasHostPort ? 1 : numberAt(placement, 'max_replicas_per_node') || undefined,
+  };
+}

@@ -1,0 +1,124 @@
+// Assigns the labels that placement constraints require, and those of the user's settings, to machines.
+
+import type { MachineRequest } from '../../../lab/api/cluster.ts';
+import type { Constraint } from '../../../simulation/model/constraint.ts';
+import { allowed, type Machine, namesMachine, type Placement, preferred } from './machines.ts';
+
+interface RequiredLabel {
+  readonly kind: 'labels' | 'engineLabels';
+  readonly label: string;
+  readonly value: string;
+  readonly users: Placement[];
+}
+
+/**
+ * A label that pins a service with local files goes on one machine per replica, and different labels go on
+ * different machines. Any other label goes on all eligible machines, which are divided among its values.
+ * @param counts the user's number of machines, by `KEY=VALUE`
+ * @returns the labels by machine
+ */
+export function labelsFor(
+  placed: readonly Placement[],
+  machines: readonly Machine[],
+  counts: ReadonlyMap<string, number>,
+): ReadonlyMap<string, MachineRequest> {
+  const required = requiredLabels(placed);
+  const assigned = new Map<RequiredLabel, readonly Machine[]>();
+  const labelsOn = (machine: Machine): readonly RequiredLabel[] =>
+    [...assigned].flatMap(([label, on]) => (on.includes(machine) ? [label] : []));
+  for (const each of [...required.filter(pinsFiles), ...required.filter((other) => !pinsFiles(other))]) {
+    const { kind, label, value, users } = each;
+    const isSameKey = (other: RequiredLabel): boolean => other.kind === kind && other.label === label;
+    const free = machines.filter((machine) => !labelsOn(machine).some(isSameKey));
+    const values = required.filter((other) => isSameKey(other) && !assigned.has(other)).length;
+    const allValues = required.filter(isSameKey).length;
+    const chosen = new Set<Machine>();
+    // Users that can share the machines go first, so that the others reuse those.
+    for (const user of users.toSorted((a, b) => b.constraints.length - a.constraints.length)) {
+      const eligible = allowed(user.constraints, free).filter((machine) => hasAllowedName(user, machine));
+      const pool = preferred(eligible);
+      const rank = (machine: Machine): number => {
+        const labels = labelsOn(machine);
+        const alsoRequired = labels.filter((other) => other.users.includes(user)).length;
+        return (
+          Number(chosen.has(machine)) * 1e6 +
+          alsoRequired * 1e4 +
+          Number(pool.includes(machine)) * 1e2 -
+          labels.length
+        );
+      };
+      const needed = pinsFiles(each) ? users.map((one) => machinesOfPinned(one, users, allValues)) : [0];
+      // Each further value of the label needs a machine too.
+      const pinned = Math.min(Math.max(...needed), Math.max(1, free.length - values + 1));
+      const wanted =
+        counts.get(`${label}=${value}`) ?? (pinned || Math.max(1, Math.floor(pool.length / values)));
+      for (const machine of eligible
+        .toReversed()
+        .sort((a, b) => rank(b) - rank(a))
+        .slice(0, wanted))
+        chosen.add(machine);
+    }
+    assigned.set(each, [...chosen]);
+  }
+  // The user's other labels, such as zones, go on the workers first.
+  for (const [pair, wanted] of counts) {
+    const [, label = pair, value = ''] = /^([^=]*)=(.*)$/.exec(pair) ?? [];
+    if (required.some((each) => each.label === label && each.value.toLowerCase() === value.toLowerCase()))
+      continue;
+    const free = machines.filter((machine) => !labelsOn(machine).some((other) => other.label === label));
+    const ordered = [...new Set([...preferred(free), ...free])];
+    assigned.set({ kind: 'labels', label, value, users: [] }, ordered.slice(0, wanted));
+  }
+  return new Map(machines.map((machine) => [machine.name, requestFor(labelsOn(machine))]));
+}
+
+function requestFor(required: readonly RequiredLabel[]): MachineRequest {
+  const [labels, engineLabels] = (['labels', 'engineLabels'] as const).map((wanted) => {
+    const pairs = required
+      .filter(({ kind }) => kind === wanted)
+      .map(({ label, value }) => [label, value] as const);
+    return pairs.length === 0 ? undefined : Object.fromEntries(pairs);
+  });
+  return { ...(labels && { labels }), ...(engineLabels && { engineLabels }) };
+}
+
+function requiredLabels(placed: readonly Placement[]): readonly RequiredLabel[] {
+  const required = new Map<string, RequiredLabel>();
+  for (const service of placed) {
+    for (const { field, label, operator, value } of service.constraints) {
+      if (operator !== '==' || (field !== 'node label' && field !== 'engine label')) continue;
+      const kind = field === 'node label' ? 'labels' : 'engineLabels';
+      // Constraints compare values without regard to case.
+      const key = `${kind} ${label}=${value.toLowerCase()}`;
+      const known = required.get(key) ?? { kind, label, value, users: [] };
+      known.users.push(service);
+      required.set(key, known);
+    }
+  }
+  return [...required.values()];
+}
+
+function pinsFiles({ users }: RequiredLabel): boolean {
+  return users.some(({ isBound, isSingle, replicas }) => isBound && (replicas !== undefined || isSingle));
+}
+
+/** A cluster that survives the loss of one machine needs this many. */
+const clusterMachines = 3;
+
+/**
+ * The number of machines that a user of a pinning label needs. Members of a cluster are not meant to share one.
+ * @param values how many values the label has. Each selects other machines, which spreads a cluster already.
+ */
+function machinesOfPinned(user: Placement, users: readonly Placement[], values: number): number {
+  const { isBound, replicas = 1, maxPerMachine, cluster } = user;
+  const members = users.filter((other) => cluster !== undefined && other.cluster === cluster).length;
+  return Math.max(
+    Math.ceil(replicas / (maxPerMachine ?? (isBound ? 1 : replicas || 1))),
+    Math.min(members, Math.ceil(clusterMachines / values)),
+  );
+}
+
+function hasAllowedName({ constraints }: Placement, { name }: Machine): boolean {
+  const matches = ({ operator, value }: Constraint): boolean => (value === name) === (operator === '==');
+  return constraints.filter(({ field }) => namesMachine(field)).every(matches);
+}

@@ -1,0 +1,120 @@
+// Counts and names the machines of a generated swarm, and filters them by placement constraints.
+
+import { isMachineName } from '../../../lab/api/cluster.ts';
+import type { Constraint } from '../../../simulation/model/constraint.ts';
+import type { NodeRole } from '../../../simulation/model/state.ts';
+
+export interface Size {
+  readonly managers: number;
+  readonly workers: number;
+}
+
+export interface Machine {
+  readonly name: string;
+  readonly role: NodeRole;
+}
+
+/** The placement requirements of a service. */
+export interface Placement {
+  readonly constraints: readonly Constraint[];
+  /** Whether it has files that are local to a machine. */
+  readonly isBound: boolean;
+  /** Whether it is meant to run once, even as a global service: it has a fixed hostname or is a single writer. */
+  readonly isSingle: boolean;
+  /** The kind of its image, if several services of that kind form a cluster. */
+  readonly cluster: string | undefined;
+  /** Undefined for a global service. */
+  readonly replicas: number | undefined;
+  /** Undefined if there is no limit. */
+  readonly maxPerMachine: number | undefined;
+}
+
+/** A generated machine gets the ID or address in a constraint as its name. */
+export function namesMachine(field: Constraint['field']): boolean {
+  return field === 'hostname' || field === 'id' || field === 'ip';
+}
+
+/** A file that needs more workers than this probably has a mistake, which the check then shows. */
+const maxWorkers = 20;
+
+/** The number of workers that the file implies: by its hostnames, label values and replicas per machine. */
+export function workersNeeded(placed: readonly Placement[], managers: number): number {
+  const values = new Map<string, Set<string>>();
+  const needs = placed.map(({ constraints, replicas = 0, maxPerMachine = Number.POSITIVE_INFINITY }) => {
+    const required = constraints.filter(({ operator }) => operator === '==');
+    if (required.some(({ field, value }) => field === 'role' && value.toLowerCase() === 'manager')) return 0;
+    for (const { key, value } of required) values.set(key, (values.get(key) ?? new Set()).add(value));
+    if (required.some(({ field }) => namesMachine(field))) return 0;
+    return Math.ceil(replicas / maxPerMachine) - (constraints.length === 0 ? managers : 0);
+  });
+  return Math.min(maxWorkers, Math.max(0, ...needs, ...[...values.values()].map(({ size }) => size)));
+}
+
+/** The platform of each machine that needs another than the default. Other platforms get workers of their own. */
+export function platformsFor(
+  placed: readonly Placement[],
+  machines: readonly Machine[],
+): ReadonlyMap<string, string> {
+  const platforms = placed.map(({ constraints }) => {
+    const required = (name: Constraint['field'], fallback: string): string =>
+      constraints.find(({ field, operator }) => field === name && operator === '==')?.value ?? fallback;
+    return `${required('os', 'linux')}/${required('architecture', 'x86_64')}`;
+  });
+  // A global service for another platform is optional: it has no tasks where that platform is absent.
+  const others = new Set(
+    platforms.filter((platform, i) => platform !== 'linux/x86_64' && placed[i]?.replicas !== undefined),
+  );
+  const [only] = others;
+  if (only?.startsWith('linux/') && others.size === 1 && !placed.some(requiresDefaultArchitecture))
+    return new Map(machines.map(({ name }) => [name, only]));
+  const workers = preferred(machines).slice(1);
+  return new Map(
+    only === undefined ? [] : workers.map(({ name }, i) => [name, [...others][i % others.size] ?? only]),
+  );
+}
+
+function requiresDefaultArchitecture({ constraints }: Placement): boolean {
+  return constraints.some(({ field, value }) => field === 'architecture' && value === 'x86_64');
+}
+
+/** `manager1`, `worker1` and so on, except for machines that a constraint names by hostname or ID. */
+export function machinesFor(
+  { managers, workers }: Size,
+  constraints: readonly (readonly Constraint[])[],
+): readonly Machine[] {
+  const machines: Machine[] = [
+    ...Array.from({ length: managers }, (_, i) => ({ name: `manager${i + 1}`, role: 'manager' as const })),
+    ...Array.from({ length: workers }, (_, i) => ({ name: `worker${i + 1}`, role: 'worker' as const })),
+  ];
+  const named = new Set(
+    constraints.flat().flatMap(({ field, value }) => (field === 'hostname' ? [value] : [])),
+  );
+  for (const all of constraints) {
+    for (const { field, operator, value } of all) {
+      const isName = namesMachine(field) && operator === '==' && isMachineName(value);
+      if (!isName || machines.some(({ name }) => name === value)) continue;
+      const free = preferred(allowed(all, machines)).findLast(({ name }) => !named.has(name));
+      if (free === undefined) continue;
+      machines[machines.indexOf(free)] = { name: value, role: free.role };
+      named.add(value);
+    }
+  }
+  return machines;
+}
+
+/** The machines whose role satisfies the constraints. */
+export function allowed(
+  constraints: readonly Constraint[],
+  machines: readonly Machine[],
+): readonly Machine[] {
+  const wanted = constraints.find(({ field }) => field === 'role');
+  if (wanted === undefined) return machines;
+  const isRight = ({ role }: Machine) => role === wanted.value.toLowerCase();
+  return machines.filter((machine) => isRight(machine) === (wanted.operator === '=='));
+}
+
+/** The workers, if there are any: most users keep workloads off their managers. */
+export function preferred(machines: readonly Machine[]): readonly Machine[] {
+  const workers = machines.filter(({ role }) => role === 'worker');
+  return workers.length > 0 ? workers : machines;
+}

@@ -1,0 +1,91 @@
+// What the stack check finds. Field names are keys of the `--json` output, and must not change.
+
+import type { Plan } from '../../lab/session/plan/plan.ts';
+import type { Change } from './fixes/change.ts';
+import type { Place } from './locate.ts';
+import type { RequestStats, StackProperty } from './result.ts';
+
+/** Worst first. Each name identifies one cause. Users write them under `accept:`, so they must not change. */
+export const findingNames = [
+  'never-comes-up',
+  'network-full',
+  'no-shared-network',
+  'needs-manager',
+  'data-not-in-volume',
+  'two-writers',
+  'volume-split',
+  'data-swapped',
+  'data-left-behind',
+  'replicas-diverge',
+  'promise-broken',
+  'members-apart',
+  'no-majority',
+  'never-back',
+  'machine-tied',
+  'no-room',
+  'update-stuck',
+  'bad-image-spreads',
+  'update-loses',
+  'loss-silences',
+] as const;
+
+export type FindingName = (typeof findingNames)[number];
+
+/** An error follows from the file and swarm's rules. A warning also rests on a guess. */
+export type Severity = 'error' | 'warning';
+
+/** Something that a finding rests on although no file says it. */
+export interface Guess {
+  readonly text: string;
+  /** The change to `swarmlab.yml` that says otherwise. */
+  readonly correction: Change;
+}
+
+/** The place is that of the cause, or of its nearest parent that a file has. */
+export interface Finding extends Place {
+  readonly name: FindingName;
+  readonly severity: Severity;
+  /** The name in the stack file; empty for a finding about the whole swarm. */
+  readonly service: string;
+  readonly promise: StackProperty;
+  /** The symptom, such as `db starts without its data`. */
+  readonly breaks: string;
+  /** A second symptom of the same cause. */
+  readonly alsoBreaks?: string;
+  /** The smallest failure that shows it, such as `worker3 is drained`. */
+  readonly when: string;
+  /** The reason in one sentence, without a full stop. */
+  readonly why: string;
+  /** Empty for an error. */
+  readonly guesses: readonly Guess[];
+  /** The texts of the guesses. Absent for an error. */
+  readonly assumes?: string;
+  /**
+   * The keys below the service that cause it, such as `deploy`, `update_config`, `order`. They may be missing
+   * from the file. In a list, a key is text that identifies the item: the target of a mount, or a constraint.
+   */
+  readonly cause: readonly string[];
+  /** The name of the trial that showed it. */
+  readonly try: string;
+  /** Reproduces the finding. */
+  readonly plan: Plan;
+  /** The failed requests, if they were measured. */
+  readonly measured?: RequestStats;
+  /** The names of other trials with the same finding. */
+  readonly also: readonly string[];
+  /** It is an error now, and its entry under `accept:` is for a warning. */
+  readonly wasAcceptedAsWarning?: true;
+  /** What else has this cause: other services that use the same anchor, volume or path. */
+  readonly sameCause: readonly Finding[];
+}
+
+/** Each finding, followed by those with the same cause. */
+export function occurrences<F extends { readonly sameCause: readonly F[] }>(
+  findings: readonly F[],
+): readonly F[] {
+  return findings.flatMap((finding) => [finding, ...finding.sameCause]);
+}
+
+export function servicesIn(finding: Finding): readonly string[] {
+  return [...new Set(occurrences([finding]).map(({ service }) => service))].filter((name) => name !== '');
+}

@@ -1,0 +1,124 @@
+// Chooses the candidate fixes for a stack file or a running swarm, and applies them to it.
+
+import { type ClusterRequest, namesOf } from '../../../lab/api/cluster.ts';
+import type { Finding } from '../finding.ts';
+import { locator } from '../locate.ts';
+import type { StackResult } from '../result.ts';
+import { type OpenStack, type StackFile, sourcesOf } from '../stack-file.ts';
+import { fixesFor, moreManagers } from './candidates.ts';
+import type { Change } from './change.ts';
+import { applyChanges } from './edit-file.ts';
+import type { Fix } from './fixed-result.ts';
+import { updateLine } from './update-line.ts';
+
+type Deployed = Pick<StackResult, 'services'>;
+
+/** Each change goes to the file that has its key, or the nearest parent of it. */
+export function stackCandidates(
+  finding: Finding,
+  current: Deployed,
+  machines: ClusterRequest,
+  stack: OpenStack,
+): readonly Fix[] {
+  const sources = sourcesOf(stack);
+  const locate = sources.length > 1 ? locator(sources) : undefined;
+  const inItsFile = (change: Change): Change => {
+    const path = locate?.([...change.at, ...(change.removes ? [String(change.value)] : [])])?.place.file;
+    return path ? { ...change, file: path } : change;
+  };
+  return candidates(finding, current, machines, stack).map((fix) => ({
+    ...fix,
+    changes: fix.changes.map(inItsFile),
+  }));
+}
+
+/** Only those that docker commands can make. */
+export function swarmCandidates(
+  finding: Finding,
+  current: Deployed,
+  cluster: ClusterRequest,
+): readonly Fix[] {
+  return candidates(finding, current, cluster, undefined).filter(
+    ({ changes }) => updateLine(changes, finding.service) !== undefined,
+  );
+}
+
+/**
+ * @returns one text for each source
+ * @throws ScenarioFailure if a change would also affect the aliases of an anchor
+ */
+export function fixedTexts(file: StackFile, fixes: readonly Fix[]): readonly string[] {
+  const sources = sourcesOf(file);
+  const changes = fixes.flatMap((fix) => fix.changes);
+  return sources.map(({ path, text }) =>
+    applyChanges(
+      text,
+      changes.filter((change) => (change.file ?? sources[0]?.path) === path),
+    ),
+  );
+}
+
+/** The settings for the swarm of a fixed stack. A generated one gets the labels that the file needs, and keeps its size. */
+export function fixedSwarm(
+  machines: ClusterRequest,
+  fixes: readonly Fix[],
+  isReal: boolean,
+): { readonly cluster: ClusterRequest } | { readonly managers: number; readonly workers: number } {
+  const cluster = promoted(machines, fixes);
+  return isReal
+    ? { cluster: labelled(cluster, fixes) }
+    : { managers: cluster.managers, workers: cluster.workers ?? 0 };
+}
+
+/** The commands that make the fixes in the simulated copy of a running swarm. */
+export function fixLines(fixes: readonly Fix[]): readonly string[] {
+  return fixes.flatMap((fix) =>
+    asCommands(fix).commands.map((line) => line.replace(/ NODE$/, ` ${fix.label?.machine}`)),
+  );
+}
+
+function candidates(
+  finding: Finding,
+  { services }: Deployed,
+  cluster: ClusterRequest,
+  stack: OpenStack | undefined,
+): readonly Fix[] {
+  if (finding.name === 'no-majority') return promotions(cluster);
+  const service = services.find(({ name }) => name === finding.service);
+  return service === undefined ? [] : fixesFor(finding, { service, all: services, stack });
+}
+
+function promotions(cluster: ClusterRequest): readonly Fix[] {
+  const workers = namesOf(cluster).filter(
+    ({ name, role }) => role === 'worker' && cluster.nodes?.[name]?.off !== true,
+  );
+  return moreManagers(
+    cluster.managers,
+    workers.map(({ name }) => name),
+  );
+}
+
+/** The same cluster after the fixes have promoted some of its workers. */
+export function promoted(cluster: ClusterRequest, fixes: readonly Fix[]): ClusterRequest {
+  const chosen = fixes.flatMap(({ promotes = [] }) => promotes);
+  if (chosen.length === 0) return cluster;
+  const names = namesOf(cluster).map(({ name }) => name);
+  const managers = [...names.slice(0, cluster.managers), ...chosen];
+  const workers = names.filter((name) => !managers.includes(name));
+  return { ...cluster, managers: managers.length, workers: workers.length, names: { managers, workers } };
+}
+
+/** The same cluster with the node labels that the fixes add. */
+function labelled(cluster: ClusterRequest, fixes: readonly Fix[]): ClusterRequest {
+  const nodes = { ...cluster.nodes };
+  for (const { key, machine } of fixes.flatMap(({ label }) => label ?? []))
+    nodes[machine] = { ...nodes[machine], labels: { ...nodes[machine]?.labels, [key]: 'yes' } };
+  return { ...cluster, nodes };
+}
+
+/** Replaces the changes of a fix with a `docker service update` command. */
+export function asCommands(fix: Fix): Fix {
+  const service = fix.changes.find(({ at }) => at[0] === 'services')?.at[1];
+  const line = service === undefined ? undefined : updateLine(fix.changes, service);
+  return line === undefined ? fix : { ...fix, changes: [], commands: [...fix.commands, line] };
+}

@@ -1,0 +1,360 @@
+// Candidate fixes for each kind of finding, with their preconditions on role, mode and file version.
+// `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
+
+import { quoted } from '../../../lab/base/shell-words.ts';
+import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
+import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { settingsFileOf } from '../data-directory.ts';
+import type { Finding } from '../finding.ts';
+import { rowOf } from '../images.ts';
+import {
+  canOverlap,
+  hasHealthCheck,
+  lacksNodeName,
+  needsExclusiveAccess,
+  type StackService,
+  startsFirst,
+  volumeSharers,
+} from '../services.ts';
+import type { OpenStack } from '../stack-file.ts';
+import { isIn, isSettingsFile } from '../storage.ts';
+import { isReadyWhenRunning } from '../timing.ts';
+import { replicasVariable } from '../written.ts';
+import type { Content } from './change.ts';
+import { combined, type Fix } from './fixed-result.ts';
+import { healthTest } from './health-tests.ts';
+import { probeInterval } from './outages.ts';
+
+export interface FixContext {
+  /** As deployed with the fixes that were chosen so far. */
+  readonly service: StackService;
+  readonly all: readonly StackService[];
+  /** Undefined for the services of an existing swarm. */
+  readonly stack: OpenStack | undefined;
+}
+
+/** A fix, or false if its preconditions are not met. */
+type Option = Fix | false;
+
+/** The candidates, smallest first. */
+export function fixesFor(finding: Pick<Finding, 'name' | 'cause'>, context: FixContext): readonly Fix[] {
+  const fixes = optionsFor(finding, context).filter(
+    (fix): fix is Fix => fix !== false && fix.changes.length > 0,
+  );
+  const distinct = new Map(fixes.map((fix) => [JSON.stringify(fix.changes), fix]));
+  return [...distinct.values()].sort((a, b) => a.changes.length - b.changes.length);
+}
+
+function optionsFor(
+  { name, cause }: Pick<Finding, 'name' | 'cause'>,
+  context: FixContext,
+): readonly Option[] {
+  const { service } = context;
+  switch (name) {
+    case 'update-loses':
+    case 'bad-image-spreads':
+      return saferUpdates(context, name === 'update-loses');
+    case 'update-stuck':
+      return [cause.includes('order') && stopFirst(service)];
+    case 'two-writers':
+      return [cause.includes('order') ? stopFirst(service) : separateMembers(context)];
+    case 'needs-manager':
+      return [onManagers(service)];
+    case 'data-left-behind':
+      return [pin(context)];
+    case 'data-not-in-volume':
+      return [persistence(context)];
+    case 'machine-tied':
+      if (cause[0] !== 'volumes') return [];
+      return service.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData)
+        ? [pin(context)]
+        : [configs(context)];
+    case 'never-comes-up':
+      return [cause[0] === 'healthcheck' && startPeriod(context)];
+    case 'never-back':
+      return [
+        cause.includes('max_attempts') &&
+          set(
+            service,
+            { 'deploy.restart_policy.max_attempts': 0 },
+            'a task that can never run is restarted without limit',
+          ),
+      ];
+    case 'members-apart':
+      return [set(service, { 'healthcheck.test': ['NONE'] }, 'a replica that hangs is no longer replaced')];
+    case 'network-full':
+      return largerNetworks(context);
+    default:
+      return [];
+  }
+}
+
+/** @param values by their dotted path below the service */
+function set({ name }: StackService, values: Readonly<Record<string, Content>>, price?: string): Fix {
+  const changes = Object.entries(values).map(([path, value]) => ({
+    at: ['services', name, ...path.split('.')],
+    value,
+  }));
+  return { changes, commands: [], ...(price !== undefined && { price }) };
+}
+
+/** Those of the parts whose preconditions are met. */
+function together(...parts: readonly Option[]): Fix {
+  return combined(...parts.filter((part) => part !== false));
+}
+
+/** Whether the file has the keys of version 3.MINOR. */
+function supports({ stack }: FixContext, minor: number): boolean {
+  return Number(stack?.config.version.split('.')[1] ?? minor) >= minor;
+}
+
+function startupSeconds({ profile }: StackService): number {
+  return Math.ceil(parseDuration(profile.respondsAfter) / second);
+}
+
+/** @param losesRequests whether a good image does too. If it is running before it is ready, no setting of the update helps then. */
+function saferUpdates(context: FixContext, losesRequests: boolean): readonly Option[] {
+  const { service } = context;
+  const { spec, replicas } = service;
+  const { parallelism = 1, delay = 0, monitor = 0, failureAction, order } = spec.update ?? {};
+  const update = (key: string, value: Content, price?: string): Fix =>
+    set(service, { [`deploy.update_config.${key}`]: value }, price);
+  const pause = startupSeconds(service) + 10;
+  const oneByOne = replicas > 1 && parallelism !== 1 && update('parallelism', 1, 'an update takes longer');
+  const wait =
+    replicas > 1 && delay < pause * second && update('delay', `${pause}s`, 'an update takes longer');
+  const check = healthCheck(context);
+  const rollBack = failureAction !== 'rollback' && update('failure_action', 'rollback');
+  const watch = monitor < 15 * second && update('monitor', '15s');
+  const startFirst =
+    order !== 'start-first' &&
+    supports(context, 4) &&
+    canOverlap(service) &&
+    (service.probe !== undefined || service.needsZeroDowntime) &&
+    update('order', 'start-first', 'the old and the new version run side by side during an update');
+  const isChecked = check !== false || hasHealthCheck(service);
+  return [
+    (!losesRequests || isReadyWhenRunning(service)) && oneByOne,
+    losesRequests && isReadyWhenRunning(service) && startFirst,
+    !losesRequests && together(oneByOne, rollBack),
+    ...(hasHealthCheck(service) || losesRequests
+      ? []
+      : [together(oneByOne, wait), together(oneByOne, wait, rollBack, watch)]),
+    ...(isChecked
+      ? [
+          together(oneByOne, check),
+          together(oneByOne, check, startFirst),
+          together(oneByOne, check, rollBack, watch),
+          together(oneByOne, check, startFirst, rollBack, watch),
+        ]
+      : []),
+  ];
+}
+
+function stopFirst(service: StackService): Option {
+  const { update, rollback } = service.spec;
+  const values = {
+    ...(update?.order === 'start-first' && { 'deploy.update_config.order': 'stop-first' }),
+    ...(rollback?.order === 'start-first' && { 'deploy.rollback_config.order': 'stop-first' }),
+  };
+  return (
+    Object.keys(values).length > 0 &&
+    set(service, values, 'an update stops each old container before the new one starts')
+  );
+}
+
+/** Cluster members get none: DNS hides them from each other until they are healthy. */
+function healthCheck(context: FixContext): Option {
+  const { service } = context;
+  const { spec, profile, role } = service;
+  const test = healthTest(service);
+  if (test === undefined || spec.task.container.healthCheck !== undefined) return false;
+  if (profile.hasHealthCheck === true || role === 'quorum member') return false;
+  if (context.stack?.unset.some(({ standIn }) => standIn === String(service.port?.targetPort))) return false;
+  const price = `containers that fail the test are killed, so try it first: docker exec CONTAINER sh -c ${quoted(test)}`;
+  return together(
+    set(service, { 'healthcheck.test': test, 'healthcheck.interval': `${probeInterval}s` }, price),
+    startPeriod(context),
+  );
+}
+
+/** Files before version 3.4 have no `start_period`, so they get more retries instead. */
+function startPeriod(context: FixContext): Fix {
+  const { service } = context;
+  const seconds = Math.max(60, 3 * startupSeconds(service));
+  if (supports(context, 4)) return set(service, { 'healthcheck.start_period': `${seconds}s` });
+  const interval = (service.spec.task.container.healthCheck?.interval || 5 * second) / second;
+  const retries = Math.ceil(seconds / interval);
+  return set(service, { 'healthcheck.retries': retries }, 'a container that hangs is replaced later');
+}
+
+/** Keeps the members of a cluster off each other's local files. */
+function separateMembers(context: FixContext): Option {
+  const { service } = context;
+  const { role, spec, replicas, hosts, storage } = service;
+  return (
+    role === 'quorum member' &&
+    spec.mode.kind === 'replicated' &&
+    replicas > 1 &&
+    new Set(hosts).size === replicas &&
+    !startsFirst(service) &&
+    storage.every(({ scope, holdsData }) => !holdsData || scope === 'local') &&
+    supports(context, 8) &&
+    set(service, { 'deploy.placement.max_replicas_per_node': 1 }, 'each replica needs a machine of its own')
+  );
+}
+
+/** A service with files on its machine would lose them by moving. */
+function onManagers({ name, spec, storage }: StackService): Option {
+  const at = ['services', name, 'deploy', 'placement', 'constraints'];
+  return (
+    spec.mode.kind === 'replicated' &&
+    storage.every(({ scope }) => scope !== 'local') && {
+      changes: [{ at, value: 'node.role == manager', adds: true }],
+      commands: [],
+    }
+  );
+}
+
+/** False if the number is only the stand-in for a variable. */
+function hasOneReplica({ service: { name, spec, replicas }, stack }: FixContext): boolean {
+  const variable = replicasVariable(stack?.contents ?? [], name);
+  const isGuessed = stack?.unset.some((each) => each.name === variable) === true;
+  return spec.mode.kind === 'replicated' && replicas === 1 && !isGuessed;
+}
+
+/** Pins a single replica to the machine that has its data. The label names the stack, so it is unique. */
+function pin(context: FixContext): Option {
+  const { service, all } = context;
+  const { name, fullName, spec, storage, hosts } = service;
+  const constraint = `node.labels.${fullName} == yes`;
+  if (!hasOneReplica(context)) return false;
+  if (spec.task.placement.constraints.includes(constraint)) return false;
+  if (storage.some((volume) => volumeSharers(service, volume, all).length > 0)) return false;
+  const fix: Fix = {
+    changes: [
+      { at: ['services', name, 'deploy', 'placement', 'constraints'], value: constraint, adds: true },
+    ],
+    commands: [
+      `docker service ps ${fullName}   # NODE is the machine that has its data`,
+      `docker node update --label-add ${fullName}=yes NODE`,
+    ],
+    label: { key: fullName, machine: hosts[0] ?? '' },
+    price: `${name} is down while that machine is`,
+  };
+  return together(fix, exclusiveAccess(service));
+}
+
+/** On one machine, start-first runs two containers on the same files. Only a single writer must avoid that. */
+function exclusiveAccess(service: StackService): Option {
+  if (needsExclusiveAccess(service)) return stopFirst(service);
+  const price = 'the old and the new container use the same files during an update';
+  return startsFirst(service) && { changes: [], commands: [], price };
+}
+
+/** Mounts a new volume at the data directory. A server that names its data after its host also needs a fixed hostname. */
+function persistence(context: FixContext): Option {
+  const { service, stack } = context;
+  const { name, fullName, spec, profile } = service;
+  const price = `${name} starts empty once: back up its data before the change, and restore it afterwards`;
+  if (!hasOneReplica(context)) return false;
+  const hostname = lacksNodeName(service) && set(service, { hostname: name.replace(/[_.]/g, '-') });
+  if (hostname && service.storage.some(({ holdsData }) => holdsData)) return { ...hostname, price };
+  const [path, ...others] = profile.data ?? [];
+  if (path === undefined || others.length > 0) return false;
+  // Such a mount is meant for the data, and would have to be moved.
+  if (spec.task.container.mounts.some(({ target }) => isIn(target, path))) return false;
+  const volume = unusedName(`${stack === undefined ? fullName : name}-data`, stack?.config.volumes);
+  const changes = [
+    { at: ['services', name, 'volumes'], value: `${volume}:${path}`, adds: true } as const,
+    { at: ['volumes', volume], value: {} },
+  ];
+  const file = settingsFileOf(profile, spec.task.container);
+  const caveat =
+    file === undefined
+      ? ''
+      : `; if the settings file ${file} puts the data elsewhere, mount the volume there instead`;
+  return together({ changes, commands: [], price: price + caveat }, hostname, exclusiveAccess(service));
+}
+
+function unusedName(name: string, taken: ReadonlyMap<string, unknown> | undefined): string {
+  return taken?.has(name) ? unusedName(`${name}-2`, taken) : name;
+}
+
+/**
+ * Replaces the bind mounts of settings files next to the stack file with configs. Private keys belong in
+ * secrets, and scripts would lose their mode.
+ */
+function configs(context: FixContext): Option {
+  const { service, stack } = context;
+  const { name, storage, profile } = service;
+  const binds = storage.filter(({ type, scope }) => type === 'bind' && scope === 'local');
+  const areSettings = binds.every(
+    ({ name: file, target, readOnly }) =>
+      /^\.\.?\//.test(file) &&
+      isSettingsFile(target) &&
+      !/\.(?:pem|key|sh|env|htpasswd|php|js|py|html)$/.test(target) &&
+      (readOnly || profile.data?.length === 0 || rowOf(profile).hasReadOnlySettings === true),
+  );
+  if (stack === undefined || !areSettings || !supports(context, 3)) return false;
+  const taken = new Map<string, unknown>(stack.config.configs);
+  const changes = binds.flatMap(({ name: file, target }) => {
+    const base = target.slice(target.lastIndexOf('/') + 1).replace(/[^\w.-]/g, '-');
+    const source = unusedName(`${name}-${base}`, taken);
+    taken.set(source, file);
+    return [
+      { at: ['services', name, 'volumes'], value: target, removes: true } as const,
+      { at: ['services', name, 'configs'], value: { source, target }, adds: true } as const,
+      { at: ['configs', source, 'file'], value: file },
+    ];
+  });
+  return {
+    changes,
+    commands: [],
+    price: 'configs are immutable: rename the config whenever its file changes',
+  };
+}
+
+/** Makes a network of the service 16 times as large. One with a subnet in the file keeps its addresses. */
+function largerNetworks({ service, stack }: FixContext): readonly Option[] {
+  if (stack === undefined) return [];
+  const { services, networks } = stack.config;
+  const joined = [...(mappingAt(services.get(service.name) ?? new Map(), 'networks')?.keys() ?? [])];
+  return (joined.length === 0 ? ['default'] : joined).map((name) => {
+    const network = networks.get(name) ?? new Map();
+    const [pool, ...others] = mappingsAt(mappingAt(network, 'ipam') ?? new Map(), 'config');
+    // Outside the range from which docker allocates by default.
+    const fallback = `10.${200 + ([...networks.keys()].indexOf(name) + 1)}.0.0/24`;
+    const subnet = widened(pool === undefined ? fallback : stringAt(pool, 'subnet'));
+    if (isExternal(network) || others.length > 0 || subnet === undefined) return false;
+    return {
+      changes: [{ at: ['networks', name, 'ipam', 'config'], value: [{ subnet }] }],
+      commands: [],
+      price: `${subnet} must be unused in your network, and the stack must be removed first, because docker does not change an existing network`,
+    };
+  });
+}
+
+/** Undefined unless the subnet is IPv4. */
+function widened(subnet: string): string | undefined {
+  const [, address, length] = /^([\d.]+)\/(\d+)$/.exec(subnet) ?? [];
+  if (address === undefined) return undefined;
+  const bits = Number(length) - 4;
+  const octets = address.split('.').map((octet, i) => {
+    const size = 2 ** Math.min(8, Math.max(0, 8 * (i + 1) - bits));
+    return Number(octet) - (Number(octet) % size);
+  });
+  return `${octets.join('.')}/${bits}`;
+}
+
+/**
+ * Promotes workers until there are three managers, which tolerate the loss of one.
+ * @param workers the candidates for promotion
+ */
+export function moreManagers(managers: number, workers: readonly string[]): readonly Fix[] {
+  const promotes = workers.slice(0, Math.max(0, 3 - managers));
+  if (promotes.length === 0 || managers + promotes.length < 3) return [];
+  const price = 'each manager holds all secrets of the swarm, and two of the three must be up';
+  return [{ changes: [], commands: [`docker node promote ${promotes.join(' ')}`], promotes, price }];
+}

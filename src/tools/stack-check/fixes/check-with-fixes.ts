@@ -1,0 +1,101 @@
+// Checks a stack and proposes a fix for each finding. Every proposed fix is verified by another check.
+
+import type { ClusterRequest } from '../../../lab/api/cluster.ts';
+import { type CheckSettings, checkStack, checkSwarm } from '../check.ts';
+import { occurrences } from '../finding.ts';
+import type { StackResult } from '../result.ts';
+import { openStack, type StackFile, withTexts } from '../stack-file.ts';
+import {
+  asCommands,
+  fixedSwarm,
+  fixedTexts,
+  fixLines,
+  promoted,
+  stackCandidates,
+  swarmCandidates,
+} from './apply.ts';
+import { withFixes } from './find-fixes.ts';
+import { combined, type FindingWithFix, type Fix, type ResultWithFixes } from './fixed-result.ts';
+
+export async function checkAndFix(file: StackFile, settings: CheckSettings): Promise<ResultWithFixes> {
+  return await fixStack(file, await checkStack(file, settings), settings);
+}
+
+/** @param result of `checkStack` with the same file and settings */
+export async function fixStack(
+  file: StackFile,
+  result: StackResult,
+  settings: CheckSettings,
+): Promise<ResultWithFixes> {
+  const stack = openStack(file);
+  const machines = settings.cluster ?? { managers: result.managers, workers: result.workers };
+  const fixed = await withFixes(result, {
+    candidates: (finding, current) => stackCandidates(finding, current, machines, stack),
+    recheck: (fixes, groups) =>
+      checkStack(withTexts(file, fixedTexts(file, fixes)), {
+        ...settings,
+        ...fixedSwarm(machines, fixes, settings.cluster !== undefined),
+        ...(groups && { groups }),
+      }),
+  });
+  const [mended = file.text, ...fixedOverrides] = fixedTexts(file, distinctFixes(fixed));
+  return {
+    ...result,
+    weaknesses: regrouped(result, fixed),
+    mended,
+    ...(file.overrides && { fixedOverrides }),
+  };
+}
+
+function distinctFixes(findings: readonly FindingWithFix[]): readonly Fix[] {
+  return [...new Set(findings.flatMap(({ mend }) => mend ?? []))];
+}
+
+/**
+ * Gives each finding the fixes of all of its services.
+ * @param fixed one for each occurrence of the findings
+ */
+function regrouped({ weaknesses }: StackResult, fixed: readonly FindingWithFix[]): readonly FindingWithFix[] {
+  const all = occurrences(weaknesses);
+  return weaknesses.map((finding) => {
+    const own = occurrences([finding]).flatMap((each) => fixed[all.indexOf(each)] ?? []);
+    const [fix, ...others] = distinctFixes(own);
+    const open = own.filter(({ mend }) => mend === undefined);
+    const { holds } = own.find((each) => each.holds !== undefined) ?? {};
+    const { advice } = open.find((each) => each.advice !== undefined) ?? {};
+    return {
+      ...finding,
+      ...(fix && {
+        mend: others.length === 0 ? fix : combined(fix, ...others),
+        unfixed: [...new Set(open.map(({ service }) => service))],
+      }),
+      ...(holds !== undefined && { holds }),
+      ...(advice !== undefined && { advice }),
+    };
+  });
+}
+
+/**
+ * The fixes for the services of an existing swarm. There is no stack file, so they are docker commands.
+ * @param result of `checkSwarm` with the same cluster and settings
+ */
+export async function fixSwarm(
+  cluster: ClusterRequest,
+  result: StackResult,
+  settings: CheckSettings,
+): Promise<ResultWithFixes> {
+  const fixed = await withFixes(result, {
+    candidates: (finding, current) => swarmCandidates(finding, current, cluster),
+    recheck: (fixes, groups) =>
+      checkSwarm(promoted(cluster, fixes), { ...settings, ...(groups && { groups }) }, fixLines(fixes)),
+  });
+  const commands = new Map(distinctFixes(fixed).map((fix) => [fix, asCommands(fix)]));
+  return {
+    ...result,
+    weaknesses: regrouped(
+      result,
+      fixed.map((each) => (each.mend ? { ...each, mend: commands.get(each.mend) ?? each.mend } : each)),
+    ),
+    mended: '',
+  };
+}

@@ -1,0 +1,306 @@
+// Searches for the smallest safe fix of each finding. In each round every service tries one candidate, and
+// only the affected trials run, so the number of rounds does not grow with the number of services. The chosen
+// fixes are then confirmed together, in all trials.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { type Finding, occurrences } from '../finding.ts';
+import type { Cell, StackResult, TrialGroup } from '../result.ts';
+import { adviceFor } from './advice.ts';
+import { affectedGroups, isFixed, isSame, worseCells } from './compare.ts';
+import { combined, type FindingWithFix, type Fix } from './fixed-result.ts';
+import { longerOutages, outagePrice, prohibitsFix } from './outages.ts';
+import { outcomeText } from './outcome.ts';
+import { brokenRule } from './rules.ts';
+
+export interface FixSubject {
+  /** @param current the result with the fixes that the service has so far */
+  candidates(finding: Finding, current: StackResult): readonly Fix[];
+  /**
+   * @param groups the trials to run; default: all
+   * @throws ScenarioFailure if the fixes cannot be applied, or docker rejects the result
+   */
+  recheck(fixes: readonly Fix[], groups?: ReadonlySet<TrialGroup>): Promise<StackResult>;
+}
+
+/** The number of confirmations after which a service gets no further candidate, and the limit for all. */
+const confirmations = { withRetry: 3, max: 6 };
+/** The most candidates in one chain. */
+const maxChain = 3;
+
+interface Candidate {
+  readonly fix: Fix;
+  /** The number of candidates that it chains. */
+  readonly length: number;
+}
+
+/** The search for the fix of one finding. */
+interface Step {
+  readonly finding: Finding;
+  /** The first is being tried, or is chosen. Undefined until the earlier findings of the service are done. */
+  queue?: Candidate[] | undefined;
+  /** The result with which the first candidate was chosen. */
+  chosenIn?: StackResult | undefined;
+}
+
+/** @returns the occurrences of the findings, because each service has its own fix */
+export async function withFixes(
+  result: StackResult,
+  subject: FixSubject,
+): Promise<readonly FindingWithFix[]> {
+  const before = byService(result);
+  const search = new Search(before, subject);
+  for (let round = 1; round <= confirmations.max; round++) {
+    if (round <= confirmations.withRetry) while (await search.tryNext());
+    const after = await search.confirm();
+    if (after !== undefined) return search.findings(after);
+  }
+  return before.weaknesses.map((finding) => withAdvice(finding, before));
+}
+
+function byService(result: StackResult): StackResult {
+  return { ...result, weaknesses: occurrences(result.weaknesses) };
+}
+
+class Search {
+  readonly #before: StackResult;
+  readonly #subject: FixSubject;
+  readonly #steps: readonly Step[];
+  /** Trials in which a confirmation has failed. Later rounds include them. */
+  readonly #failedGroups = new Set<TrialGroup>();
+
+  constructor(before: StackResult, subject: FixSubject) {
+    this.#before = before;
+    this.#subject = subject;
+    this.#steps = before.weaknesses.map((finding) => ({ finding }));
+  }
+
+  /** Tries the next candidate of every service. Returns false if none is left. */
+  async tryNext(): Promise<boolean> {
+    const services = new Set(this.#steps.map(({ finding }) => finding.service));
+    const trying = [...services].flatMap((service) => this.#openStep(service) ?? []);
+    if (trying.length === 0) return false;
+    // A candidate may remove other findings of its service too.
+    const affected = this.#before.weaknesses
+      .filter(({ service }) => trying.some(({ finding }) => finding.service === service))
+      .flatMap((finding) => affectedGroups(finding, this.#before));
+    const steps = [...this.#chosen(), ...trying];
+    const after = await this.#recheck(steps, new Set([...affected, ...this.#failedGroups]));
+    if (after === undefined) {
+      this.#reject(await this.#culprit(steps, new Set(), (result) => result === undefined));
+      return true;
+    }
+    const worse = this.#worse(after, steps);
+    for (const step of trying) {
+      const { finding } = step;
+      if (!isFixed(finding, this.#before, after) || !this.#isSafe(finding.service, after)) this.#reject(step);
+      else if (worse.some(({ service }) => service === finding.service)) this.#chain(step, after);
+      else step.chosenIn = after;
+    }
+    return true;
+  }
+
+  /** Runs all trials with the chosen fixes. Returns undefined after rejecting those that fail. */
+  async confirm(): Promise<StackResult | undefined> {
+    const steps = this.#chosen();
+    if (steps.length === 0) return this.#before;
+    const after = await this.#recheck(steps);
+    if (after === undefined) {
+      this.#reject(await this.#culprit(steps, new Set(), (result) => result === undefined));
+      return undefined;
+    }
+    const worse = this.#worse(after, steps);
+    const harmed = new Set([
+      ...worse.map(({ service }) => service),
+      ...this.#before.services.map(({ name }) => name).filter((name) => !this.#isSafe(name, after)),
+    ]);
+    const unfixed = steps.filter(({ finding }) => !isFixed(finding, this.#before, after));
+    if (harmed.size === 0 && unfixed.length === 0) return after;
+    const remaining = after.cells.filter(({ service, findings }) =>
+      unfixed.some(({ finding }) => finding.service === service && findings.includes(finding.name)),
+    );
+    for (const { group } of [...worse, ...remaining]) this.#failedGroups.add(group);
+    const harmful = [...harmed].flatMap(
+      (name) => steps.findLast(({ finding }) => finding.service === name) ?? [],
+    );
+    const failed = new Set<Step | undefined>([...unfixed, ...harmful]);
+    if (failed.size === 0) {
+      // The harm is to a service without a fix.
+      const isHarmed = (result: StackResult | undefined): boolean =>
+        result === undefined ||
+        this.#worse(result, steps).some(({ service }) => harmed.has(service)) ||
+        [...harmed].some((name) => !this.#isSafe(name, result));
+      failed.add(await this.#culprit(steps, new Set(worse.map(({ group }) => group)), isHarmed));
+    }
+    for (const step of failed) {
+      const canChain =
+        step &&
+        harmful.includes(step) &&
+        !unfixed.includes(step) &&
+        this.#isSafe(step.finding.service, after);
+      if (canChain) this.#chain(step, after);
+      else this.#reject(step);
+    }
+    return undefined;
+  }
+
+  /** @param after the confirmed result */
+  findings(after: StackResult): readonly FindingWithFix[] {
+    const chosen = this.#chosen();
+    const revealed = after.weaknesses.filter(
+      (found) => !this.#before.weaknesses.some((old) => isSame(old, found)),
+    );
+    const fixes = new Map(
+      chosen.map((step) => {
+        const { service } = step.finding;
+        const notes = revealed
+          .filter((found) => found.service === service || service === '')
+          .map(({ breaks }) => ({
+            changes: [],
+            commands: [],
+            price: `it reveals that ${breaks}, so check again`,
+          }));
+        // The outages of a service are the price of all of its fixes, so only the first states them.
+        const isFirst = chosen.find(({ finding }) => finding.service === service) === step;
+        const longer = isFirst ? longerOutages(service, this.#before, after) : [];
+        const price = outagePrice(longer, this.#protectsData(service));
+        return [
+          step,
+          combined(
+            ...fixesOf([step]),
+            { changes: [], commands: [], ...(price !== undefined && { price }) },
+            ...notes,
+          ),
+        ];
+      }),
+    );
+    return this.#steps.map((step) => {
+      const { finding } = step;
+      // The fix of another finding of the service may remove this one too.
+      const other = chosen.find((each) => each.finding.service === finding.service);
+      const mend =
+        fixes.get(step) ?? (other && isFixed(finding, this.#before, after) ? fixes.get(other) : undefined);
+      return mend === undefined
+        ? withAdvice(finding, this.#before)
+        : { ...finding, mend, holds: outcomeText(finding, mend, after) };
+    });
+  }
+
+  #chosen(): readonly Step[] {
+    return this.#steps.filter(({ chosenIn }) => chosenIn !== undefined);
+  }
+
+  /** The worst finding of a service that has candidates left and no fix. */
+  #openStep(service: string): Step | undefined {
+    let current = this.#before;
+    for (const step of this.#steps.filter(({ finding }) => finding.service === service)) {
+      if (step.chosenIn !== undefined) {
+        current = step.chosenIn;
+        continue;
+      }
+      const { finding } = step;
+      if (current !== this.#before && isFixed(finding, this.#before, current)) continue;
+      step.queue ??= this.#subject.candidates(finding, current).map((fix) => ({ fix, length: 1 }));
+      if (step.queue.length > 0) return step;
+    }
+    return undefined;
+  }
+
+  /** Drops the current candidate. The later fixes of the service were built on it, so they start again. */
+  #reject(step: Step | undefined): void {
+    if (step === undefined) return;
+    step.queue?.shift();
+    if (step.chosenIn === undefined) return;
+    step.chosenIn = undefined;
+    for (const later of this.#steps.slice(this.#steps.indexOf(step) + 1))
+      if (later.finding.service === step.finding.service)
+        [later.queue, later.chosenIn] = [undefined, undefined];
+  }
+
+  /** Replaces a candidate that helps but causes a new finding with its chains to the fixes for that one. */
+  #chain(step: Step, after: StackResult): void {
+    const [first, ...rest] = step.queue ?? [];
+    this.#reject(step);
+    const caused = after.weaknesses.find(
+      (found) =>
+        found.service === step.finding.service && !this.#before.weaknesses.some((old) => isSame(old, found)),
+    );
+    if (first === undefined || caused === undefined || first.length === maxChain) return;
+    const chains = this.#subject
+      .candidates(caused, after)
+      .map((next) => ({ fix: combined(first.fix, next), length: first.length + 1 }));
+    const key = ({ fix }: Candidate): string =>
+      fix.changes
+        .map((each) => JSON.stringify(each))
+        .sort((a, b) => Number(a > b) - Number(a < b))
+        .join() + fix.commands;
+    const distinct = new Map([...rest, ...chains].map((candidate) => [key(candidate), candidate]));
+    step.queue = [...distinct.values()].sort((a, b) => a.fix.changes.length - b.fix.changes.length);
+    for (const group of affectedGroups(caused, after)) this.#failedGroups.add(group);
+  }
+
+  #isSafe(name: string, after: StackResult): boolean {
+    const [old, now] = [this.#before, after].map(({ services }) =>
+      services.find((each) => each.name === name),
+    );
+    if (old === undefined) return true;
+    if (now === undefined || brokenRule(old, now) !== undefined) return false;
+    const isChanged = this.#steps.some(
+      ({ finding, queue }) => finding.service === name && queue?.[0] !== undefined,
+    );
+    return (
+      !isChanged ||
+      this.#protectsData(name) ||
+      !longerOutages(name, this.#before, after).some((outage) => prohibitsFix(outage, old, now))
+    );
+  }
+
+  /** Whether a fix that is chosen or being tried for the service protects its data. */
+  #protectsData(name: string): boolean {
+    return this.#steps.some(
+      ({ finding, queue: [candidate] = [] }) =>
+        finding.service === name &&
+        candidate !== undefined &&
+        (finding.promise === 'data' || candidate.fix.label !== undefined),
+    );
+  }
+
+  #worse(after: StackResult, steps: readonly Step[]): readonly Cell[] {
+    return worseCells(this.#before, after, new Set(steps.map(({ finding }) => finding.service)));
+  }
+
+  /** Undefined if docker rejects the fixes. That is a fault of a candidate, not of the user's file. */
+  async #recheck(steps: readonly Step[], groups?: ReadonlySet<TrialGroup>): Promise<StackResult | undefined> {
+    try {
+      // In the order of the findings, so that a later fix of a service overrides an earlier one.
+      const fixes = fixesOf(this.#steps.filter((step) => steps.includes(step)));
+      return byService(await this.#subject.recheck(fixes, groups));
+    } catch (error) {
+      if (error instanceof ScenarioFailure) return undefined;
+      throw error;
+    }
+  }
+
+  /** Bisects for the first step with which the result is bad. It must be bad with all of them. */
+  async #culprit(
+    steps: readonly Step[],
+    groups: ReadonlySet<TrialGroup>,
+    isBad: (result: StackResult | undefined) => boolean,
+  ): Promise<Step | undefined> {
+    let [good, bad] = [0, steps.length];
+    while (bad - good > 1) {
+      const middle = Math.floor((good + bad) / 2);
+      if (isBad(await this.#recheck(steps.slice(0, middle), groups))) bad = middle;
+      else good = middle;
+    }
+    return steps[bad - 1];
+  }
+}
+
+function fixesOf(steps: readonly Step[]): readonly Fix[] {
+  return steps.flatMap(({ queue }) => queue?.[0]?.fix ?? []);
+}
+
+function withAdvice(finding: Finding, { services }: StackResult): FindingWithFix {
+  const advice = adviceFor(finding, services);
+  return advice === undefined ? finding : { ...finding, advice };
+}

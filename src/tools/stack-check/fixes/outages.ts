@@ -1,0 +1,65 @@
+// Compares the outages of a service with and without its fixes.
+
+import { listOf } from '../../../lab/base/wording.ts';
+import { seconds } from '../report/format.ts';
+import { type Cell, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
+import { hasHealthCheck, type StackService } from '../services.ts';
+
+export interface LongerOutage {
+  readonly group: TrialGroup;
+  /** In seconds. */
+  readonly before: number;
+  /** Infinity if the service stays down. */
+  readonly after: number;
+}
+
+/** Requests are samples, so two runs of one stack differ by up to this many seconds. */
+const samplingError = 2;
+/** The interval of a health check that a fix adds, in seconds. A ready container waits that long for its probe. */
+export const probeInterval = 5;
+
+function outageIn({ staysSilent, requests, downtime = 0 }: Cell): number {
+  return staysSilent ? Number.POSITIVE_INFINITY : (requests?.lostSeconds ?? downtime);
+}
+
+export function longerOutages(
+  service: string,
+  before: StackResult,
+  after: StackResult,
+): readonly LongerOutage[] {
+  const cellsOf = ({ cells }: StackResult) =>
+    cells.filter(
+      (cell) =>
+        cell.service === service && cell.group !== 'deploy' && cell.downtime !== undefined && wasJudged(cell),
+    );
+  return cellsOf(before).flatMap((old) => {
+    const now = cellsOf(after).find(({ group }) => group === old.group);
+    if (now === undefined || outageIn(now) <= outageIn(old) + samplingError) return [];
+    return [{ group: old.group, before: outageIn(old), after: outageIn(now) }];
+  });
+}
+
+/** In the other trials, the time also depends on which machine the task lands on, and on when a leader is elected. */
+const repeatable: readonly TrialGroup[] = ['new image', 'bad image', 'machine drained'];
+
+/** Whether the outage is longer because of the fix, and not by chance or by the wait for a new probe. */
+export function prohibitsFix(
+  { group, before, after }: LongerOutage,
+  old: StackService,
+  fixed: StackService,
+): boolean {
+  const wait = hasHealthCheck(fixed) && !hasHealthCheck(old) ? probeInterval : 0;
+  return repeatable.includes(group)
+    ? after > before + samplingError + wait
+    : after === Number.POSITIVE_INFINITY;
+}
+
+/** A sentence without a full stop; undefined if no outage is longer. */
+export function outagePrice(outages: readonly LongerOutage[], protectsData: boolean): string | undefined {
+  if (outages.length === 0) return undefined;
+  const texts = outages.map(
+    ({ group, before, after }) =>
+      `${group} (${after === Number.POSITIVE_INFINITY ? 'down throughout' : seconds(after)} instead of ${seconds(before)})`,
+  );
+  return `${protectsData ? 'as the price of protecting the data, ' : ''}the outage is longer in the ${texts.length === 1 ? 'trial' : 'trials'} ${listOf(texts, texts.length)}`;
+}

@@ -1,0 +1,356 @@
+// Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
+
+import { listOf } from '../../../lab/base/wording.ts';
+import { majority } from '../../../simulation/raft/quorum.ts';
+import { settingsFileOf } from '../data-directory.ts';
+import type { Guess } from '../finding.ts';
+import { rowOf } from '../images.ts';
+import { seconds } from '../report/format.ts';
+import {
+  areRivals,
+  clusterOf,
+  hasOneAddress,
+  lacksNodeName,
+  localData,
+  needsExclusiveAccess,
+  type StackService,
+  startsFirst,
+  volumeSharers,
+} from '../services.ts';
+import { isDataTarget, isIn, type Storage } from '../storage.ts';
+import {
+  acceptedGuess,
+  dataGuess,
+  keptFilesGuess,
+  scopeGuess,
+  severalMachinesGuesses,
+  singleWriterGuess,
+} from './guesses.ts';
+import { hasMountSource } from './paths.ts';
+import type { Reason, Subject, Violation } from './violation.ts';
+
+export function dataLost(subject: Subject): Violation | undefined {
+  const { service, trial, seen } = subject;
+  const unpersisted = whyNotPersisted(subject);
+  // The members of a cluster restore each other's data, unless all of them are replaced at once.
+  const isLost = service.role === 'quorum member' ? trial.group === 'power cut' : seen.wasReplaced;
+  if (unpersisted === undefined || !isLost || trial.group === 'deploy') {
+    const hasDataInVolume = unpersisted === undefined || rowOf(service.profile).needsAllData;
+    if (!hasDataInVolume) return undefined;
+    return trial.group === 'deploy' ? splitVolume(subject) : leftBehind(subject);
+  }
+  return {
+    name: 'data-not-in-volume',
+    promise: 'data',
+    breaks: `${service.name} loses its data`,
+    ...unpersisted,
+  };
+}
+
+/** Explains why a new container cannot find the data of the previous one; undefined if it can. */
+function whyNotPersisted(subject: Subject): Reason | undefined {
+  const { service } = subject;
+  const { spec, profile, storage } = service;
+  const { mounts } = spec.task.container;
+  if (lacksNodeName(service) && storage.some(({ holdsData }) => holdsData))
+    return {
+      why: `${profile.kind} stores its data under its hostname, and without a fixed hostname each container gets a new one`,
+      cause: ['hostname'],
+    };
+  // A tmpfs mount says that the data is disposable.
+  if (
+    !profile.needsVolume ||
+    mounts.some(({ type, target }) => type === 'tmpfs' && holdsAny(target, profile.data))
+  )
+    return undefined;
+  const { data: paths, isDatabase } = profile;
+  const { needsAllData, data: usual } = rowOf(profile);
+  const nearTo = (path: string | undefined) =>
+    storage.find(
+      ({ target, holdsData }) =>
+        holdsData && (path === undefined || isIn(path, target) || isIn(target, path)),
+    );
+  const isKept = (path: string): boolean =>
+    storage.some(({ target, holdsData }) => {
+      if (!holdsData) return false;
+      // Other servers often get a volume for just the part of their directory that matters.
+      return isIn(path, target)
+        ? hidingVolume(service, target, path) === undefined
+        : !isDatabase && isIn(target, path);
+    });
+  const isPersisted =
+    paths === undefined
+      ? storage.some(({ target, holdsData }) => holdsData && (!isDatabase || holdsAny(target, paths)))
+      : needsAllData
+        ? paths.every(isKept)
+        : paths.some(isKept);
+  if (isPersisted) return undefined;
+  const lost = paths?.filter((each) => !isKept(each)) ?? [];
+  const path = lost.find((each) => nearTo(each) !== undefined) ?? lost[0];
+  const near = nearTo(path);
+  const doubts = dataDirectoryGuess(service, path ?? 'its data directory');
+  // Correcting the guess would only exchange this finding for `data-left-behind`.
+  const isLostEitherWay = doubts.length > 0 && isDatabase && leavesEveryMountBehind(subject);
+  const guesses = isLostEitherWay ? [] : doubts;
+  const otherwise = isLostEitherWay
+    ? '. If its data is in another mount, it stays behind on the old machine'
+    : '';
+  if (path === undefined || near === undefined) {
+    const stray = storage.find(({ target, holdsData }) => !holdsData && usual?.includes(target));
+    const result = needsAllData && nearTo(undefined) ? 'lacks that part of its data' : 'starts empty';
+    return {
+      why: `no named volume or host directory is mounted at ${path ?? 'its data directory'}, so each new container ${result}${stray ? `; ${stray.name} is at ${stray.target}, which this version does not use` : ''}${otherwise}`,
+      guesses,
+      cause: ['volumes'],
+    };
+  }
+  return {
+    why: isIn(path, near.target)
+      ? `each container gets its own anonymous volume at ${hidingVolume(service, near.target, path)}, which hides ${near.name} at ${near.target}${otherwise}`
+      : `this version keeps its data in ${path}, and ${near.name} is mounted below that, at ${near.target}${otherwise}`,
+    guesses,
+    cause: ['volumes', near.target],
+  };
+}
+
+/** Whether the service has moved, and all of its writable mounts certainly exist separately on each machine. */
+function leavesEveryMountBehind(subject: Subject): boolean {
+  const { service, seen } = subject;
+  const writable = service.storage.filter(({ readOnly, scope }) => !readOnly && scope !== 'system');
+  return (
+    writable.length > 0 &&
+    writable.every(({ scope, isScopeGuessed }) => scope === 'local' && !isScopeGuessed) &&
+    seen.machines.some((machine) => !service.hosts.includes(machine)) &&
+    severalMachinesGuesses(subject).length === 0
+  );
+}
+
+/** The anonymous volume, of the image or the file, that lies between a mount and a directory below it. */
+function hidingVolume(
+  { profile, spec, storage }: StackService,
+  target: string,
+  path: string,
+): string | undefined {
+  const anonymous = spec.task.container.mounts.flatMap((mount) => (mount.source === '' ? mount.target : []));
+  return [...(profile.build?.volumes ?? []), ...anonymous].find(
+    (volume) =>
+      isIn(path, volume) &&
+      isIn(volume, target) &&
+      !storage.some((each) => isIn(each.target, volume) && isIn(volume, each.target)),
+  );
+}
+
+/** A database certainly writes to its data directory, unless something that the check does not read moves it. */
+function dataDirectoryGuess(service: StackService, path: string): readonly Guess[] {
+  const { profile, spec, storage, hasEnvFile } = service;
+  const file = settingsFileOf(profile, spec.task.container);
+  const writable = storage.filter(
+    ({ readOnly, scope, target }) =>
+      !readOnly &&
+      scope !== 'system' &&
+      isDataTarget(target, { ...profile, data: undefined }) &&
+      target !== file,
+  );
+  const elsewhere = writable.slice(0, 1).map(({ target }) => target);
+  if (file !== undefined)
+    return dataGuess(
+      service,
+      `the settings file ${file}, which is not read, leaves the data in ${path}`,
+      elsewhere,
+    );
+  if (!profile.isDatabase)
+    return dataGuess(service, 'its data must be kept, and is not stored elsewhere', elsewhere);
+  const mover = hasEnvFile
+    ? 'its env_file'
+    : profile.stated.base === undefined
+      ? undefined
+      : 'its Dockerfile';
+  if (mover !== undefined && elsewhere.length > 0)
+    return dataGuess(service, `${mover} leaves the data in ${path}`, elsewhere);
+  // Without a known directory, the image only has the name of a database.
+  return profile.data === undefined && profile.isRebuilt
+    ? dataGuess(service, 'this image runs a database whose data must be kept')
+    : [];
+}
+
+function holdsAny(target: string, paths: readonly string[] | undefined): boolean {
+  return paths?.some((path) => isIn(path, target)) ?? !/\/(?:tmp|run|shm)\b/.test(target);
+}
+
+/** One local volume that is used from two machines is two volumes. */
+function splitVolume(subject: Subject): Violation | undefined {
+  const { service, all } = subject;
+  const { name, storage, hosts, profile, role } = service;
+  for (const volume of storage) {
+    const sharers = volumeSharers(service, volume, all);
+    const other = sharers.find(
+      (each) => new Set([...hosts, ...each.hosts]).size > 1 && each.hosts.length > 0,
+    );
+    if (other === undefined) continue;
+    return {
+      name: 'volume-split',
+      promise: 'data',
+      breaks: `${name} and ${other.name} see different files in ${volume.name}`,
+      why: `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine: ${name} runs on ${machinesOf(service)}, and ${other.name} on ${machinesOf(other)}`,
+      guesses: [
+        ...severalMachinesGuesses(subject),
+        ...scopeGuess(volume),
+        ...sharedFilesGuess(subject, volume),
+      ],
+      cause: ['volumes', volume.target],
+    };
+  }
+  // Clients expect one set of data behind the name of a server, even if it runs on every machine.
+  const isOneServer = role === 'single writer' && hasOneAddress(service);
+  const volume = (
+    isOneServer
+      ? storage.filter(({ scope, holdsData }) => scope === 'local' && holdsData)
+      : localData(service)
+  ).find(({ source }) => !source.includes('{{'));
+  if (
+    volume === undefined ||
+    new Set(hosts).size < 2 ||
+    profile.writer === 'own' ||
+    role === 'quorum member' ||
+    role === 'proxy'
+  )
+    return undefined;
+  return {
+    name: 'data-left-behind',
+    promise: 'data',
+    breaks: `the replicas of ${name} see different files in ${volume.name}`,
+    ...localDataReason(
+      subject,
+      volume,
+      `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine, and they run on ${machinesOf(service)}`,
+    ),
+  };
+}
+
+function machinesOf({ hosts }: StackService): string {
+  return listOf([...new Set(hosts)]);
+}
+
+function leftBehind(subject: Subject): Violation | undefined {
+  const { service, others, all } = subject;
+  const { lostData } = subject.seen;
+  if (lostData === undefined) return undefined;
+  const { volume, from, to } = lostData;
+  // A machine without the directory rejects the task instead.
+  if (!hasMountSource(subject, volume, to)) return undefined;
+  if (service.role === 'quorum member' && service.replicas > 1) {
+    // A minority gets its data back from the others. A member that is a service of its own can be pinned.
+    const cluster = clusterOf(service, all);
+    const members = cluster.reduce((sum, { replicas }) => sum + replicas, 0);
+    const moved = cluster.reduce((sum, { name }) => sum + (others.get(name)?.lostData?.replicas ?? 0), 0);
+    if (members - moved >= majority(members)) return undefined;
+  }
+  return {
+    name: 'data-left-behind',
+    promise: 'data',
+    breaks: `${service.name} starts without its data`,
+    ...localDataReason(
+      subject,
+      volume,
+      `the ${volume.type === 'bind' ? 'directory' : 'volume'} ${volume.name} stays on ${from}, and ${service.name} starts on ${to} with an empty one`,
+    ),
+  };
+}
+
+/** The reason for a finding about data that stays on a machine, with what it rests on. */
+function localDataReason(subject: Subject, volume: Storage, why: string): Reason {
+  const { service } = subject;
+  const cause = ['volumes', volume.target];
+  const placement = [...severalMachinesGuesses(subject), ...scopeGuess(volume)];
+  const kept = keptFilesGuess(service, volume);
+  // Correcting those guesses would only exchange this finding for `two-writers`.
+  const wouldShareFiles =
+    needsExclusiveAccess(service) &&
+    exclusiveAccessGuess(service, volume).length === 0 &&
+    service.spec.mode.kind === 'replicated' &&
+    (service.replicas > 1 || startsFirst(service)) &&
+    !volume.source.includes('{{');
+  if (!wouldShareFiles || placement.length === 0) return { why, cause, guesses: [...placement, ...kept] };
+  return {
+    why: `${why}. On a single machine or on shared storage, two containers would write to the same files instead`,
+    cause,
+    guesses: kept,
+  };
+}
+
+/** Services may use one volume only for their logs or caches, and never read each other's files. */
+function sharedFilesGuess({ service, all }: Subject, volume: Storage): readonly Guess[] {
+  const mounts = [service, ...volumeSharers(service, volume, all)].flatMap(({ storage }) =>
+    storage.filter(({ source }) => source === volume.source),
+  );
+  return mounts.some(({ readOnly, holdsData }) => readOnly || holdsData)
+    ? []
+    : acceptedGuess(
+        service,
+        'volume-split',
+        "they read each other's files",
+        'each has files of its own there',
+      );
+}
+
+/** Any overlap is a violation, because it can corrupt the files. */
+export function twoWriters({ service, trial, seen: { overlap }, all }: Subject): Violation | undefined {
+  if (overlap === undefined) return trial.group === 'deploy' ? secondWriter(service, all) : undefined;
+  // A new leader can start a task before the old one has stopped. No stack file prevents that.
+  if (trial.group === 'leader lost during an update' && !startsFirst(service)) return undefined;
+  const { storage, machines } = overlap;
+  const guesses = [
+    ...exclusiveAccessGuess(service, storage),
+    ...(machines.length > 1 ? scopeGuess(storage) : []),
+  ];
+  const violation = { name: 'two-writers', promise: 'data', guesses } as const;
+  const breaks = `two containers of ${service.name} write to ${storage.name} at once`;
+  if (overlap.isReplacement) {
+    const beside = `the new container beside the old one for ${seconds(overlap.seconds)}, and both use the same files`;
+    return startsFirst(service)
+      ? {
+          ...violation,
+          breaks,
+          why: `start-first runs ${beside}`,
+          cause: ['deploy', 'update_config', 'order'],
+        }
+      : { ...violation, breaks, why: `swarm runs ${beside}`, cause: ['volumes', storage.target] };
+  }
+  const why = `its replicas on ${listOf(machines)} use the same files, and the program needs exclusive access`;
+  return {
+    ...violation,
+    breaks,
+    why,
+    cause: ['deploy', service.spec.mode.kind === 'global' ? 'mode' : 'replicas'],
+  };
+}
+
+/** Certain for a known server that keeps its data in that mount. */
+function exclusiveAccessGuess(service: StackService, { target }: Storage): readonly Guess[] {
+  const { kind, data, isDatabase } = service.profile;
+  const isCertain = kind !== undefined && (isDatabase || data !== undefined);
+  return isCertain
+    ? []
+    : singleWriterGuess(service, `only one process at a time may use the files in ${target}`, 'any');
+}
+
+/** Finds another service that runs the same program on the same files. */
+function secondWriter(service: StackService, all: readonly StackService[]): Violation | undefined {
+  for (const volume of service.storage.filter(({ holdsData }) => holdsData)) {
+    const { name, source, target, scope } = volume;
+    const other = all
+      .filter((each) => each !== service && areRivals(each, service))
+      .filter(({ hosts }) => hosts.some((host) => scope === 'shared' || service.hosts.includes(host)))
+      .find(({ storage }) => storage.some((each) => each.holdsData && each.source === source));
+    if (other === undefined || source.includes('{{')) continue;
+    return {
+      name: 'two-writers',
+      promise: 'data',
+      breaks: `${service.name} and ${other.name} write to ${name} at once`,
+      why: 'both use the same files, and the program needs exclusive access',
+      guesses: exclusiveAccessGuess(service, volume),
+      cause: ['volumes', target],
+    };
+  }
+  return undefined;
+}

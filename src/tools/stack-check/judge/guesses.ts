@@ -1,0 +1,202 @@
+// The guesses on which a finding can rest, each with the setting that corrects it. Every function returns no
+// guess where the user's files have the answer, and the finding is then an error.
+
+import { listOf } from '../../../lab/base/wording.ts';
+import { usableConstraints } from '../../../simulation/model/constraint.ts';
+import type { FindingName, Guess } from '../finding.ts';
+import type { Content } from '../fixes/change.ts';
+import { untagged } from '../images.ts';
+import { hasHealthCheck, hasHostPort, isPinned, type StackService, startsFirst } from '../services.ts';
+import type { Storage } from '../storage.ts';
+import type { Subject } from './violation.ts';
+
+type Placed = Pick<Subject, 'service' | 'swarm'>;
+
+function guess(isGuessed: boolean, text: string, at: readonly string[], value: Content): readonly Guess[] {
+  return isGuessed ? [{ text, correction: { at, value } }] : [];
+}
+
+function imageKey({ image }: StackService, key: string): readonly string[] {
+  return ['images', untagged(image), key];
+}
+
+export function startupGuess(service: StackService): readonly Guess[] {
+  const { respondsAfter, stated } = service.profile;
+  const text = `${service.image} responds after ${respondsAfter}`;
+  return guess(stated.respondsAfter === undefined, text, imageKey(service, 'responds_after'), '1s');
+}
+
+export function healthCheckGuess(service: StackService): readonly Guess[] {
+  const isDisabled = service.spec.task.container.healthCheck?.test[0] === 'NONE';
+  const isGuessed = service.profile.hasHealthCheck === undefined && !hasHealthCheck(service) && !isDisabled;
+  return guess(isGuessed, 'the image has no HEALTHCHECK of its own', imageKey(service, 'healthcheck'), true);
+}
+
+export function badReleaseGuess(service: StackService): readonly Guess[] {
+  const text = `a release of ${untagged(service.image)} can fail to start`;
+  return guess(
+    service.profile.stated.releasesWork === undefined,
+    text,
+    imageKey(service, 'releases_work'),
+    true,
+  );
+}
+
+export function earlyExitGuess(service: StackService, store: string): readonly Guess[] {
+  const isGuessed = service.profile.stated.retriesConnections === undefined;
+  const text = `it exits at startup while ${store} is unavailable`;
+  return guess(isGuessed, text, imageKey(service, 'retries_connections'), true);
+}
+
+/** @param otherwise the data directories if the guess is wrong */
+export function dataGuess(
+  service: StackService,
+  text: string,
+  otherwise: readonly string[] = [],
+): readonly Guess[] {
+  return guess(service.profile.stated.data === undefined, text, imageKey(service, 'data'), otherwise);
+}
+
+/** That the files in a mount matter, unless the image is known to keep its data there. */
+export function keptFilesGuess(service: StackService, { target }: Storage): readonly Guess[] {
+  const { data, isDatabase } = service.profile;
+  return data === undefined && !isDatabase ? dataGuess(service, `the files in ${target} must be kept`) : [];
+}
+
+export function singleWriterGuess(
+  service: StackService,
+  text: string,
+  otherwise: 'own' | 'any',
+): readonly Guess[] {
+  return guess(service.profile.stated.writer === undefined, text, imageKey(service, 'writer'), otherwise);
+}
+
+export function noClusterGuess({ service: { name }, swarm }: Placed): readonly Guess[] {
+  const text = 'the image does not form a cluster by itself';
+  return guess(!swarm.settings.roles.has(name), text, ['roles', name], 'quorum member');
+}
+
+export function scopeGuess({ name, scope, isScopeGuessed }: Storage, text?: string): readonly Guess[] {
+  const [usual, otherwise] = scope === 'shared' ? ['is', 'local'] : ['is not', 'shared'];
+  return guess(
+    isScopeGuessed,
+    text ?? `${name} ${usual} on a shared file system`,
+    ['storage', name],
+    otherwise,
+  );
+}
+
+export function isOnManagers({ spec }: StackService): boolean {
+  return spec.task.placement.constraints.some((each) =>
+    /node\.role\s*(?:==\s*manager|!=\s*worker)/i.test(each),
+  );
+}
+
+/** The labels that its constraints require, as `KEY=VALUE`. */
+export function labelsOf({ spec }: StackService): readonly string[] {
+  return usableConstraints(spec.task.placement.constraints)
+    .filter(({ operator, label }) => operator === '==' && label !== '')
+    .map(({ label, value }) => `${label}=${value}`);
+}
+
+/** Whether its replicas cannot all run on one machine. */
+function needsSeveralMachines(service: StackService): boolean {
+  const { spec, replicas } = service;
+  const perMachine =
+    hasHostPort(service) && service.port !== undefined ? 1 : spec.task.placement.maxReplicas || replicas;
+  return spec.mode.kind === 'replicated' && replicas > perMachine;
+}
+
+/** That its constraints allow more than one machine, unless another part of the stack could not run otherwise. */
+export function severalMachinesGuesses({
+  service,
+  all,
+  swarm: { isReal, settings },
+}: Subject): readonly Guess[] {
+  if (isReal) return [];
+  const spread = all.filter(needsSeveralMachines);
+  const labels = labelsOf(service).filter((label) => !spread.flatMap(labelsOf).includes(label));
+  const hasManagersGuess =
+    isOnManagers(service) && settings.managers === undefined && !spread.some(isOnManagers);
+  return [
+    ...labels.flatMap((label) => {
+      const risk = riskOfOneMachine(all.filter((each) => labelsOf(each).includes(label)));
+      const text = `several machines have the label ${label}${risk}`;
+      return guess(!settings.labels.has(label), text, ['labels', label], 1);
+    }),
+    ...guess(
+      hasManagersGuess,
+      `the swarm has several managers${riskOfOneMachine(all.filter(isOnManagers))}`,
+      ['managers'],
+      1,
+    ),
+  ];
+}
+
+/** Announces the error that a correction to one machine would show. It is real on such a swarm, so it is not hidden. */
+function riskOfOneMachine(services: readonly StackService[]): string {
+  const stuck = services.filter(
+    (each) =>
+      each.spec.mode.kind === 'replicated' &&
+      startsFirst(each) &&
+      ((hasHostPort(each) && each.port !== undefined) ||
+        each.spec.task.placement.maxReplicas === each.replicas),
+  );
+  const names = stuck.map(({ name }) => name);
+  return names.length === 0 ? '' : ` (with one, the start-first update of ${listOf(names)} would hang)`;
+}
+
+export function workersGuess({ isReal, settings }: Subject['swarm']): readonly Guess[] {
+  return guess(!isReal && settings.workers === undefined, 'the swarm has workers', ['workers'], 0);
+}
+
+export const largeIngress = '10.11.0.0/16';
+
+export function ingressGuess({ isReal, settings }: Subject['swarm']): readonly Guess[] {
+  const isGuessed = !isReal && settings.ingress === undefined;
+  return guess(isGuessed, 'your ingress network is no larger', ['ingress'], largeIngress);
+}
+
+/**
+ * That the user's machines have no more room than the simulated ones.
+ * @param error the scheduler's
+ */
+export function roomGuess({ service, swarm }: Placed, finding: FindingName, error: string): readonly Guess[] {
+  if (swarm.isReal) return [];
+  if (error.includes('insufficient resources'))
+    return acceptedGuess(
+      service,
+      finding,
+      'your machines are no larger than the simulated ones',
+      'our machines have room',
+    );
+  // More machines do not help a task that belongs to one.
+  if (
+    service.spec.mode.kind === 'global' ||
+    service.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData && isPinned(service))
+  )
+    return [];
+  if (isPinned(service))
+    return labelsOf(service).flatMap((label) =>
+      guess(
+        !swarm.settings.labels.has(label),
+        `no more machines have the label ${label}`,
+        ['labels', label],
+        service.replicas + 1,
+      ),
+    );
+  const role = isOnManagers(service) ? 'managers' : 'workers';
+  const text = `the swarm has no more than ${swarm[role]} ${role}`;
+  return guess(swarm.settings[role] === undefined, text, [role], swarm[role] + 2);
+}
+
+/** A guess that no setting describes. The user corrects it by accepting the finding. */
+export function acceptedGuess(
+  { name }: StackService,
+  finding: FindingName,
+  text: string,
+  reason: string,
+): readonly Guess[] {
+  const value = { finding, service: name, severity: 'warning', reason };
+  return [{ text, correction: { at: ['accept'], value, adds: true } }];
+}

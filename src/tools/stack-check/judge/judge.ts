@@ -1,0 +1,225 @@
+// Judges every service in every trial. The cells of the table and the findings are two views of those
+// judgements: by trial group, and by cause.
+
+import { majority } from '../../../simulation/raft/quorum.ts';
+import { type Finding, findingNames } from '../finding.ts';
+import type { Cell, TrialGroup } from '../result.ts';
+import type { TrialResult } from '../run-trial.ts';
+import type { StackService } from '../services.ts';
+import type { SettledSwarm } from '../settle.ts';
+import { cellOf } from './cells.ts';
+import { dataLost, twoWriters } from './data.ts';
+import { missingPath, pathOnSeveralMachines } from './paths.ts';
+import { recovery } from './recovery.ts';
+import { divergingReplicas, swappedData } from './replicas.ts';
+import { membersApart, missingVariable, needsManager, neverUp, unreachableDependency } from './start.ts';
+import { badUpdate, goodUpdate } from './update.ts';
+import {
+  blocked,
+  isViolation,
+  type Judgement,
+  notApplicable,
+  type Subject,
+  type Surroundings,
+  type Untested,
+  type Violation,
+} from './violation.ts';
+
+const judges: readonly ((subject: Subject) => Judgement)[] = [
+  missingVariable,
+  unreachableDependency,
+  needsManager,
+  membersApart,
+  pathOnSeveralMachines,
+  missingPath,
+  dataLost,
+  twoWriters,
+  divergingReplicas,
+  swappedData,
+  goodUpdate,
+  badUpdate,
+  recovery,
+];
+
+/** The longest tolerated time without a leader while one machine is off, in seconds. */
+const maxLeaderless = 60;
+
+/** One service, or the swarm itself, in one trial. */
+interface JudgedTrial {
+  readonly result: TrialResult;
+  readonly judgements: readonly Judgement[];
+  /** Absent if the service was not observed. */
+  readonly subject?: Subject;
+}
+
+export interface Evaluation {
+  readonly cells: readonly Cell[];
+  /** Worst first. */
+  readonly findings: readonly Finding[];
+}
+
+/** @param results the deployment and the trials, the likeliest failure first */
+export function judge(base: SettledSwarm, results: readonly TrialResult[], swarm: Surroundings): Evaluation {
+  const groups = new Set<TrialGroup>(results.map(({ trial }) => trial.group));
+  const rows = [
+    ...base.services.map((service) => ({
+      name: service.name,
+      trials: withRootCauses(results.map((result) => judgeService(service, result, base, swarm))),
+    })),
+    {
+      name: '',
+      trials: results.map((result): JudgedTrial => ({ result, judgements: judgeSwarm(result, swarm) })),
+    },
+  ];
+  const cells = rows.flatMap(({ name, trials }) =>
+    [...groups].map((group) => {
+      const own = trials.filter(({ result }) => result.trial.group === group);
+      return cellOf(
+        name,
+        group,
+        own.flatMap(({ judgements }) => judgements),
+        own.flatMap(({ subject }) => subject ?? []),
+      );
+    }),
+  );
+  const findings = rows.flatMap(({ name, trials }) => findingsOf(name, trials));
+  return {
+    cells,
+    findings: findings.sort((a, b) => findingNames.indexOf(a.name) - findingNames.indexOf(b.name)),
+  };
+}
+
+function judgeService(
+  service: StackService,
+  result: TrialResult,
+  { services, failed, starved }: SettledSwarm,
+  swarm: Surroundings,
+): JudgedTrial {
+  const { trial, observed } = result;
+  const only = (judgement: Judgement): JudgedTrial => ({ result, judgements: [judgement] });
+  const error = failed.get(service.name);
+  if (error !== undefined)
+    return only(trial.group === 'deploy' ? neverUp(service, error, swarm) : blocked('it never comes up'));
+  if (starved.has(service.name))
+    return only(blocked('the ingress network is full, so no task can be replaced'));
+  const seen = observed.services.get(service.name);
+  if (seen === undefined) return only(whyNotObserved(service));
+  // Without a quorum no task is replaced, so the trial says nothing about the service.
+  if (lostOnlyManager(result, swarm)) {
+    // A service on other machines is judged by the loss of those.
+    const isElsewhere =
+      trial.group === 'machine lost' && !service.hosts.some((host) => trial.touched.includes(host));
+    return only(
+      isElsewhere
+        ? undefined
+        : notApplicable('the only manager is lost, and nothing is replaced until it is back'),
+    );
+  }
+  if (lostQuorum(result)) return only(blocked('the managers lost their quorum'));
+  const subject = {
+    service,
+    trial,
+    seen,
+    took: observed.took,
+    others: observed.services,
+    all: services,
+    swarm,
+  };
+  return { result, subject, judgements: judges.map((each) => each(subject)) };
+}
+
+function whyNotObserved({ role, spec }: StackService): Untested {
+  if (role === 'job') return notApplicable('it is a job');
+  if (spec.mode.kind !== 'global') return notApplicable('it has no replicas');
+  return spec.task.placement.constraints.some((each) => each.includes('node.platform.'))
+    ? notApplicable('no machine has its platform')
+    : { reason: 'no machine meets its constraints' };
+}
+
+function lostQuorum({ trial, observed: { leaderless } }: TrialResult): boolean {
+  return trial.group === 'power cut' ? leaderless === Number.POSITIVE_INFINITY : leaderless > maxLeaderless;
+}
+
+/** The user who states that there is one manager knows that it can be lost, unless they ask to survive that. */
+function lostOnlyManager(result: TrialResult, { managers, isReal }: Surroundings): boolean {
+  const { group } = result.trial;
+  return managers === 1 && !isReal && group !== 'asked for' && group !== 'power cut' && lostQuorum(result);
+}
+
+/** Joins the violations that a good and a bad image cause for the same reason. */
+function withRootCauses(trials: readonly JudgedTrial[]): readonly JudgedTrial[] {
+  const all = trials.flatMap(({ judgements }) => judgements.filter(isViolation));
+  const loses = all.find(({ name }) => name === 'update-loses');
+  const spreads = all.find(
+    ({ name, cause }) => name === 'bad-image-spreads' && !cause.includes('failure_action'),
+  );
+  if (loses === undefined || spreads === undefined) return trials;
+  const both = { ...loses, alsoBreaks: spreads.breaks };
+  const rootOf = (judgement: Judgement): Judgement =>
+    judgement === loses || judgement === spreads ? both : judgement;
+  return trials.map((trial) => ({ ...trial, judgements: trial.judgements.map(rootOf) }));
+}
+
+function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgement[] {
+  const { managers } = swarm;
+  const properties = result.failures.map(
+    ({ promise: text, found }): Violation => ({
+      name: 'promise-broken',
+      promise: 'answers',
+      breaks: `the property "${text}" is violated`,
+      why: found,
+      cause: [],
+    }),
+  );
+  if (!lostQuorum(result) || lostOnlyManager(result, swarm)) return properties;
+  const noMajority: Violation = {
+    name: 'no-majority',
+    promise: 'commands',
+    breaks: 'the managers lose their quorum, so no failed task is replaced',
+    why:
+      managers === 1
+        ? 'the swarm has only one manager'
+        : `${majority(managers)} of the ${managers} managers must be up`,
+    cause: [],
+  };
+  return [...properties, noMajority];
+}
+
+/** One finding for each cause, with the first trial that shows it without a guess, or else the first of all. */
+function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly Finding[] {
+  // A bad image and a lost leader complicate an update, so any other trial is the simpler example.
+  const isCompound = ({ result: { trial } }: JudgedTrial): number => Number(/^bad|^leader/.test(trial.group));
+  const findings = new Map<string, Finding>();
+  for (const { result, judgements } of trials.toSorted((a, b) => isCompound(a) - isCompound(b))) {
+    const { name: trial } = result.trial;
+    for (const violation of judgements.filter(isViolation)) {
+      const key = violation.name === 'promise-broken' ? violation.breaks : violation.name;
+      const known = findings.get(key);
+      const found = findingOf(violation, service, result);
+      const isMoreCertain = known?.severity === 'warning' && found.severity === 'error';
+      const best = known === undefined || isMoreCertain ? found : known;
+      const names = new Set([...(known ? [known.try, ...known.also] : []), trial]);
+      findings.set(key, { ...best, also: [...names].filter((name) => name !== best.try) });
+    }
+  }
+  return [...findings.values()];
+}
+
+function findingOf(
+  { guesses = [], ...violation }: Violation,
+  service: string,
+  { trial, plan }: TrialResult,
+): Finding {
+  return {
+    ...violation,
+    severity: guesses.length === 0 ? 'error' : 'warning',
+    guesses,
+    ...(guesses.length > 0 && { assumes: guesses.map(({ text }) => text).join('; ') }),
+    service,
+    when: trial.name,
+    try: trial.name,
+    plan,
+    also: [],
+    sameCause: [],
+  };
+}

@@ -1,0 +1,57 @@
+// The one standard for outages. Every service is measured alike. What its file asks for decides whether the
+// outage of an update is a finding or a note.
+
+import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { badImageLifetime } from '../deploy-lines.ts';
+import { hasHostPort, needsExclusiveAccess, type StackService, startsFirst } from '../services.ts';
+import { restartTime } from '../timing.ts';
+import type { Subject } from './violation.ts';
+
+/** What any update may lose, in seconds of requests. */
+const maxUpdateLoss = 2;
+/** The seconds that swarm adds to a restart: it removes the old task from the network, and probes the new one. */
+const swarmDelay = 10;
+/** The seconds that swarm may take to notice a lost machine, elect a leader and schedule a replacement. */
+export const replacementTime = 120;
+
+/** The seconds of failed requests or, for a cluster, without a quorum. Undefined if neither is observed. */
+export function outageOf({ service: { role, replicas, probe }, seen }: Subject): number | undefined {
+  if (role !== 'quorum member') return seen.requests?.lostSeconds;
+  // The clients of a cluster know all of its members.
+  const lostRequests = probe?.kind === 'dependency' ? undefined : seen.requests?.lostSeconds;
+  return replicas > 2 ? Math.max(seen.downtime, lostRequests ?? 0) : lostRequests;
+}
+
+/** The longest outage that the service may have in the trial, in seconds. */
+export function outageLimit({ service, trial }: Subject): number {
+  const restart = restartTime(service) / second + swarmDelay;
+  switch (trial.group) {
+    case 'new image':
+      return mayRestart(service) ? restart : maxUpdateLoss;
+    case 'bad image':
+      // The second restart is the rollback.
+      return mayRestart(service) ? 2 * restart + parseDuration(badImageLifetime) / second : maxUpdateLoss;
+    case 'leader lost during an update':
+      return replacementTime + 2 * restart;
+    default:
+      return replacementTime + restart;
+  }
+}
+
+/** Whether an update may cost one restart, because no other container can take the requests meanwhile. */
+export function mayRestart(service: StackService): boolean {
+  const isAlone = service.replicas === 1 && !startsFirst(service);
+  return !service.needsZeroDowntime && (isAlone || needsExclusiveAccess(service) || hasHostPort(service));
+}
+
+/** Whether the user's files ask that the service keeps running during an update. */
+export function asksForContinuity(service: StackService): boolean {
+  const { spec, replicas, probe, profile, role } = service;
+  // Most global services are agents, which serve only their own machine.
+  const isAgent =
+    spec.mode.kind === 'global' &&
+    (probe === undefined ||
+      probe.kind === 'dependency' ||
+      (profile.kind !== undefined && role === 'stateless'));
+  return service.needsZeroDowntime || (!isAgent && (replicas > 1 || startsFirst(service)));
+}

@@ -1,0 +1,76 @@
+// Violations that a bind mount causes: swarm neither creates nor copies its source.
+
+import { listOf } from '../../../lab/base/wording.ts';
+import { isPinned } from '../services.ts';
+import { isSettingsFile, type Storage } from '../storage.ts';
+import { scopeGuess, severalMachinesGuesses } from './guesses.ts';
+import type { Subject, Violation } from './violation.ts';
+
+/** Whether a machine has the source of a mount outside the simulation too. */
+export function hasMountSource(
+  { swarm }: Subject,
+  { type, scope, source }: Storage,
+  machine: string,
+): boolean {
+  return type !== 'bind' || scope !== 'local' || swarm.suppliedPaths.get(machine)?.includes(source) !== true;
+}
+
+/** Finds a task on a machine that would reject it, because it lacks the source of a bind mount. */
+export function missingPath(subject: Subject): Violation | undefined {
+  const { name, storage, hosts } = subject.service;
+  const lacking = storage.filter((each) =>
+    subject.seen.machines.some((machine) => !hasMountSource(subject, each, machine)),
+  );
+  const mount = worstOf(lacking);
+  if (mount === undefined || subject.trial.group === 'bad image') return undefined;
+  const why = isSettingsFile(mount.target)
+    ? `other machines reject it without the file ${mount.name}; swarm copies configs and secrets to every machine, but not bind mounts`
+    : `${mount.name} is a directory or file on the host, and every machine without it rejects ${name}`;
+  return tiedBy(subject, mount, why, `${listOf([...new Set(hosts)])}, where ${name} first ran`);
+}
+
+/**
+ * Finds a service on several machines that mounts files from one: a relative path is next to the stack file.
+ * The simulation has put the path wherever a replica started, so no task was rejected.
+ */
+export function pathOnSeveralMachines(subject: Subject): Violation | undefined {
+  const { service, trial } = subject;
+  const { name, spec, storage, hosts } = service;
+  const machines = new Set(hosts).size;
+  // An operator who chooses the machines has also prepared them, as for the own files of an agent or a member.
+  if (trial.group !== 'deploy' || machines < 2 || isPinned(service)) return undefined;
+  const isFromOneMachine = ({ name: path, holdsData }: Storage): boolean =>
+    /^(?:\.|\$\{?PWD\b)/.test(path) ||
+    (spec.mode.kind === 'replicated' && !holdsData && service.profile.writer === 'any');
+  const mount = worstOf(
+    storage.filter((each) => each.type === 'bind' && each.scope === 'local' && isFromOneMachine(each)),
+  );
+  if (mount === undefined) return undefined;
+  const why = `${name} runs on ${machines} machines, but swarm does not copy ${mount.name} to them, and every machine without it rejects ${name}`;
+  return tiedBy(subject, mount, why, 'the machine where you created it');
+}
+
+/** A service has one finding for all of its bind mounts, and that should be about its data. */
+function worstOf(mounts: readonly Storage[]): Storage | undefined {
+  return mounts.find(({ holdsData }) => holdsData) ?? mounts[0];
+}
+
+/** @param holders the machines that have the path */
+function tiedBy(subject: Subject, mount: Storage, why: string, holders: string): Violation {
+  const { name, hosts, profile } = subject.service;
+  const isSplit = mount.holdsData && profile.writer !== 'own' && new Set(hosts).size > 1;
+  return {
+    name: 'machine-tied',
+    promise: 'back',
+    breaks: `${name} cannot start on another machine`,
+    ...(isSplit && {
+      alsoBreaks: `with a copy of ${mount.name} on each machine, the replicas of ${name} see different files`,
+    }),
+    why,
+    guesses: [
+      ...scopeGuess(mount, `${mount.name} exists only on ${holders}`),
+      ...severalMachinesGuesses(subject),
+    ],
+    cause: ['volumes', mount.target],
+  };
+}

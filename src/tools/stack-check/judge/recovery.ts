@@ -1,0 +1,157 @@
+// Violations of recovery: whether a service runs and responds again after machines fail.
+
+import { formatDuration, second } from '../../../simulation/model/duration.ts';
+import { shareNetwork } from '../dependencies.ts';
+import { seconds } from '../report/format.ts';
+import type { TrialGroup } from '../result.ts';
+import { isOutOfAddresses } from '../task-error.ts';
+import { storesNeededBy } from '../trials.ts';
+import { acceptedGuess, earlyExitGuess, roomGuess } from './guesses.ts';
+import { outageLimit, outageOf, replacementTime } from './outage.ts';
+import { networkFull } from './start.ts';
+import { blocked, type Judgement, type Subject, type Violation } from './violation.ts';
+
+const machineFailures: readonly TrialGroup[] = [
+  'machine drained',
+  'machine lost',
+  'power cut',
+  'rebooted',
+  'asked for',
+];
+
+export function recovery(subject: Subject): Judgement {
+  const { trial, seen } = subject;
+  // Without a machine failure, an update that did not complete is judged as an update.
+  const isUpdated =
+    trial.group === 'leader lost during an update'
+      ? hasUpdateEnded(seen)
+      : trial.group === 'new image' && seen.update === 'completed';
+  const isMachineFailure = machineFailures.includes(trial.group);
+  if (!isMachineFailure && !isUpdated) return undefined;
+  if (waitsForMachine(subject)) return needlessPin(subject);
+  return notRecovered(subject) ?? longOutage(subject);
+}
+
+export function hasUpdateEnded({ update }: Subject['seen']): boolean {
+  return update !== undefined && update !== 'updating' && update !== 'rollback_started';
+}
+
+/** Whether a service is down only because its constraints allow no machine that is available. */
+export function waitsForMachine({ service, trial, seen: { shortfall, rejection } }: Subject): boolean {
+  if (shortfall === undefined || shortfall.ready > 0 || rejection !== '' || trial.group === 'power cut')
+    return false;
+  if (!service.hosts.every((host) => trial.touched.includes(host)) && trial.group !== 'rebooted')
+    return false;
+  if (service.spec.mode.kind === 'global') return shortfall.pendingError === '';
+  return /scheduling constraints/.test(shortfall.pendingError) && !lacksRoom.test(shortfall.pendingError);
+}
+
+const lacksRoom = /insufficient resources|max replicas|host-mode port/;
+
+/** It is correct to pin a service to its files, to the address of its machine, or next to the stack's data. */
+function needlessPin({ service, all }: Subject): Violation | undefined {
+  const { name, spec, storage, port, hosts, usesHostNetwork } = service;
+  const isNextToData = all.some(
+    (other) =>
+      shareNetwork(spec, other.spec) &&
+      other.hosts.every((host) => hosts.includes(host)) &&
+      other.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData),
+  );
+  const pin = spec.task.placement.constraints.find((each) => /node\.(?:hostname|id)\s*==/.test(each));
+  const isBound =
+    isNextToData ||
+    usesHostNetwork ||
+    port?.publishMode === 'host' ||
+    storage.some(
+      ({ scope, source }) => scope !== 'shared' && !/^\/etc\/(?:localtime|timezone)$/.test(source),
+    );
+  // The real swarm may have a label on more machines.
+  if (pin === undefined || isBound) return undefined;
+  return {
+    name: 'machine-tied',
+    promise: 'back',
+    breaks: `${name} is down until its machine is back`,
+    why: `the constraint ${pin} allows no other machine, although ${name} has no files on that one`,
+    guesses: acceptedGuess(
+      service,
+      'machine-tied',
+      `${name} needs neither the address nor the hardware of that machine`,
+      'it needs that machine',
+    ),
+    cause: ['deploy', 'placement', 'constraints', pin],
+  };
+}
+
+function notRecovered(subject: Subject): Judgement {
+  const { service, trial, seen, all } = subject;
+  const { shortfall, rejection } = seen;
+  if (shortfall === undefined) return undefined;
+  const { name, spec } = service;
+  const { ready, pending, pendingError } = shortfall;
+  // Fewer replicas are only a note as long as the others serve.
+  if (pending > 0 && ready > 0) return undefined;
+  const symptom = {
+    promise: 'back',
+    breaks: ready > 0 ? `${name} does not get all of its replicas back` : `${name} does not come back`,
+  } as const;
+  if (isOutOfAddresses(pendingError)) return { ...symptom, ...networkFull(pendingError, subject.swarm) };
+  if (lacksRoom.test(pendingError)) {
+    const cause = pendingError.includes('resources')
+      ? ['deploy', 'resources', 'reservations']
+      : ['deploy', 'placement'];
+    return {
+      ...symptom,
+      name: 'no-room',
+      why: `no other machine has room for it: ${pendingError}`,
+      cause,
+      guesses: roomGuess(subject, 'no-room', pendingError),
+    };
+  }
+  const { condition = 'any', maxAttempts = 0, delay = 0 } = spec.task.restart ?? {};
+  const policy = ['deploy', 'restart_policy'];
+  const neverBack = { ...symptom, name: 'never-back' } as const;
+  if (condition === 'none')
+    return { ...neverBack, why: 'its restart condition is none', cause: [...policy, 'condition'] };
+  if (delay > replacementTime * second)
+    return {
+      ...neverBack,
+      why: `its restart policy waits ${formatDuration(delay)} before it replaces a task`,
+      cause: [...policy, 'delay'],
+    };
+  const [store] = trial.group === 'power cut' ? storesNeededBy(service, all) : [];
+  if (maxAttempts > 0) {
+    return {
+      ...neverBack,
+      why: `its restart policy gives up after ${maxAttempts === 1 ? 'one attempt' : `${maxAttempts} attempts`}`,
+      guesses: store === undefined ? [] : earlyExitGuess(service, store),
+      cause: [...policy, 'max_attempts'],
+    };
+  }
+  // The cause is reported for the service that it needs.
+  if (store !== undefined && storesNeededBy(service, all).some((each) => subject.others.get(each)?.shortfall))
+    return blocked('a service that it needs does not come back');
+  return {
+    ...neverBack,
+    why: pendingError || rejection || 'its tasks are not replaced in time',
+    cause: policy,
+  };
+}
+
+/** Finds an outage that is longer than swarm needs to replace a task. */
+function longOutage(subject: Subject): Violation | undefined {
+  const { service, trial, seen } = subject;
+  const { requests } = seen;
+  if (requests === undefined || trial.group === 'power cut' || trial.group === 'new image') return undefined;
+  // A cluster that waits for a lost member to come back has had no say in how long the trial lasted.
+  if (service.role === 'quorum member' && seen.shortfall !== undefined) return undefined;
+  const lost = outageOf(subject) ?? 0;
+  if (lost <= outageLimit(subject)) return undefined;
+  return {
+    name: 'loss-silences',
+    promise: 'answers',
+    breaks: `${service.name} loses ${seconds(lost)} of requests`,
+    why: 'its replicas are replaced too late',
+    cause: ['deploy', 'restart_policy'],
+    measured: requests,
+  };
+}

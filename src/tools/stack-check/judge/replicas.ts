@@ -1,0 +1,90 @@
+// Violations of servers with several replicas. Protocols are not simulated, so they follow from the deployment.
+
+import { peerOptions } from '../../../simulation/model/known-images.ts';
+import { settingsFileOf, settingsOf } from '../data-directory.ts';
+import type { Guess } from '../finding.ts';
+import { isReadReplica } from '../roles.ts';
+import { clusterOf, hasOneAddress } from '../services.ts';
+import {
+  dataGuess,
+  noClusterGuess,
+  scopeGuess,
+  severalMachinesGuesses,
+  singleWriterGuess,
+} from './guesses.ts';
+import type { Subject, Violation } from './violation.ts';
+
+/** Finds servers that each have their own data, although clients reach them by one name or one port. */
+export function divergingReplicas(subject: Subject): Violation | undefined {
+  const { name, spec, replicas, storage } = subject.service;
+  if (subject.trial.group !== 'deploy' || replicas < 2 || !hasOneAddress(subject.service)) return undefined;
+  const guesses = unrelatedGuesses(subject);
+  // Replicas of a single writer with files are judged by those files.
+  const hasFiles = storage.some(({ holdsData, source }) => holdsData && !source.includes('{{'));
+  if (guesses === undefined || (hasFiles && subject.service.role === 'single writer')) return undefined;
+  const isGlobal = spec.mode.kind === 'global';
+  return {
+    name: 'replicas-diverge',
+    promise: 'data',
+    breaks: `each connection to ${name} may see different data`,
+    why: `${isGlobal ? 'it runs on every machine' : `it has ${replicas} replicas`}, nothing sets up replication, and swarm spreads the connections over all of them`,
+    guesses: [...guesses, ...(isGlobal ? severalMachinesGuesses(subject) : [])],
+    cause: ['deploy', isGlobal ? 'mode' : 'replicas'],
+  };
+}
+
+/** What it rests on that the replicas know nothing of each other. Undefined if they do, or need not. */
+function unrelatedGuesses(subject: Subject): readonly Guess[] | undefined {
+  const { service, all, swarm } = subject;
+  const { name, role, profile, spec, hasEnvFile } = service;
+  const { container } = spec.task;
+  const hasUnreadSettings =
+    hasEnvFile ||
+    profile.isRebuilt ||
+    profile.stated.base !== undefined ||
+    settingsFileOf(profile, container) !== undefined;
+  if (role === 'quorum member') {
+    const mayHavePeers =
+      hasUnreadSettings || peerOptions.test(settingsOf(container)) || clusterOf(service, all).length > 1;
+    return mayHavePeers || swarm.settings.roles.has(name) ? undefined : noClusterGuess(subject);
+  }
+  if (
+    role !== 'single writer' ||
+    profile.writer !== 'single' ||
+    profile.data?.length === 0 ||
+    isReadReplica(profile, container)
+  )
+    return undefined;
+  return hasUnreadSettings || profile.kind === undefined
+    ? singleWriterGuess(service, 'neither its image nor a file that is not read sets up replication', 'own')
+    : [];
+}
+
+const slotTemplate = /\{\{\s*\.Task\.Slot\s*\}\}/;
+
+/** Finds replicas that are named after their slot, while their files belong to a machine. */
+export function swappedData(subject: Subject): Violation | undefined {
+  const { service, trial } = subject;
+  const { name, spec, storage, hosts, profile } = service;
+  const { hostname, env } = spec.task.container;
+  if (trial.group !== 'power cut' || spec.mode.kind !== 'replicated' || new Set(hosts).size < 2)
+    return undefined;
+  const variable = env.find((each) => slotTemplate.test(each))?.split('=')[0];
+  const volume = storage.find(({ scope, holdsData }) => scope === 'local' && holdsData);
+  const identity = slotTemplate.test(hostname) ? 'hostname' : variable;
+  if (identity === undefined || volume === undefined) return undefined;
+  const found = volume.source.includes('.Task.') ? 'without its data' : 'on the data of another';
+  return {
+    name: 'data-swapped',
+    promise: 'data',
+    breaks: `a replica of ${name} can start ${found}`,
+    why: `${identity} comes from the slot, but ${volume.name} stays on the machine, and swarm puts a slot on any machine`,
+    guesses: [
+      ...scopeGuess(volume),
+      ...(profile.isClustered
+        ? []
+        : dataGuess(service, `the files in ${volume.target} belong to one identity`)),
+    ],
+    cause: ['volumes', volume.target],
+  };
+}

@@ -1,0 +1,144 @@
+// Violations that show without any failure: a service does not come up, or cannot reach what it needs.
+
+import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import { settingsOf } from '../data-directory.ts';
+import { shareNetwork } from '../dependencies.ts';
+import { rowOf } from '../images.ts';
+import { definesHealthCheck, type StackService } from '../services.ts';
+import { isIngressFull, isOutOfAddresses } from '../task-error.ts';
+import { healthTimeout } from '../timing.ts';
+import { acceptedGuess, ingressGuess, roomGuess, workersGuess } from './guesses.ts';
+import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
+
+/** @param error the last task error, or an empty string */
+export function neverUp(service: StackService, error: string, swarm: Surroundings): Violation {
+  const { name, spec, profile } = service;
+  const symptom = { promise: 'back', breaks: `${name} never comes up` } as const;
+  if (isOutOfAddresses(error)) return { ...networkFull(error, swarm), ...symptom };
+  const isUnplaced = error.includes('no suitable node');
+  const check = spec.task.container.healthCheck;
+  const timeout = check && healthTimeout(check);
+  // An assumed startup time is always shorter than the timeout.
+  if (!isUnplaced && timeout !== undefined && timeout <= parseDuration(profile.respondsAfter)) {
+    return {
+      ...symptom,
+      name: 'never-comes-up',
+      why: `its health check gives up after ${formatDuration(timeout)}, before the program responds, so every container is killed`,
+      cause: ['healthcheck'],
+    };
+  }
+  const cause = /insufficient resources/.test(error)
+    ? ['deploy', 'resources', 'reservations']
+    : isUnplaced
+      ? ['deploy', 'placement']
+      : [];
+  return {
+    ...symptom,
+    name: 'never-comes-up',
+    why: error || 'its containers keep exiting',
+    cause,
+    guesses: [
+      ...(isUnplaced ? roomGuess({ service, swarm }, 'never-comes-up', error) : []),
+      ...(/no quota support/.test(error)
+        ? acceptedGuess(
+            service,
+            'never-comes-up',
+            'the file systems of the machines have no project quotas',
+            'our file systems have quotas',
+          )
+        : []),
+    ],
+  };
+}
+
+/** A database without a mount for its data has to create it at each start. With one, the report states a condition. */
+export function missingVariable({ service, trial }: Subject): Violation | undefined {
+  const { name, image, missingVariables, storage } = service;
+  if (trial.group !== 'deploy' || missingVariables.length === 0 || storage.some(({ holdsData }) => holdsData))
+    return undefined;
+  return {
+    name: 'never-comes-up',
+    promise: 'back',
+    breaks: `${name} exits at startup`,
+    why: `${image} creates its data only if ${missingVariables[0]} or one of its alternatives is set`,
+    cause: ['environment'],
+  };
+}
+
+export function networkFull(error: string, swarm: Surroundings): Reason & Pick<Violation, 'name'> {
+  return isIngressFull(error)
+    ? { name: 'network-full', why: error, cause: ['ports'], guesses: ingressGuess(swarm) }
+    : { name: 'network-full', why: error, cause: ['networks'] };
+}
+
+export function unreachableDependency({ service, trial, all }: Subject): Violation | undefined {
+  if (trial.group !== 'deploy') return undefined;
+  // `depends_on` may only state an order, unless nothing at all can reach the other service.
+  const isIsolated = ({ name, spec, port }: StackService): boolean =>
+    port === undefined && all.every((other) => other.name === name || !shareNetwork(spec, other.spec));
+  const unreachable = service.dependencies.find(
+    ({ service: name, cause, sharesNetwork }) =>
+      !sharesNetwork &&
+      (cause[0] !== 'depends_on' ||
+        all.some((other) => other.name === name && other.profile.writer !== 'any' && isIsolated(other))),
+  );
+  if (unreachable === undefined) return undefined;
+  const { service: other, cause } = unreachable;
+  const place = cause[0] === 'environment' ? cause[1] : cause[0];
+  return {
+    name: 'no-shared-network',
+    promise: 'answers',
+    breaks: `${service.name} cannot reach ${other}`,
+    why: `${place} names ${other}, but the two share no network, so the name does not resolve`,
+    guesses: acceptedGuess(
+      service,
+      'no-shared-network',
+      `${service.name} connects to ${other} by that name`,
+      `it does not connect to ${other}`,
+    ),
+    cause,
+  };
+}
+
+export function needsManager({ service, trial, swarm }: Subject): Violation | undefined {
+  const { name, profile, spec, storage } = service;
+  const socket = storage.find(({ source }) => source.endsWith('/docker.sock'));
+  // A label or a hostname may well select managers.
+  const isPlaced = spec.task.placement.constraints.some((each) => !each.includes('node.platform.'));
+  if (trial.group !== 'deploy' || swarm.workers === 0 || socket === undefined || isPlaced) return undefined;
+  const settings = settingsOf(spec.task.container);
+  const [options, unless] = rowOf(profile).needsManager ?? [];
+  if (!options?.test(settings) || unless?.test(settings)) return undefined;
+  return {
+    name: 'needs-manager',
+    promise: 'answers',
+    breaks: `${name} cannot see the services of the swarm when it runs on a worker`,
+    why: 'it asks the Docker socket of its machine, only a manager can answer, and no constraint keeps it on one',
+    guesses: workersGuess(swarm),
+    cause: ['volumes', socket.target],
+  };
+}
+
+/** Finds replicas that discover each other through `tasks.SERVICE`. DNS lists only healthy tasks. */
+export function membersApart({ service, trial }: Subject): Violation | undefined {
+  if (trial.group !== 'deploy' || !definesHealthCheck(service)) return undefined;
+  const { env, command, args } = service.spec.task.container;
+  const names = [service.name, service.fullName].map((name) => `tasks.${name}`);
+  const name = [...env, ...command, ...args]
+    .flatMap((text) => text.split(/[^\w.-]/))
+    .find((word) => names.includes(word));
+  if (name === undefined) return undefined;
+  return {
+    name: 'members-apart',
+    promise: 'back',
+    breaks: `the replicas of ${service.name} do not find each other`,
+    why: `they look up ${name}, which has no address until one of them passes the health check`,
+    guesses: acceptedGuess(
+      service,
+      'members-apart',
+      'a replica is healthy only after it has resolved that name',
+      'a replica is healthy on its own',
+    ),
+    cause: ['healthcheck'],
+  };
+}

@@ -1,0 +1,137 @@
+// The report of a stack check as plain text.
+
+import { noColour, type Paint } from '../../../lab/base/screen.ts';
+import { wrapped } from '../../../lab/base/wrap.ts';
+import { alignColumns } from '../../../simulation/docker/table.ts';
+import type { Finding } from '../finding.ts';
+import type { ResultWithFixes } from '../fixes/fixed-result.ts';
+import { type StackResult, verdictOf } from '../result.ts';
+import { headline, resultTable, type Section, sections } from './content.ts';
+import { acceptRow, briefRows, findingRows, type Row } from './finding-rows.ts';
+import { printable } from './format.ts';
+
+export interface TextOptions {
+  /** The path of the stack file. */
+  readonly file: string;
+  /** The arguments of `swarmlab check` that give the same findings, quoted for a shell. */
+  readonly args: string;
+  readonly paint: Paint;
+  /** The width at which prose is wrapped. Default: no wrapping. */
+  readonly columns?: number;
+  /** Whether the report may be longer than two screens. */
+  readonly isVerbose?: boolean;
+}
+
+/** Two screens. */
+const maxLines = 100;
+/** The lines of each section in a shortened report. */
+const maxSectionLines = 4;
+
+/** How much of each finding a report shows, worst first. Findings beyond these two numbers get only their title. */
+interface Detail {
+  readonly full: number;
+  readonly brief: number;
+}
+
+/** A report that is too long shortens its sections, and then its findings from the last one. */
+export function reportText(result: ResultWithFixes, options: TextOptions): string {
+  const whole = layout(result, options);
+  const fits = (text: string): boolean => text.split('\n').length <= maxLines;
+  if (options.isVerbose || fits(whole)) return whole;
+  const { length } = result.weaknesses;
+  for (let step = 0; step < 2 * length; step++) {
+    const text = layout(result, options, { full: length - step, brief: 2 * length - step });
+    if (fits(text)) return text;
+  }
+  return layout(result, options, { full: 0, brief: 0 });
+}
+
+/** @param detail absent for the whole report */
+function layout(result: ResultWithFixes, options: TextOptions, detail?: Detail): string {
+  const { paint, columns = Number.POSITIVE_INFINITY } = options;
+  const [verdict, summary] = headline(result);
+  const { headings, rows, legend } = resultTable(result);
+  const headingRows = [0, 1].map((line) => ['', ...headings.map((heading) => heading[line])]);
+  const table = [...headingRows, ...rows].map((row) => row.map((cell = '') => printable(cell)).join('\t'));
+  const prose = (lines: readonly string[]): string => wrapped(lines.join('\n'), columns);
+  const findings = result.weaknesses.map((finding, i) => {
+    const { full = i + 1, brief = 0 } = detail ?? {};
+    const heading = prose([title(finding, i + 1, paint)]);
+    if (i >= full && i >= brief) return `${heading}\n`;
+    const own = (i < full ? findingRows : briefRows)(finding, result, options.file);
+    return `${[heading, ...own.flatMap((row) => rowLines(row, options))].join('\n')}\n\n`;
+  });
+  return [
+    prose([paint(verdictOf(result) === 'held' ? 'green' : 'red', printable(verdict)), summary]),
+    findings.join('').trim(),
+    detail === undefined ? nextSteps(result, options) : prose(shortenedSteps(result, options)),
+    alignColumns(table.join('\n'), { minWidth: 0, padding: 2 }).replace(/^ *\n| +$/gm, ''),
+    prose([paint('dim', legend)]),
+    ...(detail === undefined ? sections(result) : shortened(sections(result))).map(({ title, lines }) =>
+      [
+        `${title}:`,
+        ...lines.map((line) => `  - ${wrapped(printable(line), columns - 4).replace(/\n */g, '\n    ')}`),
+      ].join('\n'),
+    ),
+  ]
+    .filter((part) => part !== '' && part !== paint('dim', ''))
+    .join('\n\n');
+}
+
+function shortened(all: readonly Section[]): readonly Section[] {
+  return all
+    .filter(({ isBackground }) => !isBackground)
+    .map(({ title, lines }) => {
+      const shown = lines.slice(0, maxSectionLines - 1);
+      return {
+        title,
+        lines: lines.length > maxSectionLines ? [...shown, `and ${lines.length - shown.length} more`] : lines,
+      };
+    });
+}
+
+function shortenedSteps({ weaknesses }: StackResult, { args }: TextOptions): readonly string[] {
+  const more =
+    'Add --diff for the fixes, --show 1 to replay a finding, or --write-baseline to accept them all.';
+  return [
+    `This report is shortened. For all of it: swarmlab check ${printable(args)} --verbose`,
+    ...(weaknesses.length > 0 ? [more] : []),
+  ];
+}
+
+/** The verdict, and one line for each finding. */
+export function findingsSummary(result: StackResult): string {
+  const findings = result.weaknesses.map((finding, i) => title(finding, i + 1, noColour));
+  return [printable(headline(result)[0]), ...findings].join('\n');
+}
+
+function title({ severity, breaks, name }: Finding, number: number, paint: Paint): string {
+  const label = paint(severity === 'error' ? 'red' : 'yellow', `${severity}:`);
+  return `${number}  ${label} ${paint('bold', printable(breaks))} ${paint('dim', `(${name})`)}`;
+}
+
+/** Code is never wrapped, so that it can be pasted. */
+function rowLines(
+  { label, text, code }: Row,
+  { paint, columns = Number.POSITIVE_INFINITY }: TextOptions,
+): readonly string[] {
+  const start = `   ${label.padEnd(9)}`;
+  return [
+    wrapped(start + printable(text), columns),
+    ...(code?.lines ?? []).map((line) => `${' '.repeat(start.length + 2)}${paint('cyan', printable(line))}`),
+  ];
+}
+
+/** What else the user can do about the findings. Empty without any. */
+function nextSteps(
+  result: StackResult,
+  { args, paint, columns = Number.POSITIVE_INFINITY }: TextOptions,
+): string {
+  const accept = acceptRow(result);
+  if (accept === undefined) return '';
+  return [
+    `To replay a finding: swarmlab check ${printable(args)} --show 1`,
+    wrapped(accept.text, columns),
+    ...(accept.code?.lines ?? []).map((line) => `  ${paint('cyan', printable(line))}`),
+  ].join('\n');
+}

@@ -1,0 +1,56 @@
+// What the runs of a sweep have shown about a property, in words.
+
+import { count } from '../../lab/base/wording.ts';
+import { timeText } from '../../lab/session/faults/schedule.ts';
+import { millisecond, second } from '../../simulation/model/duration.ts';
+import type { PropertyEvidence } from './judge.ts';
+
+/**
+ * Such as `has quorum: held in 20 seeds; exposed in 9; 5 outages ended (median 14.2s, 90% within 18s, longest
+ * 19.6s in seed 7)`.
+ * @param noun what a run is called
+ */
+export function evidenceText(evidence: PropertyEvidence, noun = 'seed'): string {
+  return `${evidence.property}: ${observedText(evidence, noun)}`;
+}
+
+/** `evidenceText` without the property. */
+export function observedText(evidence: PropertyEvidence, noun = 'seed'): string {
+  const { operator, verdict, wasTrue, held, failed, notJudged, exposed, assumes } = evidence;
+  if (operator === 'sometimes') return wasTrue ? 'reached' : 'never reached';
+  const lacksEvidence = verdict === 'not tested' && failed + notJudged === 0;
+  const counts = Object.entries({
+    failed,
+    [lacksEvidence ? 'not violated' : 'held']: held,
+    'not judged': notJudged,
+  })
+    .filter(([, runs]) => runs > 0)
+    .map(([what, runs], i) => `${what} in ${i === 0 ? count(runs, noun) : runs}`);
+  return [
+    counts.join(', '),
+    exposed === undefined ? 'exposure not recorded' : `exposed in ${exposed || 'none'}`,
+    ...outageTexts(evidence, noun),
+    ...(assumes === undefined ? [] : [`assumes ${assumes}`]),
+  ].join('; ');
+}
+
+function outageTexts(
+  { operator, verdict, outages, recovery }: PropertyEvidence,
+  noun: string,
+): readonly string[] {
+  const isFinal = operator === 'eventually';
+  if (recovery === undefined)
+    return verdict === 'held' ? [isFinal ? 'true as soon as the faults were over' : 'no outage'] : [];
+  const { median, p90, longest, seed } = recovery;
+  const spread = outages > 1 ? `median ${rounded(median)}, 90% within ${rounded(p90)}, ` : '';
+  const what = isFinal
+    ? `${count(outages, noun)} took time after the last repair`
+    : `${count(outages, 'outage')} ended`;
+  return [`${what} (${spread}longest ${rounded(longest)} in ${noun} ${seed})`];
+}
+
+/** To a tenth of a second, and a shorter time to a millisecond. */
+export function rounded(time: number): string {
+  const unit = time < second ? millisecond : 100 * millisecond;
+  return timeText(Math.max(1, Math.round(time / unit)) * unit);
+}

@@ -1,0 +1,46 @@
+// What a search over sets of failures tries: the machines or zones that can fail, and who leads when they do.
+
+import { compareStrings } from '../../lab/base/wording.ts';
+import { groupsBy, type Machine } from '../../lab/session/faults/layout.ts';
+
+/**
+ * What fails as one, by its name, with its machines.
+ * @param by a label: all machines with one of its values fail together. Default: single machines
+ */
+export function candidatesAmong(
+  machines: readonly Machine[],
+  by?: string,
+): ReadonlyMap<string, readonly string[]> {
+  const groups =
+    by === undefined ? machines.map((each) => [each.name, [each]] as const) : [...groupsBy(machines, by)];
+  return new Map(
+    groups
+      .sort(([one], [other]) => compareNames(one, other))
+      .map(([name, members]) => [name, members.map((each) => each.name)]),
+  );
+}
+
+/** Puts `worker2` before `worker10`. */
+export function compareNames(one: string, other: string): number {
+  const padded = (name: string): string => name.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
+  return compareStrings(padded(one), padded(other)) || compareStrings(one, other);
+}
+
+/**
+ * The leaders under which to try the failure of some machines: a manager among them, and one that is not. If the
+ * others are no majority, nobody leads afterwards, and one leader is enough.
+ * @param managers the present leader first
+ * @param turn chooses among equals, so that every manager leads in some runs
+ */
+export function leadersFor(
+  failing: readonly string[],
+  managers: readonly string[],
+  turn = 0,
+): readonly string[] {
+  const hit = managers.filter((name) => failing.includes(name));
+  const others = managers.filter((name) => !failing.includes(name));
+  const choices = others.length > hit.length ? [hit, others] : [managers];
+  return choices
+    .flatMap((names) => names[turn % names.length] ?? [])
+    .sort((one, other) => managers.indexOf(one) - managers.indexOf(other));
+}

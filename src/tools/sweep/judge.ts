@@ -1,0 +1,232 @@
+// The judge: from the planned runs of a sweep and their outcomes to verdicts, evidence and gaps. It is a pure
+// function, and does not depend on the order of the outcomes.
+
+import { count } from '../../lab/base/wording.ts';
+import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import { addFaultCounts, type FaultCounts, noFaults } from '../run/fault-counts.ts';
+import {
+  hasFailed,
+  type Observation,
+  type Outcome,
+  type PropertyOutcome,
+  type RunVerdict,
+} from './outcome.ts';
+
+/** Only `held` passes. */
+export type Verdict = 'held' | FailedVerdict;
+
+export interface SweepPlan {
+  /** The names of the runs. Each needs an outcome, and other outcomes are ignored. */
+  readonly runs: readonly string[];
+  /** The properties that every run has to judge. Default: those that the runs state. */
+  readonly properties?: readonly string[];
+  /** In a test under faults, a property holds only if some run has exposed it. */
+  readonly isUnderFaults: boolean;
+  /** The runs are a part of a sweep, such as a shard. Evidence that they lack may come from another part. */
+  readonly isPart?: boolean;
+  /** What is known to be wrong with the sweep, such as an interruption. */
+  readonly problems?: readonly Gap[];
+}
+
+/** Something that a sweep has not shown. */
+export interface Gap {
+  /** What it concerns, such as a property or `shard 2/4`: the name of its JUnit test case. */
+  readonly subject: string;
+  readonly message: string;
+}
+
+/** The verdict over all runs, and in how many of them it was each of the others. */
+export interface Tally {
+  readonly verdict: Verdict;
+  readonly held: number;
+  /** Violated, or not tested. */
+  readonly failed: number;
+  readonly notJudged: number;
+}
+
+/** Part of the JSON summary of a campaign. Times are in microseconds. */
+export interface PropertyEvidence extends Tally, Omit<Observation, 'outages' | 'exposure'> {
+  /** How many runs exposed it. Absent if that was not recorded. */
+  readonly exposed?: number;
+  /** How many outages ended. */
+  readonly outages: number;
+  /** Their percentiles, and the run of the longest. Absent if there was none. */
+  readonly recovery?: {
+    readonly median: number;
+    readonly p90: number;
+    readonly longest: number;
+    readonly seed: string;
+  };
+}
+
+export interface Judgement<O extends Outcome = Outcome> {
+  readonly verdict: Verdict;
+  /** One for each planned run that has one, in the order of the plan. */
+  readonly outcomes: readonly O[];
+  readonly failed: readonly O[];
+  readonly faults: FaultCounts;
+  readonly properties: readonly PropertyEvidence[];
+  readonly workload: Tally;
+  /** Why the sweep cannot pass, besides the runs that failed. */
+  readonly problems: readonly Gap[];
+  /** The gaps that do not keep it from passing. */
+  readonly notes: readonly Gap[];
+}
+
+export function judge<O extends Outcome>(plan: SweepPlan, given: readonly O[]): Judgement<O> {
+  const outcomes = outcomesOfPlan(plan, given);
+  const incomplete = whyIncomplete(plan, outcomes);
+  const isComplete = incomplete.length === 0;
+  const texts =
+    plan.properties ?? outcomes.flatMap((each) => each.properties.map(({ property }) => property));
+  const judged = [...new Set(texts)].map((text) => judgeProperty(text, plan, outcomes, isComplete));
+  const properties = judged.map(({ evidence }) => evidence);
+  const workload = tallyOf(
+    outcomes.map((each) => each.workload),
+    isComplete,
+  );
+  const failed = outcomes.filter(hasFailed);
+  const faults = outcomes.reduce((all, each) => addFaultCounts(all, each.faults ?? noFaults), noFaults);
+  const isFaultless =
+    plan.isUnderFaults && failed.length === 0 && outcomes.length > 0 && outcomes.every(hadNoFault);
+  const gaps = isFaultless
+    ? [{ ...noFaultGap, isProblem: plan.isPart !== true }]
+    : judged.flatMap(({ gap }) => gap ?? []);
+  const gapsThat = (isProblem: boolean): readonly Gap[] =>
+    gaps.filter((gap) => gap.isProblem === isProblem).map(({ subject, message }) => ({ subject, message }));
+  const problems = [...incomplete, ...gapsThat(true)];
+  const verdicts = [workload, ...properties].map(({ verdict }) => verdict);
+  const hasPassed = problems.length === 0 && verdicts.every((verdict) => verdict === 'held');
+  const verdict = verdicts.includes('violated') ? 'violated' : hasPassed ? 'held' : 'not tested';
+  return { verdict, outcomes, failed, faults, properties, workload, problems, notes: gapsThat(false) };
+}
+
+/** A run that was made twice counts once. If its outcomes differ, a failure counts. */
+function outcomesOfPlan<O extends Outcome>({ runs }: SweepPlan, given: readonly O[]): readonly O[] {
+  const byRun = new Map<string, O>();
+  for (const outcome of given) {
+    const known = byRun.get(outcome.run);
+    if (!outcome.lackedFiles && (known === undefined || !hasFailed(known))) byRun.set(outcome.run, outcome);
+  }
+  return [...new Set(runs)].flatMap((name) => byRun.get(name) ?? []);
+}
+
+function whyIncomplete({ runs, problems = [] }: SweepPlan, { length }: readonly Outcome[]): readonly Gap[] {
+  if (problems.length > 0) return problems;
+  const planned = new Set(runs).size;
+  if (length === planned && length > 0) return [];
+  const what =
+    length === 0 ? 'no run came to its end' : `${planned - length} of ${count(planned, 'run')} are missing`;
+  return [{ subject: 'the runs', message: `not tested: ${what}` }];
+}
+
+function hadNoFault({ faults }: Outcome): boolean {
+  return faults?.total === 0;
+}
+
+const noFaultGap: Gap = {
+  subject: 'fault injection',
+  message:
+    'not tested: no fault was injected. Check that the workload forms a swarm and that all its commands end, or try more runs or other kinds of fault',
+};
+
+function tallyOf(verdicts: readonly RunVerdict[], isComplete: boolean): Tally {
+  const countOf = (wanted: RunVerdict['verdict']): number =>
+    verdicts.filter(({ verdict }) => verdict === wanted).length;
+  const [held, violated, notJudged] = [countOf('held'), countOf('violated'), countOf('not judged')];
+  const hasHeld = isComplete && held > 0 && held === verdicts.length;
+  const verdict = violated > 0 ? 'violated' : hasHeld ? 'held' : 'not tested';
+  return { verdict, held, failed: violated + countOf('not tested'), notJudged };
+}
+
+/** What a run says about a property, which it may not have stated. */
+export function verdictIn({ properties }: Outcome, text: string): RunVerdict {
+  const found = properties.find(({ property }) => property === text);
+  return found ?? { verdict: 'not judged', cause: 'the workload ended before it stated the property' };
+}
+
+interface JudgedProperty {
+  readonly evidence: PropertyEvidence;
+  readonly gap: (Gap & { readonly isProblem: boolean }) | undefined;
+}
+
+function judgeProperty(
+  text: string,
+  plan: SweepPlan,
+  outcomes: readonly Outcome[],
+  isComplete: boolean,
+): JudgedProperty {
+  const seen = outcomes.flatMap(({ run, properties }) =>
+    properties.filter(({ property }) => property === text).map((each) => ({ ...each, run })),
+  );
+  // A script may state a property in some runs only.
+  const concerned = outcomes.filter(
+    (each) =>
+      plan.properties !== undefined ||
+      hasFailed(each) ||
+      each.properties.some(({ property }) => property === text),
+  );
+  const tally = tallyOf(
+    concerned.map((each) => verdictIn(each, text)),
+    isComplete,
+  );
+  const lack = tally.failed + tally.notJudged > 0 ? undefined : lackOfEvidence(seen, plan);
+  const isProblem = lack?.isExcused === false && plan.isPart !== true;
+  const prefix = isProblem ? 'not tested: ' : lack?.isExcused ? '' : 'not tested by these runs alone: ';
+  return {
+    evidence: { ...evidenceOf(text, seen), ...tally, ...(isProblem && { verdict: 'not tested' }) },
+    gap: lack && { subject: text, message: `${text}: ${prefix}${lack.reason}`, isProblem },
+  };
+}
+
+/** Why the runs in which a property held do not show that it holds. */
+function lackOfEvidence(
+  seen: readonly PropertyOutcome[],
+  { isUnderFaults }: SweepPlan,
+): { readonly reason: string; readonly isExcused: boolean } | undefined {
+  if (seen.length === 0) return undefined;
+  if (seen.some(({ operator }) => operator === 'sometimes')) {
+    if (seen.some(({ wasTrue }) => wasTrue)) return undefined;
+    return { reason: 'no run reached this state: try more runs, or other faults', isExcused: false };
+  }
+  const faulted = seen.filter(({ sawFault }) => sawFault);
+  if (!isUnderFaults || faulted.some(({ exposure = 'exposed' }) => exposure === 'exposed')) return undefined;
+  if (faulted.length === 0) {
+    const reason =
+      'no fault came while it applied. Faults begin when the workload ends: put `lab faults begin` before it ends the property or removes its service';
+    return { reason, isExcused: false };
+  }
+  if (faulted.every(({ exposure }) => exposure === 'out of reach'))
+    return { reason: 'it depends on none of the chosen targets, so no fault exposed it', isExcused: true };
+  return {
+    reason: 'no fault hit a machine that it depends on: try more runs, or name those machines as targets',
+    isExcused: false,
+  };
+}
+
+function evidenceOf(
+  property: string,
+  seen: readonly (PropertyOutcome & { readonly run: string })[],
+): Omit<PropertyEvidence, keyof Tally> {
+  const { operator = 'always', within = 0 } = seen[0] ?? {};
+  const outages = seen
+    .flatMap(({ run, outages }) => outages.map((time) => ({ run, time })))
+    .sort((one, other) => one.time - other.time);
+  const percentile = (share: number): number => outages[Math.ceil(share * outages.length) - 1]?.time ?? 0;
+  const last = outages.at(-1);
+  const assumes = seen.find((each) => each.assumes !== undefined)?.assumes;
+  const isRecorded = seen.every(({ sawFault, exposure }) => !sawFault || exposure !== undefined);
+  return {
+    property,
+    operator,
+    within,
+    wasTrue: seen.some(({ wasTrue }) => wasTrue),
+    sawFault: seen.some(({ sawFault }) => sawFault),
+    ...(isRecorded && { exposed: seen.filter(({ exposure }) => exposure === 'exposed').length }),
+    outages: outages.length,
+    ...(last && {
+      recovery: { median: percentile(0.5), p90: percentile(0.9), longest: last.time, seed: last.run },
+    }),
+    ...(assumes !== undefined && { assumes }),
+  };
+}

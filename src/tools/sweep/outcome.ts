@@ -1,0 +1,159 @@
+// What one run has shown, as plain data. Times are in microseconds of virtual time.
+
+import { isRecord } from '../../lab/base/validate.ts';
+import type { Operator } from '../../lab/properties/conditions/condition.ts';
+import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import type { Exposure, Outage, PropertyResult } from '../../lab/properties/result.ts';
+import type { CheckedRun } from '../run/check-test.ts';
+import type { FaultCounts } from '../run/fault-counts.ts';
+import type { WithNotSimulated } from '../run/not-simulated.ts';
+
+export interface Failure {
+  readonly verdict: FailedVerdict;
+  readonly at: number;
+  /** One sentence, without a full stop. */
+  readonly cause: string;
+  /** The script's own machine, if the workload failed while a fault made it unreachable. */
+  readonly ownMachine?: string;
+}
+
+/** What a run says about a property, or about its workload. */
+export type RunVerdict =
+  /** `recovery` is the longest outage since the first fault; 0 if there was none. */
+  | { readonly verdict: 'held'; readonly recovery: number }
+  | Failure
+  /** The run ended before the verdict. */
+  | { readonly verdict: 'not judged'; readonly cause: string };
+
+export interface Observation {
+  readonly property: string;
+  readonly operator: Operator;
+  readonly within: number;
+  readonly wasTrue: boolean;
+  /** Whether a fault came while the property applied. */
+  readonly sawFault: boolean;
+  /** Absent if none came, and in the results of release 0.4.0. */
+  readonly exposure?: Exposure;
+  /** How long each outage lasted that has ended. For `eventually`, the time to become true after the last repair. */
+  readonly outages: readonly number[];
+  /** What its verdict takes for granted, such as an ideal load balancer. */
+  readonly assumes?: string;
+}
+
+export type PropertyOutcome = Observation & RunVerdict;
+
+export interface Outcome extends WithNotSimulated {
+  /** The name that the strategy has given the run. */
+  readonly run: string;
+  readonly properties: readonly PropertyOutcome[];
+  /** The workload's own end: its exit code and its assertions. */
+  readonly workload: RunVerdict;
+  /** The faults that hit it, as `swarmlab run --faults` takes them. Absent if its name says so, or it has its own. */
+  readonly schedule?: string;
+  /** Absent if they were not recorded. */
+  readonly faults?: FaultCounts;
+  /** The commands that failed without stopping the workload, by their lines. Absent if none did. */
+  readonly failedCommands?: readonly string[];
+  /** The run is void: it asked for a file that its job did not have. */
+  readonly lackedFiles?: true;
+}
+
+export const held: RunVerdict = { verdict: 'held', recovery: 0 };
+
+export function isFailure(verdict: RunVerdict): verdict is Failure {
+  return verdict.verdict === 'violated' || verdict.verdict === 'not tested';
+}
+
+export function hasFailed({ properties, workload }: Outcome): boolean {
+  return isFailure(workload) || properties.some(isFailure);
+}
+
+export function outcomeOf(name: string, checked: CheckedRun): Outcome {
+  const { run, faults, failed, broken } = checked;
+  const { results } = run.session.properties;
+  const commands = [...new Set(failed.map(({ location, line }) => location ?? line))];
+  const firsts = results.filter(({ text }, i) => results.findIndex((other) => other.text === text) === i);
+  return {
+    run: name,
+    faults,
+    properties: firsts.map((first) => propertyOutcome(first, checked)),
+    workload: workloadVerdict(checked),
+    ...(broken === undefined && commands.length > 0 && { failedCommands: commands }),
+    ...run.session.notSimulated.member,
+  };
+}
+
+function workloadVerdict({ workloadFailure, run }: CheckedRun): RunVerdict {
+  if (workloadFailure === undefined)
+    return run.wasCutShort ? { verdict: 'not judged', cause: 'a violation ended the run first' } : held;
+  const { verdict = 'violated', at, found: cause, ownMachine } = workloadFailure;
+  return { verdict, at, cause, ...(ownMachine !== undefined && { ownMachine }) };
+}
+
+const exposuresByWeight: readonly Exposure[] = ['exposed', 'missed', 'out of reach'];
+
+/** A property may have been stated several times. */
+function propertyOutcome({ text, operator, within }: PropertyResult, checked: CheckedRun): PropertyOutcome {
+  const results = checked.run.session.properties.results.filter((each) => each.text === text);
+  const exposure = exposuresByWeight.find((one) => results.some((each) => each.exposure === one));
+  const assumes = results.find((each) => each.assumes !== undefined)?.assumes;
+  return {
+    property: text,
+    operator,
+    within,
+    wasTrue: results.some(({ wasTrue }) => wasTrue),
+    sawFault: exposure !== undefined,
+    ...(exposure !== undefined && { exposure }),
+    outages: outagesAfter(0, results),
+    ...(assumes !== undefined && { assumes }),
+    ...propertyVerdict(text, results, checked),
+  };
+}
+
+function propertyVerdict(text: string, results: readonly PropertyResult[], checked: CheckedRun): RunVerdict {
+  const { properties, faults } = checked.run.session;
+  const failure = properties.failures.find(({ promise }) => promise === text);
+  if (failure !== undefined)
+    return { verdict: failure.verdict ?? 'violated', at: failure.at, cause: checked.causeOf(failure) };
+  if (!results.every(({ isJudged }) => isJudged))
+    return { verdict: 'not judged', cause: `the run ended first: ${checked.broken?.found}` };
+  const faultAt = (faults.beganAt ?? 0) + (faults.schedule.faults[0]?.start ?? Number.POSITIVE_INFINITY);
+  return { verdict: 'held', recovery: Math.max(0, ...outagesAfter(faultAt, results)) };
+}
+
+/** The lengths of the outages that ended after a time. */
+function outagesAfter(time: number, results: readonly PropertyResult[]): readonly number[] {
+  return results
+    .flatMap(({ outages, disruptions = [] }) =>
+      joined(
+        [...outages, ...disruptions],
+        outages.find(({ to }) => to === undefined),
+      ),
+    )
+    .flatMap(({ from, to = from }) => (to > from && to > time ? to - from : []));
+}
+
+/** Joins the outages that overlap. @param open one that has not ended, and so neither has any that overlaps it */
+function joined(outages: readonly Outage[], open: Outage | undefined): readonly Outage[] {
+  const all: Outage[] = [];
+  for (const { from, to = from } of outages.toSorted((one, other) => one.from - other.from)) {
+    const last = all.at(-1);
+    if (last?.to !== undefined && from < last.to) last.to = Math.max(last.to, to);
+    else all.push({ from, to });
+  }
+  return all.filter(({ from, to = from }) => open === undefined || to < open.from);
+}
+
+/** Checks the outcome that another process has sent. */
+export function isOutcome(data: unknown): data is Outcome {
+  if (!isRecord(data) || typeof data.run !== 'string' || !Array.isArray(data.properties)) return false;
+  return [data.workload, ...data.properties].every(isRunVerdict);
+}
+
+function isRunVerdict(data: unknown): boolean {
+  if (!isRecord(data)) return false;
+  if (data.verdict === 'held') return typeof data.recovery === 'number';
+  return (
+    ['violated', 'not tested', 'not judged'].includes(String(data.verdict)) && typeof data.cause === 'string'
+  );
+}

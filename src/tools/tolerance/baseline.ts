@@ -1,0 +1,68 @@
+// The run of a seed without faults. It shows when faults can begin, what can fail, and which properties apply.
+
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { PropertyResult } from '../../lab/properties/result.ts';
+import type { FaultSource } from '../../lab/session/faults/injector.ts';
+import { type Layout, layoutOf } from '../../lab/session/faults/layout.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
+import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
+import type { Workload } from '../run/workload.ts';
+import { type Outcome, outcomeOf } from '../sweep/outcome.ts';
+import { forkOf } from './fork.ts';
+import { type Moment, watchMoments } from './moments.ts';
+import { settle } from './steps.ts';
+
+export interface Baseline {
+  readonly checked: CheckedRun;
+  readonly outcome: Outcome;
+  /** The swarm when sets fail first: at `lab faults begin`, or else once it is quiet. */
+  readonly first: Sight;
+  /** The swarm once the workload has ended and it is quiet. */
+  readonly settled: Sight;
+  /** The run at that time; undefined if others have to start from scratch. */
+  readonly fork: Workload | undefined;
+  /** Only with `lab faults begin`: the moments after that line. */
+  readonly moments: readonly Moment[] | undefined;
+}
+
+export interface Sight {
+  /** Microseconds since faults began. */
+  readonly start: number;
+  readonly layout: Layout;
+  /** The properties that have ended by then. */
+  readonly ended: readonly PropertyResult[];
+}
+
+/** @throws ScenarioFailure if the workload itself fails */
+export async function runBaseline(subject: Subject, seed: string): Promise<Baseline> {
+  let first: Sight | undefined;
+  let settled: Sight | undefined;
+  let fork: Workload | undefined;
+  let moments: readonly Moment[] | undefined;
+  const faults: FaultSource = function* (injector, session) {
+    if (injector.isDuringWorkload) [first, moments] = [observe(session), watchMoments(session.swarm)];
+    yield* settle(session);
+    [settled, fork] = [observe(session), forkOf(session)];
+  };
+  const checked = await checkSubject(subject, { seed, faults });
+  const { session, error } = checked.run;
+  if (error instanceof ScenarioFailure) throw error;
+  if (checked.workloadFailure !== undefined)
+    throw new ScenarioFailure(
+      `it fails even without faults, so fix that first: ${checked.workloadFailure.found}`,
+    );
+  const command = await firstUnexplained({ ...subject, seed, faults }, checked.failed);
+  if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
+  settled ??= observe(session);
+  return { first: first ?? settled, settled, fork, moments, checked, outcome: outcomeOf(seed, checked) };
+}
+
+function observe({ swarm, faults, properties }: Session): Sight {
+  const inForce = new Set(properties.inForce.map(({ monitor }) => monitor.result));
+  return {
+    start: faults.elapsed,
+    layout: layoutOf(swarm),
+    ended: properties.results.filter((result) => !inForce.has(result)),
+  };
+}

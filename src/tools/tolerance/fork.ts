@@ -1,0 +1,50 @@
+// A copy of a run at a quiet moment, as a workload. A run that continues there is the same, event by event, as one
+// that starts from scratch.
+
+import { Session } from '../../lab/session/session.ts';
+import type { Workload } from '../run/workload.ts';
+
+const empty = { cluster: { managers: 1 }, fresh: true } as const;
+
+/**
+ * Call it from a fault source, between two events, while no fault waits for its repair.
+ * @returns undefined if a copy would behave differently
+ */
+export function forkOf(session: Session): Workload | undefined {
+  const { properties, faults, fibers } = session;
+  // Fibers are not copied. One is that of the faults.
+  const monitors = fibers.size > properties.fiberCount + 1 ? undefined : properties.save();
+  if (monitors === undefined) return undefined;
+  const injector = faults.save();
+  const original = new Session({ ...empty, seed: '1' });
+  original.copy(session);
+  return {
+    setup: empty,
+    start: (copy) => {
+      copy.copy(original);
+      copy.properties.restore(monitors);
+      copy.faults.restore(injector);
+      return { run: () => undefined, location: () => undefined };
+    },
+  };
+}
+
+/** The forks that were used last. Sequences come in an order in which those are needed next. */
+export class Forks {
+  readonly #byName = new Map<string, Workload>();
+
+  get(name: string): Workload | undefined {
+    const fork = this.#byName.get(name);
+    if (fork !== undefined) this.set(name, fork);
+    return fork;
+  }
+
+  set(name: string, fork: Workload): void {
+    this.#byName.delete(name);
+    this.#byName.set(name, fork);
+    for (const old of [...this.#byName.keys()].slice(0, -maxForks)) this.#byName.delete(old);
+  }
+}
+
+/** Enough for every seed of a closer look, each with its leaders. */
+const maxForks = 128;

@@ -1,0 +1,81 @@
+// The moments of a run at which a fault may matter: after each Raft commit, and each start or stop of a container.
+
+import { ContainerTracker, type RunningContainer } from '../../lab/observe/running.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { taskName } from '../../simulation/model/task-name.ts';
+import type { StoreEvent } from '../../simulation/store/event.ts';
+
+export interface Moment {
+  /** Microseconds since faults began. */
+  readonly start: number;
+  /** What has just happened, such as `web.2 starts on worker1`. */
+  readonly after: string;
+  /** The machines that have joined since faults began. Absent if none. */
+  readonly added?: readonly string[];
+}
+
+/** @returns the moments from now on, in a list that grows while the world runs */
+export function watchMoments(swarm: Swarm): readonly Moment[] {
+  const { world } = swarm;
+  const began = world.now;
+  const moments: Moment[] = [];
+  const first = new Set(swarm.machines.map(({ name }) => name));
+  const add = (after: string): void => {
+    const start = world.now - began;
+    const added = swarm.machines.flatMap(({ name }) =>
+      first.has(name) || !isReady(swarm, name) ? [] : name,
+    );
+    if (start > (moments.at(-1)?.start ?? 0))
+      moments.push({ start, after, ...(added.length > 0 && { added }) });
+  };
+  const services = new Set(
+    swarm
+      .state()
+      ?.list('service')
+      .map(({ spec }) => spec.name),
+  );
+  const running = (): ReadonlyMap<string, RunningContainer> =>
+    new Map(
+      [...services]
+        .flatMap((name) => ContainerTracker.of(swarm).list(name))
+        .map((each) => [each.task.id, each]),
+    );
+  let before = running();
+  // Every manager applies a commit, and the first one counts.
+  let committed = swarm.managers().reduce((latest, [, { store }]) => Math.max(latest, store.version), 0);
+  swarm.watch({
+    note: (_host, note) => {
+      if (note.kind !== 'store.changed' || note.index <= committed) return;
+      committed = note.index;
+      for (const event of note.events)
+        if (event.kind === 'service' && event.action !== 'remove') services.add(event.after.spec.name);
+      add(`Raft commits ${changeText(note.events[0])}`);
+    },
+    handled: () => {
+      const now = running();
+      for (const [id, { task, machine }] of now)
+        if (!before.has(id)) add(`${taskName(task, machine)} starts on ${machine}`);
+      for (const [id, { task, machine }] of before)
+        if (!now.has(id)) add(`${taskName(task, machine)} stops on ${machine}`);
+      before = now;
+    },
+  });
+  return moments;
+}
+
+function isReady(swarm: Swarm, machine: string): boolean {
+  const nodes = swarm.state()?.list('node') ?? [];
+  return nodes.some(
+    ({ description, status }) => description?.hostname === machine && status.state === 'ready',
+  );
+}
+
+function changeText(event: StoreEvent | undefined): string {
+  if (event === undefined) return 'an entry';
+  const change = { create: 'the creation', update: 'a change', remove: 'the removal' }[event.action];
+  if (event.kind === 'task')
+    return `${change} of task ${taskName(event.action === 'remove' ? event.before : event.after)}`;
+  if (event.kind === 'service')
+    return `${change} of service ${(event.action === 'remove' ? event.before : event.after).spec.name}`;
+  return `${change} of a ${event.kind}`;
+}

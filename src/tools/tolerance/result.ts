@@ -1,0 +1,133 @@
+// The answer of a tolerance search, as plain data. It is the JSON of `swarmlab tolerance`, so the keys are fixed.
+// All times are microseconds of virtual time.
+
+import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import type { WithNotSimulated } from '../run/not-simulated.ts';
+
+/** The faults that a search can try: those that several machines can have at the same moment. */
+export const toleranceFaults = [
+  ...['crash', 'isolate', 'drain', 'reboot', 'daemon-restart', 'restart', 'pause', 'partition', 'one-way'],
+  ...['clock', 'slow-link', 'lossy-link', 'closed-port', 'slow-disk'],
+] as const;
+export type ToleranceFault = (typeof toleranceFaults)[number];
+
+/** What fails: machine names, or values of the label `by`. Sorted, or with `inTurn` in the order of their failure. */
+export type FailureSet = readonly string[];
+
+export interface Answer {
+  /**
+   * Every set of this size or less was tried and survived. -1 if not even a run without faults has shown the
+   * property to hold.
+   */
+  readonly tolerates: number;
+  /** The sets that break it while none of their subsets does, smallest first. */
+  readonly minimalFailures: readonly FailureSet[];
+  /** False if runs are missing, as after an interruption, or if a run could not test the property. */
+  readonly complete: boolean;
+}
+
+/** The answer for several files is the worst of theirs. */
+export interface ToleranceReport extends Answer {
+  /** Those of all files. */
+  readonly properties: readonly PropertyTolerance[];
+  readonly files: readonly FileTolerance[];
+}
+
+/** The answer for a file is the worst of those for its properties. */
+export interface FileTolerance extends Answer, WithNotSimulated {
+  readonly file: string;
+  readonly search: SearchScope;
+  readonly properties: readonly PropertyTolerance[];
+  /** What a reader must know besides, as sentences: properties that were left out, runs that are missing. */
+  readonly notes: readonly string[];
+}
+
+/** Sets and moments are enumerated. Placement and message timing are sampled, by the seeds. */
+export interface SearchScope {
+  readonly fault: ToleranceFault;
+  /** Set if the members of a set fail one after the other. A fault that needs a repair then lasts `duration`. */
+  readonly inTurn?: { readonly duration?: number };
+  /** The managers that were tried as the leader. Absent if who leads was not varied. */
+  readonly leaders?: readonly string[];
+  /** The label whose values fail. Absent if machines do. */
+  readonly by?: string;
+  /** The machines or label values that can fail, sorted. */
+  readonly candidates: readonly string[];
+  /** The size of the largest sets. */
+  readonly upTo: number;
+  readonly seeds: readonly string[];
+  /** How many sets there are, how many were tried, and how many were skipped as supersets. The rest is missing. */
+  readonly sets: { readonly total: number; readonly tried: number; readonly skipped: number };
+  /** Only for a workload with `lab faults begin`: each candidate also fails alone at each of these moments. */
+  readonly moments?: { readonly count: number; readonly seeds: readonly string[] };
+  readonly runs: number;
+  /** The sets that came near a limit, and the most further seeds that one got. Absent if none did. */
+  readonly closerLook?: { readonly sets: number; readonly seeds: number };
+  /** Whether the properties are the default ones, because neither the user nor the file has any. */
+  readonly hasDefaultProperties: boolean;
+}
+
+export interface PropertyTolerance extends Answer {
+  readonly file: string;
+  readonly property: string;
+  /** The limit of an outage. */
+  readonly within: number;
+  /** One for each of `minimalFailures`. That of the empty set is a failure without any fault. */
+  readonly counterexamples: readonly Counterexample[];
+  /** Among the sets that are survived. Absent if none of them causes an outage. `runs` are those of that set. */
+  readonly slowestRecovery?: { readonly set: FailureSet; readonly time: number; readonly runs: number };
+  /** The runs of the sets that count for it. */
+  readonly runs: number;
+  /** In how many of them a fault hit a machine that it depends on. Absent if that was not recorded. */
+  readonly exposed?: number;
+  /** What its answer takes for granted, such as an ideal load balancer. */
+  readonly assumes?: string;
+  /** Every set that was tried for this property, smallest first. Supersets of failing sets are absent. */
+  readonly sets: readonly SetResult[];
+  /** The moments at which a single failure breaks it, earliest first. Absent without `lab faults begin`. */
+  readonly moments?: readonly FailingMoment[];
+}
+
+export interface SetResult {
+  readonly set: FailureSet;
+  /** `violated` with any seed; else `not tested` if a run is missing or says nothing; else `held`. */
+  readonly verdict: 'held' | FailedVerdict;
+  /** The longest outage of each run in which the property held; 0 if there was none. */
+  readonly recoveries: readonly number[];
+  /** The seeds with which it was violated. */
+  readonly failingSeeds: readonly string[];
+}
+
+export interface Counterexample {
+  readonly set: FailureSet;
+  /** `not tested` only for the empty set. */
+  readonly verdict: FailedVerdict;
+  /** One sentence, without a full stop. */
+  readonly cause: string;
+  /** With some of the seeds, the same set is survived. */
+  readonly dependsOnPlacement: boolean;
+  /** It breaks the property only if one of its machines leads, or only if none does. */
+  readonly dependsOnLeader: boolean;
+  /** The set is survived when faults begin, and breaks the property only at some later moments. */
+  readonly dependsOnMoment: boolean;
+  /** The script's own machine, if the workload failed only while that was unreachable. */
+  readonly ownMachine?: string;
+  readonly seed: string;
+  /** The fault schedule, as `swarmlab run --faults` takes it. */
+  readonly faults: string;
+  /** When the property was violated in that run. */
+  readonly at: number;
+  /** The command that repeats the run. */
+  readonly replay: string;
+}
+
+export interface FailingMoment {
+  readonly set: FailureSet;
+  readonly seed: string;
+  /** Counted from `lab faults begin`. */
+  readonly start: number;
+  /** What has just happened, such as `web.2 starts on worker1`. */
+  readonly after: string;
+  readonly cause: string;
+  readonly replay: string;
+}

@@ -1,0 +1,142 @@
+// The key `shard` of a search's JSON: what a shard writes, and what `swarmlab tolerance merge` reads.
+
+import { release } from '../../lab/base/release.ts';
+import { isRecord } from '../../lab/base/validate.ts';
+import { hashOf, sourceHash } from '../campaign/setup.ts';
+import type { ShardFormat, ShardOutcome, SummaryLine } from '../sweep/merge.ts';
+import { held, isFailure, type Observation, type Outcome, type RunVerdict } from '../sweep/outcome.ts';
+import type { Shard, ShardRecord } from '../sweep/shard.ts';
+import { type SearchPlan, verdictFor, workloadProperty } from './plan.ts';
+import type { PreparedSearch } from './prepare.ts';
+
+/** The keys are fixed. */
+export interface ShardJson extends Shard {
+  /** A hash of the release, the files and the options: the same for all shards. */
+  readonly id: string;
+  readonly searches: readonly { readonly plan: SearchPlan; readonly outcomes: readonly RunJson[] }[];
+  /** A hash of the keys above, by which a damaged record is recognized. */
+  readonly checksum: string;
+}
+
+interface RunJson extends Pick<Outcome, 'run' | 'schedule' | 'failedCommands' | 'notSimulated'> {
+  /** One for each property of the plan. Release 0.4.0 wrote no observations. */
+  readonly verdicts: readonly (RunVerdict & Partial<Observation>)[];
+  readonly workloadFailure?: string;
+}
+
+/** Call it before the first run, which may read further files. */
+export function searchId(searches: readonly PreparedSearch[]): string {
+  return hashOf([
+    release,
+    searches.map(({ plan, spec, files }) => [plan, sourceHash(spec), files.data.texts]),
+  ]);
+}
+
+export function shardJson(
+  { number, of }: Shard,
+  id: string,
+  searches: readonly { readonly plan: SearchPlan; readonly outcomes: readonly Outcome[] }[],
+): ShardJson {
+  const content = {
+    number,
+    of,
+    id,
+    searches: searches.map(({ plan, outcomes }) => ({
+      plan,
+      outcomes: outcomes.map((each) => runJson(each, plan)),
+    })),
+  };
+  return { ...content, checksum: hashOf(content) };
+}
+
+function runJson(outcome: Outcome, { properties }: SearchPlan): RunJson {
+  const { run, schedule, workload, failedCommands, notSimulated } = outcome;
+  return {
+    run,
+    ...(schedule !== undefined && { schedule }),
+    verdicts: properties.map(({ text }) => verdictFor(outcome, text)),
+    ...(isFailure(workload) && { workloadFailure: workload.cause }),
+    ...(failedCommands && { failedCommands }),
+    ...(notSimulated && { notSimulated }),
+  };
+}
+
+/** `search` is the place of its plan among those of the shard. */
+export type SearchOutcome = ShardOutcome & { readonly search: number };
+
+export interface SearchRecord extends ShardRecord {
+  readonly plans: readonly SearchPlan[];
+}
+
+export const searchFormat: ShardFormat<SearchOutcome, SearchRecord> = {
+  command: 'swarmlab tolerance --shard N/TOTAL --json',
+  sweeps: 'searches',
+  ignoresOtherJson: true,
+  read: (text) => {
+    const results = text
+      .split('\n')
+      .flatMap((line, i) =>
+        line.startsWith('{"tolerates":') && line.includes(',"shard":{"number":')
+          ? { line: i + 1, shard: shardIn(line) }
+          : [],
+      );
+    const shards = results.flatMap(({ shard }) => shard ?? []);
+    return {
+      outcomes: shards.flatMap(outcomesOf),
+      summaries: shards.map(summaryOf),
+      damaged: results.flatMap(({ line, shard }) => (shard === undefined ? { line, seed: undefined } : [])),
+    };
+  },
+};
+
+function shardIn(text: string): ShardJson | undefined {
+  try {
+    const data: unknown = JSON.parse(text);
+    return isRecord(data) && isShardJson(data.shard) ? data.shard : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isShardJson(data: unknown): data is ShardJson {
+  if (!isRecord(data)) return false;
+  const { checksum, ...content } = data;
+  return checksum === hashOf(content);
+}
+
+/** The plans say which runs the answer needs, so the judge finds those that an unfinished shard lacks. */
+function summaryOf({ number, of, id, searches }: ShardJson): SummaryLine<SearchRecord> {
+  const plans = searches.map(({ plan }) => plan);
+  return {
+    seeds: searches.reduce((sum, { outcomes }) => sum + outcomes.length, 0),
+    run: { campaign: id, requested: [], shard: { number, of }, finished: true, plans },
+  };
+}
+
+function outcomesOf({ id, searches }: ShardJson): readonly SearchOutcome[] {
+  return searches.flatMap(({ plan, outcomes }, search) =>
+    outcomes.map(({ verdicts, workloadFailure: cause, ...run }): SearchOutcome => {
+      const all = plan.properties.flatMap(({ text: property, within }, i) => {
+        const verdict = verdicts[i];
+        const observed = {
+          property,
+          operator: 'always',
+          within,
+          wasTrue: true,
+          sawFault: true,
+          outages: [],
+        } as const;
+        return verdict === undefined ? [] : { ...observed, ...verdict };
+      });
+      return {
+        ...run,
+        campaign: id,
+        search,
+        properties: all.filter(({ property }) => property !== workloadProperty),
+        workload:
+          all.find(({ property }) => property === workloadProperty) ??
+          (cause === undefined ? held : { verdict: 'violated', at: 0, cause }),
+      };
+    }),
+  );
+}

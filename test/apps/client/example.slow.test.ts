@@ -1,0 +1,51 @@
+// The example of docs/guides/programs.md, with real bash and the real docker client.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
+import { cli } from '../../built.ts';
+import { isInstalled } from '../../installed.ts';
+
+const page = readFileSync('docs/guides/programs.md', 'utf8');
+const [setup = '', flawed = '', command = '', corrected = ''] = Array.from(
+  page.matchAll(/^```\w+ test=\S+\n(.*?)^```$/gms),
+  ([, code]) => code,
+);
+const hasDocker = isInstalled('the docker client', spawnSync('docker', ['--version']).status === 0);
+const folder = mkdtempSync(join(tmpdir(), 'swarmlab-programs-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+function run(line: string, script: string) {
+  writeFileSync(join(folder, 'setup.sh'), setup);
+  writeFileSync(join(folder, 'deploy.sh'), script);
+  const [, ...args] = splitCommandLine(line.trim());
+  return spawnSync(process.execPath, [cli, ...args], { cwd: folder, encoding: 'utf8' });
+}
+
+test.runIf(hasDocker)(
+  'the flawed script is caught, and the command in the report repeats that',
+  () => {
+    const claim = 'it reports success, but "image web nginx:1.28" is false';
+    const { status, stdout } = run(command, flawed);
+    expect(stdout).toContain(`fails because of a fault: ${claim}`);
+    expect(stdout).toMatch(/The end of its output:\n\n(?: {4}.*\n)* {4}deployed\n/);
+    expect(status).toBe(1);
+    const [replay = ''] = /swarmlab campaign .*--faults .*/.exec(stdout) ?? [];
+    expect(run(replay, flawed).stdout).toContain(claim);
+  },
+  180_000,
+);
+
+test.runIf(hasDocker)(
+  'the corrected script passes',
+  () => {
+    const { status, stdout } = run(command, corrected);
+    expect(stdout).toMatch(/^\d\d runs: \d\d passed, 0 failed \(/);
+    expect(stdout).toContain('it exits with 1, which is allowed');
+    expect(status).toBe(0);
+  },
+  180_000,
+);

@@ -1,0 +1,345 @@
+// Lessons in the built playground. The tests follow the parsed lessons, so they do not depend on their wording.
+// `SHOTS=folder` keeps screenshots.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { BrowserContextOptions, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { course } from '../../../../src/apps/cli/lesson-files.ts';
+import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
+import { en, zh } from '../../../../src/apps/web/page/texts/lessons.ts';
+import {
+  commandBlocks,
+  type Language,
+  type Lesson,
+  plainText,
+  questionOf,
+  type Section,
+  whatIfsOf,
+} from '../../../../src/tools/lessons/lesson.ts';
+import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
+import { isFullRun } from '../../../full-run.ts';
+import { exerciseText } from '../../../tools/lessons/lessons.ts';
+import { barriers, describePage } from './in-browser.ts';
+import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
+
+const { SHOTS: shots } = process.env;
+/** With reduced motion a lesson skips its waits. */
+const laptop: BrowserContextOptions = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' };
+
+function lessonOf(number: number, language: Language = 'en'): Lesson {
+  const folder = readdirSync('docs/lessons').find((name) => Number.parseInt(name, 10) === number);
+  const file = `docs/lessons/${folder}/${language}.md`;
+  return parseLesson(file, readFileSync(file, 'utf8'));
+}
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const inPhase = (page: Page, phase: string) => page.locator(`.lesson[data-phase="${phase}"]`).waitFor();
+
+async function atSection(page: Page, section: Section | undefined): Promise<void> {
+  await page.getByRole('heading', { level: 2, name: plainText(section?.title ?? []), exact: true }).waitFor();
+  await page.locator('.lesson:not([data-phase="preparing"])').waitFor();
+}
+
+async function audit(page: Page, name: string): Promise<void> {
+  if (shots !== undefined) await page.screenshot({ path: join(shots, `lesson ${name}.png`) });
+  expect(await barriers(page)).toEqual([]);
+}
+
+/** Plays a step with the suggested commands, and picks the first choice of its question. */
+async function play(page: Page, visitor: Visitor, section: Section): Promise<void> {
+  const w = visitor.texts === t ? en : zh;
+  const blocks = commandBlocks(section.before);
+  await atSection(page, section);
+  if (questionOf(section) !== undefined) await visitor.press(page.locator('.choices button').first());
+  for (const { commands, hidden } of blocks) {
+    if (hidden) {
+      await button(page, w.checkResult).waitFor();
+      await visitor.press(button(page, w.more));
+      await visitor.press(page.getByRole('menuitem', { name: w.showSolution }));
+    }
+    const block = page.locator('button.typed').filter({ hasText: commands[0]?.text ?? '' });
+    await block.waitFor();
+    await visitor.press(visitor === mouse ? block : button(page, w.runCommands(commands.length)));
+  }
+  if (blocks.length === 0 && section.until.length > 0) await visitor.press(button(page, w.wait));
+  await inPhase(page, 'done');
+  const expected = commandBlocks([...section.before, ...section.after]).filter(
+    (each) => each.expected.length > 0,
+  );
+  expect(await page.locator('.commands:has(.expected)').count()).toBe(expected.length);
+}
+
+async function chooseMore(page: Page, choice: string): Promise<void> {
+  await button(page, en.more).click();
+  await page.getByRole('menuitem', { name: choice }).click();
+}
+
+async function openFile(page: Page, name: string, text: string): Promise<void> {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, t.open).click()]);
+  await chooser.setFiles({ name, mimeType: 'text/markdown', buffer: Buffer.from(text) });
+}
+
+async function typeLine(page: Page, visitor: Visitor, line: string): Promise<void> {
+  await visitor.turnTo(page, 'terminal');
+  await visitor.typeAt(page);
+  await page.keyboard.type(`${line}\n`);
+}
+
+const hostile = `# <img src=x onerror="window.hacked=1"> Title
+
+<script>window.hacked = 1</script>
+
+<iframe src="https://example.org/"></iframe>
+
+![picture](https://example.org/a.png) [script](javascript:window.hacked=1) [entity](java&#115;cript:window.hacked=1)
+[data](data:text/html,x) [host](//example.org/) [path](/elsewhere) [docs](https://example.org/docs)
+
+## <b onmouseover="window.hacked=1">Step</b>
+
+\`\`\`sh
+echo '<img src=x onerror="window.hacked=1">'
+\`\`\`
+\`\`\`text
+<img src=x
+\`\`\`
+`;
+
+type Play = readonly [lesson: number, how: string, visitor: Visitor];
+
+const somePlays: readonly Play[] = [
+  [1, 'by keyboard alone', keyboard],
+  [1, 'on a phone, in Chinese', thumb],
+  [10, 'by mouse', mouse],
+  [20, 'by keyboard alone', keyboard],
+];
+
+const allPlays: readonly Play[] = [
+  ...somePlays.filter(([, , visitor]) => visitor !== mouse),
+  [10, 'by keyboard alone', keyboard],
+  ...course()
+    .filter(({ isExercise }) => !isExercise)
+    .map(({ number }): Play => [number, 'by mouse', mouse]),
+];
+
+describePage('lessons', 'vite.web.config.ts', (open) => {
+  test.each(isFullRun ? allPlays : somePlays)(
+    'lesson %i %s',
+    async (number, how, visitor) => {
+      const w = visitor.texts === t ? en : zh;
+      const lesson = lessonOf(number, w === en ? 'en' : 'zh');
+      const colorScheme = visitor === keyboard ? 'dark' : 'light';
+      const page = await open('', { ...laptop, colorScheme, ...visitor.options });
+      const entry = page.locator('.course li').filter({ hasText: lesson.title }).getByRole('button');
+      if (number === 1) await visitor.press(button(page, visitor.texts.startFirstLesson));
+      else {
+        await visitor.press(button(page, t.lessons));
+        await visitor.press(entry);
+      }
+      for (const [i, step] of lesson.steps.entries()) {
+        if (i > 0) await visitor.press(button(page, w.nextStep));
+        await play(page, visitor, step);
+        if (questionOf(step) === undefined) continue;
+        const isRight = (await page.locator('.choices .right').getAttribute('aria-pressed')) === 'true';
+        await page.getByText(isRight ? w.correct : w.incorrect).waitFor();
+        await page.locator('.proof > p').first().waitFor();
+        await audit(page, `${number} ${how}`);
+      }
+      const raftButton = lesson.views.includes('raft') ? visitor.texts.backToMachines : visitor.texts.raft;
+      expect(await button(page, raftButton).count()).toBe(lesson.showsRaft ? 1 : 0);
+      await page.getByText(w.takeaway, { exact: true }).waitFor();
+      await visitor.press(button(page, w.allLessons).first());
+      expect(await entry.textContent()).toContain(w.finished);
+    },
+    300_000,
+  );
+
+  test('a link opens a step, which survives other commands, another language, a restart and a reload', async () => {
+    const [lesson, translation] = [lessonOf(1), lessonOf(1, 'zh')];
+    const [, step, asking] = lesson.steps;
+    const page = await open('#lesson=1&step=2', laptop);
+    await atSection(page, step);
+    const type = async (line: string) => {
+      await page.getByRole('textbox', { name: 'Terminal input' }).focus();
+      await page.keyboard.type(`${line}\n`);
+    };
+
+    await type('docker service create -d --name web nginx');
+    await page.locator('.unmet').getByText('web has 2 running tasks.').waitFor();
+    // Selected text gets a style attribute, which the content security policy has to allow.
+    await page.locator('.screen').click({ clickCount: 3, position: { x: 60, y: 10 } });
+    await button(page, en.hint).click();
+    await audit(page, 'not done');
+    await button(page, t.otherLanguage).click();
+    await atSection(page, translation.steps[1]);
+    await page.locator('.hint').getByText(zh.hint).waitFor();
+    await page.locator('.unmet').getByText('管理节点记录了').waitFor();
+    await type('docker service scale -d web=2');
+    await inPhase(page, 'done');
+    await page.locator('.task.is-named').first().waitFor();
+    await button(page, 'EN').click();
+
+    await chooseMore(page, en.restart);
+    await inPhase(page, 'working');
+    await page.locator('.svc').waitFor({ state: 'detached' });
+    await chooseMore(page, en.solve);
+    await button(page, en.nextStep).click();
+    await atSection(page, asking);
+    await button(page, en.choose).click();
+    for (const choice of await page.locator('.choices button').all()) {
+      await choice.click();
+      await choice.and(page.locator('[aria-pressed="true"]')).waitFor();
+    }
+    await chooseMore(page, en.copyLink);
+    await page.getByText(t.lessonLinkCopied).waitFor();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/#lesson=1&step=3$/);
+    await page.reload();
+    await atSection(page, asking);
+    await button(page, en.allLessons).click();
+    await page.getByRole('button', { name: en.atStep(3) }).waitFor();
+    await audit(page, 'list');
+  }, 300_000);
+
+  test.each(isFullRun ? [mouse, thumb] : [thumb])(
+    'an exercise covers the diagram until it is repaired, and can be repeated (%#)',
+    async (visitor) => {
+      const w = visitor.texts === t ? en : zh;
+      const page = await open('#lesson=e1&seed=2', { ...laptop, ...visitor.options });
+      await visitor.press(button(page, w.checkRepair));
+      await page.getByText(w.notRepaired).waitFor();
+      await visitor.press(button(page, w.hint));
+      await page.locator('.box.hint').waitFor();
+      expect(await page.locator('body').textContent()).not.toMatch(/sdd|disk=|no suitable node/);
+      await audit(page, `exercise ${visitor.texts.language}`);
+      await typeLine(page, visitor, 'docker node update --label-add disk=ssd worker2');
+      await inPhase(page, 'done');
+      await page.locator('.solution').getByText('disk=ssd worker1').waitFor();
+      await page.locator('.node').first().waitFor();
+      await audit(page, `exercise repaired ${visitor.texts.language}`);
+      await visitor.press(button(page, w.anotherVariant));
+      await page.waitForURL(/seed=3$/);
+      expect(await page.locator('.node').count()).toBe(0);
+    },
+    300_000,
+  );
+
+  test.runIf(isFullRun)(
+    "a teacher's lesson survives a reload, and has a link",
+    async () => {
+      const page = await open('', laptop);
+      await openFile(page, 'outage.md', exerciseText);
+      await page.waitForURL(/#lesson=text&.*data=/);
+      await page.reload();
+      await button(page, en.checkRepair).waitFor();
+      await button(page, t.share).click();
+      await page.getByText(t.lessonLinkCopied).waitFor();
+      expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
+
+      await page.route('**/week1/a.md', (route) =>
+        route.fulfill({ body: exerciseText.replace('## Repair', '## Hosted') }),
+      );
+      await page.evaluate(() => location.assign('#lesson=week1/a.md'));
+      await page.getByRole('heading', { name: 'Hosted' }).waitFor();
+      await page.waitForURL(/#lesson=week1\/a.md&step=1&seed=1$/);
+      await page.evaluate(() => location.assign('#lesson=text&data=cut'));
+      await page.getByText(en.damagedLink).waitFor();
+    },
+    300_000,
+  );
+
+  test.runIf(isFullRun)(
+    'the final test does not grade another experiment, and ends with a score that can be exported',
+    async () => {
+      const page = await open('#lesson=test', laptop, () => {
+        const items = [
+          { name: '01-first-service', seed: '1', result: { isPassed: false, lessons: [1] } },
+          { name: '15-rollback', seed: '1' },
+        ];
+        localStorage.setItem(
+          'swarmlab.lessons',
+          JSON.stringify({ version: 1, tests: [{ seed: '1', items }] }),
+        );
+      });
+      await page.locator('.choices button').first().click();
+      await typeLine(
+        page,
+        mouse,
+        'docker service update -d --update-failure-action rollback --image app:2 app',
+      );
+      await inPhase(page, 'differs');
+      expect(await page.locator('.differs li').textContent()).toContain('--update-failure-action rollback');
+      expect(await page.locator('.choices .right, .choices .wrong').count()).toBe(0);
+      await audit(page, 'differs');
+      await button(page, en.repeatExperiment).click();
+      await inPhase(page, 'working');
+      await page.locator('.choices button').first().click();
+      await page.locator('button.typed').click();
+      await button(page, en.showScore).click();
+      await page.getByText(en.score(1, 2)).waitFor();
+      await page
+        .locator('.final-test')
+        .getByRole('button', { name: lessonOf(1).title })
+        .waitFor();
+      await audit(page, 'score');
+      const [file] = await Promise.all([
+        page.waitForEvent('download'),
+        button(page, en.exportProgress).click(),
+      ]);
+      const { tests } = JSON.parse(readFileSync(await file.path(), 'utf8'));
+      expect(tests[0].score).toEqual({ points: 1, of: 2, repeat: [1] });
+    },
+    300_000,
+  );
+
+  test('what-if branches and free play follow the last step, with storage blocked', async () => {
+    const lesson = lessonOf(1);
+    const [whatIf] = whatIfsOf(lesson);
+    const page = await open(
+      `#lesson=1&step=${lesson.steps.length}`,
+      { ...laptop, reducedMotion: 'no-preference' },
+      () => {
+        for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) {
+          Object.defineProperty(window, name, {
+            get() {
+              throw new DOMException('blocked', 'SecurityError');
+            },
+          });
+        }
+      },
+    );
+    await page.locator('button.typed').click();
+    await button(page, plainText(whatIf?.section.title ?? [])).click();
+    await atSection(page, whatIf?.section);
+    expect(page.url()).toMatch(/&what-if=1$/);
+    await page.locator('button.typed').click();
+    await page.getByRole('button', { name: en.freePlay }).click();
+    await button(page, t.pause).waitFor();
+    await audit(page, 'ending');
+  }, 300_000);
+
+  test('a lesson file is shown as text, and damaged files, links and progress stop nothing', async () => {
+    const page = await open('#lesson=99', laptop, () =>
+      localStorage.setItem(
+        'swarmlab.lessons',
+        '{"version":1,"lessons":{"01-first-service":{"step":"x"},"b":null}}',
+      ),
+    );
+    await page.getByText(en.noSuchLesson).waitFor();
+    await openFile(page, 'notes.md', 'No title');
+    await page.getByText('notes.md:1: a lesson must start with its title').waitFor();
+    await openFile(page, 'deep.md', `# Deep\n\n## Step\n\n${'> '.repeat(100)}text\n`);
+    await page.getByText('deep.md: quotes or lists are nested too deeply').waitFor();
+
+    await openFile(page, 'mine.md', hostile);
+    await page.locator('button.typed').click();
+    await inPhase(page, 'done');
+    const panel = page.locator('.lesson');
+    for (const text of ['"window.hacked=1"> Title', '<script>window', '<iframe src', '<b onmouseover'])
+      expect(await panel.textContent()).toContain(text);
+    expect(await panel.locator('.expected').textContent()).toContain('<img src=x');
+    expect(await panel.locator('img, script, iframe, [onmouseover]').count()).toBe(0);
+    const links = await panel.locator('a').evaluateAll((all) => all.map((each) => each.getAttribute('href')));
+    expect(links).toEqual(['https://example.org/a.png', 'https://example.org/docs']);
+    expect(await page.evaluate(() => 'hacked' in window)).toBe(false);
+  }, 300_000);
+});

@@ -1,0 +1,120 @@
+// Tests of the page's logic that need no browser.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { marksOf } from '../../../../src/apps/web/page/diagram/service-colours.ts';
+import { breakRows, wrapProse } from '../../../../src/apps/web/page/terminal/layout.ts';
+import {
+  applyKey,
+  complete,
+  type Draft,
+  empty,
+  keysOf,
+} from '../../../../src/apps/web/page/terminal/line-editor.ts';
+import { ruleText } from '../../../../src/apps/web/page/texts/rule-text.ts';
+import { moment } from '../../../../src/apps/web/page/timeline/format-time.ts';
+import { layOut } from '../../../../src/apps/web/page/timeline/track-layout.ts';
+import { clickMark, type Marks } from '../../../../src/apps/web/protocol.ts';
+import { rest } from './scenes.ts';
+
+function typed(keys: string, from: Draft = empty): Draft {
+  return keysOf(keys).reduce((draft, key) => {
+    const next = applyKey(draft, key);
+    return next.what === 'draft' ? next.draft : draft;
+  }, from);
+}
+
+test('keys edit a line as in a shell', () => {
+  expect(typed('docker ps\u0001\u001bfx')).toEqual({ text: 'dockerx ps', at: 7 });
+  expect(typed('一二三\u001b[D\u007f')).toEqual({ text: '一三', at: 1 });
+  expect(typed('docker service ls\u0017\u0017node')).toEqual({ text: 'docker node', at: 11 });
+});
+
+test('a word is completed as far as all candidates agree', () => {
+  const draft = { text: 'docker se | wc', at: 9 };
+  expect(complete(draft, { word: 'se', candidates: ['service', 'secret'] }).show).toEqual([
+    'service',
+    'secret',
+  ]);
+  expect(complete(draft, { word: 'se', candidates: ['service'] }).draft).toEqual({
+    text: 'docker service  | wc',
+    at: 15,
+  });
+});
+
+test('the line being typed breaks before the last column, also with wide characters', () => {
+  expect(breakRows('abcd一二三', { row: 0, column: 2 }, 6)).toEqual({
+    text: 'abc\r\nd一二\r\n三',
+    end: { row: 2, column: 2 },
+  });
+});
+
+test('on a narrow screen sentences and commands wrap, and tables do not', () => {
+  const table = 'ID   NAME   MODE   REPLICAS';
+  expect(wrapProse(`${clickMark}$ docker service ls\n${table}\n`, 16)).toBe(
+    `${clickMark}$ docker service\nls\n${table}\n`,
+  );
+});
+
+test('moments are never rounded up', () => {
+  expect([moment(59_999_999), moment(26_449_999, 1), moment(3_723_000_000)]).toEqual([
+    '00:59',
+    '00:26.4',
+    '1:02:03',
+  ]);
+});
+
+test('a service keeps its colour when another goes, and has a letter of its own', () => {
+  const services = ['web', 'wiki'].map(
+    (name) => ({ ...rest.frame.picture?.services[0], id: name, name }) as never,
+  );
+  const marks = marksOf(services, [
+    { at: 1, what: 'created', service: 'old', wanted: 1 },
+    { at: 2, what: 'created', service: 'wiki', wanted: 1 },
+    { at: 3, what: 'removed', service: 'old', wanted: 0 },
+    { at: 4, what: 'created', service: 'web', wanted: 1 },
+  ]);
+  expect(marks.get('wiki')).toMatchObject({ colour: 2, letter: 'I' });
+  expect(marks.get('web')).toMatchObject({ colour: 1, letter: 'W' });
+});
+
+test('labels on the time line never touch: the newer keeps its words', () => {
+  const marks: Marks = {
+    terms: [{ from: 0, term: 2, leader: 'manager1' }],
+    busy: [],
+    missing: [],
+    timelineEvents: Array.from({ length: 20 }, (_, i) => ({
+      at: i * 1_000_000,
+      what: 'created' as const,
+      service: `service-${i}`,
+      wanted: 1,
+    })),
+  };
+  for (const width of [300, 792, 1_400]) {
+    const { flags } = layOut(marks, 20_000_000, width, {
+      flag: () => 'create service',
+      title: () => '',
+      term: () => '',
+      noLeader: () => '',
+    });
+    const spans = flags.flatMap(({ label }) =>
+      label === undefined
+        ? []
+        : [label.anchor === 'start' ? [label.x, label.x + 80] : [label.x - 80, label.x]],
+    );
+    expect(flags.at(-1)?.label).toBeDefined();
+    spans.slice(1).forEach(([from], i) => {
+      expect(from).toBeGreaterThanOrEqual(spans[i]?.[1] ?? 0);
+    });
+  }
+});
+
+test('every rule can be extracted from its page, without markup or source references', () => {
+  const folder = new URL('../../../../docs/rules/', import.meta.url);
+  const pages = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));
+  const rules = pages.flatMap((page) =>
+    [...page.matchAll(/<\/a>\*\*(R-[A-Z]\d+)\*\*/g)].map(([, reference = '']) => ruleText(page, reference)),
+  );
+  expect(rules).toContain("Raft's clock ticks once a second.");
+  expect(rules.filter((text) => !text || /<a id|<br>|\[swarmkit\//.test(text))).toEqual([]);
+});

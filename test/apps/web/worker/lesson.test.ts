@@ -1,0 +1,208 @@
+// A lesson in the playground's worker: its clock, its branch, and campaigns.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { LessonAction, ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
+import { Playground } from '../../../../src/apps/web/worker/playground.ts';
+import { exerciseText, fence } from '../../../tools/lessons/lessons.ts';
+
+const scaling = `# Scaling
+
+\`\`\`sh
+lab cluster --managers 1 --workers 0
+docker service create -d --name web nginx
+lab wait converged web
+\`\`\`
+
+## Look
+
+\`\`\`sh
+docker service ls
+\`\`\`
+
+## Scale
+
+\`\`\`sh
+docker service scale -d web=2
+\`\`\`
+\`\`\`sh until
+lab expect tasks web 2
+\`\`\`
+`;
+
+async function openLesson(text: string, step = 0) {
+  const heard: ToPage[] = [];
+  let clock = 0;
+  const playground = new Playground(
+    (message) => heard.push(message),
+    () => clock,
+  );
+  const view = () => heard.findLast((message) => message.kind === 'lesson')?.view;
+  const send = async (message: ToWorker): Promise<void> => {
+    await playground.take(message);
+    do {
+      clock += 500;
+      await playground.turn(10);
+    } while (view()?.isDriving);
+  };
+  const plan = { swarmlab: 'plan', version: 1, seed: '1', cluster: { managers: 1 }, lines: [] } as const;
+  await playground.take({ kind: 'begin', world: { kind: 'plan', plan } });
+  await send({ kind: 'open-lesson', file: { name: 'a.md', text }, position: { step }, skipsWaits: false });
+  return {
+    heard,
+    playground,
+    output: () => heard.map((message) => (message.kind === 'output' ? message.text : '')).join(''),
+    answer: () => heard.findLast((message) => message.kind === 'answer')?.answer ?? {},
+    view,
+    send,
+    act: (action: LessonAction) => send({ kind: 'lesson-action', action }),
+    type: (line: string) => send({ kind: 'line', machine: 'manager1', text: line, clicked: false }),
+    frame: () => heard.findLast((message) => message.kind === 'frame')?.frame,
+    branches: () => heard.findLast((message) => message.kind === 'branches'),
+  };
+}
+
+test('time stands still until a command needs it, and a typed command counts like a click', async () => {
+  const { view, frame, type, act } = await openLesson(scaling);
+  expect(frame()?.speed).toBe(0);
+  await type('docker  service ls');
+  expect(view()).toMatchObject({ state: { phase: 'done' }, outputs: [expect.stringContaining('1/1')] });
+  await act({ do: 'next' });
+  await type('docker service scale -d web=2');
+  expect(view()).toMatchObject({ state: { phase: 'done' }, hasDetour: false });
+  expect(frame()?.speed).toBe(0);
+});
+
+test('after other commands the lesson waits for the goal if they reach it, and else says what is missing', async () => {
+  const { view, frame, type } = await openLesson(scaling, 1);
+  await type('docker service update -d --replicas 0 web');
+  expect(view()).toMatchObject({ unmet: { found: { kind: 'sentence' } }, hasDetour: true });
+  expect(frame()?.speed).toBe(1);
+  await type('docker service update -d --replicas 2 web');
+  expect(view()?.state.phase).toBe('done');
+  expect(frame()?.speed).toBe(0);
+});
+
+test("the terminal shows the setup without the conditions' functions", async () => {
+  const { heard } = await openLesson(scaling.replace('lab wait', 'count() { docker ps | wc -l; }\nlab wait'));
+  const output = heard.map((message) => (message.kind === 'output' ? message.text : '')).join('');
+  expect(output).toContain('lab wait converged web');
+  expect(output).not.toContain('count()');
+});
+
+test('a wait for a goal that is out of reach ends, and shows what was found', async () => {
+  const { view, frame, act } = await openLesson(scaling, 1);
+  await act({ do: 'wait' });
+  expect(view()?.unmet).toMatchObject({ found: { text: 'The managers count 1 running task.' } });
+  expect(frame()?.speed).toBe(0);
+});
+
+test("a lesson keeps the user's branches, and a branch from its past does not count", async () => {
+  const { view, send, type, act, branches, frame } = await openLesson(scaling, 1);
+  await send({ kind: 'go-to-step', position: { step: 1 } });
+  await send({ kind: 'seek', to: (frame()?.end ?? 0) - 1 });
+  await type('docker service scale -d web=2');
+  expect(branches()).toMatchObject({ shown: 2, branches: [{ name: 'main' }, { isLesson: true }, {}] });
+  expect(view()?.state).toMatchObject({ phase: 'working', commandsRun: 0 });
+  await act({ do: 'run' });
+  expect(branches()?.shown).toBe(1);
+  expect(view()?.state.phase).toBe('done');
+});
+
+test('a campaign runs in a lesson, and a link to its counterexample replays', async () => {
+  const { heard, view, act, send } = await openLesson(readFileSync('test/tools/lessons/campaign.md', 'utf8'));
+  await act({ do: 'run' });
+  expect(view()?.outputs[0]).toContain('violated');
+  await act({ do: 'next' });
+  await act({ do: 'run' });
+  expect(view()?.state).toMatchObject({ position: { step: 1 }, phase: 'done' });
+  await send({ kind: 'ask', id: 1, question: { about: 'file', as: 'link' } });
+  const answer = heard.findLast((message) => message.kind === 'answer')?.answer ?? {};
+  await send({ kind: 'begin', world: { kind: 'link', text: 'text' in answer ? String(answer.text) : '' } });
+  expect(heard.filter(({ kind }) => kind === 'notice')).toEqual([]);
+  expect(view()).toBeUndefined();
+});
+
+test('nothing shows the setup of an exercise: not the past, a branch, an export or a restored page', async () => {
+  const { heard, send, type, frame, output, answer, act, view } = await openLesson(exerciseText);
+  const start = frame()?.end;
+  await type('lab wait 1s');
+  await send({ kind: 'speed', speed: 10 });
+  await send({ kind: 'speed', speed: 0 });
+  await send({ kind: 'seek', to: 0 });
+  expect(frame()?.now).toBe(start);
+  await type('lab story --all; lab explain web');
+  await type('docker service scale -d db=2');
+  await send({ kind: 'speed', speed: 1 });
+  await type('lab explain web');
+  for (const question of [
+    { about: 'why', subject: 'web' },
+    { about: 'file', as: 'script' },
+  ] as const) {
+    await send({ kind: 'ask', id: 1, question });
+    expect(answer()).toHaveProperty('refused');
+  }
+  await send({ kind: 'ask', id: 2, question: { about: 'file', as: 'page' } });
+  const page = answer();
+  await act({ do: 'check' });
+  expect(view()).toMatchObject({ isCauseHidden: true, unmet: {} });
+  expect(view()?.reason).toBeUndefined();
+  await send({
+    kind: 'begin',
+    world: { kind: 'file', name: 'page', text: 'text' in page ? String(page.text) : '' },
+  });
+  const marks = heard.map((message) => (message.kind === 'frame' ? message.frame.marks : undefined));
+  expect(output().match(/comes with the last hint/g)?.length).toBeGreaterThanOrEqual(2);
+  expect(JSON.stringify(marks)).toContain('db=2');
+  expect(JSON.stringify(marks)).not.toMatch(/drain|service create/);
+  // The restored page is no exercise any more, so its own `lab explain` answers.
+  expect(output()).not.toMatch(/\$ docker (?:node update|service create)/);
+});
+
+test('a failed command ends the wait at once', async () => {
+  const { view, frame, type, act } = await openLesson(scaling, 1);
+  await type('docker service rm web');
+  const before = frame()?.end ?? 0;
+  await act({ do: 'run' });
+  expect(view()).toMatchObject({
+    isStuck: true,
+    unmet: { found: { text: expect.stringContaining('not found') } },
+  });
+  expect((frame()?.end ?? 0) - before).toBeLessThan(2_000_000);
+});
+
+test('an election is shown in slow motion only where it is the subject', async () => {
+  const speeds = async (title: string) => {
+    const text = `# Raft\n\n## ${title}\n\n${fence('sh', 'lab crash manager1')}\n${fence('sh until', 'lab expect managers 2', 'lab expect has quorum')}`;
+    const { heard, send, act } = await openLesson(text);
+    await send({ kind: 'slow-elections', on: true });
+    await act({ do: 'run' });
+    return heard.map((message) => (message.kind === 'frame' ? message.frame.speed : 0));
+  };
+  expect(await speeds('An election')).toContain(0.001);
+  expect(await speeds('Three managers')).not.toContain(0.001);
+});
+
+test('a campaign shows its line at once and stops at Ctrl-C, or else reports its progress', async () => {
+  const { playground, output, type } = await openLesson(scaling);
+  await type(
+    `printf '%s\\n' 'lab cluster --managers 1 --workers 0' "lab property 'managers 1 within 1h'" > a.sh`,
+  );
+  const text = 'swarmlab check a.sh --seeds 1..200';
+  await playground.take({ kind: 'line', machine: 'manager1', text, clicked: false });
+  expect(output()).toContain(text);
+  await playground.take({ kind: 'interrupt', machine: 'manager1' });
+  await type('swarmlab check a.sh --seeds 1..11');
+  expect(output()).toMatch(/\^C.*10 of 11 seeds.*11 seeds: /s);
+  expect(output()).not.toContain('200 seeds');
+});
+
+test('the command with which a stack report ends replays its finding', async () => {
+  const { type, output } = await openLesson(scaling);
+  await type(
+    `echo 'services: {web: {image: nginx, deploy: {placement: {constraints: [node.role==nobody]}}}}' > shop.yml`,
+  );
+  await type('swarmlab check shop.yml --show 1');
+  expect(output()).toMatch(/\nwhen .*shop_web/s);
+  expect(output()).not.toContain('usage');
+});

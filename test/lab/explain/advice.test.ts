@@ -1,0 +1,104 @@
+// Advice is offered only if its command worked on a copy of the world.
+
+import { expect, test } from 'vitest';
+import type { ClusterRequest } from '../../../src/lab/api/cluster.ts';
+import type { Lab } from '../../../src/lab/api/lab.ts';
+import { runWith } from '../shell/run.ts';
+import { explained } from './harness.ts';
+
+const small: ClusterRequest = { managers: 1, workers: 1 };
+
+const create = (name: string, options: string) => (lab: Lab) => {
+  lab.docker(`service create -d --name ${name} ${options} nginx`);
+  lab.wait('20s');
+};
+
+test.each<[string, string, (lab: Lab) => void, string | undefined]>([
+  [
+    'web.1',
+    'a label that no node has',
+    create('web', '--constraint node.labels.ssd==yes'),
+    'Label the node: docker node update --label-add ssd=yes worker1.',
+  ],
+  [
+    'web.1',
+    'a machine that is not there',
+    create('web', '--constraint node.hostname==elsewhere'),
+    "Remove the constraint: docker service update --constraint-rm 'node.hostname==elsewhere' web.",
+  ],
+  [
+    'web.1',
+    'the only node that fits is drained',
+    (lab) => {
+      lab.node.update('worker1', { availability: 'drain' });
+      create('web', '--constraint node.role==worker')(lab);
+    },
+    'Activate the node: docker node update --availability active worker1.',
+  ],
+  [
+    'web.1',
+    'the only node that fits is off',
+    (lab) => {
+      lab.crash('worker1');
+      lab.untilNode('worker1', 'down');
+      create('web', '--constraint node.role==worker')(lab);
+    },
+    'Restart worker1.',
+  ],
+  [
+    'web.2',
+    'one task a node',
+    create('web', '--replicas 2 --replicas-max-per-node 1 --constraint node.role==worker'),
+    'Allow more replicas per node: docker service update --replicas-max-per-node 2 web.',
+  ],
+  [
+    'web.1',
+    'a host port that another service has',
+    (lab) => {
+      create('other', '--mode global --publish mode=host,published=80,target=80')(lab);
+      create('web', '--publish mode=host,published=80,target=80')(lab);
+    },
+    'Publish another port: docker service update --publish-rm 80 --publish-add mode=host,published=81,target=80 web.',
+  ],
+  [
+    'web',
+    'scaled to nothing',
+    create('web', '--replicas 0'),
+    'Scale the service up: docker service scale web=1.',
+  ],
+  [
+    'web.1',
+    'a port that is free on no node, of an image that does not start',
+    (lab) => {
+      lab.image('nginx', { startError: 'no' });
+      create('web', '--constraint node.labels.ssd==yes')(lab);
+    },
+    undefined,
+  ],
+])('%s: %s', (subject, _, script, youCan) => {
+  expect(explained(small, script, subject).youCan).toBe(youCan);
+});
+
+test('restoring a machine is advised only if that alone fixes the problem', () => {
+  const crash =
+    (...hosts: string[]) =>
+    (lab: Lab) => {
+      lab.crash(...hosts);
+      lab.wait('2s');
+    };
+  const cluster = { managers: 3, workers: 1 };
+  expect(explained(cluster, crash('worker1'), 'worker1').youCan).toBe('Restart worker1.');
+  expect(explained(cluster, crash('worker1', 'manager1', 'manager2'), 'worker1').youCan).toBeUndefined();
+});
+
+test('the advice for a deadlocked update finishes it', async () => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 2
+    docker service create -q --name web --replicas 2 --constraint node.role==worker --update-order start-first \\
+      -p mode=host,published=80,target=80 nginx:1.27 > /dev/null
+    docker service update -d --image nginx:1.28 web > /dev/null; sleep 60
+    $(lab explain --json web | jq -r '.suggestions[0].command') -d > /dev/null; sleep 120
+    docker service ls --format '{{.Image}} {{.Replicas}}'
+  `);
+  expect(all).toBe('nginx:1.28 2/2\n');
+});

@@ -1,0 +1,137 @@
+// A naive evaluator of properties. It shares no code with the probes and monitors: it runs a plan without properties,
+// records the state after every event, and reads the verdict off the whole timeline.
+
+import type { Operator } from '../../../src/lab/properties/conditions/condition.ts';
+import { listenToRequests } from '../../../src/lab/properties/conditions/service-client.ts';
+import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
+import { clearFaults } from '../../../src/simulation/faults/repair.ts';
+import { second } from '../../../src/simulation/model/duration.ts';
+import { TaskState } from '../../../src/simulation/model/state.ts';
+import { type Line, runLines, type Setup } from './run.ts';
+
+export const machines = ['manager1', 'manager2', 'manager3', 'worker1'];
+const managers = machines.slice(0, 3);
+
+/** @param replies whether each request so far succeeded */
+function snapshot(swarm: Swarm, replies: readonly boolean[], homes: Map<number, string>) {
+  const { world } = swarm;
+  const state = swarm.state();
+  const awake = machines.filter((name) => world.isUp(name) && !world.isPaused(name));
+  const containers = awake.flatMap((machine) => {
+    const agent = swarm.memoryOf(machine)?.agent;
+    return [...(agent?.containers.values() ?? [])].flatMap(({ phase, health, taskId }) => {
+      const slot = agent?.tasks.get(taskId)?.task.slot;
+      return phase === 'running' && slot ? { machine, slot, taskId, health: health.status } : [];
+    });
+  });
+  for (const { slot, machine } of containers) if (!homes.has(slot)) homes.set(slot, machine);
+  const [service] = state?.list('service') ?? [];
+  const all = state?.list('task') ?? [];
+  const desired = all.filter(({ desiredState }) => desiredState <= TaskState.Running);
+  const running = desired.filter(({ status }) => status.state === TaskState.Running);
+  const termOf = (name: string) => swarm.managerOf(name)?.leadership?.term ?? 0;
+  const [leader] = managers.filter(termOf).sort((a, b) => termOf(b) - termOf(a));
+  const update = service?.updateStatus?.state;
+  const image = service?.spec.task.container.image;
+  return {
+    at: world.now,
+    hasStore: state !== undefined,
+    hasService: service !== undefined,
+    containers: containers.length,
+    healthy: containers.filter(({ health }) => health === 'none' || health === 'healthy').length,
+    hasData: homes.size > 0 && containers.every(({ slot, machine }) => homes.get(slot) === machine),
+    replies,
+    tasks: running.length,
+    images: [...new Set(running.map(({ spec }) => spec.container.image.replace(/@.*/, '')))].join(),
+    hasFailed: all.some(
+      ({ status }) => status.state === TaskState.Failed || status.state === TaskState.Rejected,
+    ),
+    update,
+    isConverged:
+      service?.spec.mode.kind === 'replicated' &&
+      update !== 'updating' &&
+      desired.length === service.spec.mode.replicas &&
+      desired.every(
+        ({ id, nodeId, status, spec }) =>
+          status.state === TaskState.Running &&
+          (update === 'paused' || spec.container.image === image) &&
+          state?.get('node', nodeId)?.status.state === 'ready' &&
+          state.get('node', nodeId)?.spec.availability !== 'drain' &&
+          containers.some(({ taskId }) => taskId === id),
+      ),
+    managers: managers.filter((name) => world.isUp(name)).length,
+    leader,
+    hasQuorum:
+      leader !== undefined &&
+      awake.includes(leader) &&
+      managers.some((name) => name !== leader && awake.includes(name) && !world.isCut(name, leader)),
+    nodes: state
+      ?.list('node')
+      .flatMap(({ status, description }) => (status.state === 'ready' ? [description?.hostname] : [])),
+  };
+}
+export type Snapshot = ReturnType<typeof snapshot>;
+
+export interface Recording {
+  readonly sendsRequests: boolean;
+  readonly repairs: boolean;
+  /** How long the run goes on after its last line, in seconds. */
+  readonly tail: number;
+}
+
+/** `end` is the index of the state after the last line. */
+export async function record(
+  lines: readonly Line[],
+  setup: Setup,
+  { sendsRequests, repairs, tail }: Recording,
+) {
+  const states: Snapshot[] = [];
+  const homes = new Map<number, string>();
+  let replies: readonly boolean[] = [];
+  const { swarm } = await runLines(lines, {
+    ...setup,
+    onSession: ({ swarm }) => {
+      // Only the source of the requests is shared. Their outcomes come from the world.
+      if (sendsRequests)
+        listenToRequests(swarm, { service: 'web' }, { interval: second, width: 1 }, () => {});
+      states.push(snapshot(swarm, replies, homes));
+      swarm.watch({
+        note: (_host, note) => {
+          if (note.kind === 'request.ended') replies = [...replies, note.ending.kind === 'response'];
+        },
+        handled: () => void states.push(snapshot(swarm, replies, homes)),
+      });
+    },
+  });
+  if (repairs) clearFaults(swarm);
+  const end = states.push(snapshot(swarm, replies, homes)) - 1;
+  swarm.advance(tail * second);
+  return { states, end };
+}
+export type Timeline = Awaited<ReturnType<typeof record>>;
+
+/**
+ * @param values of the condition in each state; undefined where it cannot be evaluated
+ * @returns `held`, `failed`, or `violated at MICROSECONDS`
+ */
+export function naiveVerdict(
+  operator: Operator,
+  within: number,
+  values: readonly (boolean | undefined)[],
+  { states, end }: Timeline,
+): string {
+  const timeOf = (index: number) => states[index]?.at ?? Number.POSITIVE_INFINITY;
+  const limit = within * second;
+  const met = values.map((value) => (value === true) !== (operator === 'never'));
+  if (operator === 'sometimes') return met.includes(true) ? 'held' : 'failed';
+  if (operator === 'eventually')
+    return timeOf(Math.max(end, met.lastIndexOf(false) + 1)) <= timeOf(end) + limit ? 'held' : 'failed';
+  if (operator === 'always' ? !met.includes(true) : values.every((value) => value === undefined))
+    return 'failed';
+  for (let i = 0; i < met.length; i++) {
+    if (met[i] || !(met[i - 1] ?? operator === 'never')) continue;
+    if (limit === 0 || timeOf(met.indexOf(true, i)) > timeOf(i) + limit)
+      return `violated at ${timeOf(i) + limit}`;
+  }
+  return 'held';
+}

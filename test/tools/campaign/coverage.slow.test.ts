@@ -1,0 +1,132 @@
+// A campaign covers before it samples, says what it has left out, and says how reliable its counterexamples are.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign.ts';
+import type { Gaps } from '../../../src/tools/campaign/gaps.ts';
+import { runUnderFaults } from '../../../src/tools/campaign/random-run.ts';
+import { captured } from '../../apps/cli/captured.ts';
+import { firstFailingSeed, flaws, seedBudget } from '../../bench/flaws.ts';
+import { isFullRun } from '../../full-run.ts';
+import { temporaryFolder } from '../tolerance/files.ts';
+import { script } from './harness.ts';
+
+const { folder, write } = temporaryFolder();
+const upTo = (last: number) => Array.from({ length: last }, (_, i) => String(i + 1));
+const campaign = (file: string, seeds: number, flags: Partial<CampaignFlags> = {}) =>
+  captured(() => campaignCommand(file, { seeds: upTo(seeds), workers: 1, ...flags }));
+const summaryOf = async (
+  file: string,
+  seeds: number,
+  flags: Partial<CampaignFlags>,
+): Promise<{ notTested: Gaps }> =>
+  JSON.parse((await campaign(file, seeds, { ...flags, json: true })).out.trimEnd().split('\n').at(-1) ?? '');
+
+const web = 'docker service create -q --name web';
+const small = write('small.sh', 'lab cluster --managers 3 --workers 2', `${web} --replicas 2 nginx`);
+const property = ['web.running >= 1 within 2m'];
+
+describe('strata', () => {
+  const quick = flaws.filter(({ needs }) => isFullRun || needs === 'one machine');
+  test.each(quick)('a default campaign finds $name', { timeout: 600_000 }, async (flaw) => {
+    expect(await firstFailingSeed(flaw, seedBudget(flaw))).toBeGreaterThan(0);
+  });
+
+  test('as many seeds as machines lose each one for longer than the limit', async () => {
+    const { notTested } = await summaryOf(small, 5, { property });
+    expect(notTested).toMatchObject({ neverHit: [], neverLostForLong: [], notOutlasted: [] });
+    expect(notTested.table.rows.map(({ faults }) => faults[0] !== 0)).toEqual([true, true, true, true, true]);
+  });
+
+  test('later seeds try each default kind on the leader and on each class', async () => {
+    const kinds = ['crash', 'reboot', 'daemon-restart'];
+    const { notTested } = await summaryOf(small, 11, { property, faultKinds: kinds, rounds: 1 });
+    expect(notTested.table.columns).toEqual(['long loss', ...kinds]);
+    for (const column of [2, 3]) {
+      const hit = notTested.table.rows.filter(({ faults }) => faults[column] !== 0);
+      expect(hit.map(({ machines }) => machines[0]?.slice(0, -1))).toEqual(['manager', 'manager', 'worker']);
+    }
+  });
+
+  test('a machine that is spared is a hole, and is not lost by its stratum', async () => {
+    const { out } = await campaign(small, 4, { property, spare: ['worker1'], faultKinds: ['crash'] });
+    expect(out).toMatch(/^ +worker1 +- +-$/m);
+    expect(out).toMatch(/^ +worker2 +\d+ +\d+$/m);
+    expect(out).toContain('no fault hit worker1');
+    expect(out).toMatch(/faults of the kinds restart, isolate, .*reboot, daemon-restart, kill, registry/);
+  });
+
+  test('in a large swarm, the one machine of its class is lost within a few seeds', async () => {
+    const workload = script(
+      `lab cluster --managers 1 --workers 55 --label worker47:disk=ssd\n${web} --constraint node.labels.disk==ssd nginx`,
+    );
+    const firsts: string[] = [];
+    for (const seed of upTo(2)) {
+      const { run } = await runUnderFaults({ workload, properties: property }, seed, { rounds: 1 });
+      firsts.push(...run.session.faults.schedule.faults.flatMap(({ targets }) => targets));
+    }
+    expect(firsts).toContain('worker47');
+  });
+
+  test('`kill` hits a container of the service', async () => {
+    const file = write(
+      'once.sh',
+      'lab cluster --managers 1 --workers 1',
+      `${web} --restart-condition none nginx`,
+    );
+    const { code, out } = await campaign(file, 1, { property, faultKinds: ['kill'] });
+    expect(code).toBe(1);
+    expect(out).toMatch(/--faults 'kill web on \w+ at 0s/);
+  });
+});
+
+test('a stack file is deployed, and its replay command names the stack', async () => {
+  const file = write(
+    'shop.yml',
+    'services: {db: {image: nginx, deploy: {placement: {constraints: [node.hostname == worker2]}}}}',
+  );
+  const html = join(folder, 'report.html');
+  const flags = { name: 'shop', property: ['shop_db.running >= 1 within 1m'], html };
+  const { code, out } = await campaign(file, 1, flags);
+  expect(code).toBe(1);
+  expect(out).toMatch(/swarmlab run \S+shop.yml .*--name shop .*--faults 'crash worker2 at/);
+  expect(out).toContain('It fails in 20 of 20 other seeds.');
+  expect(readFileSync(html, 'utf8')).toContain('long loss');
+});
+
+describe('a counterexample', () => {
+  test('is not shortened until it only just fails', async () => {
+    const file = write(
+      'tight.sh',
+      'lab cluster --managers 1 --workers 1',
+      `${web} --constraint node.role==worker nginx`,
+    );
+    const { out } = await campaign(file, 1, {
+      property: ['web.running >= 1 within 30s'],
+      faultKinds: ['crash'],
+    });
+    expect(out).toContain('It fails in 20 of 20 other seeds.');
+    const [, seconds] = /--faults 'crash worker1 at 0s for ([\d.]+)s'/.exec(out) ?? [];
+    expect(Number(seconds)).toBeLessThanOrEqual(31);
+  });
+
+  test('says that it depends on where a task runs', async () => {
+    const file = write(
+      'placed.sh',
+      'lab cluster --managers 1 --workers 3',
+      `${web} --constraint node.role==worker nginx`,
+    );
+    const { out } = await campaign(file, 1, { property: ['web.running >= 1 within 5s'] });
+    const [, failing] = /It fails in (\d+) of 20 other seeds/.exec(out) ?? [];
+    expect(out).toMatch(new RegExp(`it fails only if worker\\d runs web, as it does in ${failing} of them`));
+  });
+
+  test('says that it depends on who leads', async () => {
+    const file = write('led.sh', 'lab cluster --managers 3 --workers 0');
+    const { out } = await campaign(file, 1, { property: ['has quorum within 5s'] });
+    expect(out).toContain(
+      'It depends on who leads: manager1 does here. If manager2 does, it fails in 0 of 5',
+    );
+  });
+});

@@ -1,0 +1,85 @@
+// Writing and reading the output of shards.
+
+import { expect, test } from 'vitest';
+import { readOutcomes } from '../../../src/tools/campaign/json-lines.ts';
+import { junitText } from '../../../src/tools/campaign/junit.ts';
+import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
+import { firstFailures } from '../../../src/tools/campaign/outcome.ts';
+import { summaryOf } from '../../../src/tools/campaign/summary.ts';
+import { held } from '../../../src/tools/sweep/outcome.ts';
+
+const good: SeedOutcome = {
+  seed: '1',
+  passed: true,
+  time: 5,
+  events: 7,
+  digest: 'a',
+  marks: [],
+  run: '1',
+  properties: [],
+  workload: held,
+};
+const bad: SeedOutcome = {
+  ...good,
+  seed: '2',
+  run: '2',
+  passed: false,
+  workload: { verdict: 'violated', at: 5, cause: 'two' },
+  broken: { promise: 'web.running < 3 & "more"', at: 5, found: 'two\nof <web>', subject: 'web' },
+  plan: { swarmlab: 'plan', version: 1, seed: '2', cluster: { managers: 1 }, lines: [] },
+};
+const text = `${[good, bad, { ...bad, seed: '3' }].map((each) => JSON.stringify(each)).join('\n')}\n{"seeds":3}\n`;
+
+test('a shard is read as it was written, and each property is reported once', () => {
+  const read = readOutcomes(text, 'shard.json');
+  expect(read).toEqual([good, bad, { ...bad, seed: '3' }]);
+  expect(firstFailures(read)).toEqual([bad]);
+});
+
+test('a line that is cut off is named', () => {
+  expect(() => readOutcomes(text.slice(0, 150), 'shard.json')).toThrow(
+    'shard.json: line 2 is not a complete result of `swarmlab campaign --json`: run its shard again',
+  );
+});
+
+test.each([
+  '{"seed":"1"}',
+  '{"seed":"1","passed":true,"time":1,"events":1,"digest":"a"}',
+  JSON.stringify({ ...bad, plan: undefined }),
+  JSON.stringify({ ...bad, plan: { ...bad.plan, lines: 3 } }),
+  JSON.stringify({ ...bad, broken: undefined }),
+])('damaged: %s', (line) => {
+  expect(() => readOutcomes(line, 'shard.json')).toThrow('shard.json: line 1 is not a complete result of');
+});
+
+const junit = (outcomes: readonly SeedOutcome[]) =>
+  junitText(
+    summaryOf({ outcomes, problems: [], run: undefined }),
+    ({ seed }) => `swarmlab run --seed ${seed}`,
+  );
+
+test('the report does not depend on which seed came back first', () => {
+  const outcomes = [{ ...bad, seed: '10', run: '10' }, bad, good];
+  expect(firstFailures(summaryOf({ outcomes, problems: [], run: undefined }).outcomes)).toEqual([bad]);
+  expect(junit(outcomes)).toBe(junit([...outcomes].reverse()));
+});
+
+test('JUnit XML escapes special characters', () => {
+  expect(junit([good, bad])).toBe(`<?xml version="1.0" encoding="UTF-8"?>
+<testsuites>
+  <testsuite name="swarmlab check" tests="2" failures="1">
+    <testcase classname="swarmlab" name="seed 1"/>
+    <testcase classname="swarmlab" name="seed 2">
+      <failure message="web.running &lt; 3 &amp; &quot;more&quot;: two&#10;of &lt;web&gt;&#10;Run it again: swarmlab run --seed 2"/>
+    </testcase>
+  </testsuite>
+</testsuites>
+`);
+});
+
+test('JUnit XML has only characters that XML allows', () => {
+  const message = 'a\0b\x1bc\rd\udc80e\uffff\t网😀';
+  expect(junitText({ outcomes: [], problems: [{ subject: 's', message }] }, () => undefined)).toContain(
+    'message="a b c d e \t网😀"',
+  );
+});

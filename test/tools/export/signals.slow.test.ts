@@ -1,0 +1,49 @@
+// An exported script repairs its faults when a signal ends it. It runs in the real bash here, with a stand-in for docker.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import process from 'node:process';
+import { expect, test } from 'vitest';
+import { needs } from '../../installed.ts';
+import { Folder } from './harness.ts';
+
+const docker = `#!/usr/bin/env bash
+case "$3 $4" in
+  'info --format') echo 'solo true id1' ;;
+  'node inspect') echo 'id1 solo manager active ready true' ;;
+  'node ls') if [[ $5 == -q ]]; then echo id1; else echo solo,Ready,Leader; fi ;;
+esac
+`;
+// The injection is still in progress when the signal comes.
+const swarm = `declare -A engines=([solo]=unix:///nowhere)
+isolate() { echo injecting >&3; read -r _ <&3; echo "isolate $1" >>calls; }
+heal() { echo "heal $1" >>calls; }
+`;
+
+test.each([
+  ['SIGINT', 130],
+  ['SIGTERM', 143],
+  ['SIGHUP', 129],
+] as const)('%s to the whole process group', async (signal, code) => {
+  needs('gnu');
+  const folder = new Folder();
+  await folder.export('a.sh', 'lab cluster --managers 1 --workers 0', { faults: 'isolate leader for 10m' });
+  folder.write('docker', docker);
+  folder.write('swarm.bash', swarm);
+  const child = spawn('bash', ['out.sh', 'swarm.bash', '--yes'], {
+    cwd: folder.path,
+    env: { PATH: folder.path + delimiter + process.env.PATH },
+    detached: true,
+    stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+  });
+  const [, , , channel] = child.stdio;
+  if (child.pid === undefined || !channel || !('write' in channel)) throw new Error('bash has not started');
+  const exited = once(child, 'exit');
+  await once(channel, 'data');
+  process.kill(-child.pid, signal);
+  channel.write('\n');
+  expect(await exited).toEqual([code, null]);
+  expect(readFileSync(join(folder.path, 'calls'), 'utf8')).toBe('isolate solo\nheal solo\n');
+});

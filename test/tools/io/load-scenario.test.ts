@@ -1,0 +1,57 @@
+// Loading JavaScript in its common module styles, in a package created by `npm init`.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { loadScenarios } from '../../../src/tools/io/load-scenario.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'swarmlab load '));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const files = {
+  'package.json': '{ "type": "commonjs" }',
+  'title.js': "exports.title = 'Loaded';",
+  'typed.ts': "export const title: string = 'Loaded';",
+  'module.js': "export default { title: 'Loaded', cluster: {}, script() {} };",
+  'module.mjs': "export default { title: 'Loaded', cluster: {}, script() {} };",
+  'common.js': "module.exports = { ...require('./title.js'), cluster: {}, script() {} };",
+  'common.cjs': "module.exports = { ...require('./title.js'), cluster: {}, script() {} };",
+  'both.js': "const { title } = require('./title.js');\nexport default { title, cluster: {}, script() {} };",
+  'short.js': "import { title } from './title';\nexport default { title, cluster: {}, script() {} };",
+  'types.js': "import { title } from './typed.ts';\nexport default { title, cluster: {}, script() {} };",
+};
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+
+test.each(['module.js', 'module.mjs', 'common.js', 'common.cjs', 'both.js', 'short.js', 'types.js'])(
+  '%s is loaded',
+  (name) => {
+    expect(loadScenarios(join(folder, name))).toMatchObject([{ title: 'Loaded' }]);
+  },
+);
+
+test('an error thrown by the file is reported with its location, and the file runs once', () => {
+  const path = join(folder, 'throws.js');
+  writeFileSync(
+    path,
+    "export default 1;\nglobalThis.runs = (globalThis.runs ?? 0) + 1;\nthrow new Error('no');\n",
+  );
+  expect(() => loadScenarios(path)).toThrow(`${path}:3:7: cannot be loaded: no`);
+  expect(globalThis).toMatchObject({ runs: 1 });
+});
+
+test.each(['scenario.js', 'scenario.mjs', 'scenario.ts'])(
+  '%s with a mark is loaded, and in UTF-16 refused',
+  (name) => {
+    const path = join(folder, name);
+    const text = `\ufeff${files['module.js']}`;
+    writeFileSync(path, text);
+    expect(loadScenarios(path)).toMatchObject([{ title: 'Loaded' }]);
+    const sentence = `${path}: cannot be loaded: Node.js cannot read UTF-16: save the file as UTF-8`;
+    for (const bytes of [Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()]) {
+      const again = join(folder, `again-${name}`);
+      writeFileSync(again, bytes);
+      expect(() => loadScenarios(again)).toThrow(sentence.replace(path, again));
+    }
+  },
+);

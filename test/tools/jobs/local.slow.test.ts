@@ -1,0 +1,53 @@
+// Running seeds in child processes.
+
+import { spawnSync } from 'node:child_process';
+import { availableParallelism } from 'node:os';
+import { expect, test, vi } from 'vitest';
+import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
+import { runJob } from '../../../src/tools/campaign/spec.ts';
+import { runLocally } from '../../../src/tools/jobs/local.ts';
+import { needs } from '../../installed.ts';
+import { defaults, noFiles } from '../campaign/harness.ts';
+
+const children = () =>
+  spawnSync('ps', ['-o', 'pid=,args=', '--ppid', String(process.pid)], { encoding: 'utf8' })
+    .stdout.split('\n')
+    .filter((line) => line.includes('job-program'))
+    .map((line) => Number.parseInt(line, 10));
+
+const spec = {
+  ...defaults,
+  workload: { kind: 'script', file: 'a.sh', text: 'lab cluster --managers 1 --workers 1' },
+} as const;
+const jobOf = (seeds: readonly string[]) => ({ spec, files: noFiles, runs: seeds });
+const work = { runs: ['1', '2', '3', '4', '5'], jobOf, stop: new AbortController().signal };
+const notHere = () => Promise.reject(new Error('a seed ran in this process'));
+
+test('the seeds whose processes are killed are named, and the others have their outcomes', async () => {
+  needs('linux');
+  const heard: string[] = [];
+  const onOutcome = ({ seed }: SeedOutcome) => {
+    heard.push(seed);
+    if (heard.length === 1) for (const pid of children()) process.kill(pid, 'SIGKILL');
+  };
+  const running = runLocally({ ...work, onOutcome }, { run: notHere, workers: 2, timeLeft: () => 0 });
+  await expect(running).rejects.toThrow(/^the process of run \d exited with SIGKILL \(and 1 more\)$/);
+  expect(heard).toHaveLength(3);
+  await vi.waitUntil(() => children().length === 0, { timeout: 60_000 });
+});
+
+test.each([
+  [0, 5],
+  [60_000, availableParallelism() > 1 ? 3 : 5],
+])('with %i ms of work left, this process runs at most %i of five seeds', async (left, most) => {
+  const [here, all]: [string[], string[]] = [[], []];
+  const run = async (seed: string) => {
+    here.push(seed);
+    const [outcome] = await runJob(jobOf([seed]));
+    return outcome ?? notHere();
+  };
+  await runLocally({ ...work, onOutcome: ({ seed }) => all.push(seed) }, { run, timeLeft: () => left });
+  expect(all.sort()).toEqual(work.runs);
+  expect(here.length).toBeLessThanOrEqual(most);
+  expect(here.length === 5).toBe(most === 5);
+});

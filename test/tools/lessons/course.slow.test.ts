@@ -1,0 +1,148 @@
+// Plays every lesson of docs/lessons in both languages.
+
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { course, readLesson } from '../../../src/apps/cli/lesson-files.ts';
+import { playProblems } from '../../../src/tools/lessons/check.ts';
+import { resultOf } from '../../../src/tools/lessons/final-test.ts';
+import { commandBlocks, isExercise, plainText, questionOf } from '../../../src/tools/lessons/lesson.ts';
+import { shapeProblems, translationProblem } from '../../../src/tools/lessons/lint.ts';
+import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
+import { causesOf, hasVariants, variantOf } from '../../../src/tools/lessons/variant.ts';
+import { isFullRun } from '../../full-run.ts';
+import { open } from './lessons.ts';
+
+const lessons = course().filter(({ isExercise }) => !isExercise);
+const exercises = course().filter(({ isExercise }) => isExercise);
+
+test('the lessons and the exercises are numbered from 1, each number once', () => {
+  expect([lessons[0]?.id, exercises[0]?.id]).toEqual(['1', 'e1']);
+  expect(new Set(course().map(({ id }) => id)).size).toBe(course().length);
+});
+
+test.each(['en', 'zh'] as const)('no goal is shown as a command that succeeds or fails in %s', (language) => {
+  const goals = course()
+    .map(({ folder }) => readLesson(join(folder, `${language}.md`)))
+    .flatMap((lesson) => ['1', '2', '3'].flatMap((seed) => variantOf(lesson, seed).steps))
+    .flatMap((step) => [step, ...step.whatIfs].flatMap(({ until }) => until));
+  const texts = goals.map((expected) =>
+    plainText(unmetText({ expected, found: '', isInvalid: false }, true, language).expected),
+  );
+  expect(texts.filter((text) => / (?:succeeds|fails)\.$|执行(?:成功|失败)。$/.test(text))).toEqual([]);
+});
+
+// `.ci/full` plays every cause, with 20 seeds.
+describe.each(exercises)('$name', ({ name, number, folder }) => {
+  const [en, zh] = [readLesson(join(folder, 'en.md')), readLesson(join(folder, 'zh.md'))];
+
+  test('is broken at the start, and its solution repairs it', async () => {
+    const problems = [
+      ...shapeProblems(en),
+      ...shapeProblems(zh),
+      ...(await playProblems(en, [String(number)])),
+    ];
+    expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
+  }, 60_000);
+
+  test('names two wrong repairs, which do not count', async () => {
+    const causes = causesOf(en).map(({ wrongRepairs }) => wrongRepairs);
+    expect(causes.flat().length).toBeGreaterThanOrEqual(2);
+    for (const i of causes.keys()) {
+      // The gate tries those of the first cause, and `playProblems` those of one more.
+      for (const repair of i === 0 || isFullRun
+        ? (variantOf(en, String(i + 1)).steps[0]?.wrongRepairs ?? [])
+        : []) {
+        const { player, type } = await open(en, undefined, String(i + 1));
+        for (const { text } of repair.commands) await type(text);
+        expect(player.goal.isOnItsWay(), `line ${repair.line}`).toBe(false);
+      }
+    }
+  }, 60_000);
+
+  test('has a translation, varies with the seed, and names the lessons to repeat', () => {
+    expect([en.language, zh.language, isExercise(en), hasVariants(en)]).toEqual(['en', 'zh', true, true]);
+    expect(translationProblem(zh, en, 'en.md')).toBeUndefined();
+    const givenUp = {
+      position: { step: 0 },
+      phase: 'working',
+      commandsRun: 0,
+      hintsShown: 0,
+      showsSolution: true,
+    } as const;
+    for (const lesson of [en, zh])
+      for (const seed of ['1', '2', '3', '4', '5', '6'])
+        expect(resultOf(name, variantOf(lesson, seed), givenUp)?.lessons.length).toBeGreaterThan(0);
+  });
+});
+
+describe.each(lessons)('$name', ({ folder }) => {
+  test.each(['en', 'zh'])(
+    'plays in %s',
+    async (language) => {
+      const lesson = readLesson(join(folder, `${language}.md`));
+      expect(lesson.language).toBe(language);
+      expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).toHaveLength(1);
+      expect(translationProblem(lesson, readLesson(join(folder, 'en.md')), 'en.md')).toBeUndefined();
+      const problems = [...shapeProblems(lesson), ...(await playProblems(lesson, ['1']))];
+      expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
+    },
+    60_000,
+  );
+
+  test.each(['en', 'zh'])('names the moment that proves its answer in %s', (language) => {
+    const step = readLesson(join(folder, `${language}.md`)).steps.find((each) => questionOf(each));
+    const block = commandBlocks(step?.after ?? []).find(({ commands }) =>
+      commands.some(({ text }) => text.startsWith('lab explain')),
+    );
+    expect(block?.expected?.length).toBeGreaterThan(0);
+  });
+});
+
+const recreate = (name: string, options: string) =>
+  `docker service rm ${name}; docker service create -d --name ${name} ${options}`;
+const onWorker1 = '--constraint node.hostname==worker1';
+const image = 'registry.example.com/app:latest';
+const appConfig = '--config src=app_v1,target=/etc/app.conf';
+const printConfig = "alpine sh -c 'cat /etc/app.conf; sleep infinity'";
+
+test.each([
+  [8, 1, recreate('web', `${onWorker1} -p 8080:80 nginx`)],
+  [8, 4, recreate('web', `${onWorker1} -p published=8080,target=80,mode=host nginx`)],
+  [9, 3, recreate('client', '--network shop --constraint node.role==manager alpine sleep infinity')],
+  [
+    11,
+    2,
+    `echo x | docker secret create db_password -; ${recreate('app', `${appConfig} --secret db_password ${printConfig}`)}`,
+  ],
+  [11, 3, 'echo color=green > app.conf; docker kill $(docker ps -q)'],
+  [12, 3, recreate('app', `--mode global ${image}`)],
+  [
+    12,
+    4,
+    `sed -i s/=1/=2/ app/Dockerfile; docker build -t ${image} app; docker push ${image}; docker service update -d --env-add A=1 app`,
+  ],
+  [
+    14,
+    2,
+    recreate(
+      'web',
+      "--replicas 2 -p 8080:80 --health-cmd 'wget -qO- localhost' --health-start-period 15s app:2",
+    ),
+  ],
+  [
+    16,
+    5,
+    'sed -i s/site_v1/site_v2/ shop.yml; docker service rm shop_web; docker stack deploy -d -c shop.yml shop',
+  ],
+])(
+  'lesson %i, step %i ends after other commands than the suggested ones',
+  async (number, step, commands) => {
+    const folder = lessons.find((each) => each.number === number)?.folder ?? '';
+    const lesson = readLesson(join(folder, 'en.md'));
+    const { player, type } = await open(lesson, { step: step - 1 });
+    await type(commands);
+    expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
+    expect(player.state.grade?.right.length ?? 1).toBe(1);
+  },
+  60_000,
+);

@@ -1,0 +1,155 @@
+// `--html` on each command that has it.
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { mergeCommand } from '../../../src/apps/cli/campaign-merge.ts';
+import { checkCommand } from '../../../src/apps/cli/check.ts';
+import { HtmlFile } from '../../../src/apps/cli/html-file.ts';
+import { toleranceCommand, toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
+import { captured } from '../../apps/cli/captured.ts';
+import { gridsOf, pinned, reportWriter } from './reports.ts';
+
+const { file, report, check, tolerance } = reportWriter();
+const script = file('pinned.sh', pinned);
+const lostWorker = { targets: ['worker1'], faultKinds: ['crash'], faultDuration: '1m', rounds: 1 };
+
+describe('a campaign', () => {
+  test('that fails shows the shrunk counterexample of the text report, with its timeline', async () => {
+    const { code, out, text, markup } = await check(script, lostWorker);
+    expect(code).toBe(1);
+    expect(text).toContain('violated 2 seeds: 0 passed, 2 failed');
+    expect(text).toContain(`Run it again ${/swarmlab run .*/.exec(out)?.[0]} The last events`);
+    expect(text).toContain('Faults, shrunk');
+    expect(text).toContain('replicas of db down to 0 of 1 running');
+    expect(text).toContain('requests Not measured: no requests were sent');
+    expect(text).toContain('no fault hit manager1, manager2 and manager3');
+    expect(text).toContain('Not measured: no seed passed with it, and 2 violated it');
+    expect(gridsOf(markup)).toEqual([
+      [...[1, 2, 3].map((n) => `manager${n} none none`), 'worker1 2 2'],
+      ['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?', 'worker1 ? ? ? ✕ 2/2'],
+    ]);
+  });
+
+  test('that passes shows its recovery times, and prints the same JSON as without the flag', async () => {
+    const flags = { ...lostWorker, faultDuration: '2s', json: true };
+    const { code, out, text, markup } = await check(script, flags);
+    expect(code).toBe(0);
+    expect(text).toContain('held 2 seeds: 2 passed, 0 failed');
+    expect(text).not.toContain('Counterexamples');
+    expect(markup).toMatch(/aria-label="Recovery times\. \d+s to \d+s: [12]/);
+    const without = await captured(() => checkCommand(script, { seeds: ['1', '2'], workers: 1, ...flags }));
+    expect(out.split('\n').slice(0, 2)).toEqual(without.out.split('\n').slice(0, 2));
+  });
+
+  test('of merged shards has timelines while the file is unchanged, and names a missing shard', async () => {
+    const copy = file('copy.sh', pinned);
+    const shard = await check(copy, { ...lostWorker, json: true, shard: { number: 1, of: 2 } });
+    expect(shard.text).toContain('--shard 1/2');
+    expect(shard.text).toContain('Faults, not shrunk');
+    const merge = () => report((flags) => mergeCommand([file('1.json', shard.out)], flags));
+    const { text } = await merge();
+    expect(text).toMatch(/INCOMPLETE.*Why this campaign cannot pass.*2\/2.*replicas of db/);
+    file('copy.sh', `${pinned}sleep 1\n`);
+    expect((await merge()).text).toMatch(/Not measured: there is no timeline.*Run it again swarmlab run/);
+  });
+
+  test('on generated swarms draws the plan that failed, and no grid', async () => {
+    const { text } = await check(undefined, { seeds: ['1'], property: ['never has quorum'], json: true });
+    expect(text).toMatch(/violated at .* leader .*Run it again swarmlab self-test --seeds 1/);
+    expect(text).toContain('Not measured: the seeds share no swarm');
+  });
+});
+
+describe('a tolerance search', () => {
+  test('shows the outcome of each pair, and a timeline for each cause', async () => {
+    const { text, markup } = await tolerance([script], {
+      property: ['has quorum', 'db.running >= 1 within 20s'],
+      require: 1,
+    });
+    expect(text).toMatch(/violated \S+pinned.sh: does not tolerate/);
+    expect(gridsOf(markup).map((rows) => rows.map((row) => row.replace(/ \d+s/g, '')))).toEqual([
+      ['manager1 ✓', 'manager2 ✓ ✓', 'manager3 ✓ ✓ ✓', 'worker1 ↳ ↳ ↳ ✕'],
+      ['manager1 ✓', 'manager2 ✕ ✓', 'manager3 ✕ ✕ ✓', 'worker1 ✓ ✓ ✓ ✓'],
+    ]);
+    expect(text).toMatch(/with any 2 of manager1, manager2, manager3 .* leader none with a quorum for 1m /);
+    expect(text.match(/swarmlab run /g)).toHaveLength(4);
+    expect(text).not.toContain('no timeline');
+  });
+
+  test('compares files, and shows pairs beyond --up-to as not tested', async () => {
+    const files = [1, 3].map((managers) =>
+      file(`${managers}.sh`, `lab cluster --managers ${managers} --workers 0\n`),
+    );
+    const { text, markup } = await tolerance(files, { property: ['has quorum'], upTo: 1 });
+    expect(text).toMatch(/2 files compared.*all properties 0 at least 1/);
+    expect(gridsOf(markup)[1]?.[2]).toMatch(/^manager3 \? \? ✓/);
+  });
+
+  test('with a missing shard is not tested, and shows no pair as survived that it has not run', async () => {
+    const three = file('three.sh', 'lab cluster --managers 3 --workers 0\n');
+    const flags = { property: ['has quorum'], upTo: 1, seeds: ['1', '2', '3'], workers: 1, json: true };
+    const { out } = await captured(() =>
+      toleranceCommand([three], { ...flags, shard: { number: 1, of: 9 } }),
+    );
+    const { text, markup } = await report((html) => toleranceMergeCommand([file('t.json', out)], html));
+    expect(text).toMatch(/not tested \S+ no tolerance was shown; the search is incomplete/);
+    expect(gridsOf(markup)).toEqual([['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?']]);
+  });
+});
+
+describe('a stack check', () => {
+  const stack = file(
+    'shop.yml',
+    'services:\n  db:\n    image: postgres:17\n    environment: [POSTGRES_PASSWORD=x]\n    volumes: [data:/var/lib/postgresql/data]\nvolumes:\n  data:\n',
+  );
+
+  test('shows its table, and each finding with its fix', async () => {
+    const { code, text, markup } = await check(stack);
+    expect(code).toBe(1);
+    expect(text).toContain('violated shop: failed with 1 finding');
+    expect(gridsOf(markup)[0]?.[0]).toMatch(/^db ✓ ok .*✕ FAIL 1/);
+    expect(text).toMatch(/\(data-left-behind\).*merge into the file.*constraints:.*shop.yml --show 1/);
+  });
+
+  test('warns that --show writes no report', async () => {
+    const { err, text } = await check(file('broken.yml', 'services: 3\n'), { show: 1 });
+    expect(err).toContain('warning: --html is ignored with --show');
+    expect(text).toBe('the report of an earlier run');
+  });
+});
+
+test.each([
+  ['a campaign', () => check(file('bad.sh', 'exit 3\n'))],
+  ['a stack check', () => check(file('bad.yml', 'services: 3\n'))],
+  ['a tolerance search', () => tolerance([script], { require: 3 })],
+])('%s that cannot run replaces the earlier report with its error', async (_, run) => {
+  const { code, err, text } = await run();
+  expect(code).toBe(err.startsWith('--up-to') ? 2 : 1);
+  expect(text).toContain(`not tested There is no result Why ${err.trim().split('\n')[0]}`);
+});
+
+test('a command that is killed leaves no earlier report behind', async () => {
+  const { text } = await report((flags) => HtmlFile.open(flags, ['check']).then(() => 0));
+  expect(text).toContain('not tested There is no result Why The command has not finished.');
+});
+
+test.each([
+  ['check', (html: string) => checkCommand(undefined, { seeds: ['1'], html })],
+  [
+    'check on a stack',
+    (html: string) => checkCommand(file('web.yml', 'services: {web: {image: nginx}}\n'), { seeds: [], html }),
+  ],
+  ['check merge', (html: string) => mergeCommand([script], { html })],
+  ['tolerance', (html: string) => toleranceCommand([script], { html })],
+])('%s refuses a path that cannot or must not be written, before it runs', async (_, run) => {
+  for (const [html, message] of [
+    [script, 'that file is not a report'],
+    [`${script}.d/report.html`, 'there is no folder'],
+    ['', '--html is empty'],
+  ] as const) {
+    const { code, out, err } = await captured(() => run(html));
+    expect({ code, out }).toEqual({ code: 1, out: '' });
+    expect(err).toContain(message);
+  }
+  expect(readFileSync(script, 'utf8')).toBe(pinned);
+});

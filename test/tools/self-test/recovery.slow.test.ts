@@ -1,0 +1,19 @@
+// The self-test accepts a lost quorum or a lost node. This test goes further: whatever a generated plan has done,
+// an operator can reunite all machines in one swarm, which then settles.
+
+import fc from 'fast-check';
+import { test } from 'vitest';
+import { expectRecovery } from '../../simulation/cluster/recovery.ts';
+import { plans, swarmAfter } from './generated.ts';
+
+test.each([
+  ['any commands', undefined, 30],
+  ['elections', 'elections', 8],
+  ['membership changes', 'members', 15],
+  ['snapshots', 'snapshots', 8],
+])('a swarm keeps its invariants and recovers from %s', async (_what, workload, numRuns) => {
+  await fc.assert(
+    fc.asyncProperty(plans(workload), async (plan) => expectRecovery(await swarmAfter(plan))),
+    { numRuns },
+  );
+});

@@ -1,0 +1,118 @@
+// Fixes are verified: with all proposed fixes applied, a stack has no findings.
+
+import { expect, test } from 'vitest';
+import { noColour } from '../../../src/lab/base/screen.ts';
+import { checkStack } from '../../../src/tools/stack-check/check.ts';
+import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
+import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+
+const text = `
+services:
+  db:
+    image: postgres:18
+    volumes: ['data:/var/lib/postgresql/data']   # since 2019
+  web:
+    image: shop/web
+    ports: ['80:8080']
+    deploy:
+      replicas: 2
+      placement: { constraints: [node.hostname == box7] }
+volumes:
+  data:
+`;
+const stack = { stack: 'shop', text, env: new Map() };
+
+test('fixes are chained and minimal, and no finding is left with all of them applied', async () => {
+  const original = `services:
+  db:
+    image: postgres:16   # since 2019
+    env_file: db.env
+  site:
+    image: nginx:1.27
+    ports: ['80:80']
+    volumes:
+      - ./site.conf:/etc/nginx/site.conf:ro
+  shop:
+    image: shop/web:1-alpine
+    ports: ['25:25']
+    deploy: { replicas: 2 }
+`;
+  const result = await checkAndFix({ ...stack, text: original }, {});
+  expect(result.mended).toBe(`services:
+  db:
+    image: postgres:16   # since 2019
+    env_file: db.env
+    volumes:
+      - "db-data:/var/lib/postgresql/data"
+    deploy:
+      placement:
+        constraints:
+          - node.labels.shop_db == yes
+  site:
+    image: nginx:1.27
+    ports: ['80:80']
+    volumes: []
+    configs:
+      - { source: site-site.conf, target: /etc/nginx/site.conf }
+  shop:
+    image: shop/web:1-alpine
+    ports: ['25:25']
+    deploy: { replicas: 2 }
+    healthcheck:
+      test: nc -z 127.0.0.1 25
+      interval: 5s
+      start_period: 60s
+volumes:
+  db-data: {}
+configs:
+  site-site.conf:
+    file: ./site.conf
+`);
+  expect((await checkStack({ ...stack, text: result.mended }, {})).weaknesses).toEqual([]);
+  const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour });
+  expect(report).toContain('docker node update --label-add shop_db=yes NODE');
+  expect(report).toContain('remove the bind mount at /etc/nginx/site.conf from site');
+});
+
+test('a volume is not moved, a constraint is not removed, and a health test is not guessed', async () => {
+  const { weaknesses, mended } = await checkAndFix(stack, {});
+  expect(mended).toBe(text);
+  expect(weaknesses.map(({ advice }) => advice)).toEqual([
+    expect.stringContaining('mount a volume at /var/lib/postgresql,'),
+    expect.stringContaining('remove the constraint'),
+    expect.stringContaining('the programs of shop/web are not known'),
+  ]);
+});
+
+test('an accepted finding is listed apart, and gets no fix', async () => {
+  const reason = 'it can be filled again';
+  const { weaknesses, accepted } = await checkAndFix(stack, {
+    accept: [
+      { finding: 'data-not-in-volume', service: 'db', reason },
+      { finding: 'machine-tied', reason },
+      { finding: 'update-loses', reason },
+    ],
+  });
+  expect(weaknesses).toEqual([]);
+  expect(accepted.map((each) => each.weakness.service)).toEqual(['db', 'web', 'web']);
+});
+
+test('any trial satisfies a `sometimes` property', async () => {
+  const properties = ['sometimes managers 2', 'sometimes managers 7'];
+  const { weaknesses } = await checkStack(
+    { ...stack, text: 'services: { web: { image: nginx } }' },
+    { properties },
+  );
+  expect(weaknesses.filter(({ name }) => name === 'promise-broken').map(({ breaks }) => breaks)).toEqual([
+    'the property "sometimes managers 7" is violated',
+  ]);
+});
+
+test('a user property is checked in every trial', async () => {
+  const { weaknesses } = await checkStack(stack, { properties: ['web answers within 5s'] });
+  expect(weaknesses.find(({ name }) => name === 'promise-broken')).toMatchObject({
+    when: 'it gets a new image',
+  });
+  const missing = checkStack(stack, { properties: ['wbe answers'] });
+  await expect(missing).rejects.toThrow('is about wbe, and the services that run are: db, web');
+});

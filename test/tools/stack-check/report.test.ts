@@ -1,0 +1,69 @@
+// All formats of a report show the same result.
+
+import { expect, test } from 'vitest';
+import { noColour } from '../../../src/lab/base/screen.ts';
+import { checkStack } from '../../../src/tools/stack-check/check.ts';
+import { reportJson } from '../../../src/tools/stack-check/report/json.ts';
+import { errorJunit, reportJunit } from '../../../src/tools/stack-check/report/junit.ts';
+import { reportMarkdown } from '../../../src/tools/stack-check/report/markdown.ts';
+import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+
+const text = `services:
+  files: { image: example/files, volumes: ["/srv/a\\e[31m&lt;:/x"] }
+  db: { image: postgres:16, environment: [POSTGRES_PASSWORD=x] }
+  web: { image: nginx }
+  migrate: { image: example/api, deploy: { mode: replicated-job } }
+`;
+const checked = await checkStack({ stack: 'shop', text, env: new Map() }, { managers: 3, workers: 0 });
+const result = { ...checked, mended: text };
+
+test('the text has the worst finding first, with its line, and fits a terminal', () => {
+  const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour, columns: 80 });
+  expect(report).toMatch(
+    /^shop: failed with 2 findings\.\n.*\n(?:.+\n)?\n1 {2}error: db loses its data .*\n {3}where +shop\.yml:3\n/,
+  );
+  expect(report).toMatch(/^migrate(?: +n\/a){7}$/m);
+  expect(report).toContain('/srv/a\\x1b[31m');
+  // Code is not wrapped, so that it can be pasted.
+  expect(report.split('\n').filter((line) => line.length > 80 && !line.includes('- { finding'))).toEqual([]);
+});
+
+test('a long report fits on two screens, names every finding, and is whole on request', () => {
+  for (const copies of [5, 20]) {
+    const many = { ...result, weaknesses: Array.from({ length: copies }, () => result.weaknesses).flat() };
+    const options = { file: 'shop.yml', args: 'shop.yml', paint: noColour, columns: 120 };
+    const report = reportText(many, options);
+    expect(report.split('\n').length).toBeLessThanOrEqual(100);
+    expect(report.match(/^\d+ {2}(?:error|warning): /gm)).toHaveLength(2 * copies);
+    expect(report).toMatch(/^ {3}why .*swarmlab check shop\.yml --verbose/ms);
+    expect(reportText(many, { ...options, isVerbose: true }).match(/^ {3}when /gm)).toHaveLength(2 * copies);
+  }
+});
+
+test('Markdown shows severities, and names as they are', () => {
+  expect(reportMarkdown(result, 'shop.yml').match(/^### \d\. \w+/gm)).toEqual([
+    '### 1. error',
+    '### 2. warning',
+  ]);
+  expect(reportMarkdown(result, 'shop.yml')).toContain('/srv/a\\\\x1b\\[31m\\&lt;');
+});
+
+test('JSON has the verdict, the roles and the released keys', () => {
+  const json = JSON.parse(reportJson(result));
+  expect(json).toMatchObject({ verdict: 'violated', services: { 1: { name: 'db', role: 'single writer' } } });
+  expect(Object.keys(json)).toEqual(
+    expect.arrayContaining(
+      'stack managers workers tried comesUp weaknesses facts held assumed made untried accepted mended'.split(
+        ' ',
+      ),
+    ),
+  );
+});
+
+test('JUnit tells findings, untested services and errors apart', () => {
+  const xml = reportJunit(result, 'shop.yml');
+  expect(xml).toMatch(/name="shop: db: data-not-in-volume">\s+<failure message="shop\.yml:3: /);
+  expect(xml).toMatch(/name="shop: migrate">\s+<skipped /);
+  expect(xml).toContain('name="shop: web"/>');
+  expect(errorJunit('shop.yml', 'invalid')).toMatch(/failures="0" errors="1".*<error message="invalid"/s);
+});

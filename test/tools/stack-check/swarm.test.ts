@@ -1,0 +1,89 @@
+// Checking a stack file on an existing swarm, and the services that already run there.
+
+import { expect, test } from 'vitest';
+import { checkStack, checkSwarm } from '../../../src/tools/stack-check/check.ts';
+import { inSwarm } from '../../../src/tools/stack-check/existing-swarm.ts';
+import { fixSwarm } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
+
+const service = (Name: string, Image: string, more = {}) => ({
+  Name,
+  Labels: { 'com.docker.stack.namespace': 'production' },
+  TaskTemplate: { ContainerSpec: { Image } },
+  Mode: { Replicated: { Replicas: 2 } },
+  ...more,
+});
+const ports = (PublishedPort: number) => ({
+  EndpointSpec: { Ports: [{ Protocol: 'tcp', TargetPort: 80, PublishedPort, PublishMode: 'ingress' }] },
+});
+const swarm = (managers: number) => ({
+  managers,
+  workers: 2,
+  names: { workers: ['left', 'right'] },
+  content: {
+    services: [
+      service('production_web', 'example/web:1', ports(80)),
+      service('other', 'nginx:1', { Labels: {}, Mode: { Replicated: { Replicas: 1 } } }),
+    ],
+  },
+});
+const found = ({ weaknesses }: Awaited<ReturnType<typeof checkSwarm>>) =>
+  weaknesses.map(({ name, service }) => `${name} ${service}`.trim());
+
+test('the services of an existing swarm are checked on its nodes', async () => {
+  const result = await checkSwarm(swarm(3));
+  expect(found(result)).toEqual(['update-loses production_web']);
+  expect([result.managers, result.workers, result.tried]).toEqual([3, 2, 14]);
+});
+
+test('the loss of the quorum is not blamed on the services', async () => {
+  expect(found(await checkSwarm(swarm(1)))).toEqual(['no-majority', 'update-loses production_web']);
+});
+
+test('a single manager gets two others, and an accepted finding gets no fix', async () => {
+  const accept = [{ finding: 'update-loses', reason: 'it is updated at night' }] as const;
+  const { weaknesses, accepted } = await fixSwarm(swarm(1), await checkSwarm(swarm(1), { accept }), {
+    accept,
+  });
+  expect(weaknesses.map(({ mend }) => mend?.commands)).toEqual([['docker node promote left right']]);
+  expect(accepted).toHaveLength(1);
+});
+
+test('a file replaces its deployed services, whatever their stack is called', async () => {
+  const text = `
+services:
+  web:
+    image: example/web:2
+    ports: ["80:80"]
+    healthcheck: { test: curl -f localhost, interval: 5s, start_period: 30s }
+    deploy: { replicas: 2, placement: { constraints: [node.hostname != left] }, update_config: { order: start-first, failure_action: rollback } }
+`;
+  const { file, cluster } = inSwarm({ stack: 'shop', isNameGuessed: true, text, env: new Map() }, swarm(3));
+  expect(file.stack).toBe('production');
+  expect(cluster.content?.services?.map(({ Name }) => Name)).toEqual(['other']);
+  const result = await checkStack(file, { cluster });
+  expect([found(result), result.made]).toEqual([[], []]);
+});
+
+test('the fixes for an existing swarm are verified commands', async () => {
+  const mount = { Type: 'volume', Source: 'data', Target: '/var/lib/postgresql/data' };
+  const container = { Image: 'postgres:16', Mounts: [mount] };
+  const db = service('db', 'postgres:16', {
+    TaskTemplate: { ContainerSpec: container },
+    Mode: { Replicated: { Replicas: 1 } },
+  });
+  const content = { services: [service('web', 'example/web:1-alpine', ports(80)), db] };
+  const cluster = { ...swarm(3), content };
+  const { weaknesses } = await fixSwarm(cluster, await checkSwarm(cluster), {});
+  expect(weaknesses.map(({ name, mend }) => [name, ...(mend?.commands ?? [])])).toEqual([
+    [
+      'data-left-behind',
+      'docker service ps db   # NODE is the machine that has its data',
+      'docker node update --label-add db=yes NODE',
+      "docker service update --detach --constraint-add 'node.labels.db == yes' db",
+    ],
+    [
+      'update-loses',
+      expect.stringMatching(/^docker service update .*--health-cmd 'nc -z 127.0.0.1 80' .* web$/),
+    ],
+  ]);
+});

@@ -1,0 +1,29 @@
+// The commands that are sweeps, run in this process on a script.
+
+import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign.ts';
+import { runCommand } from '../../../src/apps/cli/run.ts';
+import type { RunFlags } from '../../../src/apps/cli/run-flags.ts';
+import { type ToleranceFlags, toleranceCommand } from '../../../src/apps/cli/tolerance.ts';
+import { captured } from '../../apps/cli/captured.ts';
+import { temporaryFolder } from '../tolerance/files.ts';
+
+export function commandsOnScripts() {
+  const { write } = temporaryFolder();
+  const printed = async (command: () => Promise<number>) => {
+    const { code, out, err } = await captured(command);
+    return { code, out, text: out + err };
+  };
+  return {
+    write,
+    run: (lines: readonly string[], flags: RunFlags = {}) =>
+      printed(() => runCommand(write('a.sh', ...lines), flags)),
+    campaign: (lines: readonly string[], flags: Partial<CampaignFlags> = {}) =>
+      printed(() =>
+        campaignCommand(write('a.sh', ...lines), { seeds: ['1', '2', '3'], workers: 1, ...flags }),
+      ),
+    search: (lines: readonly string[], flags: ToleranceFlags = {}) =>
+      printed(() =>
+        toleranceCommand([write('a.sh', ...lines)], { seeds: [1], upTo: 1, workers: 1, ...flags }),
+      ),
+  };
+}

@@ -1,0 +1,136 @@
+// `swarmlab tolerance` as a process: its replay commands, exit codes, processes, shards and queue.
+
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { formatTime } from '../../../src/lab/base/time.ts';
+import type { ToleranceReport } from '../../../src/testing.ts';
+import { workloadProperty } from '../../../src/tools/tolerance/plan.ts';
+import { cli } from '../../built.ts';
+import { needs } from '../../installed.ts';
+import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
+import { temporaryFolder } from './files.ts';
+
+const { folder, write } = temporaryFolder();
+afterAll(killAll);
+
+/** Runs a command line as a user's shell does. */
+function shell(line: string) {
+  needs('posix');
+  const script = `swarmlab() { "$NODE" "$CLI" "$@"; }; ${line}`;
+  const env = { ...process.env, NODE: process.execPath, CLI: cli };
+  return spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8', env });
+}
+
+const reportOf = (line: string): ToleranceReport =>
+  JSON.parse(shell(`swarmlab tolerance ${line} --json`).stdout);
+
+const pinned = 'docker service create -d --name db -p 80:80 --constraint node.hostname==worker1 nginx';
+write('db.sh', 'lab cluster --managers 1 --workers 1', pinned);
+write('three.sh', 'lab cluster --managers 3 --workers 1');
+write(
+  'during.sh',
+  'lab cluster --managers 1 --workers 1',
+  pinned,
+  'sleep 20',
+  'lab faults begin',
+  'sleep 1',
+  'docker service update -q --force db',
+);
+write(
+  'shop.yml',
+  'services: {db: {image: nginx, deploy: {placement: {constraints: ["node.hostname==$HOST"]}}}}',
+);
+write('shop.env', 'HOST=worker1');
+write(
+  'db.ts',
+  "export default { title: 'db', cluster: { managers: 1, workers: 1 }, script(lab) {",
+  "  lab.service.create('db', { image: 'nginx', constraints: ['node.hostname==worker1'] }); } };",
+);
+
+test.each([
+  "db.sh --property 'db responds' --property 'eventually db.running = 1 within 1m' --property 'has quorum'",
+  "during.sh --property 'db.running >= 1 within 1m' --moment-seeds 0 --spare manager1",
+  "shop.yml --dotenv shop.env --name x --property 'db.running >= 1 within 1m'",
+  'db.ts',
+])('each replay command of %s shows its violation', (line) => {
+  const { properties } = reportOf(`${line} --up-to 1 --seeds 2`);
+  for (const { property, counterexamples } of properties.filter(
+    (each) => each.property !== workloadProperty,
+  )) {
+    expect(counterexamples).toHaveLength(1);
+    for (const { replay, at } of counterexamples) {
+      const { status, stderr } = shell(replay);
+      expect([status, stderr]).toEqual([
+        1,
+        expect.stringContaining(`at ${formatTime(at)}: the property "${property}" is violated`),
+      ]);
+    }
+  }
+});
+
+test('a real swarm is searched and replayed without a file', () => {
+  const inspect = 'docker node inspect $(docker node ls -q); docker service inspect db';
+  write(
+    'dump.sh',
+    'lab cluster --managers 1 --workers 1 > /dev/null',
+    `${pinned.replace('-d', '-q')} > /dev/null`,
+    inspect,
+  );
+  shell('swarmlab run dump.sh > swarm.json');
+  const { properties } = reportOf('--swarm swarm.json --up-to 1 --seeds 1');
+  const [example] = properties[1]?.counterexamples ?? [];
+  expect(example).toMatchObject({
+    set: ['worker1'],
+    replay: expect.stringContaining('swarmlab run --seed 1 --swarm swarm.json'),
+  });
+  expect(shell(example?.replay ?? '').stderr).toContain(
+    `at ${formatTime(example?.at ?? 0)}: the property "db.running`,
+  );
+});
+
+test('files are compared, and --require decides the exit code', () => {
+  const both = shell('swarmlab tolerance three.sh db.sh --seeds 1 --up-to 2 --require 1');
+  expect(both.stdout).toMatch(/^has quorum within 1m +1 +0$/m);
+  expect(both.stderr).toMatch(/^three\.sh: up to 16 runs.*--require 1 is not met/s);
+  expect(both.status).toBe(1);
+  expect(shell('swarmlab tolerance three.sh --seeds 1 --up-to 1 --require 1').status).toBe(0);
+});
+
+const search = 'three.sh --seeds 1..2';
+
+test('processes and shards give the answer of one process, and a missing shard fails', () => {
+  const whole = reportOf(`${search} --workers 1`);
+  expect(reportOf(`${search} --workers 2`)).toEqual(whole);
+  mkdirSync(join(folder, 'shards'));
+  const shard = (n: number) =>
+    shell(`swarmlab tolerance ${search} --shard ${n}/2 --json > shards/${n}.json`).status;
+  expect(shard(1)).toBe(0);
+  const partial = shell('swarmlab tolerance merge shards');
+  expect([partial.status, partial.stdout]).toEqual([1, expect.stringContaining('shard 2/2 is missing')]);
+  expect(shard(2)).toBe(0);
+  expect(reportOf('merge shards')).toEqual(whole);
+  write('edited.json', readFileSync(join(folder, 'shards/2.json'), 'utf8').replaceAll('violated', 'held'));
+  expect(shell('swarmlab tolerance merge edited.json').stderr).toContain('is not a complete result');
+});
+
+test.skipIf(!hasRedis)('so does a queue', async () => {
+  const { address } = await TestRedis.start();
+  await startWorker(address);
+  expect(reportOf(`${search} --queue ${address}`)).toEqual(reportOf(search));
+});
+
+test('Ctrl-C ends the search with what it has', async () => {
+  needs('posix');
+  write('large.sh', 'lab cluster --managers 5 --workers 25');
+  const child = spawn(process.execPath, [cli, 'tolerance', 'large.sh', '--seeds', '1', '--json'], {
+    cwd: folder,
+  });
+  child.stderr.once('data', () => child.kill('SIGINT'));
+  const [chunks, [code]] = await Promise.all([child.stdout.toArray(), once(child, 'close')]);
+  const report = JSON.parse(chunks.join(''));
+  expect([code, report.complete, report.minimalFailures]).toEqual([1, false, []]);
+  expect(report.files[0].notes).toEqual(['Interrupted by SIGINT: the rest is not tested.']);
+});
