@@ -6,8 +6,9 @@
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Option } from 'commander';
-import type { CampaignFlags } from './apps/cli/campaign.ts';
-import type { CheckFlags } from './apps/cli/check.ts';
+import type { CampaignFlags } from './apps/cli/campaign/campaign.ts';
+import { addProgramOptions, programOf } from './apps/cli/campaign/program-options.ts';
+import type { CheckFlags } from './apps/cli/check/check.ts';
 import {
   collect,
   maxSeeds,
@@ -17,7 +18,7 @@ import {
   speed,
   wholeNumber,
 } from './apps/cli/flag-values.ts';
-import type { LearnFlags } from './apps/cli/learn.ts';
+import type { LearnFlags } from './apps/cli/learn/learn.ts';
 import {
   addFaultOptions,
   addMerge,
@@ -33,8 +34,7 @@ import {
   warnAboutIgnored,
 } from './apps/cli/options.ts';
 import type { PlayFlags } from './apps/cli/play.ts';
-import { addProgramOptions, programOf } from './apps/cli/program-options.ts';
-import type { RunFlags } from './apps/cli/run-flags.ts';
+import type { RunFlags } from './apps/cli/run/flags.ts';
 import type { ServeFlags } from './apps/cli/serve.ts';
 import type { ToleranceFlags } from './apps/cli/tolerance.ts';
 import type { Speed } from './apps/serve/pacer.ts';
@@ -74,7 +74,7 @@ async function judged(command: () => Promise<number>): Promise<void> {
 
 function addCampaignMerge(parent: Command, ...more: readonly string[]): void {
   addMerge(parent, ['--json', '--junit', '--html', ...more], async (paths, merge) => {
-    const { mergeCommand } = await import('./apps/cli/campaign-merge.ts');
+    const { mergeCommand } = await import('./apps/cli/campaign/merge.ts');
     await judged(() => mergeCommand(paths, merge.optsWithGlobals<CampaignFlags>()));
   });
 }
@@ -122,7 +122,7 @@ const run = program
   .action(async (file: string | undefined, flags: RunFlags, command: Command) => {
     if ((file ?? flags.swarm) === undefined) command.error("error: missing required argument 'file'");
     const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
-    const { runCommand } = await import('./apps/cli/run.ts');
+    const { runCommand } = await import('./apps/cli/run/run.ts');
     exitCode = await runCommand(file, { ...flags, seed });
   });
 addStackOptions(run);
@@ -138,11 +138,11 @@ const campaign = program
   .action(async (file: string | undefined, flags: CampaignFlags, command: Command) => {
     const given = programOf(command, args);
     if (given !== undefined) {
-      const { programCampaign } = await import('./apps/cli/program-campaign.ts');
+      const { programCampaign } = await import('./apps/cli/campaign/program-campaign.ts');
       return await judged(() => programCampaign(given.setup, given.command, given.flags));
     }
     if ((file ?? flags.swarm) === undefined) command.error('error: give a file, or --swarm');
-    const { campaignCommand } = await import('./apps/cli/campaign.ts');
+    const { campaignCommand } = await import('./apps/cli/campaign/campaign.ts');
     await judged(() => campaignCommand(file, flags));
   });
 addSweepOptions(addReportOptions(addFaultOptions(addSeedOptions(campaign)), campaignJson));
@@ -154,7 +154,7 @@ const selfTest = program
   .description('test swarmlab itself, on generated swarms with their own commands and faults')
   .addOption(propertyOption())
   .action(async (flags: CampaignFlags) => {
-    const { campaignCommand } = await import('./apps/cli/campaign.ts');
+    const { campaignCommand } = await import('./apps/cli/campaign/campaign.ts');
     await judged(() => campaignCommand(undefined, flags));
   });
 addSweepOptions(addReportOptions(addSeedOptions(selfTest), campaignJson));
@@ -209,7 +209,7 @@ addReportOptions(
   .optionsGroup(checkSections.campaign);
 addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
   async (files: readonly string[], given: CheckFlags, command: Command) => {
-    const { checkCommand, isStackCheck } = await import('./apps/cli/check.ts');
+    const { checkCommand, isStackCheck } = await import('./apps/cli/check/check.ts');
     if (files.length > 0 && given.composeFile !== undefined)
       command.error(
         'error: name the stack files either all with -c or all without it, so that their order is clear',
@@ -344,7 +344,7 @@ program
     if (flags.check === true) warnAboutIgnored(command, isOneOf('--lang'), 'does not apply with --check');
     else if (lessons.length === 0)
       warnAboutIgnored(command, isOneOf('--step', '--seed'), 'applies only to a lesson');
-    const { learnCommand } = await import('./apps/cli/learn.ts');
+    const { learnCommand } = await import('./apps/cli/learn/learn.ts');
     // A check whose output is cut off, as by `| head`, has not passed.
     if (flags.check === true) exitCode = exitCodes.failed;
     exitCode = await learnCommand(lessons, flags);

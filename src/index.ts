@@ -34,8 +34,8 @@ export type {
   Suggestion,
 } from './lab/explain/explanation.ts';
 export { explanationText } from './lab/explain/text.ts';
-export type { LogEntryView } from './lab/observe/raft-log.ts';
-export type { StoryKind, StoryLine } from './lab/observe/story.ts';
+export type { LogEntryView } from './lab/observe/raft/log.ts';
+export type { StoryKind, StoryLine } from './lab/observe/story/story.ts';
 export type { ContainerView, NodeView, TaskView } from './lab/observe/views.ts';
 export type { Volume } from './lab/observe/volume.ts';
 export { type RunOptions, runScenario } from './tools/run/scenario.ts';

@@ -5,7 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { API, type Checker, type Type } from 'typescript/unstable/sync';
 import { formatVersion } from '../../src/lab/session/saved-session.ts';
-import { sha256 } from '../../src/simulation/model/sha256.ts';
+import { sha256 } from '../../src/simulation/model/encoding/sha256.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const lastingFile = new URL('forms/lasting.txt', import.meta.url);

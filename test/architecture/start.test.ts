@@ -30,7 +30,7 @@ test('the command line is read without the lab', () => {
     'src/cli.ts',
     'src/apps/cli/flag-values.ts',
     'src/apps/cli/options.ts',
-    'src/apps/cli/program-options.ts',
+    'src/apps/cli/campaign/program-options.ts',
   ]);
 });
 
@@ -40,7 +40,7 @@ test('property tests load no server until they have a client', () => {
 });
 
 test('a scenario runs without bash, the server and the loader of TypeScript', () => {
-  const loaded = [...loadedBy('src/apps/cli/run.ts')];
+  const loaded = [...loadedBy('src/apps/cli/run/run.ts')];
   expect(loaded).toContain('src/simulation/sim/world.ts');
   expect(
     loaded.filter((name) => /^(?:just-bash|tsx|src\/(?:apps\/serve|lab\/shell|lab\/bash)\/)/.test(name)),
@@ -50,7 +50,7 @@ test('a scenario runs without bash, the server and the loader of TypeScript', ()
 test("a queue, the server and the page cannot load the code that starts a user's program", () => {
   const all = (text: string): string[] => importsOf(text).map(({ specifier }) => specifier);
   const starter = 'src/apps/client/host-process.ts';
-  expect(loadedBy('src/apps/cli/program-campaign.ts', all)).toContain(starter);
+  expect(loadedBy('src/apps/cli/campaign/program-campaign.ts', all)).toContain(starter);
   const loaded = new Set<string>();
   const entries = ['src/server.ts', 'src/apps/cli/serve.ts', 'src/apps/cli/play.ts'];
   for (const path of [

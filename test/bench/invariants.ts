@@ -5,8 +5,8 @@
 import randomFaults from '../../sim-scenarios/random-faults.ts';
 import { runScenario } from '../../src/index.ts';
 import { withProperties } from '../../src/lab/session/plan/with-properties.ts';
-import { runAndCheck } from '../../src/tools/campaign/run-plan.ts';
 import { generatePlan } from '../../src/tools/self-test/generate.ts';
+import { runAndCheck } from '../../src/tools/self-test/run-plan.ts';
 import { selfTestProperty } from '../../src/tools/self-test/self-test.ts';
 import type { BenchRow } from './heap.ts';
 

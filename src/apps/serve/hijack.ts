@@ -3,8 +3,8 @@
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import { type Duplex, PassThrough, type Writable } from 'node:stream';
 import { clearInterval, clearTimeout, setInterval, setTimeout } from 'node:timers';
+import { frame } from '../../simulation/engine/encoding/frames.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { frame } from '../../simulation/engine/frames.ts';
 import type { Response, Stdin } from '../../simulation/engine/http.ts';
 import { LineDiscipline } from './line-discipline.ts';
 import { writeOrCutOff } from './output.ts';

@@ -15,7 +15,7 @@ import {
   type Stream,
 } from '../../simulation/engine/http.ts';
 import type { View } from '../../simulation/engine/view.ts';
-import { textOfBytes } from '../../simulation/model/bytes.ts';
+import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 import { rejectionReason } from './guard.ts';
 import { createOutput, readUpgradeBody, respond, withoutUpgrade } from './hijack.ts';
 import { LabRoutes } from './lab-routes.ts';

@@ -37,7 +37,6 @@ import {
   type Round,
 } from '../../tools/campaign/fault-rounds.ts';
 import { checkTargets, maxFaultsOf } from '../../tools/campaign/fault-targets.ts';
-import { isRepairLine } from '../../tools/campaign/shrink-passes.ts';
 import {
   type Client,
   type ClientOptions,
@@ -45,6 +44,7 @@ import {
   type Program,
   realTime,
 } from '../../tools/run/client.ts';
+import { isRepairLine } from '../../tools/self-test/shrink-passes.ts';
 import { checkProgram } from '../client/options.ts';
 import { faultLines } from './fault-lines.ts';
 

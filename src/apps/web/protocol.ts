@@ -2,16 +2,16 @@
 
 import type { Diagnosis } from '../../lab/explain/diagnosis.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
-import type { DiscardedEntries } from '../../lab/observe/entry-summary.ts';
 import type { ContainerChange } from '../../lab/observe/plain-containers.ts';
-import type { UpdateViewModel } from '../../lab/observe/update-view.ts';
+import type { DiscardedEntries } from '../../lab/observe/raft/entry-summary.ts';
+import type { UpdateViewModel } from '../../lab/observe/view-model/update-view.ts';
 import type {
   Flight,
   MachineViewModel,
   RequestLeg,
   SplitVote,
   ViewModel,
-} from '../../lab/observe/view-model.ts';
+} from '../../lab/observe/view-model/view-model.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { VoteRefusal } from '../../simulation/manager/context.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';

@@ -6,10 +6,10 @@ import {
   type MachineShape,
   registryHost,
 } from '../../simulation/cluster/shape.ts';
+import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import { parseGenericResources } from '../../simulation/model/generic-resources.ts';
 import { makeLabels } from '../../simulation/model/labels.ts';
 import { sizeLimits } from '../../simulation/model/limits.ts';
-import { parseBytes } from '../../simulation/model/size.ts';
 import type { Availability, NodeRole } from '../../simulation/model/state.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, isRecord, list, mapOf, number, oneOf, options, parsed, text } from '../base/validate.ts';

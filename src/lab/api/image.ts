@@ -2,8 +2,8 @@
 // faults.
 
 import { second } from '../../simulation/model/duration.ts';
-import type { ImageBehaviour, ScriptedLine } from '../../simulation/model/image-behaviour.ts';
-import { parseBytes } from '../../simulation/model/size.ts';
+import { parseBytes } from '../../simulation/model/encoding/size.ts';
+import type { ImageBehaviour, ScriptedLine } from '../../simulation/model/images/image-behaviour.ts';
 import type { Platform } from '../../simulation/model/spec.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, duration, list, number, oneOf, options, text, time } from '../base/validate.ts';

@@ -1,8 +1,8 @@
 // The options of `lab.loadBalancer`, and the handle that it returns.
 
-import type { LoadBalancerConfig } from '../../simulation/cluster/load-balancer.ts';
-import { maxRetries, type Retries, retryPolicies } from '../../simulation/cluster/retries.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
+import { maxRetries, type Retries, retryPolicies } from '../../simulation/cluster/traffic/retries.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
 

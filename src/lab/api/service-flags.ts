@@ -4,8 +4,8 @@
 import { parsePublish } from '../../simulation/docker/service/publish.ts';
 import { parseFileRequest } from '../../simulation/docker/service/references.ts';
 import { containerSpec, taskSpec } from '../../simulation/model/defaults.ts';
+import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import { noLabels } from '../../simulation/model/labels.ts';
-import { parseBytes } from '../../simulation/model/size.ts';
 import type { FileReference, GenericResource, PortConfig, ServiceSpec } from '../../simulation/model/spec.ts';
 import {
   boolean,

@@ -1,11 +1,11 @@
 // Simulated HTTP requests from a script to services: their source and target, their results, and curl's error
 // messages.
 
-import type { RequestOutcome, RequestsNote, Target } from '../../simulation/cluster/requests.ts';
 import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { RequestOutcome, RequestsNote, Target } from '../../simulation/cluster/traffic/requests.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
-import type { HttpRequest } from '../../simulation/model/traffic.ts';
+import type { HttpRequest } from '../../simulation/model/networking/traffic.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, duration, number, options, type Shape, text, time } from '../base/validate.ts';
 import { containersOn } from '../observe/views.ts';

@@ -1,6 +1,6 @@
 // Decodes script, plan and session files in the encodings that editors use.
 
-import { bytesOfText, textOfBytes } from '../../simulation/model/bytes.ts';
+import { bytesOfText, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 
 /**
  * Decodes UTF-8, or UTF-16 with a byte order mark. Drops the mark, and converts CR-only line endings to LF.

@@ -1,7 +1,7 @@
 // The in-memory file system of a machine. Content is a string in which invalid UTF-8 bytes are preserved
-// (model/bytes.ts). Each machine has its own tree; some folders are shared.
+// (model/encoding/bytes.ts). Each machine has its own tree; some folders are shared.
 
-import { bytesOfText, textOfBytes } from '../../simulation/model/bytes.ts';
+import { bytesOfText, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 import { readDevice, sourceOf } from '../../simulation/text/devices.ts';
 import { absolute } from '../../simulation/text/path.ts';
 import { type DiskSpace, nodeSize } from './disk-space.ts';

@@ -1,7 +1,7 @@
 // Command substitution, `$(command)`, and process substitution, `<(command)`.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { bytesOfText, textOfBytes } from '../../simulation/model/bytes.ts';
+import { bytesOfText, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 import { runShellToExit, startShell } from './lifecycle.ts';
 import { until } from './processes.ts';
 import type { Shell } from './shell.ts';

@@ -1,7 +1,7 @@
 // `lab expect` and `lab property`: the commands that give a run its verdict.
 
-import { atLeast } from '../../simulation/docker/command.ts';
-import { bool, string } from '../../simulation/docker/flag.ts';
+import { atLeast } from '../../simulation/docker/command-line/command.ts';
+import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { NotTested, ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';

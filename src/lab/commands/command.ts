@@ -1,9 +1,9 @@
 // Command definitions for `lab`: names, arguments, flags and handlers. Scripts, the shell, the server and
 // docs/reference/commands.md all use the same definitions.
 
-import { type Arity, type Command, flagsOf } from '../../simulation/docker/command.ts';
-import type { Flag } from '../../simulation/docker/flag.ts';
-import type { Flags } from '../../simulation/docker/flags.ts';
+import { type Arity, type Command, flagsOf } from '../../simulation/docker/command-line/command.ts';
+import type { Flag } from '../../simulation/docker/command-line/flag.ts';
+import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import type { Session } from '../session/session.ts';

@@ -1,7 +1,7 @@
 // The `lab explain` and `lab why-not` commands.
 
-import { atLeast, between } from '../../simulation/docker/command.ts';
-import { bool, type Flag } from '../../simulation/docker/flag.ts';
+import { atLeast, between } from '../../simulation/docker/command-line/command.ts';
+import { bool, type Flag } from '../../simulation/docker/command-line/flag.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { chinese } from '../explain/catalogue/chinese.ts';
 import { type Catalogue, english } from '../explain/catalogue/english.ts';

@@ -1,6 +1,6 @@
 // `lab faults`: how a workload takes part in the fault schedule of a campaign.
 
-import { noArguments } from '../../simulation/docker/command.ts';
+import { noArguments } from '../../simulation/docker/command-line/command.ts';
 import type { LabCommand } from './command.ts';
 
 export const faultSchedule: LabCommand = {

@@ -1,7 +1,7 @@
 // Commands that inject and clear machine, network and clock faults.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { atLeast, atMost, exactly, noArguments } from '../../simulation/docker/command.ts';
+import { atLeast, atMost, exactly, noArguments } from '../../simulation/docker/command-line/command.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { clearFaults } from '../../simulation/faults/repair.ts';
 import type { LinkOptions } from '../api/link.ts';

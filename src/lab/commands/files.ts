@@ -1,7 +1,7 @@
 // File access for `lab` commands, through the terminal that runs them.
 
 import { FileError } from '../../simulation/docker/process.ts';
-import { bytesOfText } from '../../simulation/model/bytes.ts';
+import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { fileText } from '../base/file-text.ts';
 import type { Terminal } from '../session/terminal.ts';

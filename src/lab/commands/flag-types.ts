@@ -1,6 +1,6 @@
 // Value types for `lab` flags. Values are validated during parsing, before the world is changed.
 
-import type { FlagType } from '../../simulation/docker/flag.ts';
+import type { FlagType } from '../../simulation/docker/command-line/flag.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
 import { isNonNegativeInteger } from '../base/validate.ts';

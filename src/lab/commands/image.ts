@@ -1,10 +1,10 @@
 // `lab image`: configures the simulated behaviour of an image and of the program in it.
 
-import { exactly } from '../../simulation/docker/command.ts';
-import { bool, string } from '../../simulation/docker/flag.ts';
-import type { Flags } from '../../simulation/docker/flags.ts';
+import { exactly } from '../../simulation/docker/command-line/command.ts';
+import { bool, string } from '../../simulation/docker/command-line/flag.ts';
+import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
-import { parseImage } from '../../simulation/model/image.ts';
+import { parseImage } from '../../simulation/model/images/image.ts';
 import { type ImageScript, listenAddresses } from '../api/image.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { argument, type LabCall, type LabCommand } from './command.ts';

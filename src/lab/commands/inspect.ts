@@ -1,11 +1,11 @@
 // Read-only commands that inspect the world. These are the only `lab` commands allowed in conditions.
 
-import { between, noArguments } from '../../simulation/docker/command.ts';
-import { bool } from '../../simulation/docker/flag.ts';
-import { alignColumns, listStyle } from '../../simulation/docker/table.ts';
+import { between, noArguments } from '../../simulation/docker/command-line/command.ts';
+import { bool } from '../../simulation/docker/command-line/flag.ts';
+import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { runsOn } from '../observe/running.ts';
-import { storyFormatter, storyLines } from '../observe/story-text.ts';
+import { storyFormatter, storyLines } from '../observe/story/story-text.ts';
 import { expect } from './checks.ts';
 import type { LabCommand } from './command.ts';
 import { explainCommand, whyNot } from './explain.ts';

@@ -1,9 +1,9 @@
 // Entry point of the `lab` command: parses a command line, runs it and reports errors.
 
-import type { Command } from '../../simulation/docker/command.ts';
-import { readFlags } from '../../simulation/docker/flags.ts';
-import { helpText, usageLine } from '../../simulation/docker/help.ts';
-import { type ParsedArgs, parseCommandLine } from '../../simulation/docker/parse.ts';
+import type { Command } from '../../simulation/docker/command-line/command.ts';
+import { readFlags } from '../../simulation/docker/command-line/flags.ts';
+import { helpText, usageLine } from '../../simulation/docker/command-line/help.ts';
+import { type ParsedArgs, parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
 import type { DockerHost } from '../../simulation/docker/process.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';

@@ -1,7 +1,7 @@
 // `lab load`: sends requests to services at a fixed rate and reports the results.
 
-import { atLeast } from '../../simulation/docker/command.ts';
-import { bool, string } from '../../simulation/docker/flag.ts';
+import { atLeast } from '../../simulation/docker/command-line/command.ts';
+import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Traffic } from '../api/traffic.ts';
 import { ScenarioFailure } from '../base/failure.ts';

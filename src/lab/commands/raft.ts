@@ -1,7 +1,7 @@
 // Commands for experiments with Raft: single messages and election timeouts.
 
-import { atLeast, exactly, noArguments } from '../../simulation/docker/command.ts';
-import { alignColumns, listStyle } from '../../simulation/docker/table.ts';
+import { atLeast, exactly, noArguments } from '../../simulation/docker/command-line/command.ts';
+import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { handOver } from '../../simulation/faults/actions.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
@@ -9,9 +9,9 @@ import type { MessageTarget } from '../../simulation/sim/fault.ts';
 import { ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { duration } from '../base/validate.ts';
-import { messageChange, raftMessages } from '../observe/raft-messages.ts';
-import { fieldsText } from '../observe/raft-text.ts';
-import type { RaftMessageFields, RaftMessageViewModel } from '../observe/view-model.ts';
+import { messageChange, raftMessages } from '../observe/raft/messages.ts';
+import { fieldsText } from '../observe/raft/text.ts';
+import type { RaftMessageFields, RaftMessageViewModel } from '../observe/view-model/view-model.ts';
 import type { Session } from '../session/session.ts';
 import { argument, type LabCall, type LabCommand, type LabFlag } from './command.ts';
 import { integerRange, oneOf, positiveDuration, time } from './flag-types.ts';

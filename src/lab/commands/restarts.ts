@@ -1,6 +1,6 @@
 // Commands that end a machine, a daemon or a container, which then comes back by itself.
 
-import { atLeast, exactly } from '../../simulation/docker/command.ts';
+import { atLeast, exactly } from '../../simulation/docker/command-line/command.ts';
 import { hasDaemon, killContainer, restartInOrder } from '../../simulation/faults/actions.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { argument, type LabCommand } from './command.ts';

@@ -1,9 +1,15 @@
 // Commands that set up the world: machines, the registry, volumes, load balancers and the seed.
 
-import { retryPolicies } from '../../simulation/cluster/retries.ts';
-import { atLeast, atMost, between, exactly, noArguments } from '../../simulation/docker/command.ts';
-import { bool, string, strings } from '../../simulation/docker/flag.ts';
-import type { Flags } from '../../simulation/docker/flags.ts';
+import { retryPolicies } from '../../simulation/cluster/traffic/retries.ts';
+import {
+  atLeast,
+  atMost,
+  between,
+  exactly,
+  noArguments,
+} from '../../simulation/docker/command-line/command.ts';
+import { bool, string, strings } from '../../simulation/docker/command-line/flag.ts';
+import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { NodeRole } from '../../simulation/model/state.ts';
 import type { ClusterRequest, MachineRequest } from '../api/cluster.ts';

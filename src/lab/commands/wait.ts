@@ -1,6 +1,6 @@
 // `lab wait`: advances virtual time by a duration, to a moment, or until a condition is true.
 
-import { atLeast } from '../../simulation/docker/command.ts';
+import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure, WaitFailure } from '../base/failure.ts';

@@ -1,7 +1,7 @@
 // Commands that export, save, fork and load worlds.
 
-import { atMost, exactly } from '../../simulation/docker/command.ts';
-import { bool } from '../../simulation/docker/flag.ts';
+import { atMost, exactly } from '../../simulation/docker/command-line/command.ts';
+import { bool } from '../../simulation/docker/command-line/flag.ts';
 import { textFor } from '../session/export/plan-file.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import { planText } from '../session/plan/read.ts';

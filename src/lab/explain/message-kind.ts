@@ -1,7 +1,7 @@
 // Classifies a message between two machines for display.
 
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
-import type { FlightKind } from '../observe/view-model.ts';
+import type { FlightKind } from '../observe/view-model/view-model.ts';
 
 export function messageKind(body: SwarmTypes['body']): FlightKind {
   switch (body.kind) {

@@ -2,7 +2,7 @@
 // only API calls; the command lines come from the session's story.
 
 import { second } from '../../simulation/model/duration.ts';
-import type { StoryLine } from '../observe/story.ts';
+import type { StoryLine } from '../observe/story/story.ts';
 
 export interface TypedCommand {
   /** Virtual time, microseconds. */

@@ -1,9 +1,9 @@
 // The client with which conditions and the stack check send requests. It only injects inputs and watches
 // events, so it works no matter who steps the world.
 
-import type { RequestOutcome, RequestsCommand, Target } from '../../simulation/cluster/requests.ts';
 import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { RequestOutcome, RequestsCommand, Target } from '../../simulation/cluster/traffic/requests.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { PortConfig } from '../../simulation/model/spec.ts';
 

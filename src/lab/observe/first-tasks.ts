@@ -1,7 +1,7 @@
 // The first task that has run in each slot, with its volumes. The task history of the managers forgets it.
 
+import type { VolumeInfo } from '../../simulation/cluster/daemon/volumes.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import type { VolumeInfo } from '../../simulation/cluster/volumes.ts';
 import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';

@@ -3,7 +3,7 @@
 
 import { resolveName } from '../../simulation/agent/network/names.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { shortImage } from '../../simulation/docker/tasks.ts';
+import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Service, UpdateStatus } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
@@ -13,7 +13,7 @@ import { formatTime } from '../base/time.ts';
 import { text } from '../base/validate.ts';
 import { areAllConverged, ConvergenceCache, isConverged } from './converged.ts';
 import { NodeViews } from './node-views.ts';
-import { type LogEntryView, raftLog } from './raft-log.ts';
+import { type LogEntryView, raftLog } from './raft/log.ts';
 import {
   type ContainerView,
   containersOn,

@@ -6,7 +6,7 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import { mainSession } from '../../simulation/container/system.ts';
 import type { Endpoint } from '../../simulation/engine/http.ts';
-import { serverOf } from '../../simulation/model/image-config.ts';
+import { serverOf } from '../../simulation/model/images/image-config.ts';
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { isRecord } from '../base/validate.ts';

@@ -2,9 +2,9 @@
 
 import { type Container, isStandalone } from '../../simulation/agent/container.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
-import { shortImage } from '../../simulation/docker/tasks.ts';
+import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import type { SimEvent } from '../../simulation/sim/event.ts';
-import type { ContainerViewModel } from './view-model.ts';
+import type { ContainerViewModel } from './view-model/view-model.ts';
 
 type HostState = SwarmTypes['state'] | undefined;
 

@@ -2,7 +2,7 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../simulation/cluster/types.ts';
-import { shortImage } from '../../simulation/docker/tasks.ts';
+import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import type { Node, Task } from '../../simulation/model/objects.ts';
 import {
   type Availability,

@@ -1,8 +1,8 @@
 // Lets a script read and write a named volume or a host directory, as a container's program would.
 
+import { entriesAt } from '../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../simulation/cluster/types.ts';
-import { entriesAt } from '../../simulation/cluster/volume-files.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 

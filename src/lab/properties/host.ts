@@ -3,7 +3,7 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Lab } from '../api/lab.ts';
 import type { Fibers } from '../base/fibers.ts';
-import type { StoryKind } from '../observe/story.ts';
+import type { StoryKind } from '../observe/story/story.ts';
 import type { Subjects } from './conditions/subjects.ts';
 import type { Properties } from './properties.ts';
 

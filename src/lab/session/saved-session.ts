@@ -2,12 +2,12 @@
 
 import { type SavedSwarm, Swarm } from '../../simulation/cluster/swarm.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { sha256 } from '../../simulation/model/sha256.ts';
+import { sha256 } from '../../simulation/model/encoding/sha256.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../../simulation/sim/codec.ts';
 import type { WorldSetup } from '../api/world-setup.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { release } from '../base/release.ts';
-import type { StoryLine } from '../observe/story.ts';
+import type { StoryLine } from '../observe/story/story.ts';
 import { type Fields, fieldsOf, isFields, MissingField } from './fields.ts';
 import { migrations } from './migrations.ts';
 import type { PlanLine } from './plan/plan.ts';

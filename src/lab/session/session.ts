@@ -23,7 +23,7 @@ import { Fibers, noLimits } from '../base/fibers.ts';
 import { listOf } from '../base/wording.ts';
 import { watchFirstTasks } from '../observe/first-tasks.ts';
 import { NotSimulatedList } from '../observe/not-simulated.ts';
-import { Story, type StoryKind, type StoryLine } from '../observe/story.ts';
+import { Story, type StoryKind, type StoryLine } from '../observe/story/story.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
 import type { PropertyHost } from '../properties/host.ts';
 import { Properties } from '../properties/properties.ts';

@@ -2,8 +2,8 @@
 // them in its own tree. Changes of the shell enter the world as inputs, so a replay does not need the shell.
 
 import { folderMark } from '../../simulation/agent/mounts.ts';
+import { join, volumeEntries } from '../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { join, volumeEntries } from '../../simulation/cluster/volume-files.ts';
 import { FileNode, type FileTree, Folder, type Node } from '../bash/files.ts';
 
 /** Content by path, relative to the source. The source itself is ''. */

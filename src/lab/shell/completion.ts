@@ -1,8 +1,8 @@
 // Tab completion: commands and flags from the tables of docker and lab, and arguments from their usage lines.
 // Works with any terminal.
 
-import { type Command, flagsOf, subcommand } from '../../simulation/docker/command.ts';
-import type { Flag } from '../../simulation/docker/flag.ts';
+import { type Command, flagsOf, subcommand } from '../../simulation/docker/command-line/command.ts';
+import type { Flag } from '../../simulation/docker/command-line/flag.ts';
 import { root } from '../../simulation/docker/root.ts';
 import { asHelp } from '../commands/command.ts';
 import { labCommands } from '../commands/lab.ts';

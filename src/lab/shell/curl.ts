@@ -2,19 +2,19 @@
 // engines. Containers serve no pages, so a response names its task: `web.1 on worker2`.
 
 import { FileError } from '../../simulation/docker/process.ts';
+import { concat } from '../../simulation/engine/encoding/frames.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
-import { concat } from '../../simulation/engine/frames.ts';
 import { ConnectionLost } from '../../simulation/engine/http.ts';
-import { textOfBytes } from '../../simulation/model/bytes.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 import { attempt } from '../../simulation/model/failure.ts';
-import { bodyOf } from '../../simulation/model/traffic.ts';
+import { bodyOf } from '../../simulation/model/networking/traffic.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { connect } from '../api/connect.ts';
 import { errorText } from '../api/traffic.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { lab } from '../commands/lab.ts';
-import { storyLines } from '../observe/story-text.ts';
+import { storyLines } from '../observe/story/story-text.ts';
 import type { Session } from '../session/session.ts';
 import { machineAt, type Terminal } from '../session/terminal.ts';
 import { type Options, transfersOf } from './curl-options.ts';

@@ -1,7 +1,7 @@
 // Says why a log is empty, once for each image.
 
 import { type Endpoint, unsimulatedLogHeader } from '../../simulation/engine/http.ts';
-import { buildOf } from '../../simulation/model/known-images.ts';
+import { buildOf } from '../../simulation/model/images/known-images.ts';
 import { quoted } from '../base/shell-words.ts';
 
 export class EmptyLogs {

@@ -2,11 +2,11 @@
 // files have Docker's names. The keys, the Raft log and the task database hold the disk's records in
 // swarmlab's own encoding, and the node certificate holds a checksum that ties them together.
 
-import { advertisedAddress } from '../../simulation/cluster/address.ts';
+import { advertisedAddress } from '../../simulation/cluster/membership/address.ts';
 import type { Identity, SwarmTypes } from '../../simulation/cluster/types.ts';
 import { managerFiles } from '../../simulation/manager/storage.ts';
-import { decodeBase64, encodeBase64 } from '../../simulation/model/base64.ts';
-import { sha256 } from '../../simulation/model/sha256.ts';
+import { decodeBase64, encodeBase64 } from '../../simulation/model/encoding/base64.ts';
+import { sha256 } from '../../simulation/model/encoding/sha256.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph } from '../../simulation/sim/codec.ts';
 import type { DiskContent } from '../../simulation/sim/disk.ts';
 

@@ -4,7 +4,7 @@
 
 import type { ControlReply } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
-import { formatIpv4, parseIpv4, parseSubnet } from '../model/ip.ts';
+import { formatIpv4, parseIpv4, parseSubnet } from '../model/networking/ip.ts';
 import type { Task } from '../model/objects.ts';
 import type { ContainerNetwork } from './config.ts';
 import { type Container, isUp } from './container.ts';

@@ -1,9 +1,14 @@
 // Container records of a node's daemon: creation, recovery after a crash, and handover to a replacement
 // agent. program.ts simulates the program inside a container.
 
-import { hex16 } from '../model/hex.ts';
-import { type ImageBehaviour, imageDigest, imageName, repositoryOf } from '../model/image-behaviour.ts';
-import { type ImageConfig, imageConfig, withServerCommand } from '../model/image-config.ts';
+import { hex16 } from '../model/encoding/hex.ts';
+import {
+  type ImageBehaviour,
+  imageDigest,
+  imageName,
+  repositoryOf,
+} from '../model/images/image-behaviour.ts';
+import { type ImageConfig, imageConfig, withServerCommand } from '../model/images/image-config.ts';
 import type { LogLine } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
 import { stopSignalOf } from '../model/signal.ts';

@@ -1,8 +1,8 @@
 // The agent's interface to its host, and the types of its timers, events, notes and disk records.
 
 import type { ResourceCall } from '../model/calls.ts';
-import type { ImageBehaviour } from '../model/image-behaviour.ts';
-import type { ImageOrigin } from '../model/image-config.ts';
+import type { ImageBehaviour } from '../model/images/image-behaviour.ts';
+import type { ImageOrigin } from '../model/images/image-config.ts';
 import type {
   DispatcherCall,
   DispatcherReply,
@@ -12,8 +12,8 @@ import type {
   PullReplyMessage,
   PullStartedMessage,
 } from '../model/messages.ts';
+import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
 import type { Node, NodeDescription, Task } from '../model/objects.ts';
-import type { GossipMessage, TrafficMessage } from '../model/traffic.ts';
 import type { VolumeSettings } from '../model/volume-options.ts';
 import type { CommandNote } from './commands/state.ts';
 import type { Layer } from './container.ts';

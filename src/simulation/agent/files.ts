@@ -1,13 +1,13 @@
 // Secrets and configs as files in a container. They are written when it starts, from the assignments that the
 // managers have sent (R-R178).
 
-import { decodeBase64 } from '../model/base64.ts';
+import { decodeBase64 } from '../model/encoding/base64.ts';
+import { quote } from '../model/encoding/quote.ts';
 import { ParseFailure } from '../model/failure.ts';
 import type { AssignedFile } from '../model/messages.ts';
 import type { NodeDescription, Task } from '../model/objects.ts';
-import { quote } from '../model/quote.ts';
 import type { FileReference } from '../model/spec.ts';
-import { expandContent, type TemplateFunctions } from '../model/template.ts';
+import { expandContent, type TemplateFunctions } from '../model/template/template.ts';
 import type { ContainerFile } from './container.ts';
 import type { AgentState } from './state.ts';
 

@@ -1,7 +1,7 @@
 // The daemon's health check logic: when the next probe is due, its result, and when a container is healthy.
 
 import { second } from '../model/duration.ts';
-import type { ImageBehaviour } from '../model/image-behaviour.ts';
+import type { ImageBehaviour } from '../model/images/image-behaviour.ts';
 import type { HealthCheck } from '../model/spec.ts';
 
 const defaultInterval = 30 * second;

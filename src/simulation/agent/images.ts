@@ -1,6 +1,6 @@
 // Image pulls for a node's tasks. Every task pulls its image once, because its tag may have moved.
 
-import { parseImage } from '../model/image.ts';
+import { parseImage } from '../model/images/image.ts';
 import type { PullMessage, PullReplyMessage, PullStartedMessage } from '../model/messages.ts';
 import { assert } from '../sim/assert.ts';
 import type { AgentContext } from './context.ts';

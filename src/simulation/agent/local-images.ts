@@ -1,15 +1,15 @@
 // A machine's local image store. It belongs to the engine, so a machine outside a swarm has one too.
 
-import { hexOf } from '../model/hex.ts';
+import { hexOf } from '../model/encoding/hex.ts';
 import {
   familiarImage,
   type ImageReference,
   parseImage,
   tryParseImage,
   withDefaultTag,
-} from '../model/image.ts';
-import { imageName } from '../model/image-behaviour.ts';
-import type { ImageOrigin } from '../model/image-config.ts';
+} from '../model/images/image.ts';
+import { imageName } from '../model/images/image-behaviour.ts';
+import type { ImageOrigin } from '../model/images/image-config.ts';
 import { memoized } from '../model/memoized.ts';
 
 export interface LocalImage extends ImageOrigin {

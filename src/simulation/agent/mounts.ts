@@ -1,7 +1,7 @@
 // Container mounts: validates them as the engine does, creates volumes on first use, and opens their
 // files. A tmpfs mount is private to its container.
 
-import { sha256 } from '../model/sha256.ts';
+import { sha256 } from '../model/encoding/sha256.ts';
 import type { Labels, Mount } from '../model/spec.ts';
 import {
   anonymousLabel,

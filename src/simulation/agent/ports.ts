@@ -2,8 +2,8 @@
 // libnetwork/drivers/bridge/port_mapping_linux.go).
 
 import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
-import { hexOf } from '../model/hex.ts';
-import { isLoopback } from '../model/ip.ts';
+import { hexOf } from '../model/encoding/hex.ts';
+import { isLoopback } from '../model/networking/ip.ts';
 import type { Task } from '../model/objects.ts';
 import type { PortConfig } from '../model/spec.ts';
 import { isTerminal } from '../model/state.ts';

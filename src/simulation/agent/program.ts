@@ -1,10 +1,15 @@
 // Simulates the program in a container: start, health checks, log output, signals and exit. Each comes from the
-// image's profile (model/image-behaviour.ts), else from the command (commands/), else from the defaults. task.ts decides what an exit means for the task.
+// image's profile (model/images/image-behaviour.ts), else from the command (commands/), else from the defaults. task.ts decides what an exit means for the task.
 
 import { removeSession } from '../container/scheduler.ts';
 import { millisecond, second } from '../model/duration.ts';
-import { defaultStartTime, defaultStopTime, nextOutput, randomDuration } from '../model/image-behaviour.ts';
-import { serverOf } from '../model/image-config.ts';
+import {
+  defaultStartTime,
+  defaultStopTime,
+  nextOutput,
+  randomDuration,
+} from '../model/images/image-behaviour.ts';
+import { serverOf } from '../model/images/image-config.ts';
 import type { LogLine } from '../model/messages.ts';
 import { isTerminationSignal, killSignal } from '../model/signal.ts';
 import type { HealthCheck } from '../model/spec.ts';

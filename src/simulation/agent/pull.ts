@@ -2,7 +2,7 @@
 // the transfer takes, then reports its end or an error. Messages can be lost, so every step has a timeout.
 
 import { second } from '../model/duration.ts';
-import { registryOf } from '../model/image-behaviour.ts';
+import { registryOf } from '../model/images/image-behaviour.ts';
 import type { PullMessage } from '../model/messages.ts';
 
 /** The timeout for the registry's first reply. A transfer may also be late by this much. */

@@ -1,9 +1,9 @@
 // The simulated registry. It answers a pull after the image's pull time, or with an error. It has an image
 // for every name that is not known to be missing. A repository that was pushed to has only the pushed images.
 
-import { decodeBase64 } from '../model/base64.ts';
+import { decodeBase64 } from '../model/encoding/base64.ts';
 import { ParseFailure } from '../model/failure.ts';
-import { parseImage } from '../model/image.ts';
+import { parseImage } from '../model/images/image.ts';
 import {
   defaultPullTime,
   type ImageBehaviour,
@@ -12,8 +12,8 @@ import {
   randomDuration,
   registryOf,
   repositoryOf,
-} from '../model/image-behaviour.ts';
-import type { ImageOrigin } from '../model/image-config.ts';
+} from '../model/images/image-behaviour.ts';
+import type { ImageOrigin } from '../model/images/image-config.ts';
 import type {
   LookedUpMessage,
   LookUpMessage,

@@ -1,7 +1,7 @@
 // What the daemon checks before it creates any container (moby: daemon/container.go and daemon/daemon_unix.go).
 
+import { quote } from '../model/encoding/quote.ts';
 import { ParseFailure } from '../model/failure.ts';
-import { quote } from '../model/quote.ts';
 import { parseSignal } from '../model/signal.ts';
 import type { Settings } from '../model/spec.ts';
 import { type ContainerConfig, stringsOf } from './config.ts';

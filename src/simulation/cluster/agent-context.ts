@@ -6,18 +6,18 @@ import { findImage, imageIdOf, type LocalImage, withAlgorithm } from '../agent/l
 import type { MountFiles } from '../agent/mounts.ts';
 import type { LocalNetwork } from '../agent/network/local-network.ts';
 import type { ResourceCall } from '../model/calls.ts';
-import { behaviourOf, type ImageBehaviour, imageName } from '../model/image-behaviour.ts';
-import type { ImageOrigin } from '../model/image-config.ts';
+import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/image-behaviour.ts';
+import type { ImageOrigin } from '../model/images/image-config.ts';
 import type { DispatcherCall, PullMessage } from '../model/messages.ts';
+import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
 import type { Node, NodeDescription } from '../model/objects.ts';
-import type { GossipMessage, TrafficMessage } from '../model/traffic.ts';
 import type { VolumeSettings } from '../model/volume-options.ts';
 import { assert } from '../sim/assert.ts';
 import type { Context } from '../sim/context.ts';
 import { extended } from '../sim/extended.ts';
-import { storeImage } from './images.ts';
+import { storeImage } from './daemon/images.ts';
+import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './daemon/volumes.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
-import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './volumes.ts';
 
 /** The directory of the agent's database on disk: one file per key. */
 export const agentPrefix = 'agent/';

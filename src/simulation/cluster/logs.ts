@@ -6,7 +6,7 @@ import { callManager } from '../manager/manager.ts';
 import type { ControlReply, LinesReply } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import type { CallError } from '../model/messages.ts';
-import { answerError, type NodeContext, nextCallId } from './identity.ts';
+import { answerError, type NodeContext, nextCallId } from './membership/identity.ts';
 import type { NodeCommand, NodeMemory, OpenLogs } from './types.ts';
 
 /** The timeout for a stream to open and, without `follow`, to end. */

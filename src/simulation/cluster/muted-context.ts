@@ -1,6 +1,6 @@
 // The context of a node that cannot send some kinds of messages.
 
-import type { NodeContext } from './identity.ts';
+import type { NodeContext } from './membership/identity.ts';
 import type { SwarmTypes } from './types.ts';
 
 export function mutedContext(

@@ -8,8 +8,8 @@ import type { LogRequest, TaskLog } from '../model/messages.ts';
 import type { Availability } from '../model/state.ts';
 import { assert } from '../sim/assert.ts';
 import type { World } from '../sim/world.ts';
-import type { RequestsNote, Stream } from './requests.ts';
 import { SwarmView } from './swarm-view.ts';
+import type { RequestsNote, Stream } from './traffic/requests.ts';
 import type { NodeAnswer, NodeCommand, SwarmTypes, WithoutId } from './types.ts';
 
 /** What a client prints if no engine answers. */

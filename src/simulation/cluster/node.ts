@@ -16,18 +16,30 @@ import { passReply } from '../manager/reply.ts';
 import { readStorage } from '../manager/storage.ts';
 import type { ManagerReply } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
-import type { GossipMessage } from '../model/traffic.ts';
+import type { GossipMessage } from '../model/networking/traffic.ts';
 import { ticksToElection } from '../raft/index.ts';
 import { unreachable } from '../sim/assert.ts';
-import { advertisedAddress } from './address.ts';
-import { checkExpiry } from './certificate.ts';
 import {
   answerForContainer,
   attachmentAnswered,
   handleContainer,
   handleCreateContainer,
-} from './containers.ts';
-import { imageLookedUp, lookUpImage, lookUpTimedOut } from './distribution.ts';
+} from './daemon/containers.ts';
+import { imageLookedUp, lookUpImage, lookUpTimedOut } from './daemon/distribution.ts';
+import { changeImage, readImages } from './daemon/images.ts';
+import { createLocalNetwork, readLocalNetworks, removeLocalNetwork } from './daemon/local-networks.ts';
+import {
+  commandPullTimedOut,
+  commandTransferEnded,
+  commandTransferStarted,
+  pullImage,
+} from './daemon/pull-command.ts';
+import { beginShutdown, continueShutdown } from './daemon/shutdown.ts';
+import { beginManagerStartup, beginStartup, stopAwaitingSwarm } from './daemon/startup.ts';
+import { createVolume, readVolumeInfo, readVolumes, removeVolume, writeVolume } from './daemon/volumes.ts';
+import { breakStaleStreams, closeLogs, logsAnswered, logsTimedOut, openLogs, relayLines } from './logs.ts';
+import { advertisedAddress } from './membership/address.ts';
+import { checkExpiry } from './membership/certificate.ts';
 import {
   answerError,
   managerOptions,
@@ -38,9 +50,8 @@ import {
   resumeDaemon,
   withAgent,
   withDaemon,
-} from './identity.ts';
-import { changeImage, readImages } from './images.ts';
-import { handleInit, notManagerError } from './init.ts';
+} from './membership/identity.ts';
+import { handleInit, notManagerError } from './membership/init.ts';
 import {
   beginJoin,
   joinAnswered,
@@ -48,18 +59,9 @@ import {
   joinTimedOut,
   refuseConnection,
   withPresentedCertificate,
-} from './join.ts';
-import { finishLeaving, leaveSwarm, refuseLeave } from './leave.ts';
-import { createLocalNetwork, readLocalNetworks, removeLocalNetwork } from './local-networks.ts';
-import { readLock, syncLock, tryUnlock } from './lock.ts';
-import { breakStaleStreams, closeLogs, logsAnswered, logsTimedOut, openLogs, relayLines } from './logs.ts';
-import {
-  commandPullTimedOut,
-  commandTransferEnded,
-  commandTransferStarted,
-  pullImage,
-} from './pull-command.ts';
-import { handleRequests, type RequestsContext, refuse, requestsContext } from './requests.ts';
+} from './membership/join.ts';
+import { finishLeaving, leaveSwarm, refuseLeave } from './membership/leave.ts';
+import { readLock, syncLock, tryUnlock } from './membership/lock.ts';
 import {
   becomeManager,
   handleDesiredRole,
@@ -67,11 +69,9 @@ import {
   handleRemovalTimer,
   renew,
   renewalAnswered,
-} from './role.ts';
-import { beginShutdown, continueShutdown } from './shutdown.ts';
-import { beginManagerStartup, beginStartup, stopAwaitingSwarm } from './startup.ts';
+} from './membership/role.ts';
+import { handleRequests, type RequestsContext, refuse, requestsContext } from './traffic/requests.ts';
 import type { KeptNode, NodeCommand, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
-import { createVolume, readVolumeInfo, readVolumes, removeVolume, writeVolume } from './volumes.ts';
 
 /** The daemon's timeout for every request that needs a manager (R-R207). */
 const requestTimeout = 20 * second;

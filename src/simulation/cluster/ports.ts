@@ -1,7 +1,7 @@
 // The port and packet size of each message, for firewall and MTU faults.
 
 import { defaultDataPathPort, defaultListenPort } from '../model/defaults.ts';
-import { vxlanOverhead } from '../model/traffic.ts';
+import { vxlanOverhead } from '../model/networking/traffic.ts';
 import type { SwarmTypes } from './types.ts';
 
 const gossipPort = 7946;

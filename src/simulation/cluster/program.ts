@@ -2,18 +2,18 @@
 // balancer.
 
 import { answerLookUp, handlePull, handleRegistryTimer, type RegistryContext } from '../agent/registry.ts';
-import { behaviourOf, hasBehaviour } from '../model/image-behaviour.ts';
+import { behaviourOf, hasBehaviour } from '../model/images/image-behaviour.ts';
 import { assert } from '../sim/assert.ts';
 import type { Context, Program } from '../sim/context.ts';
-import { isLockedOut, needsCertificate } from './certificate.ts';
-import { bootLoadBalancer, handleLoadBalancer } from './load-balancer.ts';
+import { isKilled, needsDaemon, refuseMessage } from './daemon/shutdown.ts';
+import { continueStartup } from './daemon/startup.ts';
+import { isLockedOut, needsCertificate } from './membership/certificate.ts';
+import { checkCertificate } from './membership/role.ts';
 import { mutedContext } from './muted-context.ts';
 import { bootNode, handleNode, keepNode } from './node.ts';
 import { bypassesFirewall, packetOf, portOf } from './ports.ts';
-import { handleRequests, type Requests, refuse, requestsContext } from './requests.ts';
-import { checkCertificate } from './role.ts';
-import { isKilled, needsDaemon, refuseMessage } from './shutdown.ts';
-import { continueStartup } from './startup.ts';
+import { bootLoadBalancer, handleLoadBalancer } from './traffic/load-balancer.ts';
+import { handleRequests, type Requests, refuse, requestsContext } from './traffic/requests.ts';
 import type { ClientConfig, NodeConfig, NodeMemory, RegistryConfig, SwarmTypes } from './types.ts';
 
 export const swarmProgram: Program<SwarmTypes> = {

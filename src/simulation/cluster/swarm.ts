@@ -8,13 +8,12 @@ import {
   createBehaviours,
   type ImageBehaviour,
   setBehaviour,
-} from '../model/image-behaviour.ts';
+} from '../model/images/image-behaviour.ts';
 import { assert } from '../sim/assert.ts';
 import type { DiskContent } from '../sim/disk.ts';
 import type { Intervention } from '../sim/event.ts';
 import type { Fault } from '../sim/fault.ts';
 import { type SavedWorld, type Watcher, World } from '../sim/world.ts';
-import type { LoadBalancerConfig } from './load-balancer.ts';
 import { memoryForm } from './memory-form.ts';
 import { NodeCommands } from './node-commands.ts';
 import { swarmProgram } from './program.ts';
@@ -26,6 +25,7 @@ import {
   outsideAddressOf,
   registryHost,
 } from './shape.ts';
+import type { LoadBalancerConfig } from './traffic/load-balancer.ts';
 import type { NodeConfig, SwarmTypes } from './types.ts';
 
 /** A saved world with the few facts that a `Swarm` adds to it. */

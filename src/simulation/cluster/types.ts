@@ -14,8 +14,8 @@ import type { ManagerBody, ManagerNote } from '../manager/context.ts';
 import type { ManagerRecord, PeerMessage } from '../manager/peer.ts';
 import type { ClusterSeed, ManagerState } from '../manager/state.ts';
 import type { ControlCall, ControlReply, ManagerCall, ManagerReply } from '../model/calls.ts';
-import type { ImageBehaviours } from '../model/image-behaviour.ts';
-import type { ImageConfig } from '../model/image-config.ts';
+import type { ImageBehaviours } from '../model/images/image-behaviour.ts';
+import type { ImageConfig } from '../model/images/image-config.ts';
 import type {
   CallError,
   CallMessage,
@@ -28,19 +28,19 @@ import type {
   ReplyMessage,
   TaskLog,
 } from '../model/messages.ts';
+import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
 import type { NodeDescription } from '../model/objects.ts';
 import type { Labels, Platform } from '../model/spec.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
-import type { GossipMessage, TrafficMessage } from '../model/traffic.ts';
 import type { World } from '../sim/world.ts';
-import type { ImageNote, ImageRecord, PruneNote } from './images.ts';
-import type { LoadBalancerConfig, LoadBalancerMemory, LoadBalancerTimer } from './load-balancer.ts';
-import type { LocalNetworkRecord } from './local-networks.ts';
-import type { OpenPull } from './pull-command.ts';
-import type { Requests, RequestsCommand, RequestsNote, RequestsTimer } from './requests.ts';
-import type { Shutdown, StopRequest } from './shutdown.ts';
-import type { Startup } from './startup.ts';
-import type { VolumeInfo, VolumeRecord } from './volumes.ts';
+import type { ImageNote, ImageRecord, PruneNote } from './daemon/images.ts';
+import type { LocalNetworkRecord } from './daemon/local-networks.ts';
+import type { OpenPull } from './daemon/pull-command.ts';
+import type { Shutdown, StopRequest } from './daemon/shutdown.ts';
+import type { Startup } from './daemon/startup.ts';
+import type { VolumeInfo, VolumeRecord } from './daemon/volumes.ts';
+import type { LoadBalancerConfig, LoadBalancerMemory, LoadBalancerTimer } from './traffic/load-balancer.ts';
+import type { Requests, RequestsCommand, RequestsNote, RequestsTimer } from './traffic/requests.ts';
 
 /** A machine with a Docker Engine. */
 export interface NodeConfig {

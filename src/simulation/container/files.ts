@@ -1,6 +1,6 @@
 // The files of a container: its image, its own layer, its mounts, and the files that the daemon puts in.
 
-import type { BaseImage } from '../model/known-images.ts';
+import type { BaseImage } from '../model/images/known-images.ts';
 import { imageFolders, isKnownEmpty, isUnlikelyPath } from './image-contents.ts';
 import { NotSimulated } from './not-simulated.ts';
 import type { User } from './state.ts';

@@ -1,7 +1,7 @@
 // What the processes of a container need from their daemon.
 
 import type { LogStream } from '../model/messages.ts';
-import type { HttpRequest } from '../model/traffic.ts';
+import type { HttpRequest } from '../model/networking/traffic.ts';
 import type { FileSystem } from './files.ts';
 import type { Reply } from './state.ts';
 

@@ -1,7 +1,7 @@
 // What is known about the contents of `alpine` and `busybox`. Only there can a missing program or file be an
 // error: any other image may contain anything.
 
-import type { BaseImage } from '../model/known-images.ts';
+import type { BaseImage } from '../model/images/known-images.ts';
 
 const names = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 

@@ -2,11 +2,11 @@
 // DOCKER_CONTEXT, the current context, the local engine.
 
 import type { Endpoint } from '../engine/http.ts';
+import { quote } from '../model/encoding/quote.ts';
+import { sha256 } from '../model/encoding/sha256.ts';
 import { attempt } from '../model/failure.ts';
-import { quote } from '../model/quote.ts';
-import { sha256 } from '../model/sha256.ts';
+import type { Flags } from './command-line/flags.ts';
 import { CommandFailure } from './failure.ts';
-import type { Flags } from './flags.ts';
 import { type DockerHost, FileError } from './process.ts';
 
 /** The address used when no flag, variable or context selects another. */

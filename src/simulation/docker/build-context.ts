@@ -1,6 +1,6 @@
 // The build context of `docker build`: finds its Dockerfile, and hashes the files that `.dockerignore` leaves.
 
-import { hexOf } from '../model/hex.ts';
+import { hexOf } from '../model/encoding/hex.ts';
 import { Matcher } from '../text/matcher/matcher.ts';
 import { CommandFailure } from './failure.ts';
 import { type DockerHost, FileError, type FolderEntry } from './process.ts';

@@ -1,11 +1,11 @@
 // Engine API client: negotiates the API version, sends requests and turns error responses into DaemonErrors.
 
+import { concat } from '../engine/encoding/frames.ts';
+import { encodeJson, readJson } from '../engine/encoding/json.ts';
+import { escapeQuery } from '../engine/encoding/query.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { concat } from '../engine/frames.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
-import { encodeJson, readJson } from '../engine/json.ts';
-import { escapeQuery } from '../engine/query.ts';
-import { textOfBytes } from '../model/bytes.ts';
+import { textOfBytes } from '../model/encoding/bytes.ts';
 import type { Address } from './address.ts';
 import { type DaemonFeatures, isOlder } from './daemon-features.ts';
 import { CommandFailure, DaemonError, NotFoundError } from './failure.ts';

@@ -5,13 +5,13 @@ import type { Fiber } from '../engine/fiber.ts';
 import { assert } from '../sim/assert.ts';
 import { configFolder, resolveAddress } from './address.ts';
 import { type Client, createClient, fetchDaemonFeatures } from './client.ts';
-import { type Arity, type Command, flagsOf, type Invocation, subcommand } from './command.ts';
+import { type Arity, type Command, flagsOf, type Invocation, subcommand } from './command-line/command.ts';
+import { type Flags, readFlags } from './command-line/flags.ts';
+import { helpText, usageLine } from './command-line/help.ts';
+import { allArguments, findCommand, type ParsedArgs, parseCommandLine } from './command-line/parse.ts';
 import { isOlder } from './daemon-features.ts';
 import { CommandFailure, failureText } from './failure.ts';
-import { type Flags, readFlags } from './flags.ts';
-import { helpText, usageLine } from './help.ts';
 import { Interrupted, untilInterrupted } from './interrupt.ts';
-import { allArguments, findCommand, type ParsedArgs, parseCommandLine } from './parse.ts';
 import type { DockerHost } from './process.ts';
 import { rootCommand } from './root.ts';
 

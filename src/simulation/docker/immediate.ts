@@ -1,7 +1,7 @@
 // Adapter that turns a synchronous command handler into a fiber.
 
 import type { Fiber } from '../engine/fiber.ts';
-import type { Invocation } from './command.ts';
+import type { Invocation } from './command-line/command.ts';
 
 /** @param handler returns the exit code */
 export function immediate(

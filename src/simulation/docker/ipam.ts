@@ -1,7 +1,7 @@
 // IPAM options of `network create`: matches IP ranges, gateways and auxiliary addresses to subnets.
 
 import type { IpamConfig } from '../engine/api.ts';
-import { cidrContains, parseCidr, parseIp } from '../model/ip.ts';
+import { cidrContains, parseCidr, parseIp } from '../model/networking/ip.ts';
 import { CommandFailure } from './failure.ts';
 
 export interface IpamRequest {

@@ -1,7 +1,7 @@
 // String maps as the API encodes them: JSON objects with sorted keys.
 
 import type { StringMap } from '../engine/api.ts';
-import { compareText } from './format.ts';
+import { compareText } from './output/format.ts';
 
 export function sortedMap<V = string>(
   pairs: Iterable<readonly [key: string, value: V]>,

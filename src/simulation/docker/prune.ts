@@ -9,11 +9,11 @@ import type {
 } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { type Client, postJson } from './client.ts';
-import { type Command, type Invocation, noArguments } from './command.ts';
+import { type Command, type Invocation, noArguments } from './command-line/command.ts';
+import { addFilter, encodeFilters, type Filters, readFilters } from './command-line/filters.ts';
+import { bool, type Flag, filter } from './command-line/flag.ts';
 import { confirm } from './confirm.ts';
-import { addFilter, encodeFilters, type Filters, readFilters } from './filters.ts';
-import { bool, type Flag, filter } from './flag.ts';
-import { preciseSize } from './format.ts';
+import { preciseSize } from './output/format.ts';
 
 /** @param example a filter, for help */
 export function pruneFlags(example: string, version = '1.25'): readonly Flag[] {

@@ -1,6 +1,7 @@
 // The tree of docker's commands.
 
-import type { Command } from './command.ts';
+import type { Command } from './command-line/command.ts';
+import { bool, list, string } from './command-line/flag.ts';
 import { build } from './commands/build.ts';
 import { config } from './commands/config.ts';
 import { container, containerCommands } from './commands/container.ts';
@@ -25,7 +26,6 @@ import { swarm } from './commands/swarm.ts';
 import { system } from './commands/system.ts';
 import { version } from './commands/version.ts';
 import { volume } from './commands/volume.ts';
-import { bool, list, string } from './flag.ts';
 import { unsupportedCommonCommands, unsupportedGroups } from './unsupported.ts';
 
 /** @param folder the client's configuration directory, shown in help */

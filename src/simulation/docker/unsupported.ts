@@ -1,6 +1,6 @@
 // Docker commands that are not simulated. They are listed in help, and fail with a message when run.
 
-import type { Command } from './command.ts';
+import type { Command } from './command-line/command.ts';
 import { imageBuild } from './commands/build.ts';
 import { CommandFailure } from './failure.ts';
 import { immediate } from './immediate.ts';

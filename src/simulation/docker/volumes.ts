@@ -1,6 +1,6 @@
 // Flags shared by the volume commands.
 
-import { type Flag, string } from './flag.ts';
+import { type Flag, string } from './command-line/flag.ts';
 
 /** `--availability` of the commands that create and update cluster volumes. */
 export const availabilityFlag: Flag = {

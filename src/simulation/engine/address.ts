@@ -2,7 +2,7 @@
 // and only eth0's counts as a system address, so the choice is never ambiguous.
 
 import { defaultListenPort } from '../model/defaults.ts';
-import { isLoopback, parseIp } from '../model/ip.ts';
+import { isLoopback, parseIp } from '../model/networking/ip.ts';
 import { RequestFailure } from './failure.ts';
 
 /**

@@ -11,7 +11,7 @@ export interface Request {
   /** The path and query as sent, still encoded: `/v1.50/services?status=true`. */
   readonly target: string;
   readonly headers: Headers;
-  /** Text, in which other bytes than UTF-8 are escaped (`model/bytes.ts`). */
+  /** Text, in which other bytes than UTF-8 are escaped (`model/encoding/bytes.ts`). */
   readonly body: string;
 }
 

@@ -5,8 +5,8 @@
 import type { Container } from '../agent/container.ts';
 import { dropReference, findImage, type LocalImages, storedReference } from '../agent/local-images.ts';
 import type { NodeCommand } from '../cluster/types.ts';
-import { familiarImage, parseImage, withDefaultTag } from '../model/image.ts';
-import { repositoryOf } from '../model/image-behaviour.ts';
+import { familiarImage, parseImage, withDefaultTag } from '../model/images/image.ts';
+import { repositoryOf } from '../model/images/image-behaviour.ts';
 import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';

@@ -2,8 +2,8 @@
 
 import { findImage, imageIdOf, type LocalImage, noSuchImageError } from '../agent/local-images.ts';
 import { withMissing } from '../agent/registry.ts';
-import { canonicalImage, parseImage } from '../model/image.ts';
-import { type ImageConfig, imageConfig, withServerCommand } from '../model/image-config.ts';
+import { canonicalImage, parseImage } from '../model/images/image.ts';
+import { type ImageConfig, imageConfig, withServerCommand } from '../model/images/image-config.ts';
 import type * as api from './api.ts';
 import { RequestFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';

@@ -1,8 +1,8 @@
 // The local volumes of one machine and the containers that use them.
 
 import type * as api from './api.ts';
+import { formatInstant } from './encoding/time.ts';
 import { type Engine, instantOf, volatileStateOf } from './node.ts';
-import { formatInstant } from './time.ts';
 import { toMapOrNull } from './wire/common.ts';
 
 /** The machine's volumes, sorted by name. Bind-mounted directories are excluded. */

@@ -1,8 +1,8 @@
 // An engine's access to its node: reading volatile state and sending commands. A reply takes virtual time and
 // may never arrive.
 
-import { notManagerError } from '../cluster/init.ts';
-import { isKilled } from '../cluster/shutdown.ts';
+import { isKilled } from '../cluster/daemon/shutdown.ts';
+import { notManagerError } from '../cluster/membership/init.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import type { NodeAnswer, NodeConfig, NodeMemory, WithoutId } from '../cluster/types.ts';
 import { readTables } from '../manager/control/query.ts';

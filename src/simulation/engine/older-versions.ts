@@ -3,7 +3,7 @@
 
 import { info as infoType } from './api/info.ts';
 import type * as api from './api.ts';
-import { encodeAs, readJson } from './json.ts';
+import { encodeAs, readJson } from './encoding/json.ts';
 import { isOlder } from './version.ts';
 
 /**

@@ -1,11 +1,11 @@
 // Route definitions (method, path pattern, handler), route matching and reply helpers.
 
 import type { Schema } from './api/schema.ts';
+import { encodeAs, encodeJson } from './encoding/json.ts';
+import type { Query } from './encoding/query.ts';
 import type { Fiber } from './fiber.ts';
 import type { Request, Stream } from './http.ts';
-import { encodeAs, encodeJson } from './json.ts';
 import type { Engine } from './node.ts';
-import type { Query } from './query.ts';
 
 /** A request as its handler sees it. */
 export interface RouteCall {

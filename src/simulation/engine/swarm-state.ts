@@ -1,6 +1,6 @@
 // A node's local view of its swarm membership; no manager is contacted (R-R217).
 
-import { hasFailedToStart, ownCertificateError } from '../cluster/certificate.ts';
+import { hasFailedToStart, ownCertificateError } from '../cluster/membership/certificate.ts';
 import type { NodeMemory } from '../cluster/types.ts';
 import type { View } from './view.ts';
 

@@ -4,8 +4,8 @@
 
 import type { ManagerReply, Member } from '../model/calls.ts';
 import { formatId } from '../model/ids.ts';
-import { isLoopback } from '../model/ip.ts';
 import type { ManagerPeer } from '../model/messages.ts';
+import { isLoopback } from '../model/networking/ip.ts';
 import type { Simplification } from '../model/not-simulated.ts';
 import { NONE, proposeConfigurationChange, transferLeadership } from '../raft/index.ts';
 import type { Reader } from '../store/reader.ts';

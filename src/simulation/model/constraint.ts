@@ -3,8 +3,8 @@
 // (R-C7).
 
 import { attempt } from './failure.ts';
-import { cidrContains, parseCidr, parseIp, sameIp } from './ip.ts';
 import { lookupLabel, noLabels } from './labels.ts';
+import { cidrContains, parseCidr, parseIp, sameIp } from './networking/ip.ts';
 import type { Node } from './objects.ts';
 
 export interface Constraint {

@@ -2,9 +2,9 @@
 // microseconds and truncates the remainder.
 
 import { assert } from '../sim/assert.ts';
+import { type Integer, integerOf } from './encoding/integer.ts';
+import { quote } from './encoding/quote.ts';
 import { ParseFailure } from './failure.ts';
-import { type Integer, integerOf } from './integer.ts';
-import { quote } from './quote.ts';
 
 export const millisecond = 1_000;
 export const second = 1_000_000;

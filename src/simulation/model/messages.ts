@@ -2,7 +2,7 @@
 // them. All are plain data.
 
 import { second } from './duration.ts';
-import type { ImageOrigin } from './image-config.ts';
+import type { ImageOrigin } from './images/image-config.ts';
 import type { Network, Node, NodeDescription, Task, TaskStatus } from './objects.ts';
 import type { FileSpec, Labels, Platform, VolumeSpec } from './spec.ts';
 

@@ -5,11 +5,11 @@ import { ConstraintError, parseConstraints } from './constraint.ts';
 import { defaultClusterSpec } from './defaults.ts';
 import { formatDuration, hour, millisecond } from './duration.ts';
 import { CallFailure, ParseFailure } from './failure.ts';
-import { tryParseImage } from './image.ts';
-import { cidrContains, parseCidr, parseIp } from './ip.ts';
+import { tryParseImage } from './images/image.ts';
 import { isJob } from './job.ts';
 import { lookupLabel, noLabels } from './labels.ts';
 import type { CallError } from './messages.ts';
+import { cidrContains, parseCidr, parseIp } from './networking/ip.ts';
 import type {
   Annotations,
   ClusterSpec,
@@ -26,7 +26,7 @@ import type {
   TaskSpec,
   UpdateConfig,
 } from './spec.ts';
-import { expandContainerSpec } from './template.ts';
+import { expandContainerSpec } from './template/template.ts';
 
 const minNanoCpus = 1_000_000;
 const minMemory = 4 * 1024 * 1024;

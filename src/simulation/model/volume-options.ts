@@ -1,7 +1,7 @@
 // The options of Docker's `local` volume driver: which are valid, and where they put a volume's data.
 
+import { parseBytes } from './encoding/size.ts';
 import { ParseFailure } from './failure.ts';
-import { parseBytes } from './size.ts';
 import type { Labels } from './spec.ts';
 
 /** What a volume is created with. It keeps these settings until it is removed. */

@@ -2,9 +2,9 @@
 // display only; no code depends on it.
 
 import { formatDuration } from '../model/duration.ts';
+import { formatBytes } from '../model/encoding/size.ts';
 import { equalData } from '../model/equal.ts';
 import type { Kind, Records } from '../model/objects.ts';
-import { formatBytes } from '../model/size.ts';
 import { TaskState, taskStateName } from '../model/state.ts';
 import { taskName } from '../model/task-name.ts';
 import type { StoreEvent } from './event.ts';

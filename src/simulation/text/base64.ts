@@ -1,6 +1,6 @@
 // `base64`.
 
-import { decodeBase64, encodeBase64 } from '../model/base64.ts';
+import { decodeBase64, encodeBase64 } from '../model/encoding/base64.ts';
 import { fromBytes, toBytes } from './text.ts';
 
 /**

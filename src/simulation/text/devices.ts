@@ -1,6 +1,6 @@
 // The devices that never end.
 
-import { textOfCodes } from '../model/bytes.ts';
+import { textOfCodes } from '../model/encoding/bytes.ts';
 
 export type DeviceSource = 'zero' | 'random';
 
@@ -11,7 +11,7 @@ export function sourceOf(path: string): DeviceSource | undefined {
 const minLength = 4_096;
 
 /**
- * The next bytes, one character each (model/bytes.ts). Reads grow with the position, so that a short one is cheap and a
+ * The next bytes, one character each (model/encoding/bytes.ts). Reads grow with the position, so that a short one is cheap and a
  * reader that keeps searching for a newline needs linear time. Every power of two is the end of a read.
  * @param position how many bytes were read before
  * @param random a uniform integer in [0, bound); called once

@@ -15,7 +15,7 @@ const letters: ReadonlyMap<string, string> = new Map([
   ['"', '"'],
 ]);
 
-/** A byte of 0x80 or more is kept as a raw byte, to be decoded with its neighbours later (model/bytes.ts). */
+/** A byte of 0x80 or more is kept as a raw byte, to be decoded with its neighbours later (model/encoding/bytes.ts). */
 function byte(code: number): string {
   const value = code & 0xff;
   return String.fromCharCode(value < 0x80 ? value : 0xdc00 + value);

@@ -1,7 +1,7 @@
 // The gzip format, on strings of bytes. The zlib of Node.js is not in browsers, and theirs is asynchronous.
 
 import { Gunzip, gzipSync } from 'fflate/browser';
-import { textOfCodes } from '../model/bytes.ts';
+import { textOfCodes } from '../model/encoding/bytes.ts';
 import { ToolFailure } from './failure.ts';
 import { arrayOfBytes } from './text.ts';
 

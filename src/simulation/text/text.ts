@@ -10,7 +10,7 @@ export function checkItems(count: number, what: string): void {
   if (count > maxItems) throw unsupported(`holding more than ${maxItems} ${what}`);
 }
 
-import { bytesOfText, textOfBytes, textOfCodes } from '../model/bytes.ts';
+import { bytesOfText, textOfBytes, textOfCodes } from '../model/encoding/bytes.ts';
 
 /** Lines without their separators. */
 export function splitLines(text: string, separator = '\n'): string[] {

@@ -1,6 +1,6 @@
 // `tr`. Like the real one, it works on bytes.
 
-import { bytesOfText } from '../model/bytes.ts';
+import { bytesOfText } from '../model/encoding/bytes.ts';
 import { ToolFailure } from './failure.ts';
 import type { Options } from './options.ts';
 import { characterClasses } from './regex.ts';

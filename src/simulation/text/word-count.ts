@@ -1,6 +1,6 @@
 // The counts of `wc`.
 
-import { bytesOfText } from '../model/bytes.ts';
+import { bytesOfText } from '../model/encoding/bytes.ts';
 import type { Options } from './options.ts';
 
 /** Replaces tabs by spaces. */

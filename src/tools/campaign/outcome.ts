@@ -5,8 +5,8 @@ import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { CoveragePoint } from '../self-test/coverage.ts';
+import type { Result } from '../self-test/result.ts';
 import { held, type Outcome, outcomeOf, type RunVerdict } from '../sweep/outcome.ts';
-import type { Result } from './result.ts';
 
 export interface SeedOutcome extends Outcome {
   readonly seed: string;

@@ -4,7 +4,7 @@ import { noColour } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { explain } from '../../lab/explain/explain.ts';
 import { explanationText } from '../../lab/explain/text.ts';
-import { storyText } from '../../lab/observe/story-text.ts';
+import { storyText } from '../../lab/observe/story/story-text.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { scriptText } from '../../lab/session/export/script-text.ts';
 import { stepLines } from '../../lab/session/faults/schedule.ts';

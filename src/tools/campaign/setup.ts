@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { inFile } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import type { StackOptions } from '../stack-check/files.ts';
+import type { StackOptions } from '../stack-check/load/files.ts';
 import { runBaseline } from './baseline.ts';
 import type { Inventory } from './gaps.ts';
 import { openSource, readSource, type SourceSpec } from './source.ts';

@@ -10,13 +10,13 @@ import { checkSubject, type Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { generatePlan } from '../self-test/generate.ts';
 import { generateSelfTest, selfTestProperty } from '../self-test/self-test.ts';
+import { runWithVariations } from '../self-test/vary.ts';
 import { readRunName } from '../sweep/run-name.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { readOutcomes } from './json-lines.ts';
 import { outcomeOfGenerated, type SeedOutcome, seedOutcome } from './outcome.ts';
 import { runUnderFaults } from './random-run.ts';
 import { openSource, type SourceSpec } from './source.ts';
-import { runWithVariations } from './vary.ts';
 
 export interface CampaignOptions {
   readonly properties: readonly string[];

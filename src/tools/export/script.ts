@@ -3,7 +3,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { emptySchedule, type FaultSchedule, timeText } from '../../lab/session/faults/schedule.ts';
-import { bootTime } from '../../simulation/cluster/shutdown.ts';
+import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import type { CheckedRun } from '../run/check-test.ts';

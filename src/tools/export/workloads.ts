@@ -5,7 +5,7 @@ import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { parseBash, type WordNode } from '../../lab/bash/syntax.ts';
 import { externalsOf } from '../stack-check/cluster/externals.ts';
-import { folder, openStack, sourcesOf } from '../stack-check/stack-file.ts';
+import { folder, openStack, sourcesOf } from '../stack-check/load/stack-file.ts';
 import type { StackSpec } from '../stack-check/workload.ts';
 import { declaration } from './words.ts';
 

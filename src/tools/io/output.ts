@@ -5,7 +5,7 @@ import process from 'node:process';
 import type { Outcome } from '../../lab/api/scenario.ts';
 import { colourCodes, type Paint } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
-import { bytesOfText } from '../../simulation/model/bytes.ts';
+import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 
 export function painter(stream: NodeJS.WriteStream): Paint {
   const { NO_COLOR } = process.env;

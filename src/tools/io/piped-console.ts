@@ -4,7 +4,7 @@ import process from 'node:process';
 import { createInterface } from 'node:readline';
 import type { Answer } from '../../lab/bash/interact.ts';
 import type { Console } from '../../lab/shell/console.ts';
-import { bytesOfText } from '../../simulation/model/bytes.ts';
+import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 
 export class PipedConsole implements Console {
   readonly screen = undefined;

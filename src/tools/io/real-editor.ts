@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import type { EditRequest, EditResult } from '../../lab/shell/programs/editors.ts';
-import { bytesOfText, textOfBytes } from '../../simulation/model/bytes.ts';
+import { bytesOfText, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 
 /** Tried in this order if neither `VISUAL` nor `EDITOR` is set, and the editor that the user named is missing. */
 const commonEditors = ['editor', 'nano', 'vi', 'notepad'];

@@ -27,7 +27,7 @@ import {
   withHistoryLine,
 } from '../../lab/shell/history.ts';
 import type { Editor } from '../../lab/shell/programs/editors.ts';
-import { bytesOfText } from '../../simulation/model/bytes.ts';
+import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 import type { HistoryFile } from './history-file.ts';
 import { painter } from './output.ts';
 import { runRealEditor } from './real-editor.ts';

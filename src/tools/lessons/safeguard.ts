@@ -2,9 +2,9 @@
 
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { volumeEntries } from '../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { volumeEntries } from '../../simulation/cluster/volume-files.ts';
-import { shortImage } from '../../simulation/docker/tasks.ts';
+import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 

@@ -2,12 +2,12 @@
 // All times are microseconds of virtual time.
 
 import { isFailedRequest } from '../../lab/observe/client.ts';
-import { majorityOf, reachableFrom } from '../../lab/observe/raft-groups.ts';
+import { majorityOf, reachableFrom } from '../../lab/observe/raft/groups.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { endOf, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
-import type { Target } from '../../simulation/cluster/requests.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { Target } from '../../simulation/cluster/traffic/requests.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import { faultText, isFault, recordOf } from '../../simulation/faults/records.ts';
 import { millisecond } from '../../simulation/model/duration.ts';

@@ -21,7 +21,7 @@ import {
   time,
 } from '../../lab/base/validate.ts';
 import { NotSimulatedList } from '../../lab/observe/not-simulated.ts';
-import { Story, type StoryKind, type StoryLine } from '../../lab/observe/story.ts';
+import { Story, type StoryKind, type StoryLine } from '../../lab/observe/story/story.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { ScenarioRecorder } from '../../lab/session/plan/scenario-recorder.ts';
 import { Swarm } from '../../simulation/cluster/swarm.ts';

@@ -3,7 +3,7 @@
 
 import { FileNode, FileSystemError, Folder, Inaccessible, Link, type Node } from '../../lab/bash/files.ts';
 import { scriptFolder } from '../../lab/shell/machine-files.ts';
-import { bytesOfText } from '../../simulation/model/bytes.ts';
+import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 import type { Fill } from './workload.ts';
 
 type Entry = { readonly name: string } & (

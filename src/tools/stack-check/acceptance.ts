@@ -6,9 +6,9 @@ import { type Finding, occurrences } from './finding.ts';
 import type { Change } from './fixes/change.ts';
 import { applyChanges } from './fixes/edit-file.ts';
 import { changeLines } from './fixes/yaml-fragment.ts';
+import type { Acceptance } from './load/settings.ts';
 import { type Cell, missingCells, type StackResult } from './result.ts';
-import type { StackService } from './services.ts';
-import type { Acceptance } from './settings.ts';
+import type { StackService } from './services/services.ts';
 
 /** `weaknesses` has one finding for each service. */
 export function withAcceptances(

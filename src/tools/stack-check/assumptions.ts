@@ -4,12 +4,12 @@ import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { imageLine } from './deploy-lines.ts';
-import { rowOf, untagged } from './images.ts';
+import type { Settings } from './load/settings.ts';
+import type { UnsetVariable } from './load/variables.ts';
 import type { Assumption, ImageAssumption } from './result.ts';
-import { localData, type StackService } from './services.ts';
-import type { Settings } from './settings.ts';
-import { configuredScope } from './storage.ts';
-import type { UnsetVariable } from './variables.ts';
+import { rowOf, untagged } from './services/images.ts';
+import { localData, type StackService } from './services/services.ts';
+import { configuredScope } from './services/storage.ts';
 
 /** For a generated swarm: which machines got the labels that the constraints require. */
 export function labelAssumptions(

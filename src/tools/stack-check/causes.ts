@@ -1,8 +1,8 @@
 // Joins the findings that have one cause: a volume, a host path, a network, or a value that an anchor shares.
 
 import type { Finding, FindingName } from './finding.ts';
-import type { KeyPath, Location } from './locate.ts';
-import type { StackService } from './services.ts';
+import type { KeyPath, Location } from './load/locate.ts';
+import type { StackService } from './services/services.ts';
 
 export type Locate = (path: KeyPath) => Location | undefined;
 

@@ -22,7 +22,10 @@ import {
   stackCandidates,
   swarmCandidates,
 } from './fixes/apply.ts';
-import { locator } from './locate.ts';
+import { locator } from './load/locate.ts';
+import { withRepository } from './load/repository.ts';
+import { noSettings, type Settings } from './load/settings.ts';
+import { openStack, type StackFile, sourcesOf, withTexts } from './load/stack-file.ts';
 import {
   blockingFindings,
   largerSwarm,
@@ -30,12 +33,9 @@ import {
   withMissingCells,
   withRepaired,
 } from './repairs.ts';
-import { withRepository } from './repository.ts';
 import type { Fact, StackResult } from './result.ts';
-import { runTrials, type TrialOptions, type Trials } from './run-trials.ts';
 import { importSwarm } from './running-services.ts';
-import { noSettings, type Settings } from './settings.ts';
-import { openStack, type StackFile, sourcesOf, withTexts } from './stack-file.ts';
+import { runTrials, type TrialOptions, type Trials } from './trials/run-trials.ts';
 
 export interface CheckSettings extends Partial<Settings>, TrialOptions {
   readonly seed?: string;

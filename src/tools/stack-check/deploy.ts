@@ -3,18 +3,18 @@
 import type { PlanLine } from '../../lab/session/plan/plan.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
-import { hasPath } from '../../simulation/cluster/volumes.ts';
+import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
 import { mappingsAt, pairsAt, stringAt } from '../../simulation/docker/compose/read.ts';
 import { emitYaml } from '../../simulation/docker/compose/yaml/emit.ts';
 import type { ClusterSetup } from './cluster/cluster.ts';
 import { type Directories, deployLine, setUpLines } from './deploy-lines.ts';
-import { StackRejection, searchCause } from './rejection.ts';
-import { type StackService, servicesOf } from './services.ts';
-import type { Settings } from './settings.ts';
+import { StackRejection, searchCause } from './load/rejection.ts';
+import type { Settings } from './load/settings.ts';
+import { type OpenStack, sourcesOf, withTexts } from './load/stack-file.ts';
+import { namesIn } from './load/written.ts';
+import { type StackService, servicesOf } from './services/services.ts';
+import { boundDevice, type Storage } from './services/storage.ts';
 import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
-import { type OpenStack, sourcesOf, withTexts } from './stack-file.ts';
-import { boundDevice, type Storage } from './storage.ts';
-import { namesIn } from './written.ts';
 
 /**
  * A local bind-mount source is created only on the machines where its service first runs, as an operator

@@ -3,7 +3,7 @@
 
 import type { ApiObject, ClusterRequest } from '../../lab/api/cluster.ts';
 import { isRecord } from '../../lab/base/validate.ts';
-import { openStack, type StackFile } from './stack-file.ts';
+import { openStack, type StackFile } from './load/stack-file.ts';
 
 const stackLabel = 'com.docker.stack.namespace';
 

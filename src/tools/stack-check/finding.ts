@@ -2,7 +2,7 @@
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Change } from './fixes/change.ts';
-import type { Place } from './locate.ts';
+import type { Place } from './load/locate.ts';
 import type { RequestStats, StackProperty } from './result.ts';
 
 /** Worst first. Each name identifies one cause. Users write them under `accept:`, so they must not change. */

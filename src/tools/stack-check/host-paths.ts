@@ -4,9 +4,9 @@
 import { quoted } from '../../lab/base/shell-words.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { hasPath } from '../../simulation/cluster/volumes.ts';
-import { runTrial, type TrialBase } from './run-trial.ts';
-import { deployTrial } from './trials.ts';
+import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
+import { runTrial, type TrialBase } from './trials/run-trial.ts';
+import { deployTrial } from './trials/trials.ts';
 
 export interface SuppliedPaths {
   /** The session in which all machines have them. */

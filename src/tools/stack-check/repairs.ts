@@ -6,9 +6,9 @@ import { cellOf } from './judge/cells.ts';
 import { isOnManagers, labelsOf, largeIngress } from './judge/guesses.ts';
 import type { Evaluation } from './judge/judge.ts';
 import { blocked } from './judge/violation.ts';
+import type { Settings } from './load/settings.ts';
 import type { Cell } from './result.ts';
-import type { StackService } from './services.ts';
-import type { Settings } from './settings.ts';
+import type { StackService } from './services/services.ts';
 
 /** The findings that can prevent a trial. */
 export const blockingFindings: readonly FindingName[] = [

@@ -2,8 +2,8 @@
 // cells. Field names are keys of the `--json` output, and must not change. Times are in virtual seconds.
 
 import type { Finding, FindingName, Severity } from './finding.ts';
-import type { StackService } from './services.ts';
-import type { Acceptance } from './settings.ts';
+import type { Acceptance } from './load/settings.ts';
+import type { StackService } from './services/services.ts';
 
 /**
  * The built-in properties of every stack: services respond, updates succeed, data survives, all replicas run

@@ -5,8 +5,8 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { imageLine } from './deploy-lines.ts';
-import { servicesOf } from './services.ts';
-import type { Settings } from './settings.ts';
+import type { Settings } from './load/settings.ts';
+import { servicesOf } from './services/services.ts';
 import { type SettledSwarm, settle } from './settle.ts';
 
 /**

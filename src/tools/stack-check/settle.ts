@@ -5,11 +5,11 @@ import type { Terminals } from '../../lab/shell/terminals.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
-import { Observer } from './observer.ts';
-import { settleTime, type TrialResult } from './run-trial.ts';
-import { isLongRunning, type StackService } from './services.ts';
+import { isLongRunning, type StackService } from './services/services.ts';
 import { isIngressFull, taskError } from './task-error.ts';
-import { deployTrial } from './trials.ts';
+import { Observer } from './trials/observer.ts';
+import { settleTime, type TrialResult } from './trials/run-trial.ts';
+import { deployTrial } from './trials/trials.ts';
 
 export interface SettledSwarm {
   readonly session: Session;

@@ -2,8 +2,8 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Paint } from '../../lab/base/screen.ts';
-import type { StoryLine } from '../../lab/observe/story.ts';
-import { storyFormatter } from '../../lab/observe/story-text.ts';
+import type { StoryLine } from '../../lab/observe/story/story.ts';
+import { storyFormatter } from '../../lab/observe/story/story-text.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';

@@ -4,14 +4,14 @@ import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import type { Workload } from '../run/workload.ts';
 import { generateSetup, setupInSwarm } from './cluster/cluster.ts';
 import { deploy } from './deploy.ts';
-import type { StackOptions } from './files.ts';
-import { withRepository } from './repository.ts';
+import type { StackOptions } from './load/files.ts';
+import { withRepository } from './load/repository.ts';
+import { readSettings } from './load/settings.ts';
+import { openStack, type StackFile } from './load/stack-file.ts';
 import { importSwarm } from './running-services.ts';
-import { isLongRunning } from './services.ts';
-import { readSettings } from './settings.ts';
+import { isLongRunning } from './services/services.ts';
 import type { SettledSwarm } from './settle.ts';
-import { openStack, type StackFile } from './stack-file.ts';
-import { userProperties } from './user-properties.ts';
+import { userProperties } from './trials/user-properties.ts';
 
 /** Plain data, which a job can carry. */
 export type StackSpec = {

@@ -11,7 +11,7 @@ import { type FaultName, faultKindRecords, isFaultName, kindOf } from '../../sim
 import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
 import { openSource, readSource, type Source, type SourceSpec } from '../campaign/source.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
-import type { StackOptions } from '../stack-check/files.ts';
+import type { StackOptions } from '../stack-check/load/files.ts';
 import { candidatesAmong, compareNames } from '../sweep/failure-sets.ts';
 import { outcomeOf } from '../sweep/outcome.ts';
 import type { Baseline } from './baseline.ts';

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { holds, plans } from 'swarmlab/testing';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { type ProgramFlags, programCampaign } from '../../../src/apps/cli/program-campaign.ts';
+import { type ProgramFlags, programCampaign } from '../../../src/apps/cli/campaign/program-campaign.ts';
 import { cli } from '../../built.ts';
 import { isInstalled, needs } from '../../installed.ts';
 import { captured } from '../cli/captured.ts';

@@ -33,7 +33,7 @@ describe('a load balancer', () => {
     });
   });
 
-  // test/simulation/cluster/retries.test.ts gives the sources of these times.
+  // test/simulation/cluster/traffic/retries.test.ts gives the sources of these times.
   test('retries a refused connection three times with a delay, on the same backend', () => {
     passes({ managers: 1, workers: 2 }, (lab) => {
       const options = { healthEvery: '1h', connectTimeout: '5s' };

@@ -3,7 +3,7 @@
 import type { ClusterRequest } from '../../../src/lab/api/cluster.ts';
 import type { Lab } from '../../../src/lab/api/lab.ts';
 import type { Outcome } from '../../../src/lab/api/scenario.ts';
-import type { StoryLine } from '../../../src/lab/observe/story.ts';
+import type { StoryLine } from '../../../src/lab/observe/story/story.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
 
 export interface Play {

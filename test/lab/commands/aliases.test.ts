@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { asHelp } from '../../../src/lab/commands/command.ts';
 import { labCommands } from '../../../src/lab/commands/lab.ts';
-import { flagsOf } from '../../../src/simulation/docker/command.ts';
+import { flagsOf } from '../../../src/simulation/docker/command-line/command.ts';
 import { CommandHarness } from './harness.ts';
 
 /** Runs a command, then uses the service, and returns everything that the command may have affected. */

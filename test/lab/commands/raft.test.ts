@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
-import { raftMessages } from '../../../src/lab/observe/raft-messages.ts';
+import { raftMessages } from '../../../src/lab/observe/raft/messages.ts';
 import { watchInvariants } from '../../../src/simulation/invariants/harness/watch.ts';
 import { explainIn } from '../explain/harness.ts';
 import { styleViolations } from '../explain/style-rules.ts';

@@ -8,7 +8,7 @@ import {
   rebind,
 } from '../../../src/simulation/agent/network/balancers.ts';
 import { createNetworkState, type NetworkState } from '../../../src/simulation/agent/network/state.ts';
-import type { ServiceEndpoint } from '../../../src/simulation/model/traffic.ts';
+import type { ServiceEndpoint } from '../../../src/simulation/model/networking/traffic.ts';
 
 function endpoint(number: number, changes: Partial<ServiceEndpoint> = {}): ServiceEndpoint {
   return {

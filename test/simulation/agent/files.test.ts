@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '../../../src/simulation/model/base64.ts';
 import { fileSpec } from '../../../src/simulation/model/defaults.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
+import { encodeBase64 } from '../../../src/simulation/model/encoding/base64.ts';
 import type { FileReference } from '../../../src/simulation/model/spec.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';
 import { createReadyWorker, reported, task, type Worker } from './worker.ts';

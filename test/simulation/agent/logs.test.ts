@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { second } from '../../../src/simulation/model/duration.ts';
-import { nextOutput, type ScriptedLine } from '../../../src/simulation/model/image-behaviour.ts';
+import { nextOutput, type ScriptedLine } from '../../../src/simulation/model/images/image-behaviour.ts';
 import type { LogRequest, TaskLog } from '../../../src/simulation/model/messages.ts';
 import type { ContainerSpec, Labels } from '../../../src/simulation/model/spec.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { millisecond, second } from '../../../src/simulation/model/duration.ts';
-import { imageDigest } from '../../../src/simulation/model/image-behaviour.ts';
+import { imageDigest } from '../../../src/simulation/model/images/image-behaviour.ts';
 import type { HealthCheck, PortConfig } from '../../../src/simulation/model/spec.ts';
 import { TaskState } from '../../../src/simulation/model/state.ts';
 import { createReadyWorker, latency, reported, task, type Worker } from './worker.ts';

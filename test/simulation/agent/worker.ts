@@ -23,14 +23,14 @@ import {
   type RegistryState,
   type RegistryTimer,
 } from '../../../src/simulation/agent/registry.ts';
-import { handleContainer } from '../../../src/simulation/cluster/containers.ts';
+import { handleContainer } from '../../../src/simulation/cluster/daemon/containers.ts';
 import { millisecond } from '../../../src/simulation/model/duration.ts';
 import {
   behaviourOf,
   createBehaviours,
   type ImageBehaviour,
   setBehaviour,
-} from '../../../src/simulation/model/image-behaviour.ts';
+} from '../../../src/simulation/model/images/image-behaviour.ts';
 import type {
   AssignedVolume,
   Assignments,

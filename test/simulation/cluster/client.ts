@@ -4,10 +4,10 @@
 import { noDaemonMessage } from '../../../src/simulation/cluster/node-commands.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import type { NodeAnswer } from '../../../src/simulation/cluster/types.ts';
-import { encodeBase64 } from '../../../src/simulation/model/base64.ts';
 import type { ControlResult, ManagerView } from '../../../src/simulation/model/calls.ts';
 import { fileSpec, networkSpec } from '../../../src/simulation/model/defaults.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
+import { encodeBase64 } from '../../../src/simulation/model/encoding/base64.ts';
 import { CallFailure } from '../../../src/simulation/model/failure.ts';
 import type { LogRequest, TaskLog } from '../../../src/simulation/model/messages.ts';
 import type {

@@ -1,9 +1,9 @@
 // The data on file servers is part of the world: forks and replays have their own copy.
 
 import { expect, test } from 'vitest';
+import { volumeEntries } from '../../../src/simulation/cluster/daemon/volume-files.ts';
 import { swarmProgram } from '../../../src/simulation/cluster/program.ts';
 import { Swarm } from '../../../src/simulation/cluster/swarm.ts';
-import { volumeEntries } from '../../../src/simulation/cluster/volume-files.ts';
 import { World } from '../../../src/simulation/sim/world.ts';
 
 test('a fork keeps the data that a share had, and a replay writes it again', () => {

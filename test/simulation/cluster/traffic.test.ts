@@ -3,8 +3,8 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { RequestsNote } from '../../../src/simulation/cluster/requests.ts';
 import { type SavedSwarm, Swarm } from '../../../src/simulation/cluster/swarm.ts';
+import type { RequestsNote } from '../../../src/simulation/cluster/traffic/requests.ts';
 import { watchInvariants } from '../../../src/simulation/invariants/harness/watch.ts';
 import { millisecond, minute, second } from '../../../src/simulation/model/duration.ts';
 import type { Fault } from '../../../src/simulation/sim/fault.ts';

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../../src/simulation/docker/command.ts';
-import { bool, list, string } from '../../../src/simulation/docker/flag.ts';
-import { readFlags } from '../../../src/simulation/docker/flags.ts';
-import { helpText } from '../../../src/simulation/docker/help.ts';
-import { type ParsedArgs, parseCommandLine } from '../../../src/simulation/docker/parse.ts';
+import type { Command } from '../../../src/simulation/docker/command-line/command.ts';
+import { bool, list, string } from '../../../src/simulation/docker/command-line/flag.ts';
+import { readFlags } from '../../../src/simulation/docker/command-line/flags.ts';
+import { helpText } from '../../../src/simulation/docker/command-line/help.ts';
+import { type ParsedArgs, parseCommandLine } from '../../../src/simulation/docker/command-line/parse.ts';
 import { root } from '../../../src/simulation/docker/root.ts';
 import { runDocker } from './process.ts';
 

@@ -7,7 +7,7 @@ import { dockerHost } from '../../../src/lab/session/terminal.ts';
 import { runConcurrently } from '../../../src/simulation/docker/concurrent.ts';
 import { docker } from '../../../src/simulation/docker/docker.ts';
 import { type Fiber, sleepUntil } from '../../../src/simulation/engine/fiber.ts';
-import type { ImageBehaviour } from '../../../src/simulation/model/image-behaviour.ts';
+import type { ImageBehaviour } from '../../../src/simulation/model/images/image-behaviour.ts';
 import { quietTerminal } from '../../lab/api/terminal.ts';
 import { drive } from '../engine/drive.ts';
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { Build, type BuildOptions, type Image } from '../../../src/simulation/engine/build/builder.ts';
 import { expandWord } from '../../../src/simulation/engine/build/words.ts';
-import { defaultPath, imageConfig } from '../../../src/simulation/model/image-config.ts';
+import { defaultPath, imageConfig } from '../../../src/simulation/model/images/image-config.ts';
 
 function build(dockerfile: string, options: Partial<BuildOptions> = {}): Image {
   const defaults = { buildArgs: new Map(), labels: [], target: '', contextHash: '', architecture: 'amd64' };

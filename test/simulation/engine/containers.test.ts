@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { Fibers } from '../../../src/lab/base/fibers.ts';
 import type * as api from '../../../src/simulation/engine/api.ts';
-import type { ImageBehaviour } from '../../../src/simulation/model/image-behaviour.ts';
+import type { ImageBehaviour } from '../../../src/simulation/model/images/image-behaviour.ts';
 import { EngineHarness, type TestResponse } from './drive.ts';
 
 const second = 1_000_000;

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type * as api from '../../../src/simulation/engine/api.ts';
-import { imageDigest } from '../../../src/simulation/model/image-behaviour.ts';
+import { imageDigest } from '../../../src/simulation/model/images/image-behaviour.ts';
 import { EngineHarness, statusAndMessage, type TestResponse } from './drive.ts';
 
 const redis = imageDigest('redis:7');

@@ -10,8 +10,8 @@ import {
   parseNanoseconds,
   second,
 } from '../../../src/simulation/model/duration.ts';
+import { integerOf } from '../../../src/simulation/model/encoding/integer.ts';
 import { ParseFailure } from '../../../src/simulation/model/failure.ts';
-import { integerOf } from '../../../src/simulation/model/integer.ts';
 
 describe('parseDuration', () => {
   test.each([

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign.ts';
+import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import type { Gaps } from '../../../src/tools/campaign/gaps.ts';
 import { runUnderFaults } from '../../../src/tools/campaign/random-run.ts';
 import { captured } from '../../apps/cli/captured.ts';

@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { runCommand } from '../../../src/apps/cli/run.ts';
-import type { RunFlags } from '../../../src/apps/cli/run-flags.ts';
+import type { RunFlags } from '../../../src/apps/cli/run/flags.ts';
+import { runCommand } from '../../../src/apps/cli/run/run.ts';
 import { runScript } from '../../../src/tools/run/script.ts';
 import { captured } from '../../apps/cli/captured.ts';
 

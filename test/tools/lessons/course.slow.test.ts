@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { course, readLesson } from '../../../src/apps/cli/lesson-files.ts';
+import { course, readLesson } from '../../../src/apps/cli/learn/lesson-files.ts';
 import { playProblems } from '../../../src/tools/lessons/check.ts';
 import { resultOf } from '../../../src/tools/lessons/final-test.ts';
 import { commandBlocks, isExercise, plainText, questionOf } from '../../../src/tools/lessons/lesson.ts';

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findInCourse, readLesson } from '../../../src/apps/cli/lesson-files.ts';
+import { findInCourse, readLesson } from '../../../src/apps/cli/learn/lesson-files.ts';
 import { minute } from '../../../src/simulation/model/duration.ts';
 import { playProblems } from '../../../src/tools/lessons/check.ts';
 import { differenceText } from '../../../src/tools/lessons/difference-text.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readLesson } from '../../../src/apps/cli/lesson-files.ts';
+import { readLesson } from '../../../src/apps/cli/learn/lesson-files.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { fence, lessonText, open } from './lessons.ts';
 

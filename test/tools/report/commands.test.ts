@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { mergeCommand } from '../../../src/apps/cli/campaign-merge.ts';
-import { checkCommand } from '../../../src/apps/cli/check.ts';
+import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
+import { checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { HtmlFile } from '../../../src/apps/cli/html-file.ts';
 import { toleranceCommand, toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
-import { type CheckFlags, checkCommand } from '../../../src/apps/cli/check.ts';
+import { type CheckFlags, checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { type ToleranceFlags, toleranceCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
 

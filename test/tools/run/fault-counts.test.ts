@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { planOf } from '../../../src/apps/testing/generators.ts';
-import { runAndCheck } from '../../../src/tools/campaign/run-plan.ts';
 import { addFaultCounts, faultCountsText, noFaults } from '../../../src/tools/run/fault-counts.ts';
+import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 
 const drain = (machine: string) => `docker node update --availability drain ${machine}`;
 

@@ -7,7 +7,7 @@ import { workloadDifferences } from '../../../src/lab/properties/conditions/unse
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { withProperties } from '../../../src/lab/session/plan/with-properties.ts';
 import { differencesOf } from '../../../src/simulation/invariants/harness/convergence.ts';
-import { runAndCheck } from '../../../src/tools/campaign/run-plan.ts';
+import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import { exemptionCountsText, selfTestProperty } from '../../../src/tools/self-test/self-test.ts';
 import { runLines } from '../../lab/properties/run.ts';
 

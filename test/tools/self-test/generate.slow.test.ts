@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { checkPlan } from '../../../src/lab/session/plan/read.ts';
 import { withProperties } from '../../../src/lab/session/plan/with-properties.ts';
-import { runAndCheck } from '../../../src/tools/campaign/run-plan.ts';
 import { firstUnexplained } from '../../../src/tools/run/failed-commands.ts';
 import { generatePlan, generateWorkloadPlan, workloads } from '../../../src/tools/self-test/generate.ts';
+import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import {
   generateSelfTest,
   roundTrips,

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { withProperties } from '../../../src/lab/session/plan/with-properties.ts';
-import { runAndCheck } from '../../../src/tools/campaign/run-plan.ts';
+import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import { selfTestProperty } from '../../../src/tools/self-test/self-test.ts';
 
 const folder = new URL('plans/', import.meta.url);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Streams } from '../../../src/simulation/sim/random.ts';
-import { runAndCheck } from '../../../src/tools/campaign/run-plan.ts';
 import { type RoundTrip, roundTripPlan } from '../../../src/tools/self-test/round-trips/round-trip.ts';
+import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import { roundTrips } from '../../../src/tools/self-test/self-test.ts';
 
 async function failureOf(trip: RoundTrip): Promise<string | undefined> {

@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { type CheckSettings, checkStack } from '../../../src/tools/stack-check/check.ts';
 import { fixesFor } from '../../../src/tools/stack-check/fixes/candidates.ts';
+import { readSettings } from '../../../src/tools/stack-check/load/settings.ts';
+import { openStack } from '../../../src/tools/stack-check/load/stack-file.ts';
 import { headline } from '../../../src/tools/stack-check/report/content.ts';
 import { type StackResult, type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
-import { readSettings } from '../../../src/tools/stack-check/settings.ts';
-import { openStack } from '../../../src/tools/stack-check/stack-file.ts';
 import { found } from './checks.ts';
 
 const fileOf = (text: string) => ({ stack: 'shop', text: `services:${text}`, env: new Map() });

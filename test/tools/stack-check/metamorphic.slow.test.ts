@@ -10,8 +10,8 @@ import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
 import type { Change } from '../../../src/tools/stack-check/fixes/change.ts';
 import { changeLines } from '../../../src/tools/stack-check/fixes/yaml-fragment.ts';
+import { readSettings } from '../../../src/tools/stack-check/load/settings.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
-import { readSettings } from '../../../src/tools/stack-check/settings.ts';
 import { isFullRun } from '../../full-run.ts';
 
 const numRuns = Number(process.env.SWARMLAB_METAMORPHIC_RUNS ?? (isFullRun ? 40 : 1));

@@ -5,8 +5,8 @@ import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
 import { fixesFor } from '../../../src/tools/stack-check/fixes/candidates.ts';
 import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
+import { openStack } from '../../../src/tools/stack-check/load/stack-file.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
-import { openStack } from '../../../src/tools/stack-check/stack-file.ts';
 import { found } from './checks.ts';
 
 const fileOf = (text: string) => ({

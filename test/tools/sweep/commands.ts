@@ -1,8 +1,8 @@
 // The commands that are sweeps, run in this process on a script.
 
-import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign.ts';
-import { runCommand } from '../../../src/apps/cli/run.ts';
-import type { RunFlags } from '../../../src/apps/cli/run-flags.ts';
+import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import type { RunFlags } from '../../../src/apps/cli/run/flags.ts';
+import { runCommand } from '../../../src/apps/cli/run/run.ts';
 import { type ToleranceFlags, toleranceCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { temporaryFolder } from '../tolerance/files.ts';

@@ -1,6 +1,6 @@
 // The branches of the page, and which branch and moment are shown.
 
-import { messageChange } from '../../../lab/observe/raft-messages.ts';
+import { messageChange } from '../../../lab/observe/raft/messages.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { hour, minute } from '../../../simulation/model/duration.ts';
 import { assert } from '../../../simulation/sim/assert.ts';

@@ -1,7 +1,7 @@
 // What differs between two branches at the same moment, and why.
 
-import { ViewModelBuilder } from '../../../lab/observe/build-view-model.ts';
-import { totalTasks, type ViewModel } from '../../../lab/observe/view-model.ts';
+import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
+import { totalTasks, type ViewModel } from '../../../lab/observe/view-model/view-model.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type {
   Comparison,

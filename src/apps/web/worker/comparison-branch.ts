@@ -1,6 +1,6 @@
 // A branch that is shown beside another one, at the same moment.
 
-import { ViewModelBuilder } from '../../../lab/observe/build-view-model.ts';
+import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Frame } from '../protocol.ts';
 import { replayTo } from './past.ts';

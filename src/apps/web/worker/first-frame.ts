@@ -2,7 +2,7 @@
 // while the simulation is still loading.
 
 import { clusterShape } from '../../../lab/api/cluster.ts';
-import { ViewModelBuilder } from '../../../lab/observe/build-view-model.ts';
+import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { assembleSwarm } from '../../../simulation/cluster/bootstrap.ts';
 import { Swarm } from '../../../simulation/cluster/swarm.ts';

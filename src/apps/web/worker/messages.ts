@@ -1,7 +1,7 @@
 // Collects the messages between machines for the diagram: sender, receiver, kind and arrival time.
 
 import { messageKind } from '../../../lab/explain/message-kind.ts';
-import type { Flight } from '../../../lab/observe/view-model.ts';
+import type { Flight } from '../../../lab/observe/view-model/view-model.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 

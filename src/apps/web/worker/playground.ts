@@ -2,8 +2,8 @@
 // caller owns the clock and calls `turn` repeatedly.
 
 import { formatTime } from '../../../lab/base/time.ts';
-import { ViewModelBuilder } from '../../../lab/observe/build-view-model.ts';
-import type { ViewModel } from '../../../lab/observe/view-model.ts';
+import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
+import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
 import {
   clickMark,
   type Frame,

@@ -1,10 +1,10 @@
 // Collects the hops of requests to services for the diagram: to a machine, on to the task that it chooses,
 // and back.
 
-import type { RequestLeg, Stop } from '../../../lab/observe/view-model.ts';
+import type { RequestLeg, Stop } from '../../../lab/observe/view-model/view-model.ts';
 import { recordsOf } from '../../../simulation/agent/network/state.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
-import type { Answer } from '../../../simulation/model/traffic.ts';
+import type { Answer } from '../../../simulation/model/networking/traffic.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 

@@ -4,7 +4,7 @@ import type { WorldSetup } from '../../../lab/api/world-setup.ts';
 import type { Screen } from '../../../lab/base/screen.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
-import { UpdateHistory } from '../../../lab/observe/update-history.ts';
+import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
 import { Session } from '../../../lab/session/session.ts';
 import type { AsyncProgram } from '../../../lab/shell/async-programs.ts';

@@ -1,7 +1,7 @@
 // Remembers what was last sent to the page, so that frames carry only changes.
 
-import type { UpdateViewModel } from '../../../lab/observe/update-view.ts';
-import type { MachineViewModel, ViewModel } from '../../../lab/observe/view-model.ts';
+import type { UpdateViewModel } from '../../../lab/observe/view-model/update-view.ts';
+import type { MachineViewModel, ViewModel } from '../../../lab/observe/view-model/view-model.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Frame, LinkViewModel, Marks } from '../protocol.ts';
 

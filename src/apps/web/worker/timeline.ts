@@ -1,20 +1,20 @@
 // Records what the timeline and the story show of a run, as facts: commands, faults, elections, and changes of
 // services and nodes.
 
-import { specChangeOf } from '../../../lab/observe/entry-command.ts';
-import { summarizeDiscarded } from '../../../lab/observe/entry-summary.ts';
-import { isMadeUp } from '../../../lab/observe/outside-view.ts';
 import { PlainContainerChanges } from '../../../lab/observe/plain-containers.ts';
-import { majorityOf, quorumOf, raftGroups, reachableFrom } from '../../../lab/observe/raft-groups.ts';
+import { specChangeOf } from '../../../lab/observe/raft/entry-command.ts';
+import { summarizeDiscarded } from '../../../lab/observe/raft/entry-summary.ts';
+import { majorityOf, quorumOf, raftGroups, reachableFrom } from '../../../lab/observe/raft/groups.ts';
+import { SplitVotes } from '../../../lab/observe/raft/split-vote.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
-import { isUnschedulable, stackOf } from '../../../lab/observe/service-view.ts';
-import { SplitVotes } from '../../../lab/observe/split-vote.ts';
-import { cardName } from '../../../lab/observe/task-view.ts';
-import { hasQuorum } from '../../../lab/observe/view-model.ts';
+import { isMadeUp } from '../../../lab/observe/view-model/outside-view.ts';
+import { isUnschedulable, stackOf } from '../../../lab/observe/view-model/service-view.ts';
+import { cardName } from '../../../lab/observe/view-model/task-view.ts';
+import { hasQuorum } from '../../../lab/observe/view-model/view-model.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
-import { compareNatural } from '../../../simulation/docker/format.ts';
-import { shortImage } from '../../../simulation/docker/tasks.ts';
+import { compareNatural } from '../../../simulation/docker/output/format.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { capitalizedFaultText, isFault } from '../../../simulation/faults/records.ts';
 import { isUnusable } from '../../../simulation/manager/orchestrator/placement.ts';
 import { second } from '../../../simulation/model/duration.ts';

@@ -2,7 +2,7 @@
 
 import { serviceSpec } from '../../../simulation/engine/api/service.ts';
 import type * as api from '../../../simulation/engine/api.ts';
-import { encodeAs } from '../../../simulation/engine/json.ts';
+import { encodeAs } from '../../../simulation/engine/encoding/json.ts';
 import { isRecord } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import type { ApiObject, SwarmContent } from '../cluster.ts';

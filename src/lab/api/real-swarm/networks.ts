@@ -2,7 +2,7 @@
 // network that is missing from the file are inferred from the services that use it.
 
 import type * as api from '../../../simulation/engine/api.ts';
-import { formatSubnet, parseSubnet } from '../../../simulation/model/ip.ts';
+import { formatSubnet, parseSubnet } from '../../../simulation/model/networking/ip.ts';
 import type { ApiObject } from '../cluster.ts';
 
 const stackLabel = 'com.docker.stack.namespace';

@@ -5,7 +5,7 @@ import { node } from '../../../simulation/engine/api/node.ts';
 import { decode, type Schema } from '../../../simulation/engine/api/schema.ts';
 import { service } from '../../../simulation/engine/api/service.ts';
 import type * as api from '../../../simulation/engine/api.ts';
-import { JsonSyntaxError, type Parsed, parseJsonStream } from '../../../simulation/engine/parse.ts';
+import { JsonSyntaxError, type Parsed, parseJsonStream } from '../../../simulation/engine/encoding/parse.ts';
 import { ParseFailure } from '../../../simulation/model/failure.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 

@@ -3,7 +3,7 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { bytesOfText } from '../../../simulation/model/bytes.ts';
+import { bytesOfText } from '../../../simulation/model/encoding/bytes.ts';
 import { decodeAll, encodePart } from '../../../simulation/text/base64.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
 import { splitFromStart } from '../../../simulation/text/head-tail.ts';

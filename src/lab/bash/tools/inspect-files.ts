@@ -1,6 +1,6 @@
 // Tools that print names and properties of files.
 
-import { escapedByte } from '../../../simulation/model/bytes.ts';
+import { escapedByte } from '../../../simulation/model/encoding/bytes.ts';
 import { microsecondsPerSecond, strftime } from '../../../simulation/text/calendar.ts';
 import { readEscapes } from '../../../simulation/text/escapes.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';

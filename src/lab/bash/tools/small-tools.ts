@@ -1,8 +1,8 @@
 // Small programs for files and text: `cat`, `tee`, `yes`, `touch`, `mktemp`, `realpath`, `which`, `envsubst`, `openssl rand`.
 
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
-import { encodeBase64 } from '../../../simulation/model/base64.ts';
-import { textOfBytes } from '../../../simulation/model/bytes.ts';
+import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
+import { textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
 import { parseDate } from '../../../simulation/text/date.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
 import { joinLines, toBytes } from '../../../simulation/text/text.ts';

@@ -1,8 +1,8 @@
 // Determines whether a machine is actually available to the swarm right now. The managers notice an outage
 // only later.
 
+import { isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
 import { managersPort } from '../../../simulation/cluster/ports.ts';
-import { isKilled } from '../../../simulation/cluster/shutdown.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { type RunningContainer, runningContainersOn, runsOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';

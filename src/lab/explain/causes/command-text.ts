@@ -1,13 +1,13 @@
 // Describes external commands: reconstructs the command line that the operator typed, as far as its effect
 // reveals it.
 
-import type { Target } from '../../../simulation/cluster/requests.ts';
+import { backingAt } from '../../../simulation/cluster/daemon/volume-files.ts';
+import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
 import type { NodeCommand } from '../../../simulation/cluster/types.ts';
-import { backingAt } from '../../../simulation/cluster/volume-files.ts';
-import { shortImage } from '../../../simulation/docker/tasks.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import type { ControlChange } from '../../../simulation/model/calls.ts';
 import { quoted } from '../../base/shell-words.ts';
-import { nodeUpdateText, serviceUpdateText } from '../../observe/entry-command.ts';
+import { nodeUpdateText, serviceUpdateText } from '../../observe/raft/entry-command.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Facts } from '../explanation.ts';
 import { quote } from '../phrases.ts';

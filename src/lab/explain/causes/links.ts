@@ -1,7 +1,7 @@
 // Turns events and committed changes into the links of a chain. Each is one sentence in the present tense
 // that starts with the actor and uses the run's actual numbers.
 
-import { shortImage } from '../../../simulation/docker/tasks.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { recordOf } from '../../../simulation/faults/records.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';

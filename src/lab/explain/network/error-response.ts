@@ -1,6 +1,6 @@
 // Explains a response with an error status from a container whose image is set to fail requests.
 
-import { shortImage } from '../../../simulation/docker/tasks.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';

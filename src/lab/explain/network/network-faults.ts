@@ -3,13 +3,13 @@
 // the fault and once without.
 
 import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
-import type { Target } from '../../../simulation/cluster/requests.ts';
+import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { isIngress } from '../../../simulation/manager/allocator/ports.ts';
 import { millisecond, minute, second } from '../../../simulation/model/duration.ts';
+import { defaultMtu, vxlanOverhead } from '../../../simulation/model/networking/traffic.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import { defaultMtu, vxlanOverhead } from '../../../simulation/model/traffic.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';

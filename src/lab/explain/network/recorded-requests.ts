@@ -5,7 +5,7 @@ import {
   firstRetransmission,
   type RequestOutcome,
   type Target,
-} from '../../../simulation/cluster/requests.ts';
+} from '../../../simulation/cluster/traffic/requests.ts';
 import { mainSession } from '../../../simulation/container/system.ts';
 import { msg } from '../catalogue/message.ts';
 import { linkAt, rootLink } from '../causes/links.ts';

@@ -1,6 +1,6 @@
 // Explains a request that was refused: by its container, or by a node without a task for a port in host mode.
 
-import { shortImage } from '../../../simulation/docker/tasks.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';

@@ -6,7 +6,7 @@ import type {
   OverlayRequest,
   PortAnswer,
   PortRequest,
-} from '../../../simulation/model/traffic.ts';
+} from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { rootLink } from '../causes/links.ts';
 import { inputBefore } from '../causes/origins.ts';

@@ -3,7 +3,7 @@
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import { pause } from '../../../simulation/agent/lifecycle.ts';
-import type { Target } from '../../../simulation/cluster/requests.ts';
+import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { minute, second } from '../../../simulation/model/duration.ts';
 import type { Service } from '../../../simulation/model/objects.ts';

@@ -1,6 +1,6 @@
 // Explains an entry that a leader appended and another leader overwrote, back to the command that it came from.
 
-import { commandOfEntry } from '../../observe/entry-command.ts';
+import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { msg } from '../catalogue/message.ts';
 import { rootLink } from '../causes/links.ts';
 import { faultAround, inputBefore } from '../causes/origins.ts';

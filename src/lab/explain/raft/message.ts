@@ -1,6 +1,6 @@
 // Explains a message between two machines: what it means and what caused it.
 
-import type { FlightKind } from '../../observe/view-model.ts';
+import type { FlightKind } from '../../observe/view-model/view-model.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { lastDisruption } from '../causes/disruptions.ts';
 import { originLinks, timerOrigin } from '../causes/origins.ts';

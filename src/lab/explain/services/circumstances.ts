@@ -1,7 +1,7 @@
 // What is worth knowing about a service that has converged: how its tasks are spread, which paused nodes were
 // skipped, whether it was down on the way, and whether its newest task has left data behind.
 
-import { backingAt } from '../../../simulation/cluster/volume-files.ts';
+import { backingAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { compareStrings } from '../../base/wording.ts';

@@ -2,8 +2,8 @@
 
 import { digestOf } from '../../../simulation/agent/registry.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
-import { tryParseImage } from '../../../simulation/model/image.ts';
-import { behaviourOf, imageName } from '../../../simulation/model/image-behaviour.ts';
+import { tryParseImage } from '../../../simulation/model/images/image.ts';
+import { behaviourOf, imageName } from '../../../simulation/model/images/image-behaviour.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';

@@ -6,10 +6,10 @@ import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks
 import { firstDynamicPort, isIngress, lastDynamicPort } from '../../../simulation/manager/allocator/ports.ts';
 import { needsIngress } from '../../../simulation/manager/allocator/services.ts';
 import { spacesOf } from '../../../simulation/manager/allocator/state.ts';
-import { parseSubnet } from '../../../simulation/model/ip.ts';
+import { parseSubnet } from '../../../simulation/model/networking/ip.ts';
+import { overlap } from '../../../simulation/model/networking/subnets.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
-import { overlap } from '../../../simulation/model/subnets.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { Diagnosis, Step } from '../diagnosis.ts';

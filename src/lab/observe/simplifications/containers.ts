@@ -2,11 +2,11 @@
 
 import { defaultPorts } from '../../../simulation/agent/commands/listening.ts';
 import type { Container } from '../../../simulation/agent/container.ts';
+import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../../simulation/cluster/types.ts';
-import { backingAt, entriesAt } from '../../../simulation/cluster/volume-files.ts';
-import { tryParseImage } from '../../../simulation/model/image.ts';
-import { buildOf } from '../../../simulation/model/known-images.ts';
+import { tryParseImage } from '../../../simulation/model/images/image.ts';
+import { buildOf } from '../../../simulation/model/images/known-images.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
 

@@ -1,6 +1,6 @@
 // The simplifications that show in a change of the swarm's state (docs/fidelity.md).
 
-import { advertisedIp } from '../../../simulation/cluster/address.ts';
+import { advertisedIp } from '../../../simulation/cluster/membership/address.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';

@@ -1,9 +1,9 @@
 // The probes of `SERVICE keeps its data`. Only local volumes are checked: the simulator does not hold the data of volume plugins.
 
+import { volumeEntries } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { volumeEntries } from '../../../simulation/cluster/volume-files.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';
-import { sideVolumes, unmountedData } from '../../../simulation/model/known-images.ts';
+import { sideVolumes, unmountedData } from '../../../simulation/model/images/known-images.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Mount, ServiceMode } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';

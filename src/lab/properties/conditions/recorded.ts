@@ -1,8 +1,8 @@
 // Probes of what the managers have recorded in their store. That can lag behind what really runs.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { tryParseImage } from '../../../simulation/model/image.ts';
-import { imageName } from '../../../simulation/model/image-behaviour.ts';
+import { tryParseImage } from '../../../simulation/model/images/image.ts';
+import { imageName } from '../../../simulation/model/images/image-behaviour.ts';
 import {
   cachedUntilChange,
   finishedUpdateBlocker,

@@ -1,9 +1,9 @@
 // Where the requests of `responds` and `success` go: from a service's containers, through load balancers, or
 // through the machines as an ideal load balancer would choose them.
 
-import type { LoadBalancerConfig } from '../../../simulation/cluster/load-balancer.ts';
 import { clientName } from '../../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { LoadBalancerConfig } from '../../../simulation/cluster/traffic/load-balancer.ts';
 import type { PortConfig } from '../../../simulation/model/spec.ts';
 import { publishedRoute, type Route } from '../../observe/client.ts';
 import { ContainerTracker } from '../../observe/running.ts';

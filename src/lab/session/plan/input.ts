@@ -1,6 +1,6 @@
 // Quotes arbitrary text for a line of a plan, so that a terminal reads back the same bytes.
 
-import { bytesOfText } from '../../../simulation/model/bytes.ts';
+import { bytesOfText } from '../../../simulation/model/encoding/bytes.ts';
 import { quoted } from '../../base/shell-words.ts';
 
 /** Control characters other than tab and newline, and unpaired surrogates, which stand for bytes that are not UTF-8. */

@@ -2,7 +2,7 @@
 
 import type { Endpoint, Request } from '../../../simulation/engine/http.ts';
 import type { View } from '../../../simulation/engine/view.ts';
-import { encodeBase64 } from '../../../simulation/model/base64.ts';
+import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
 import type { Session } from '../session.ts';
 import { quotedForTerminal } from './input.ts';
 

@@ -1,6 +1,6 @@
 // Controls the Docker daemon and the power of a machine, for `systemctl`, `reboot`, `pkill` and the like.
 
-import { bootTime, isKilled } from '../../../simulation/cluster/shutdown.ts';
+import { bootTime, isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { parseSignal } from '../../../simulation/model/signal.ts';

@@ -1,7 +1,7 @@
 // `docker-machine`, with the messages of version 0.16.2. It changes machines through `lab` and their own
 // programs, so that the plan of a script records what it did.
 
-import { alignColumns } from '../../../simulation/docker/table.ts';
+import { alignColumns } from '../../../simulation/docker/output/table.ts';
 import { execute } from '../../../simulation/docker/template/evaluate.ts';
 import { isFunction } from '../../../simulation/docker/template/functions.ts';
 import { parseTemplate, TemplateError } from '../../../simulation/docker/template/parse.ts';

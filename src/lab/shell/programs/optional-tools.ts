@@ -1,7 +1,7 @@
 // `sqlite3`, `xan` and `html-to-markdown`: commands of the optional package just-bash. They are asynchronous and read
 // the clock, so each call runs in a child process that has the world's time and randomness, and the shell waits for it.
 
-import { bytesOfText, textOfBytes } from '../../../simulation/model/bytes.ts';
+import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { ToolFailure } from '../../../simulation/text/failure.ts';
 import { absolute } from '../../../simulation/text/path.ts';

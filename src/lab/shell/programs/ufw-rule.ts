@@ -1,6 +1,6 @@
 // The rule syntax of ufw 0.36, and its table of rules.
 
-import { formatIp, maskIp, parseCidr, parseIp } from '../../../simulation/model/ip.ts';
+import { formatIp, maskIp, parseCidr, parseIp } from '../../../simulation/model/networking/ip.ts';
 import { allowAll, type FirewallRule } from '../../../simulation/sim/firewall.ts';
 
 /** An error that ufw prints after `ERROR: `. */

@@ -1,7 +1,7 @@
 // `watch COMMAND`, as in procps: repeats a command in virtual time and redraws its output.
 
-import { buildTime } from '../../../simulation/docker/time-format.ts';
-import { formatInstant } from '../../../simulation/engine/time.ts';
+import { buildTime } from '../../../simulation/docker/output/time-format.ts';
+import { formatInstant } from '../../../simulation/engine/encoding/time.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Screen } from '../../base/screen.ts';
 import { startShell } from '../../bash/lifecycle.ts';

@@ -1,6 +1,6 @@
 // The addresses of a container, and what it can reach from them.
 
-import { bridgeAddress } from '../../model/link-addresses.ts';
+import { bridgeAddress } from '../../model/networking/link-addresses.ts';
 import type { Container } from '../container.ts';
 import { withoutPrefix } from '../network/endpoints.ts';
 import { defaultBridgeSubnet } from '../network/local-network.ts';

@@ -2,8 +2,8 @@
 
 import type { NetworkInterface } from '../../container/host.ts';
 import { NotSimulated } from '../../container/not-simulated.ts';
-import { bridgeAddress, macOf, randomMac } from '../../model/link-addresses.ts';
-import { defaultMtu, vxlanOverhead } from '../../model/traffic.ts';
+import { bridgeAddress, macOf, randomMac } from '../../model/networking/link-addresses.ts';
+import { defaultMtu, vxlanOverhead } from '../../model/networking/traffic.ts';
 import { bridgeOf } from '../bridge.ts';
 import { isOnMachine } from '../config.ts';
 import type { Container } from '../container.ts';

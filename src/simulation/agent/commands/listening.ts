@@ -1,7 +1,7 @@
 // The ports on which a container accepts the connections of commands.
 
 import { mainSession } from '../../container/system.ts';
-import { serverOf } from '../../model/image-config.ts';
+import { serverOf } from '../../model/images/image-config.ts';
 import type { Container } from '../container.ts';
 import type { AgentState } from '../state.ts';
 

@@ -11,7 +11,7 @@
 // A table of backends on every node would take memory for nodes x tasks. In a large swarm, a balancer
 // therefore has none until its first request, and then builds it from the node's gossip records.
 
-import type { Protocol, ServiceEndpoint } from '../../model/traffic.ts';
+import type { Protocol, ServiceEndpoint } from '../../model/networking/traffic.ts';
 import { balancerKey, differenceOf } from './endpoint-changes.ts';
 import { type Backend, type Balancer, largeSwarm, type NetworkState, recordsOf } from './state.ts';
 

@@ -2,7 +2,7 @@
 // again for every request that it serves.
 
 import { second } from '../../model/duration.ts';
-import type { Answer, PortAnswer } from '../../model/traffic.ts';
+import type { Answer, PortAnswer } from '../../model/networking/traffic.ts';
 import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { reportMissingDependency } from '../program.ts';

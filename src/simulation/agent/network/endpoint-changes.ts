@@ -1,7 +1,7 @@
 // What has changed between two versions of a host's endpoints. Every node applies the same updates, so each
 // difference is computed once.
 
-import type { NodeEndpoints, ServiceEndpoint } from '../../model/traffic.ts';
+import type { NodeEndpoints, ServiceEndpoint } from '../../model/networking/traffic.ts';
 
 type Endpoints = readonly ServiceEndpoint[];
 

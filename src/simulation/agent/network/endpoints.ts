@@ -1,10 +1,10 @@
 // The service endpoints of a node's containers. A container has them from when its task is running until it
 // exits.
 
+import type { ServiceEndpoint } from '../../model/networking/traffic.ts';
 import type { Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
 import { fullTaskName, taskName } from '../../model/task-name.ts';
-import type { ServiceEndpoint } from '../../model/traffic.ts';
 import { type ContainerNetwork, isOnMachine } from '../config.ts';
 import type { Container } from '../container.ts';
 import type { AgentState } from '../state.ts';

@@ -2,8 +2,8 @@
 // round robin), and forwards the request over the overlay network to the container's node.
 
 import { second } from '../../model/duration.ts';
+import type { OverlayAnswer, OverlayRequest, PortRequest, Protocol } from '../../model/networking/traffic.ts';
 import { isTerminal } from '../../model/state.ts';
-import type { OverlayAnswer, OverlayRequest, PortRequest, Protocol } from '../../model/traffic.ts';
 import { assert } from '../../sim/assert.ts';
 import { isInBlock } from '../../sim/firewall.ts';
 import { hasPort, isCommandRequest } from '../commands/listening.ts';

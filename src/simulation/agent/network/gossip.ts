@@ -4,7 +4,12 @@
 
 import { millisecond, second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
-import type { GossipMessage, NodeEndpoints, ServiceEndpoint, Suspicion } from '../../model/traffic.ts';
+import type {
+  GossipMessage,
+  NodeEndpoints,
+  ServiceEndpoint,
+  Suspicion,
+} from '../../model/networking/traffic.ts';
 import { assert } from '../../sim/assert.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';

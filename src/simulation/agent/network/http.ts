@@ -1,8 +1,8 @@
 // What well-known servers do with an HTTP request: they log it, and a registry keeps and lists its tags.
 
 import { FileError, type FileSystem } from '../../container/files.ts';
-import { serverOf } from '../../model/image-config.ts';
-import { bodyOf, type HttpRequest, type HttpResponse } from '../../model/traffic.ts';
+import { serverOf } from '../../model/images/image-config.ts';
+import { bodyOf, type HttpRequest, type HttpResponse } from '../../model/networking/traffic.ts';
 import { standardEpoch, strftime } from '../../text/calendar.ts';
 import { compare, toBytes } from '../../text/text.ts';
 import { fileSystemOf } from '../commands/files.ts';

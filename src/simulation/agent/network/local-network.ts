@@ -1,8 +1,14 @@
 // Networks whose addresses one machine gives out, and how it chooses their subnets (moby: libnetwork/network.go).
 
-import { formatIpv4, formatSubnet, parseIpv4, parseSubnet, type Subnet } from '../../model/ip.ts';
+import { formatIpv4, formatSubnet, parseIpv4, parseSubnet, type Subnet } from '../../model/networking/ip.ts';
+import {
+  findSubnet,
+  firstUsable,
+  lastAddress,
+  overlap,
+  poolOverlapError,
+} from '../../model/networking/subnets.ts';
 import type { Labels } from '../../model/spec.ts';
-import { findSubnet, firstUsable, lastAddress, overlap, poolOverlapError } from '../../model/subnets.ts';
 
 export interface AddressPool {
   /** Empty on a network without addresses. */

@@ -5,7 +5,7 @@
 // endpoints.
 
 import { hour, millisecond, second } from '../../model/duration.ts';
-import type { GossipMessage, NodeEndpoints, Suspicion } from '../../model/traffic.ts';
+import type { GossipMessage, NodeEndpoints, Suspicion } from '../../model/networking/traffic.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import {

@@ -1,8 +1,8 @@
 // Service discovery: the engine's embedded DNS server, which answers containers from its node's gossip state.
 
-import { parseIpv4 } from '../../model/ip.ts';
+import { parseIpv4 } from '../../model/networking/ip.ts';
+import type { ServiceEndpoint } from '../../model/networking/traffic.ts';
 import type { NetworkAttachment, Task } from '../../model/objects.ts';
-import type { ServiceEndpoint } from '../../model/traffic.ts';
 import type { AgentState } from '../state.ts';
 import { endpointsOnLocalNetwork, ingressOf } from './endpoints.ts';
 import { type NetworkState, recordsOf } from './state.ts';

@@ -1,9 +1,9 @@
 // Event handlers of a node's data plane: gossip, incoming requests and responses, and requests of local
 // containers.
 
+import type { GossipMessage, PortConnected, TrafficMessage } from '../../model/networking/traffic.ts';
 import type { Network, Node } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
-import type { GossipMessage, PortConnected, TrafficMessage } from '../../model/traffic.ts';
 import { unreachable } from '../../sim/assert.ts';
 import { isCommandRequest } from '../commands/listening.ts';
 import { handleCommandAnswer } from '../commands/network.ts';

@@ -1,8 +1,8 @@
 // Outgoing requests to a service, from a published port of the node or from a local container.
 
 import { second } from '../../model/duration.ts';
-import { parseIpv4 } from '../../model/ip.ts';
-import type { PortRequest } from '../../model/traffic.ts';
+import { parseIpv4 } from '../../model/networking/ip.ts';
+import type { PortRequest } from '../../model/networking/traffic.ts';
 import { isStandalone } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';

@@ -2,9 +2,9 @@
 // when a container exits.
 
 import { millisecond } from '../../model/duration.ts';
-import { isLoopback } from '../../model/ip.ts';
+import { isLoopback } from '../../model/networking/ip.ts';
+import { type Answer, defaultMtu, vxlanOverhead } from '../../model/networking/traffic.ts';
 import { taskName } from '../../model/task-name.ts';
-import { type Answer, defaultMtu, vxlanOverhead } from '../../model/traffic.ts';
 import { assert } from '../../sim/assert.ts';
 import { runsSimulatedCommand } from '../commands/listening.ts';
 import { type Container, isStandalone } from '../container.ts';

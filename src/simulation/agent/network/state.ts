@@ -1,8 +1,14 @@
 // A node's data plane state: the endpoints it knows, its balancers, and requests in flight. Plain data, lost
 // in a crash.
 
+import type {
+  NodeEndpoints,
+  PortRequest,
+  Protocol,
+  PublishedPort,
+  Suspicion,
+} from '../../model/networking/traffic.ts';
 import type { Network } from '../../model/objects.ts';
-import type { NodeEndpoints, PortRequest, Protocol, PublishedPort, Suspicion } from '../../model/traffic.ts';
 
 /** A swarm with more gossip members than this is large: see `contactsAmong` and `NetworkState.tables`. */
 export const largeSwarm = 64;

@@ -1,11 +1,11 @@
 // Creates the networks of a task on its node (moby: daemon/cluster/executor/container/adapter.go). The node gives
 // out each subnet once, to a local network or to one of the swarm. The managers know nothing of local ones.
 
-import { parseSubnet, type Subnet } from '../../model/ip.ts';
-import { subnetsOf } from '../../model/network.ts';
+import { parseSubnet, type Subnet } from '../../model/networking/ip.ts';
+import { subnetsOf } from '../../model/networking/network.ts';
+import { overlap, poolOverlapError } from '../../model/networking/subnets.ts';
 import type { Network, Task } from '../../model/objects.ts';
 import { isTerminal } from '../../model/state.ts';
-import { overlap, poolOverlapError } from '../../model/subnets.ts';
 import type { ContainerNetwork } from '../config.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';

@@ -1,6 +1,6 @@
 // The command lines and the output of `wget`, `curl` and `nc -z`. connection.ts makes their requests.
 
-import type { HttpRequest } from '../../model/traffic.ts';
+import type { HttpRequest } from '../../model/networking/traffic.ts';
 import { ToolFailure, unsupported } from '../../text/failure.ts';
 import type { Options } from '../../text/options.ts';
 import type { ConnectionReport } from '../host.ts';

@@ -1,6 +1,6 @@
 // `ip` and `ifconfig`, which only show. The interfaces count no packets.
 
-import { formatIpv4, parseIpv4 } from '../../model/ip.ts';
+import { formatIpv4, parseIpv4 } from '../../model/networking/ip.ts';
 import { ToolFailure } from '../../text/failure.ts';
 import { joinLines } from '../../text/text.ts';
 import type { NetworkInterface } from '../host.ts';

@@ -1,6 +1,6 @@
 // Name resolution in a container, and `nslookup`.
 
-import { parseIpv4 } from '../../model/ip.ts';
+import { parseIpv4 } from '../../model/networking/ip.ts';
 import { unsupported } from '../../text/failure.ts';
 import type { System } from '../system.ts';
 import { type InstantTool, optionsOf } from './tool.ts';

@@ -2,12 +2,12 @@
 
 import type { BuildMessage, BuildRequest } from '../../engine/api/image.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { parseImage } from '../../model/image.ts';
+import { parseImage } from '../../model/images/image.ts';
 import { readBuildContext } from '../build-context.ts';
 import { call, parseResponse } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool, type Flag, int, labels, list, string, strings, text } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool, type Flag, int, labels, list, string, strings, text } from '../flag.ts';
 import { eachLine } from '../lines.ts';
 import type { DockerConfig } from '../process.ts';
 import { registryAuth } from '../service/auth.ts';

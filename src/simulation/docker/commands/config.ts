@@ -1,14 +1,14 @@
 // docker config
 
 import { config as configType } from '../../engine/api/file.ts';
-import { decodeBase64, encodeBase64 } from '../../model/base64.ts';
-import { quote } from '../../model/quote.ts';
-import { exactly } from '../command.ts';
+import { decodeBase64, encodeBase64 } from '../../model/encoding/base64.ts';
+import { quote } from '../../model/encoding/quote.ts';
+import { exactly } from '../command-line/command.ts';
 import { readContent } from '../content.ts';
 import { CommandFailure, failureText } from '../failure.ts';
-import { capitalise } from '../format.ts';
+import { capitalise } from '../output/format.ts';
 import type { DockerHost } from '../process.ts';
-import { createFile, creationFlags, fileCommand, labelLines, type SwarmFile } from '../swarm-files.ts';
+import { createFile, creationFlags, fileCommand, labelLines, type SwarmFile } from '../swarm/files.ts';
 import { printTime } from '../template/print.ts';
 
 export const config = fileCommand({

@@ -1,8 +1,8 @@
 // docker commit, docker container commit
 
 import { postJson } from '../client.ts';
-import { between, type Command } from '../command.ts';
-import { bool, list, string } from '../flag.ts';
+import { between, type Command } from '../command-line/command.ts';
+import { bool, list, string } from '../command-line/flag.ts';
 
 export const containerCommit: Command = {
   name: 'commit',

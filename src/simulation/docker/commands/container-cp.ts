@@ -2,16 +2,16 @@
 
 import { folderModeBit, type PathStat, pathStatHeader } from '../../engine/api/container.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { decodeBase64 } from '../../model/base64.ts';
+import { decodeBase64 } from '../../model/encoding/base64.ts';
 import { absolute } from '../../text/path.ts';
 import { packTar, type TarMember, unpackTar } from '../../text/tar-format.ts';
 import { fromBytes, toBytes } from '../../text/text.ts';
 import { type Client, call, parseResponse, RawBody, readBodyText, send } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool } from '../command-line/flag.ts';
 import { CommandFailure, DaemonError } from '../failure.ts';
-import { bool } from '../flag.ts';
-import { decimalSize } from '../format.ts';
 import { objectPath } from '../object-path.ts';
+import { decimalSize } from '../output/format.ts';
 import type { DockerHost, FileTrees } from '../process.ts';
 
 const short = 'Copy files/folders between a container and the local filesystem';

@@ -2,14 +2,14 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { familiarImage, parseImage, withDefaultTag } from '../../model/image.ts';
+import { familiarImage, parseImage, withDefaultTag } from '../../model/images/image.ts';
 import { type Client, fetchDaemonFeatures, postJson } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { string } from '../command-line/flag.ts';
 import { type CreateRequest, createRequest } from '../container/create-request.ts';
 import { containerFlags } from '../container/flags.ts';
 import { isOlder } from '../daemon-features.ts';
 import { CommandFailure, failureText, NotFoundError } from '../failure.ts';
-import { string } from '../flag.ts';
 import { pullImage } from './pull.ts';
 
 export const containerCreate: Command = {

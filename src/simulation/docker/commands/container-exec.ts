@@ -2,11 +2,11 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson, fetchText, hijack, postJson, send } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { bool, list, string } from '../command-line/flag.ts';
 import { detachKeysFlag } from '../container/flags.ts';
 import { checkTty, consoleSize, copyStreams, resize } from '../container/streams.ts';
 import { CommandFailure, DaemonError } from '../failure.ts';
-import { bool, list, string } from '../flag.ts';
 import { untilInterrupted } from '../interrupt.ts';
 import { objectPath } from '../object-path.ts';
 import { readVariables } from '../service/environment.ts';

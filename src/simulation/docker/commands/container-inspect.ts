@@ -3,11 +3,11 @@
 import { container } from '../../engine/api/container.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchText, parseResponse } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
-import { inspectFormatFlag } from '../common-flags.ts';
-import { bool } from '../flag.ts';
-import { badTemplateExitCode, inspectAll } from '../inspect.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { inspectFormatFlag } from '../command-line/common-flags.ts';
+import { bool } from '../command-line/flag.ts';
 import { objectPath } from '../object-path.ts';
+import { badTemplateExitCode, inspectAll } from '../output/inspect.ts';
 import { typed } from '../template/typed.ts';
 
 export const containerInspect: Command = {

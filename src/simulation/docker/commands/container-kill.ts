@@ -2,8 +2,8 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { send } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
-import { signalFlag } from '../common-flags.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { signalFlag } from '../command-line/common-flags.ts';
 import { forEachConcurrently } from '../concurrent.ts';
 import { objectPath } from '../object-path.ts';
 

@@ -2,11 +2,11 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { call, fetchJson } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
-import { bool, string } from '../flag.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool, string } from '../command-line/flag.ts';
+import { flagTimestamp } from '../command-line/timestamp.ts';
 import { objectPath } from '../object-path.ts';
 import { copyChunks, copyFrames, createChunkReader, streamOf } from '../service/log-frames.ts';
-import { flagTimestamp } from '../timestamp.ts';
 
 export const containerLogs: Command = {
   name: 'logs',

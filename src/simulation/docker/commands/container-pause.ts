@@ -1,7 +1,7 @@
 // docker pause, docker unpause, docker container pause, docker container unpause
 
 import { send } from '../client.ts';
-import { atLeast, type Command } from '../command.ts';
+import { atLeast, type Command } from '../command-line/command.ts';
 import { forEachConcurrently } from '../concurrent.ts';
 import { objectPath } from '../object-path.ts';
 

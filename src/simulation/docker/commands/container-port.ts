@@ -2,12 +2,12 @@
 
 import type { ContainerDetails } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { quote } from '../../model/quote.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import { fetchJson } from '../client.ts';
-import { between, type Command, type Invocation } from '../command.ts';
+import { between, type Command, type Invocation } from '../command-line/command.ts';
 import { CommandFailure } from '../failure.ts';
-import { compareNatural } from '../format.ts';
 import { objectPath } from '../object-path.ts';
+import { compareNatural } from '../output/format.ts';
 
 export const containerPort: Command = {
   name: 'port',

@@ -1,7 +1,7 @@
 // docker rename, docker container rename
 
 import { send } from '../client.ts';
-import { type Command, exactly } from '../command.ts';
+import { type Command, exactly } from '../command-line/command.ts';
 import { CommandFailure, failureText } from '../failure.ts';
 import { objectPath } from '../object-path.ts';
 

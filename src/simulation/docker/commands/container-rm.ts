@@ -2,10 +2,10 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { send } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { bool } from '../command-line/flag.ts';
 import { forEachConcurrently } from '../concurrent.ts';
 import { CommandFailure, NotFoundError } from '../failure.ts';
-import { bool } from '../flag.ts';
 import { objectPath } from '../object-path.ts';
 
 export const containerRm: Command = {

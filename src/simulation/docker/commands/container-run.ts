@@ -1,12 +1,12 @@
 // docker run, docker container run
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { bool, string } from '../command-line/flag.ts';
 import { containerFlags, detachKeysFlag } from '../container/flags.ts';
 import { startContainer } from '../container/start.ts';
 import { checkTty } from '../container/streams.ts';
 import { CommandFailure, failureText } from '../failure.ts';
-import { bool, string } from '../flag.ts';
 import { untilInterrupted } from '../interrupt.ts';
 import { createContainer, failureWithHelp, readRequest } from './container-create.ts';
 

@@ -3,11 +3,11 @@
 import type { ContainerDetails } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson, send } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { bool, string } from '../command-line/flag.ts';
 import { detachKeysFlag } from '../container/flags.ts';
 import { startContainer } from '../container/start.ts';
 import { CommandFailure, failureText } from '../failure.ts';
-import { bool, string } from '../flag.ts';
 import { untilInterrupted } from '../interrupt.ts';
 import { objectPath } from '../object-path.ts';
 

@@ -5,14 +5,14 @@ import type { ContainerSummary } from '../../engine/api.ts';
 import { allFibers, type Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
 import { type Client, fetchJson, fetchList } from '../client.ts';
-import type { Command, Invocation } from '../command.ts';
-import { listFormatFlag } from '../common-flags.ts';
-import { formatFixed } from '../decimal.ts';
+import type { Command, Invocation } from '../command-line/command.ts';
+import { listFormatFlag } from '../command-line/common-flags.ts';
+import { bool } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool } from '../flag.ts';
-import { binarySize, decimalSize, shortId } from '../format.ts';
-import { type Listing, printRows } from '../listing.ts';
 import { objectPath } from '../object-path.ts';
+import { formatFixed } from '../output/decimal.ts';
+import { binarySize, decimalSize, shortId } from '../output/format.ts';
+import { type Listing, printRows } from '../output/listing.ts';
 
 export const containerStats: Command = {
   name: 'stats',

@@ -2,11 +2,11 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Query, send } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
-import { signalFlag } from '../common-flags.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { signalFlag } from '../command-line/common-flags.ts';
+import { type Flag, int } from '../command-line/flag.ts';
 import { forEachConcurrently } from '../concurrent.ts';
 import { CommandFailure } from '../failure.ts';
-import { type Flag, int } from '../flag.ts';
 import { forEach } from '../for-each.ts';
 import { objectPath } from '../object-path.ts';
 

@@ -2,9 +2,9 @@
 
 import type { ProcessList } from '../../engine/api/container.ts';
 import { fetchJson } from '../client.ts';
-import { atLeast, type Command } from '../command.ts';
+import { atLeast, type Command } from '../command-line/command.ts';
 import { objectPath } from '../object-path.ts';
-import { alignColumns } from '../table.ts';
+import { alignColumns } from '../output/table.ts';
 
 export const containerTop: Command = {
   name: 'top',

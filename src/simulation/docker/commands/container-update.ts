@@ -2,12 +2,12 @@
 
 import { type ContainerUpdateRequest, containerUpdateRequest } from '../../engine/api/host-config.ts';
 import { send } from '../client.ts';
-import { atLeast, type Command } from '../command.ts';
+import { atLeast, type Command } from '../command-line/command.ts';
+import { type Flag, int, string, uint16 } from '../command-line/flag.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { parseRestartPolicy } from '../container/create-request.ts';
 import { parseSwap, swapBytes } from '../container/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import { type Flag, int, string, uint16 } from '../flag.ts';
-import type { Flags } from '../flags.ts';
 import { forEach } from '../for-each.ts';
 import { objectPath } from '../object-path.ts';
 import { bytes, decimal } from '../service/flag-types.ts';

@@ -2,7 +2,7 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { postJson } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
 import { objectPath } from '../object-path.ts';
 

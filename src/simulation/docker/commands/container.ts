@@ -1,6 +1,6 @@
 // docker container, and its top-level shortcuts
 
-import type { Command } from '../command.ts';
+import type { Command } from '../command-line/command.ts';
 import { pruneCommand, pruneContainers, pruneFlags } from '../prune.ts';
 import { unsupportedContainerCommands } from '../unsupported.ts';
 import { containerCommit } from './container-commit.ts';

@@ -1,19 +1,19 @@
 // docker context
 
-import { quote } from '../../model/quote.ts';
-import { sha256 } from '../../model/sha256.ts';
+import { quote } from '../../model/encoding/quote.ts';
+import { sha256 } from '../../model/encoding/sha256.ts';
 import { configFolder, contextNotFound, currentContext, defaultAddress, defaultContext } from '../address.ts';
-import { type Arity, type Command, exactly, type Invocation } from '../command.ts';
-import { inspectFormatFlag, listFormatFlag } from '../common-flags.ts';
+import { type Arity, type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { inspectFormatFlag, listFormatFlag } from '../command-line/common-flags.ts';
+import { bool, string, stringToString } from '../command-line/flag.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool, string, stringToString } from '../flag.ts';
-import type { Flags } from '../flags.ts';
 import { forEach } from '../for-each.ts';
-import { compareNatural, ellipsis } from '../format.ts';
 import { immediate } from '../immediate.ts';
-import { badTemplateExitCode, inspectAll } from '../inspect.ts';
-import { type Listing, listFormat, printRows } from '../listing.ts';
 import { parsePairs } from '../maps.ts';
+import { compareNatural, ellipsis } from '../output/format.ts';
+import { badTemplateExitCode, inspectAll } from '../output/inspect.ts';
+import { type Listing, listFormat, printRows } from '../output/listing.ts';
 import type { ContextRecord, DockerHost } from '../process.ts';
 import { typed } from '../template/typed.ts';
 import { contextListing } from '../types/context.ts';

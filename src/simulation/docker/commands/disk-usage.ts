@@ -2,16 +2,16 @@
 
 import type { ContainerSummary, DiskUsage, ImageSummary, Volume } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { parseImage } from '../../model/image.ts';
-import { repositoryOf } from '../../model/image-behaviour.ts';
+import { parseImage } from '../../model/images/image.ts';
+import { repositoryOf } from '../../model/images/image-behaviour.ts';
 import { fetchJson } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { listFormatFlag } from '../common-flags.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { listFormatFlag } from '../command-line/common-flags.ts';
+import { bool } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool } from '../flag.ts';
-import { decimalSize, preciseSize } from '../format.ts';
-import { parseFormat } from '../inspect.ts';
-import { type Listing, printRows, rowOf } from '../listing.ts';
+import { decimalSize, preciseSize } from '../output/format.ts';
+import { parseFormat } from '../output/inspect.ts';
+import { type Listing, printRows, rowOf } from '../output/listing.ts';
 import { execute } from '../template/evaluate.ts';
 import { TemplateError } from '../template/parse.ts';
 import { type GoValue, slice } from '../template/value.ts';

@@ -3,16 +3,16 @@
 import type { ImageSummary } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
-import { familiarImage, type ImageReference, tryParseImage } from '../../model/image.ts';
+import { familiarImage, type ImageReference, tryParseImage } from '../../model/images/image.ts';
 import { fetchList } from '../client.ts';
-import { atMost, type Command, type Invocation } from '../command.ts';
-import { filterFlag, listFormatFlag } from '../common-flags.ts';
+import { atMost, type Command, type Invocation } from '../command-line/command.ts';
+import { filterFlag, listFormatFlag } from '../command-line/common-flags.ts';
+import { addFilter, encodeFilters, readFilters } from '../command-line/filters.ts';
+import { bool } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { addFilter, encodeFilters, readFilters } from '../filters.ts';
-import { bool } from '../flag.ts';
-import { decimalSize, preciseSize, shortId } from '../format.ts';
-import { type Listing, listFormat, printRows } from '../listing.ts';
-import { formatUnixSeconds } from '../time-format.ts';
+import { decimalSize, preciseSize, shortId } from '../output/format.ts';
+import { type Listing, listFormat, printRows } from '../output/listing.ts';
+import { formatUnixSeconds } from '../output/time-format.ts';
 
 /** docker image ls */
 export const imageLs: Command = {

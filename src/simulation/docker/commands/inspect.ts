@@ -12,11 +12,11 @@ import { volume } from '../../engine/api/volume.ts';
 import type { Info } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { type Client, fetchJson, fetchText, parseResponse, type Query } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
-import { inspectFormatFlag } from '../common-flags.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { inspectFormatFlag } from '../command-line/common-flags.ts';
+import { bool, string } from '../command-line/flag.ts';
 import { CommandFailure, NotFoundError } from '../failure.ts';
-import { bool, string } from '../flag.ts';
-import { badTemplateExitCode, type InspectResult, inspectAll } from '../inspect.ts';
+import { badTemplateExitCode, type InspectResult, inspectAll } from '../output/inspect.ts';
 import { typed } from '../template/typed.ts';
 import { fromJson } from '../template/value.ts';
 

@@ -4,9 +4,9 @@ import type { AuthConfig, AuthResponse } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { configFolder } from '../address.ts';
 import { postJson } from '../client.ts';
-import { atMost, type Command, type Invocation } from '../command.ts';
+import { atMost, type Command, type Invocation } from '../command-line/command.ts';
+import { bool, string } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool, string } from '../flag.ts';
 import { immediate } from '../immediate.ts';
 import type { Credential, DockerHost } from '../process.ts';
 

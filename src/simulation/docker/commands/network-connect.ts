@@ -2,9 +2,9 @@
 
 import { endpointSettings } from '../../engine/api/container.ts';
 import { send } from '../client.ts';
-import { type Command, exactly } from '../command.ts';
+import { type Command, exactly } from '../command-line/command.ts';
+import { bool, int, list, string, strings } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool, int, list, string, strings } from '../flag.ts';
 import { parsePairs, sortedMap } from '../maps.ts';
 import { objectPath } from '../object-path.ts';
 

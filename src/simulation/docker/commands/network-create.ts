@@ -3,8 +3,8 @@
 import type { NetworkCreateRequest, NetworkCreateResponse } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { postJson } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
-import { bool, labels, map, string, strings } from '../flag.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool, labels, map, string, strings } from '../command-line/flag.ts';
 import { readIpam } from '../ipam.ts';
 import { parsePairs, sortedMap } from '../maps.ts';
 

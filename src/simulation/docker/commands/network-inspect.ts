@@ -2,11 +2,11 @@
 
 import { network as networkType } from '../../engine/api/network.ts';
 import { fetchText, parseResponse } from '../client.ts';
-import { atLeast, type Command } from '../command.ts';
-import { inspectFormatFlag } from '../common-flags.ts';
-import { bool } from '../flag.ts';
-import { badTemplateExitCode, inspectAll } from '../inspect.ts';
+import { atLeast, type Command } from '../command-line/command.ts';
+import { inspectFormatFlag } from '../command-line/common-flags.ts';
+import { bool } from '../command-line/flag.ts';
 import { objectPath } from '../object-path.ts';
+import { badTemplateExitCode, inspectAll } from '../output/inspect.ts';
 import { typed } from '../template/typed.ts';
 
 export const networkInspect: Command = {

@@ -2,12 +2,12 @@
 
 import type { Network } from '../../engine/api.ts';
 import { fetchList } from '../client.ts';
-import { type Command, noArguments } from '../command.ts';
-import { listFormatFlag } from '../common-flags.ts';
-import { encodeFilters, readFilters } from '../filters.ts';
-import { bool, filter } from '../flag.ts';
-import { compareNatural, shortId } from '../format.ts';
-import { type Listing, labelOf, labelText, listFormat, printRows } from '../listing.ts';
+import { type Command, noArguments } from '../command-line/command.ts';
+import { listFormatFlag } from '../command-line/common-flags.ts';
+import { encodeFilters, readFilters } from '../command-line/filters.ts';
+import { bool, filter } from '../command-line/flag.ts';
+import { compareNatural, shortId } from '../output/format.ts';
+import { type Listing, labelOf, labelText, listFormat, printRows } from '../output/listing.ts';
 import { printTime } from '../template/print.ts';
 
 interface Row {

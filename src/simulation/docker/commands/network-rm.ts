@@ -3,11 +3,11 @@
 import type { Network } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { type Client, fetchJson, send } from '../client.ts';
-import { atLeast, type Command, type Invocation, noArguments } from '../command.ts';
+import { atLeast, type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { readFilters } from '../command-line/filters.ts';
+import { bool } from '../command-line/flag.ts';
 import { confirm } from '../confirm.ts';
 import { CommandFailure, failureText, NotFoundError } from '../failure.ts';
-import { readFilters } from '../filters.ts';
-import { bool } from '../flag.ts';
 import { objectPath } from '../object-path.ts';
 import { pruneFlags, pruneNetworks } from '../prune.ts';
 

@@ -1,6 +1,6 @@
 // docker network
 
-import type { Command } from '../command.ts';
+import type { Command } from '../command-line/command.ts';
 import { networkConnect, networkDisconnect } from './network-connect.ts';
 import { networkCreate } from './network-create.ts';
 import { networkInspect } from './network-inspect.ts';

@@ -3,11 +3,11 @@
 import type { Info, Node, TlsInfo } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson, fetchList } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { filterFlag, listFormatFlag, quietIdsFlag } from '../common-flags.ts';
-import { encodeFilters, readFilters } from '../filters.ts';
-import { capitalise, compareNatural } from '../format.ts';
-import { type Listing, listFormat, printRows } from '../listing.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { filterFlag, listFormatFlag, quietIdsFlag } from '../command-line/common-flags.ts';
+import { encodeFilters, readFilters } from '../command-line/filters.ts';
+import { capitalise, compareNatural } from '../output/format.ts';
+import { type Listing, listFormat, printRows } from '../output/listing.ts';
 
 export const nodeLs: Command = {
   name: 'ls',

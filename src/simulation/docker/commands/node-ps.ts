@@ -3,13 +3,13 @@
 import type { Node, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson, fetchList } from '../client.ts';
-import type { Command, Invocation } from '../command.ts';
-import { filterFlag } from '../common-flags.ts';
-import { addFilter, encodeFilters, readFilters } from '../filters.ts';
+import type { Command, Invocation } from '../command-line/command.ts';
+import { filterFlag } from '../command-line/common-flags.ts';
+import { addFilter, encodeFilters, readFilters } from '../command-line/filters.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
-import { nodeReference } from '../nodes.ts';
 import { objectPath } from '../object-path.ts';
-import { printTasks, taskFlags, taskFormatFlag } from '../tasks.ts';
+import { printTasks, taskFlags, taskFormatFlag } from '../output/tasks.ts';
+import { nodeReference } from '../swarm/nodes.ts';
 
 export const nodePs: Command = {
   name: 'ps',

@@ -2,8 +2,8 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { send } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
-import { bool } from '../flag.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { bool } from '../command-line/flag.ts';
 import { forEach } from '../for-each.ts';
 import { objectPath } from '../object-path.ts';
 

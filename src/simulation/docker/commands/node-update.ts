@@ -2,12 +2,12 @@
 
 import type { Node, NodeSpec } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { atLeast, type Command, exactly, type Invocation } from '../command.ts';
+import { atLeast, type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { list, string } from '../command-line/flag.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import { list, string } from '../flag.ts';
-import type { Flags } from '../flags.ts';
 import { parsePairs } from '../maps.ts';
-import { updateNodes } from '../nodes.ts';
+import { updateNodes } from '../swarm/nodes.ts';
 
 export const nodeUpdate: Command = {
   name: 'update',

@@ -1,6 +1,6 @@
 // docker node
 
-import type { Command } from '../command.ts';
+import type { Command } from '../command-line/command.ts';
 import { nodeInspect } from './node-inspect.ts';
 import { nodeLs } from './node-ls.ts';
 import { nodePs } from './node-ps.ts';

@@ -3,14 +3,14 @@
 import type { ContainerPort, ContainerSummary } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
-import { quote } from '../../model/quote.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import { fetchList } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { filterFlag, listFormatFlag } from '../common-flags.ts';
-import { encodeFilters, readFilters } from '../filters.ts';
-import { bool, int } from '../flag.ts';
-import type { Flags } from '../flags.ts';
-import { compareText, decimalSize, ellipsis, shortId } from '../format.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { filterFlag, listFormatFlag } from '../command-line/common-flags.ts';
+import { encodeFilters, readFilters } from '../command-line/filters.ts';
+import { bool, int } from '../command-line/flag.ts';
+import type { Flags } from '../command-line/flags.ts';
+import { compareText, decimalSize, ellipsis, shortId } from '../output/format.ts';
 import {
   type Format,
   type Listing,
@@ -19,10 +19,10 @@ import {
   listFormat,
   printRows,
   validateFormat,
-} from '../listing.ts';
+} from '../output/listing.ts';
+import { shortImage } from '../output/tasks.ts';
+import { formatUnixSeconds } from '../output/time-format.ts';
 import type { DockerHost } from '../process.ts';
-import { shortImage } from '../tasks.ts';
-import { formatUnixSeconds } from '../time-format.ts';
 
 /** docker container ls */
 export const containerLs: Command = {

@@ -2,11 +2,11 @@
 
 import type { PullProgress } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { canonicalImage, type ImageReference, parseImage, withDefaultTag } from '../../model/image.ts';
+import { canonicalImage, type ImageReference, parseImage, withDefaultTag } from '../../model/images/image.ts';
 import { call, parseResponse } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool, string } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool, string } from '../flag.ts';
 import { eachLine } from '../lines.ts';
 import { registryAuth } from '../service/auth.ts';
 

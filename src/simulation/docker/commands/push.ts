@@ -1,13 +1,13 @@
 // docker push, docker image push
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { canonicalImage, parseImage, withDefaultTag } from '../../model/image.ts';
+import { canonicalImage, parseImage, withDefaultTag } from '../../model/images/image.ts';
 import { call, parseResponse } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool, string } from '../command-line/flag.ts';
+import { platformParameter } from '../command-line/platform.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool, string } from '../flag.ts';
 import { eachLine } from '../lines.ts';
-import { platformParameter } from '../platform.ts';
 import { registryAuth } from '../service/auth.ts';
 import { printProgress } from './pull.ts';
 

@@ -2,12 +2,12 @@
 
 import { secret as secretType } from '../../engine/api/file.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { encodeBase64 } from '../../model/base64.ts';
-import { between, type Invocation } from '../command.ts';
+import { encodeBase64 } from '../../model/encoding/base64.ts';
+import { between, type Invocation } from '../command-line/command.ts';
+import { string } from '../command-line/flag.ts';
 import { readContent } from '../content.ts';
 import { CommandFailure } from '../failure.ts';
-import { string } from '../flag.ts';
-import { capitalise } from '../format.ts';
+import { capitalise } from '../output/format.ts';
 import {
   createFile,
   creationFlags,
@@ -15,7 +15,7 @@ import {
   fileCommand,
   labelLines,
   type SwarmFile,
-} from '../swarm-files.ts';
+} from '../swarm/files.ts';
 import { printTime } from '../template/print.ts';
 
 export const secret = fileCommand({

@@ -1,8 +1,8 @@
 // docker service create
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
-import { type Flag, labels, list, string } from '../flag.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { type Flag, labels, list, string } from '../command-line/flag.ts';
 import { authOf } from '../service/auth.ts';
 import { createSpec } from '../service/create-spec.ts';
 import {

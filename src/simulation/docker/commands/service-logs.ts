@@ -3,9 +3,10 @@
 import type { Task } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { type Client, call, fetchJson } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool, string } from '../command-line/flag.ts';
+import { flagTimestamp } from '../command-line/timestamp.ts';
 import { CommandFailure, NotFoundError } from '../failure.ts';
-import { bool, string } from '../flag.ts';
 import { findService } from '../service/find.ts';
 import {
   type ChunkReader,
@@ -15,7 +16,6 @@ import {
   streamOf,
 } from '../service/log-frames.ts';
 import { createLineFormatter } from '../service/log-lines.ts';
-import { flagTimestamp } from '../timestamp.ts';
 
 export const serviceLogs: Command = {
   name: 'logs',

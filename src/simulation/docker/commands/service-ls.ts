@@ -1,10 +1,10 @@
 // docker service ls
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { filterFlag, listFormatFlag, quietIdsFlag } from '../common-flags.ts';
-import { readFilters } from '../filters.ts';
-import { listFormat, printRows } from '../listing.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { filterFlag, listFormatFlag, quietIdsFlag } from '../command-line/common-flags.ts';
+import { readFilters } from '../command-line/filters.ts';
+import { listFormat, printRows } from '../output/listing.ts';
 import { listServices, serviceListing } from '../service/list.ts';
 
 export const serviceLs: Command = {

@@ -3,12 +3,12 @@
 import type { Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Client, fetchJson } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
-import { filterFlag } from '../common-flags.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { filterFlag } from '../command-line/common-flags.ts';
+import { encodeFilters, type Filters, readFilters } from '../command-line/filters.ts';
 import { CommandFailure } from '../failure.ts';
-import { encodeFilters, type Filters, readFilters } from '../filters.ts';
-import { nodeReference } from '../nodes.ts';
-import { printTasks, taskFlags, taskFormatFlag } from '../tasks.ts';
+import { printTasks, taskFlags, taskFormatFlag } from '../output/tasks.ts';
+import { nodeReference } from '../swarm/nodes.ts';
 
 export const servicePs: Command = {
   name: 'ps',

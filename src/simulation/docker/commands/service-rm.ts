@@ -2,7 +2,7 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { send } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { forEach } from '../for-each.ts';
 import { servicePath } from '../service/find.ts';
 

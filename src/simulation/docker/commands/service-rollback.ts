@@ -1,7 +1,7 @@
 // docker service rollback
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
 import { findService } from '../service/find.ts';
 import { normalizeSpec } from '../service/normalize-spec.ts';
 import { finishServiceChange } from '../service/progress.ts';

@@ -2,9 +2,9 @@
 
 import type { ServiceMode } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { quote } from '../../model/quote.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import type { Client } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { CommandFailure, withErrorPrefix } from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
 import { splitPair } from '../maps.ts';

@@ -1,9 +1,9 @@
 // docker service update
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool, type Flag, labels, list, string } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool, type Flag, labels, list, string } from '../flag.ts';
 import { authOf } from '../service/auth.ts';
 import { findService } from '../service/find.ts';
 import {

@@ -1,6 +1,6 @@
 // docker service
 
-import type { Command } from '../command.ts';
+import type { Command } from '../command-line/command.ts';
 import { serviceCreate } from './service-create.ts';
 import { serviceInspect } from './service-inspect.ts';
 import { serviceLogs } from './service-logs.ts';

@@ -2,11 +2,11 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchDaemonFeatures } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { bool } from '../command-line/flag.ts';
 import { loadConfig, readComposeFiles } from '../compose/files.ts';
 import { printConfig } from '../compose/print.ts';
 import { composeFileFlag, createWarningLogger, orchestratorFlag } from '../compose/stack.ts';
-import { bool } from '../flag.ts';
 
 export const stackConfig: Command = {
   name: 'config',

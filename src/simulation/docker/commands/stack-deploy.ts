@@ -10,9 +10,11 @@ import type {
   Config as SwarmConfig,
 } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
-import { parseImage } from '../../model/image.ts';
+import { parseImage } from '../../model/images/image.ts';
 import { type Client, fetchDaemonFeatures, fetchJson, postJson, send } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { encodeFilters } from '../command-line/filters.ts';
+import { bool, string } from '../command-line/flag.ts';
 import type { Config } from '../compose/config.ts';
 import { convertConfigs, convertSecrets, fileRequests, objectName } from '../compose/convert/file-objects.ts';
 import { imageLabel, isPredefined, stackFilters } from '../compose/convert/namespace.ts';
@@ -25,10 +27,8 @@ import type { Mapping } from '../compose/value.ts';
 import { deprecatedKeys, explainKeys, unsupportedKeys } from '../compose/warnings.ts';
 import { isOlder } from '../daemon-features.ts';
 import { CommandFailure, failureText, NotFoundError, withErrorPrefix } from '../failure.ts';
-import { encodeFilters } from '../filters.ts';
-import { bool, string } from '../flag.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
-import { compareText } from '../format.ts';
+import { compareText } from '../output/format.ts';
 import type { DockerHost } from '../process.ts';
 import { registryAuth } from '../service/auth.ts';
 import { waitOnService } from '../service/progress.ts';

@@ -3,14 +3,14 @@
 import type { Service } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { listFormatFlag } from '../common-flags.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { listFormatFlag } from '../command-line/common-flags.ts';
+import { encodeFilters } from '../command-line/filters.ts';
 import { namespaceLabel } from '../compose/convert/namespace.ts';
 import { orchestratorFlag } from '../compose/stack.ts';
 import { CommandFailure } from '../failure.ts';
-import { encodeFilters } from '../filters.ts';
-import { compareNatural } from '../format.ts';
-import { type Listing, printRows } from '../listing.ts';
+import { compareNatural } from '../output/format.ts';
+import { type Listing, printRows } from '../output/listing.ts';
 
 export const stackLs: Command = {
   name: 'ls',

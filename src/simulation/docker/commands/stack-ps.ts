@@ -3,13 +3,13 @@
 import type { Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
-import { filterFlag, listFormatFlag } from '../common-flags.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { filterFlag, listFormatFlag } from '../command-line/common-flags.ts';
+import { encodeFilters, readFilters } from '../command-line/filters.ts';
 import { stackFilters } from '../compose/convert/namespace.ts';
 import { checkStackName, orchestratorFlag } from '../compose/stack.ts';
 import { CommandFailure } from '../failure.ts';
-import { encodeFilters, readFilters } from '../filters.ts';
-import { printTasks, taskFlags } from '../tasks.ts';
+import { printTasks, taskFlags } from '../output/tasks.ts';
 
 export const stackPs: Command = {
   name: 'ps',

@@ -4,15 +4,15 @@ import type { Config, Network, Secret, Service, Task } from '../../engine/api.ts
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
 import { type Client, fetchDaemonFeatures, fetchJson, send } from '../client.ts';
-import { atLeast, type Command, type Invocation } from '../command.ts';
+import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
+import { encodeFilters } from '../command-line/filters.ts';
+import { bool } from '../command-line/flag.ts';
 import { stackFilters } from '../compose/convert/namespace.ts';
 import { checkStackName, orchestratorFlag } from '../compose/stack.ts';
 import { isOlder } from '../daemon-features.ts';
 import { failureText } from '../failure.ts';
-import { encodeFilters } from '../filters.ts';
-import { bool } from '../flag.ts';
 import { throwIfFailed } from '../for-each.ts';
-import { compareText } from '../format.ts';
+import { compareText } from '../output/format.ts';
 import { sleepUntilChange } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
 

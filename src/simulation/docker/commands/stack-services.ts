@@ -1,12 +1,12 @@
 // docker stack services
 
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
-import { filterFlag, listFormatFlag, quietIdsFlag } from '../common-flags.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { filterFlag, listFormatFlag, quietIdsFlag } from '../command-line/common-flags.ts';
+import { readFilters } from '../command-line/filters.ts';
 import { stackFilters } from '../compose/convert/namespace.ts';
 import { checkStackName, orchestratorFlag } from '../compose/stack.ts';
-import { readFilters } from '../filters.ts';
-import { listFormat, printRows } from '../listing.ts';
+import { listFormat, printRows } from '../output/listing.ts';
 import { listServices, serviceListing } from '../service/list.ts';
 
 export const stackServices: Command = {

@@ -1,6 +1,6 @@
 // docker stack
 
-import type { Command } from '../command.ts';
+import type { Command } from '../command-line/command.ts';
 import { stackConfig } from './stack-config.ts';
 import { stackDeploy } from './stack-deploy.ts';
 import { stackLs } from './stack-ls.ts';

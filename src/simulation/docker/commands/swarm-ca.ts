@@ -3,17 +3,17 @@
 import type { Node, Swarm, SwarmSpec, TlsInfo } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
-import { increment } from '../../model/integer.ts';
-import { sha256 } from '../../model/sha256.ts';
+import { increment } from '../../model/encoding/integer.ts';
+import { sha256 } from '../../model/encoding/sha256.ts';
 import { type Client, fetchJson, fetchList } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { bool, duration } from '../command-line/flag.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool, duration } from '../flag.ts';
-import type { Flags } from '../flags.ts';
 import { cachedPoll } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
-import { externalCa, pemFile } from '../swarm-flags.ts';
-import { externalCas, mergeCaConfig, updateSwarm } from '../swarm-spec.ts';
+import { externalCa, pemFile } from '../swarm/flags.ts';
+import { externalCas, mergeCaConfig, updateSwarm } from '../swarm/spec.ts';
 
 export const swarmCa: Command = {
   name: 'ca',

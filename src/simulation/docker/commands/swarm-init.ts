@@ -4,12 +4,12 @@ import { swarmSpec } from '../../engine/api/swarm.ts';
 import type { SwarmInitRequest } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Client, postJson } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { bool, uint32 } from '../command-line/flag.ts';
 import { CommandFailure, DaemonError } from '../failure.ts';
-import { bool, uint32 } from '../flag.ts';
-import { addressPools, readListenAddress, readPools, specFlags } from '../swarm-flags.ts';
-import { fetchUnlockKey, printJoinCommand, unlockText } from '../swarm-instructions.ts';
-import { mergeSpec } from '../swarm-spec.ts';
+import { addressPools, readListenAddress, readPools, specFlags } from '../swarm/flags.ts';
+import { fetchUnlockKey, printJoinCommand, unlockText } from '../swarm/instructions.ts';
+import { mergeSpec } from '../swarm/spec.ts';
 import { advertiseFlags, readAvailability } from './swarm-join.ts';
 
 export const swarmInit: Command = {

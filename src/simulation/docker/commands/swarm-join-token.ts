@@ -3,11 +3,11 @@
 import type { Swarm } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { bool } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool } from '../flag.ts';
-import { ownNodeId, printJoinCommand } from '../swarm-instructions.ts';
-import { updateSwarm } from '../swarm-spec.ts';
+import { ownNodeId, printJoinCommand } from '../swarm/instructions.ts';
+import { updateSwarm } from '../swarm/spec.ts';
 
 export const swarmJoinToken: Command = {
   name: 'join-token',

@@ -3,10 +3,10 @@
 import type { Info, SwarmJoinRequest } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson, send } from '../client.ts';
-import { type Command, exactly, type Invocation } from '../command.ts';
+import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { type Flag, string } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { type Flag, string } from '../flag.ts';
-import { nodeAddress, readListenAddress } from '../swarm-flags.ts';
+import { nodeAddress, readListenAddress } from '../swarm/flags.ts';
 
 /** Address and availability flags shared by `swarm init` and `swarm join`. */
 export const advertiseFlags: readonly Flag[] = [

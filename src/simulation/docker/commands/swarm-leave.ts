@@ -2,8 +2,8 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { send } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { bool } from '../flag.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { bool } from '../command-line/flag.ts';
 
 export const swarmLeave: Command = {
   name: 'leave',

@@ -3,12 +3,12 @@
 import type { Info, Swarm, UnlockKey } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson, send } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { bool } from '../command-line/flag.ts';
 import { readInputLine } from '../confirm.ts';
 import { CommandFailure } from '../failure.ts';
-import { bool } from '../flag.ts';
-import { fetchUnlockKey, unlockText } from '../swarm-instructions.ts';
-import { updateSwarm } from '../swarm-spec.ts';
+import { fetchUnlockKey, unlockText } from '../swarm/instructions.ts';
+import { updateSwarm } from '../swarm/spec.ts';
 
 export const swarmUnlock: Command = {
   name: 'unlock',

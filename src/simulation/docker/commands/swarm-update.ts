@@ -3,12 +3,12 @@
 import type { Swarm } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchDaemonFeatures, fetchJson } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { bool } from '../flag.ts';
-import { helpText } from '../help.ts';
-import { specFlags } from '../swarm-flags.ts';
-import { fetchUnlockKey, unlockText } from '../swarm-instructions.ts';
-import { mergeSpec, updateSwarm } from '../swarm-spec.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { bool } from '../command-line/flag.ts';
+import { helpText } from '../command-line/help.ts';
+import { specFlags } from '../swarm/flags.ts';
+import { fetchUnlockKey, unlockText } from '../swarm/instructions.ts';
+import { mergeSpec, updateSwarm } from '../swarm/spec.ts';
 
 export const swarmUpdate: Command = {
   name: 'update',

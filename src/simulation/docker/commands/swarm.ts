@@ -1,6 +1,6 @@
 // docker swarm
 
-import type { Command } from '../command.ts';
+import type { Command } from '../command-line/command.ts';
 import { swarmCa } from './swarm-ca.ts';
 import { swarmInit } from './swarm-init.ts';
 import { swarmJoin } from './swarm-join.ts';

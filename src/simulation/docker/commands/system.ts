@@ -1,11 +1,11 @@
 // docker system
 
-import { type Command, type Invocation, noArguments } from '../command.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { readFilters } from '../command-line/filters.ts';
+import { bool } from '../command-line/flag.ts';
 import { confirm } from '../confirm.ts';
 import { CommandFailure } from '../failure.ts';
-import { readFilters } from '../filters.ts';
-import { bool } from '../flag.ts';
-import { compareNatural } from '../format.ts';
+import { compareNatural } from '../output/format.ts';
 import {
   pruneBuilds,
   pruneContainers,

@@ -5,17 +5,17 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { currentContext } from '../address.ts';
 import { clientApiVersion, fetchDaemonFeatures, fetchJson } from '../client.ts';
 import { clientVersion } from '../client-version.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { inspectFormatFlag } from '../common-flags.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { inspectFormatFlag } from '../command-line/common-flags.ts';
 import { CommandFailure, failureText } from '../failure.ts';
-import { badTemplateExitCode, parseFormat } from '../inspect.ts';
 import { entriesOf } from '../maps.ts';
-import { alignColumns } from '../table.ts';
+import { badTemplateExitCode, parseFormat } from '../output/inspect.ts';
+import { alignColumns } from '../output/table.ts';
+import { buildTime } from '../output/time-format.ts';
 import { execute } from '../template/evaluate.ts';
 import { encodeJson } from '../template/json.ts';
 import { TemplateError } from '../template/parse.ts';
 import { typed } from '../template/typed.ts';
-import { buildTime } from '../time-format.ts';
 import { versionInfo } from '../types/info.ts';
 
 /** The version response of any engine. Old engines omit `Platform`. */

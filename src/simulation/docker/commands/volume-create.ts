@@ -3,10 +3,10 @@
 import type { ClusterVolumeSpec, Volume, VolumeCreateRequest, VolumeTopology } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { postJson } from '../client.ts';
-import { atMost, type Command, type Invocation } from '../command.ts';
+import { atMost, type Command, type Invocation } from '../command-line/command.ts';
+import { type Flag, labels, list, map, string } from '../command-line/flag.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import { type Flag, labels, list, map, string } from '../flag.ts';
-import type { Flags } from '../flags.ts';
 import { entriesOf, parsePairs, sortedMap } from '../maps.ts';
 import { bytes } from '../service/flag-types.ts';
 import { readBytes } from '../service/flag-values.ts';

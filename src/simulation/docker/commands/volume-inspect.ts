@@ -2,10 +2,10 @@
 
 import { volume as volumeType } from '../../engine/api/volume.ts';
 import { fetchText, parseResponse } from '../client.ts';
-import { atLeast, type Command } from '../command.ts';
-import { inspectFormatFlag } from '../common-flags.ts';
-import { badTemplateExitCode, inspectAll } from '../inspect.ts';
+import { atLeast, type Command } from '../command-line/command.ts';
+import { inspectFormatFlag } from '../command-line/common-flags.ts';
 import { objectPath } from '../object-path.ts';
+import { badTemplateExitCode, inspectAll } from '../output/inspect.ts';
 import { typed } from '../template/typed.ts';
 
 export const volumeInspect: Command = {

@@ -3,12 +3,12 @@
 import type { ClusterVolume, Volume, VolumeList } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchJson } from '../client.ts';
-import { type Command, type Invocation, noArguments } from '../command.ts';
-import { listFormatFlag } from '../common-flags.ts';
-import { encodeFilters, readFilters } from '../filters.ts';
-import { bool, filter } from '../flag.ts';
-import { compareNatural, decimalSize } from '../format.ts';
-import { type Listing, labelOf, labelText, listFormat, printRows } from '../listing.ts';
+import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
+import { listFormatFlag } from '../command-line/common-flags.ts';
+import { encodeFilters, readFilters } from '../command-line/filters.ts';
+import { bool, filter } from '../command-line/flag.ts';
+import { compareNatural, decimalSize } from '../output/format.ts';
+import { type Listing, labelOf, labelText, listFormat, printRows } from '../output/listing.ts';
 
 /** Shown for a value that is unknown or does not apply. */
 const none = 'N/A';

@@ -1,10 +1,10 @@
 // docker volume rm, docker volume prune
 
 import { send } from '../client.ts';
-import { atLeast, type Command } from '../command.ts';
+import { atLeast, type Command } from '../command-line/command.ts';
+import { readFilters } from '../command-line/filters.ts';
+import { bool } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { readFilters } from '../filters.ts';
-import { bool } from '../flag.ts';
 import { forEach } from '../for-each.ts';
 import { objectPath } from '../object-path.ts';
 import { pruneCommand, pruneFlags, pruneVolumes } from '../prune.ts';

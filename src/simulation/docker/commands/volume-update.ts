@@ -2,7 +2,7 @@
 
 import type { Volume, VolumeUpdateRequest } from '../../engine/api.ts';
 import { fetchJson, send } from '../client.ts';
-import { type Command, exactly } from '../command.ts';
+import { type Command, exactly } from '../command-line/command.ts';
 import { CommandFailure } from '../failure.ts';
 import { objectPath } from '../object-path.ts';
 import { availabilityFlag } from '../volumes.ts';

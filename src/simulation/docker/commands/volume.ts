@@ -1,6 +1,6 @@
 // docker volume
 
-import type { Command } from '../command.ts';
+import type { Command } from '../command-line/command.ts';
 import { volumeCreate } from './volume-create.ts';
 import { volumeInspect } from './volume-inspect.ts';
 import { volumeLs } from './volume-ls.ts';

@@ -1,8 +1,8 @@
 // Casts interpolated strings to numbers and booleans, with the docker CLI's error messages.
 
+import { parseFloat64 } from '../../model/encoding/float.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { parseFloat64 } from '../../model/float.ts';
-import { quote } from '../../model/quote.ts';
 import type { Float, Integer } from './value.ts';
 
 export interface Problem {

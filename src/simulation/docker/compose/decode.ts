@@ -2,8 +2,8 @@
 // unless the shape keeps them.
 
 import { parseNanoseconds } from '../../model/duration.ts';
+import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { parseBytes } from '../../model/size.ts';
 import { CommandFailure } from '../failure.ts';
 import { parseRatio } from '../service/numbers.ts';
 import { type Expanded, expand } from './expand.ts';

@@ -2,7 +2,7 @@
 // `${NAME-default}`, `${NAME:?error}` and `${NAME?error}`; `$$` is a literal dollar sign. Keys are not
 // interpolated. Results in numeric and boolean fields are cast.
 
-import { quote } from '../../model/quote.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import { CommandFailure } from '../failure.ts';
 import { readBoolean, readFloat, readInteger } from './cast.ts';
 import { isMapping, isSequence, type Mapping, sortedEntries, type Value } from './value.ts';

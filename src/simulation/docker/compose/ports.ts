@@ -3,7 +3,7 @@
 
 import type { PortConfig } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { parseIp } from '../../model/ip.ts';
+import { parseIp } from '../../model/networking/ip.ts';
 import { parsePublish } from '../service/publish.ts';
 
 export interface Ports {

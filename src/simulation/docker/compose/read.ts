@@ -1,6 +1,6 @@
 // Typed accessors for a decoded config. A missing key gives the type's zero value or undefined.
 
-import { type Integer, integerOf } from '../../model/integer.ts';
+import { type Integer, integerOf } from '../../model/encoding/integer.ts';
 import { isMapping, isNumber, isSequence, type Mapping, type Value } from './value.ts';
 
 export function stringAt(source: Mapping, key: string): string {

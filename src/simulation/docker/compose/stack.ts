@@ -1,9 +1,9 @@
 // Flags, name validation and warnings shared by the `docker stack` commands.
 
-import { quote } from '../../model/quote.ts';
+import { quote } from '../../model/encoding/quote.ts';
+import { type Flag, string, strings } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { type Flag, string, strings } from '../flag.ts';
-import { logMessage } from '../log.ts';
+import { logMessage } from '../output/log.ts';
 import type { DockerHost } from '../process.ts';
 
 export const composeFileFlag: Flag = {

@@ -1,8 +1,8 @@
 // The flags that `docker run` and `docker create` share.
 
+import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { parseBytes } from '../../model/size.ts';
-import { bool, duration, type Flag, type FlagType, int, labels, list, string } from '../flag.ts';
+import { bool, duration, type Flag, type FlagType, int, labels, list, string } from '../command-line/flag.ts';
 import { splitPair } from '../maps.ts';
 import {
   bytes,

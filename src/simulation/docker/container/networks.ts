@@ -2,10 +2,10 @@
 
 import { endpointSettings } from '../../engine/api/container.ts';
 import type { ContainerEndpoint } from '../../engine/api.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { isMacAddress } from '../../model/ip.ts';
-import { quote } from '../../model/quote.ts';
-import type { Flags } from '../flags.ts';
+import { isMacAddress } from '../../model/networking/ip.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { type NetworkOption, parseNetworkOption } from '../service/attachments.ts';
 
 export interface ContainerNetworks {

@@ -1,7 +1,7 @@
 // `--publish` and `--expose` of a container.
 
+import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { quote } from '../../model/quote.ts';
 import { splitPair } from '../maps.ts';
 import { readDigits } from '../service/numbers.ts';
 import { type PortRange, parsePortSpec, readRange } from '../service/publish.ts';

@@ -3,10 +3,10 @@
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import type { Response, Stream } from '../../engine/http.ts';
 import { call, hijack, parseResponse, readBodyText, send } from '../client.ts';
-import type { Invocation } from '../command.ts';
+import type { Invocation } from '../command-line/command.ts';
 import { CommandFailure, failureText } from '../failure.ts';
 import { untilInterrupted } from '../interrupt.ts';
-import { logMessage } from '../log.ts';
+import { logMessage } from '../output/log.ts';
 import { copyStreams, resize } from './streams.ts';
 
 export interface StartOptions {

@@ -1,8 +1,8 @@
 // The flags of `docker run` and `docker create` that are not simulated. Help lists them, and using one fails.
 
 import { ParseFailure } from '../../model/failure.ts';
-import { bool, type Flag, int, list, map, string, text, uint } from '../flag.ts';
-import type { Flags } from '../flags.ts';
+import { bool, type Flag, int, list, map, string, text, uint } from '../command-line/flag.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { bytes } from '../service/flag-types.ts';
 
 export const unsupportedFlags: readonly Flag[] = [

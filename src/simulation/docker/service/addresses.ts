@@ -1,8 +1,8 @@
 // Parsers for the IP addresses and names of `--dns`, `--dns-search` and `--host`.
 
+import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { formatIpv4, type Ip, parseIp } from '../../model/ip.ts';
-import { quote } from '../../model/quote.ts';
+import { formatIpv4, type Ip, parseIp } from '../../model/networking/ip.ts';
 
 const domainLengthLimit = 255;
 /** The address that stands for the node itself. */

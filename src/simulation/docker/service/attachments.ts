@@ -2,8 +2,8 @@
 
 import type { NetworkAttachmentConfig } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { readCsvRecord } from '../csv.ts';
-import { readInteger } from '../flag.ts';
+import { readCsvRecord } from '../command-line/csv.ts';
+import { readInteger } from '../command-line/flag.ts';
 import { sortedMap, splitPair } from '../maps.ts';
 
 /** Keys that apply only to containers. Services accept and ignore them. */

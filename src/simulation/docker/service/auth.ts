@@ -1,9 +1,9 @@
 // What `--with-registry-auth` sends: the client's credentials for the registry of an image.
 
 import type { ServiceSpec } from '../../engine/api.ts';
-import { encodeBase64 } from '../../model/base64.ts';
-import { parseImage } from '../../model/image.ts';
-import type { Invocation } from '../command.ts';
+import { encodeBase64 } from '../../model/encoding/base64.ts';
+import { parseImage } from '../../model/images/image.ts';
+import type { Invocation } from '../command-line/command.ts';
 import type { DockerConfig } from '../process.ts';
 
 /** The key of Docker Hub's credentials. */

@@ -1,6 +1,6 @@
 // `--cap-add` and `--cap-drop`: which Linux capabilities a service's containers gain and lose.
 
-import { compareText } from '../format.ts';
+import { compareText } from '../output/format.ts';
 
 export interface Capabilities {
   readonly add: readonly string[];

@@ -3,7 +3,7 @@
 
 import type { Service } from '../../engine/api.ts';
 import { second } from '../../model/duration.ts';
-import type { ProgressMessage } from '../progress.ts';
+import type { ProgressMessage } from '../output/progress.ts';
 import {
   computeProgress,
   hasKnownMode,

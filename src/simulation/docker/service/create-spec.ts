@@ -12,9 +12,9 @@ import type {
 } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { Client } from '../client.ts';
-import type { Invocation } from '../command.ts';
+import type { Invocation } from '../command-line/command.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import type { Flags } from '../flags.ts';
 import { parsePairs, sortedMap } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
 import { parseExtraHost, parseNameServer, parseSearchDomain } from './addresses.ts';

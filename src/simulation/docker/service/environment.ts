@@ -1,6 +1,6 @@
 // `--env` and `--env-file`: the variables of a service's containers.
 
-import { bytesOfText, escapedByte } from '../../model/bytes.ts';
+import { bytesOfText, escapedByte } from '../../model/encoding/bytes.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { CommandFailure, failureText } from '../failure.ts';
 import { splitPair } from '../maps.ts';

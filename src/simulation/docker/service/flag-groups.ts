@@ -1,7 +1,7 @@
 // Flag groups that map to one section of a spec. If any flag of a group is given, the whole section is sent.
 
 import type { Driver, RestartPolicy, UpdateConfig } from '../../engine/api.ts';
-import type { Flags } from '../flags.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { parsePairs, sortedMap } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
 import { expandFromEnv } from './environment.ts';

@@ -1,9 +1,9 @@
 // Flag value types that are specific to the service commands.
 
 import { parseNanoseconds } from '../../model/duration.ts';
+import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { parseBytes } from '../../model/size.ts';
-import type { FlagType } from '../flag.ts';
+import type { FlagType } from '../command-line/flag.ts';
 import { parseExtraHost, parseNameServer, parseSearchDomain } from './addresses.ts';
 import { parseAttachment } from './attachments.ts';
 import { checkVariable } from './environment.ts';

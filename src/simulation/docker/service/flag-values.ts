@@ -1,8 +1,8 @@
 // Readers for CPU and byte flags, which `Flags` has no accessors for.
 
-import { type Integer, integerOf } from '../../model/integer.ts';
-import { parseBytes } from '../../model/size.ts';
-import type { Flags } from '../flags.ts';
+import { type Integer, integerOf } from '../../model/encoding/integer.ts';
+import { parseBytes } from '../../model/encoding/size.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { parseCpus } from './numbers.ts';
 
 /** Integer nano-CPUs; 0 when the flag was not given. */

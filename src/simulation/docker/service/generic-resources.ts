@@ -1,11 +1,11 @@
 // `--generic-resource`: quantities of user-defined resources, such as `gpu=2`.
 
 import type { GenericResource } from '../../engine/api.ts';
+import { type Integer, integerOf } from '../../model/encoding/integer.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { type Integer, integerOf } from '../../model/integer.ts';
 import { CommandFailure } from '../failure.ts';
-import { compareText } from '../format.ts';
 import { splitPair } from '../maps.ts';
+import { compareText } from '../output/format.ts';
 
 /** @throws ParseFailure unless the value has the form `name=value` */
 export function checkGenericResource(text: string): void {

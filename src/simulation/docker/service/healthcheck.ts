@@ -1,8 +1,8 @@
 // The `--health-*` flags, and `--no-healthcheck`.
 
 import type { HealthConfig } from '../../engine/api.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import type { Flags } from '../flags.ts';
 import { changedAny } from './flag-groups.ts';
 
 /** Disables the image's health check. */

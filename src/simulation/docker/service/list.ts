@@ -2,13 +2,13 @@
 
 import type { Service, ServiceStatus, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import type { Integer } from '../../model/integer.ts';
+import type { Integer } from '../../model/encoding/integer.ts';
 import { type Client, fetchJson } from '../client.ts';
-import { encodeFilters, type Filters } from '../filters.ts';
-import { compareNatural, shortId } from '../format.ts';
-import type { Listing } from '../listing.ts';
-import { activeNodes } from '../nodes.ts';
-import { shortImage } from '../tasks.ts';
+import { encodeFilters, type Filters } from '../command-line/filters.ts';
+import { compareNatural, shortId } from '../output/format.ts';
+import type { Listing } from '../output/listing.ts';
+import { shortImage } from '../output/tasks.ts';
+import { activeNodes } from '../swarm/nodes.ts';
 import { portsColumn } from './ports.ts';
 
 export const serviceListing: Listing<Service> = {

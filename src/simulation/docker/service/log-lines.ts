@@ -2,11 +2,11 @@
 
 import type { Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { quote } from '../../model/quote.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import { type Client, fetchJson } from '../client.ts';
 import { CommandFailure } from '../failure.ts';
-import { compareText, shortId } from '../format.ts';
-import { createNameResolver } from '../tasks.ts';
+import { compareText, shortId } from '../output/format.ts';
+import { createNameResolver } from '../output/tasks.ts';
 
 export interface LineOptions {
   readonly timestamps: boolean;

@@ -1,10 +1,10 @@
 // `--mount`: `type=volume,source=data,target=/data,volume-opt=o=p`.
 
 import type { BindOptions, Mount, StringMap, TmpfsOptions } from '../../engine/api.ts';
-import { parseBool } from '../../engine/query.ts';
+import { parseBool } from '../../engine/encoding/query.ts';
+import { parseBytes } from '../../model/encoding/size.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { parseBytes } from '../../model/size.ts';
-import { readCsvRecord } from '../csv.ts';
+import { readCsvRecord } from '../command-line/csv.ts';
 import { sortedMap } from '../maps.ts';
 import { absolutePath } from '../path.ts';
 import { readDigits } from './numbers.ts';

@@ -3,8 +3,8 @@
 import type { Network, NetworkAttachmentConfig } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Client, fetchJson } from '../client.ts';
-import { compareText } from '../format.ts';
 import { objectPath } from '../object-path.ts';
+import { compareText } from '../output/format.ts';
 
 /** @throws DaemonError when there is no such network in the swarm */
 export function* networkId(client: Client, name: string): Fiber<string> {

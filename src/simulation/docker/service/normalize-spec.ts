@@ -3,7 +3,7 @@
 
 import { serviceSpec } from '../../engine/api/service.ts';
 import type { ServiceSpec } from '../../engine/api.ts';
-import { encodeAs } from '../../engine/json.ts';
+import { encodeAs } from '../../engine/encoding/json.ts';
 import { parseResponse } from '../client.ts';
 
 export function normalizeSpec(spec: ServiceSpec): ServiceSpec {

@@ -1,8 +1,8 @@
 // Number parsers for service flags: fractional CPUs, ratios and unsigned integers in a fixed base.
 
+import { floatFailure, parseFloat64 } from '../../model/encoding/float.ts';
+import { type Integer, integerOf } from '../../model/encoding/integer.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { floatFailure, parseFloat64 } from '../../model/float.ts';
-import { type Integer, integerOf } from '../../model/integer.ts';
 
 const nano = 10n ** 9n;
 /** Larger exponents are rejected before the power is computed. */

@@ -1,7 +1,7 @@
 // The ports of a service as lists show them: `*:8080->80/tcp, *:90-92->90-92/tcp`.
 
 import type { PortConfig } from '../../engine/api.ts';
-import { compareText } from '../format.ts';
+import { compareText } from '../output/format.ts';
 
 interface Group {
   readonly protocol: string;

@@ -9,11 +9,11 @@ import type {
   TaskSpec,
   UpdateConfig,
 } from '../../engine/api.ts';
-import { parseInstant } from '../../engine/time.ts';
+import { parseInstant } from '../../engine/encoding/time.ts';
 import { formatNanoseconds, humanDuration } from '../../model/duration.ts';
-import type { Integer } from '../../model/integer.ts';
-import { binarySize } from '../format.ts';
+import type { Integer } from '../../model/encoding/integer.ts';
 import { entriesOf } from '../maps.ts';
+import { binarySize } from '../output/format.ts';
 import { formatFloat } from '../template/print.ts';
 
 /**

@@ -5,14 +5,14 @@ import type { Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
 import { type Client, fetchDaemonFeatures, fetchJson } from '../client.ts';
-import type { Invocation } from '../command.ts';
+import type { Invocation } from '../command-line/command.ts';
+import { encodeFilters } from '../command-line/filters.ts';
 import { isOlder } from '../daemon-features.ts';
 import { CommandFailure } from '../failure.ts';
-import { encodeFilters } from '../filters.ts';
-import { pollActiveNodes } from '../nodes.ts';
+import { ProgressDisplay, type ProgressMessage, plainText } from '../output/progress.ts';
 import { cachedPoll, skipUnchangedPolls, watchForChange } from '../polling.ts';
 import type { DockerHost } from '../process.ts';
-import { ProgressDisplay, type ProgressMessage, plainText } from '../progress.ts';
+import { pollActiveNodes } from '../swarm/nodes.ts';
 import { checkService, checkTasks, initialConvergenceState, type PollResult } from './convergence.ts';
 import { findService } from './find.ts';
 

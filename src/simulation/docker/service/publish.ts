@@ -2,8 +2,8 @@
 
 import type { PortConfig } from '../../engine/api.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { parseIp } from '../../model/ip.ts';
-import { readCsvRecord } from '../csv.ts';
+import { parseIp } from '../../model/networking/ip.ts';
+import { readCsvRecord } from '../command-line/csv.ts';
 import { readDigits } from './numbers.ts';
 
 const protocols: readonly string[] = ['tcp', 'udp', 'sctp'];

@@ -4,10 +4,10 @@ import type { Config, ConfigReference, Secret, SecretReference } from '../../eng
 import type { Fiber } from '../../engine/fiber.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { type Client, fetchJson } from '../client.ts';
-import { readCsvRecord } from '../csv.ts';
+import { readCsvRecord } from '../command-line/csv.ts';
+import { encodeFilters } from '../command-line/filters.ts';
+import { readInteger } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
-import { encodeFilters } from '../filters.ts';
-import { readInteger } from '../flag.ts';
 
 type Kind = 'secret' | 'config';
 

@@ -9,8 +9,8 @@ import type {
   ServiceUpdateResponse,
 } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { familiarImage, tryParseImage, withDefaultTag } from '../../model/image.ts';
-import type { Integer } from '../../model/integer.ts';
+import type { Integer } from '../../model/encoding/integer.ts';
+import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
 import {
   type Client,
   call,

@@ -2,7 +2,7 @@
 // omitted flag leaves the value to the engine on create, and unchanged on update. Help shows the engine's
 // defaults.
 
-import { bool, duration, type Flag, int, list, string, uint } from '../flag.ts';
+import { bool, duration, type Flag, int, list, string, uint } from '../command-line/flag.ts';
 import { bytes, command, credentialSpec, decimal, period, ratio, variables } from './flag-types.ts';
 import { detachFlag, quietFlag } from './wait-flags.ts';
 

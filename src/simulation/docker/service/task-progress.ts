@@ -4,8 +4,8 @@
 import type { Service, Task } from '../../engine/api.ts';
 import { assert } from '../../sim/assert.ts';
 import { CommandFailure } from '../failure.ts';
-import { compareText, shortId } from '../format.ts';
-import type { ProgressMessage } from '../progress.ts';
+import { compareText, shortId } from '../output/format.ts';
+import type { ProgressMessage } from '../output/progress.ts';
 
 /** The state carried over from earlier polls. */
 export interface TaskProgress {

@@ -1,10 +1,10 @@
 // `--ulimit`: `nofile=1024:2048`.
 
 import type { Ulimit } from '../../engine/api.ts';
+import { type Integer, integerOf } from '../../model/encoding/integer.ts';
+import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { type Integer, integerOf } from '../../model/integer.ts';
-import { quote } from '../../model/quote.ts';
-import { compareText } from '../format.ts';
+import { compareText } from '../output/format.ts';
 
 const names: readonly string[] = [
   'core',

@@ -1,8 +1,8 @@
 // Applies `--x-add` and `--x-rm` flags to string lists and maps.
 
 import type { StringMap } from '../../engine/api.ts';
-import { compareText } from '../format.ts';
 import { entriesOf, sortedMap, splitPair } from '../maps.ts';
+import { compareText } from '../output/format.ts';
 
 /** The current and added values minus the removed ones, sorted. */
 export function updateSorted(

@@ -1,7 +1,7 @@
 // `--publish-add` and `--publish-rm`.
 
 import type { PortConfig } from '../../engine/api.ts';
-import { compareText } from '../format.ts';
+import { compareText } from '../output/format.ts';
 
 /**
  * Ports are removed by target, protocol and mode. An existing port is not added again, even if the same

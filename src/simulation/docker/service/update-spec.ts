@@ -11,11 +11,11 @@ import type {
   ServiceSpec,
 } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Integer, increment } from '../../model/integer.ts';
+import { type Integer, increment } from '../../model/encoding/integer.ts';
 import type { Client } from '../client.ts';
-import type { Invocation } from '../command.ts';
+import type { Invocation } from '../command-line/command.ts';
+import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
-import type { Flags } from '../flags.ts';
 import { parseAttachment } from './attachments.ts';
 import { preferences, privileges } from './create-spec.ts';
 import { readCredentialSpec, withConfigId } from './credential-spec.ts';

@@ -1,6 +1,6 @@
 // Flags of the commands that change a service and wait for it.
 
-import { bool, type Flag } from '../flag.ts';
+import { bool, type Flag } from '../command-line/flag.ts';
 
 export const detachFlag: Flag = {
   name: 'detach',

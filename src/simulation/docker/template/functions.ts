@@ -1,6 +1,6 @@
 // Template functions: Go's built-ins and docker's additions.
 
-import type { Integer } from '../../model/integer.ts';
+import type { Integer } from '../../model/encoding/integer.ts';
 import { encodeJson } from './json.ts';
 import { formatValue, print, printf, println } from './print.ts';
 import { bool, type GoValue, integer, invalid, isTrue, slice, string, typeOf } from './value.ts';

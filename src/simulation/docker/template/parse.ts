@@ -1,8 +1,8 @@
 // Template parser that follows Go's text/template, with the same error messages.
 
-import { type Integer, integerOf } from '../../model/integer.ts';
-import { quote } from '../../model/quote.ts';
-import { describeToken, lex, type Token, type TokenKind } from '../../model/template-lexer.ts';
+import { type Integer, integerOf } from '../../model/encoding/integer.ts';
+import { quote } from '../../model/encoding/quote.ts';
+import { describeToken, lex, type Token, type TokenKind } from '../../model/template/lexer.ts';
 import {
   type Body,
   describe,

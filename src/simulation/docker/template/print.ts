@@ -1,11 +1,11 @@
 // Value formatting that follows Go's fmt package: the output of `{{.}}` and the printf verbs.
 
-import { zeroInstant } from '../../engine/time.ts';
-import { decodeBase64 } from '../../model/base64.ts';
+import { zeroInstant } from '../../engine/encoding/time.ts';
 import { formatNanoseconds } from '../../model/duration.ts';
-import type { Integer } from '../../model/integer.ts';
-import { quote } from '../../model/quote.ts';
-import { formatFixed } from '../decimal.ts';
+import { decodeBase64 } from '../../model/encoding/base64.ts';
+import type { Integer } from '../../model/encoding/integer.ts';
+import { quote } from '../../model/encoding/quote.ts';
+import { formatFixed } from '../output/decimal.ts';
 import { type GoInteger, type GoStruct, type GoValue, typeOf } from './value.ts';
 
 /** What an action prints. */

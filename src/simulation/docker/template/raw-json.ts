@@ -1,6 +1,6 @@
 // Decodes JSON as Go does into `interface {}` with `UseNumber`: numbers keep their original digits.
 
-import { tokensOf } from '../indent.ts';
+import { tokensOf } from '../output/indent.ts';
 import { bool, type GoValue, map, slice, string } from './value.ts';
 
 /** @param json valid JSON */

@@ -1,6 +1,6 @@
 // Reflection on Go values: pointers, fields, methods and iteration.
 
-import { parseInstant } from '../../engine/time.ts';
+import { parseInstant } from '../../engine/encoding/time.ts';
 import { printValue } from './print.ts';
 import { type GoField, type GoMethod, type GoStruct, type GoValue, integer, string } from './value.ts';
 

@@ -2,9 +2,9 @@
 // then read the result, and it encodes back to JSON in field order.
 
 import type { NamedField, Schema } from '../../engine/api/schema.ts';
-import { zeroInstant } from '../../engine/time.ts';
-import { decodeBase64 } from '../../model/base64.ts';
-import { bytesOfText } from '../../model/bytes.ts';
+import { zeroInstant } from '../../engine/encoding/time.ts';
+import { decodeBase64 } from '../../model/encoding/base64.ts';
+import { bytesOfText } from '../../model/encoding/bytes.ts';
 import { trimTrailingZeros } from './print.ts';
 import { fromJson, type GoField, type GoValue } from './value.ts';
 

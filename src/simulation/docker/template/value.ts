@@ -1,7 +1,7 @@
 // Go values as templates see them: plain data tagged with Go type names, which error messages and JSON
 // encoding need.
 
-import type { Integer } from '../../model/integer.ts';
+import type { Integer } from '../../model/encoding/integer.ts';
 
 export type GoValue =
   | Invalid

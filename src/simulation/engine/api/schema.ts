@@ -1,10 +1,10 @@
 // Schemas that describe Go's types. Each schema provides a TypeScript type (`TypeOf`), a request decoder with
 // Go's errors (`decode`), and the view that docker's `--format` templates use (`docker/template/typed.ts`).
 
+import { type Integer, integerOf } from '../../model/encoding/integer.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { type Integer, integerOf } from '../../model/integer.ts';
 import { assert } from '../../sim/assert.ts';
-import type { NumberText, Parsed } from '../parse.ts';
+import type { NumberText, Parsed } from '../encoding/parse.ts';
 
 export interface Schema<T, Nil extends boolean = boolean> {
   /** The Go type name. */

@@ -1,10 +1,10 @@
 // Builds the configuration of an image from a Dockerfile, stage by stage. No files are built and no programs
 // run. The image's digest is a hash of everything that would decide its content.
 
+import { sha256 } from '../../model/encoding/sha256.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { defaultPath, type ImageConfig, unknownConfig } from '../../model/image-config.ts';
+import { defaultPath, type ImageConfig, unknownConfig } from '../../model/images/image-config.ts';
 import { makeLabels } from '../../model/labels.ts';
-import { sha256 } from '../../model/sha256.ts';
 import type { Labels } from '../../model/spec.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Instruction, parseDockerfile, parseFailure } from './dockerfile.ts';

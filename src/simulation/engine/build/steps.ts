@@ -3,7 +3,7 @@
 
 import { millisecond, parseDuration } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import type { ImageConfig } from '../../model/image-config.ts';
+import type { ImageConfig } from '../../model/images/image-config.ts';
 import { makeLabels } from '../../model/labels.ts';
 import { parseSignal } from '../../model/signal.ts';
 import type { HealthCheck } from '../../model/spec.ts';

@@ -3,8 +3,8 @@
 import type { CopiedEntry, CopyRequest } from '../../agent/archive.ts';
 import type { Container } from '../../agent/container.ts';
 import { resolveUser } from '../../container/sessions.ts';
-import { encodeBase64 } from '../../model/base64.ts';
-import { bytesOfText } from '../../model/bytes.ts';
+import { encodeBase64 } from '../../model/encoding/base64.ts';
+import { bytesOfText } from '../../model/encoding/bytes.ts';
 import { assert } from '../../sim/assert.ts';
 import { ToolFailure, UnsupportedFeature } from '../../text/failure.ts';
 import { gunzip, isGzip } from '../../text/gzip-format.ts';
@@ -12,16 +12,16 @@ import { absolute } from '../../text/path.ts';
 import { packTar, type TarMember, unpackTar } from '../../text/tar-format.ts';
 import { toBytes } from '../../text/text.ts';
 import { folderModeBit, type PathStat, pathStatHeader } from '../api/container.ts';
-import { addRequestEvent } from '../events.ts';
-import { containerEvent } from '../exec-events.ts';
+import { findContainer, type LocalContainer } from '../containers/local-containers.ts';
+import { encodeJson } from '../encoding/json.ts';
+import { boolParameter } from '../encoding/query.ts';
+import { formatInstant } from '../encoding/time.ts';
+import { addRequestEvent } from '../events/events.ts';
+import { containerEvent } from '../events/exec-events.ts';
 import { engineFailure, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { encodeJson } from '../json.ts';
-import { findContainer, type LocalContainer } from '../local-containers.ts';
 import { type Engine, instantOf, requestFromNode } from '../node.ts';
-import { boolParameter } from '../query.ts';
 import { binaryBody, empty, type Reply, type Route, type RouteCall } from '../route.ts';
-import { formatInstant } from '../time.ts';
 
 export const archiveRoutes: readonly Route[] = [
   { method: 'HEAD', path: '/containers/{}/archive', handle: stat },

@@ -2,17 +2,17 @@
 
 import { type Container, isStandalone } from '../../agent/container.ts';
 import { mainSession } from '../../container/system.ts';
-import { onCommandNote } from '../command-notes.ts';
-import { addRequestEvent } from '../events.ts';
-import { containerEvent } from '../exec-events.ts';
+import { onCommandNote } from '../containers/command-notes.ts';
+import { findContainer, isGone, stateOf } from '../containers/local-containers.ts';
+import { hijackedReply, ProcessStream } from '../containers/process-stream.ts';
+import { areDetachKeys, readSize } from '../containers/terminal-options.ts';
+import { writtenText } from '../encoding/frames.ts';
+import { boolParameter } from '../encoding/query.ts';
+import { addRequestEvent } from '../events/events.ts';
+import { containerEvent } from '../events/exec-events.ts';
 import { RequestFailure } from '../failure.ts';
-import { writtenText } from '../frames.ts';
-import { findContainer, isGone, stateOf } from '../local-containers.ts';
 import { type Engine, requireWritable } from '../node.ts';
-import { hijackedReply, ProcessStream } from '../process-stream.ts';
-import { boolParameter } from '../query.ts';
 import { empty, type Reply, type Route, type RouteCall } from '../route.ts';
-import { areDetachKeys, readSize } from '../terminal-options.ts';
 
 export const attachRoutes: readonly Route[] = [
   { method: 'POST', path: '/containers/{}/attach', handle: attach },

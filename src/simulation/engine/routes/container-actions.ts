@@ -11,15 +11,21 @@ import { mainSession } from '../../container/system.ts';
 import { second } from '../../model/duration.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { isSignal, killSignal, parseSignal } from '../../model/signal.ts';
-import { maxGraceSeconds } from '../container-config.ts';
+import { maxGraceSeconds } from '../containers/config.ts';
+import {
+  findContainer,
+  isGone,
+  isRunning,
+  type LocalContainer,
+  stateOf,
+} from '../containers/local-containers.ts';
+import { encodeJson } from '../encoding/json.ts';
+import { boolParameter, type Query } from '../encoding/query.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import type { Stream } from '../http.ts';
-import { encodeJson } from '../json.ts';
-import { findContainer, isGone, isRunning, type LocalContainer, stateOf } from '../local-containers.ts';
-import { localNetworks } from '../local-networks.ts';
+import { localNetworks } from '../networks/local-networks.ts';
 import { type Engine, sendCommand, waitFor } from '../node.ts';
-import { boolParameter, type Query } from '../query.ts';
 import { empty, type Reply, type Route, type RouteCall } from '../route.ts';
 import { isOlder } from '../version.ts';
 import { timesAbandoned } from './attach.ts';

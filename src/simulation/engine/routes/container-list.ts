@@ -1,13 +1,13 @@
 // `GET /containers/json`: the containers of this machine.
 
 import type * as api from '../api.ts';
-import { filterContainers } from '../container-filters.ts';
-import { sizesOf, toContainerSummary } from '../container-summary.ts';
+import { filterContainers } from '../containers/filters.ts';
+import { listLocalContainers } from '../containers/local-containers.ts';
+import { sizesOf, toContainerSummary } from '../containers/summary.ts';
+import { parseFilters } from '../encoding/filters.ts';
+import { boolParameter } from '../encoding/query.ts';
 import { RequestFailure } from '../failure.ts';
-import { parseFilters } from '../filters.ts';
-import { listLocalContainers } from '../local-containers.ts';
 import type { Engine } from '../node.ts';
-import { boolParameter } from '../query.ts';
 import { json, type Reply, type RouteCall } from '../route.ts';
 
 export function listContainers(engine: Engine, { query }: RouteCall): Reply {

@@ -3,20 +3,20 @@
 import { responseSize, smallPacket } from '../../agent/network/serve.ts';
 import { cpuCapacity, readCpuMeter } from '../../agent/usage.ts';
 import { second } from '../../model/duration.ts';
-import { integerOf } from '../../model/integer.ts';
-import { defaultMtu } from '../../model/traffic.ts';
+import { integerOf } from '../../model/encoding/integer.ts';
+import { defaultMtu } from '../../model/networking/traffic.ts';
 import { readClock } from '../../sim/clock.ts';
 import { type ContainerStats, containerStats, networkStats } from '../api/stats.ts';
+import { hostConfigOf } from '../containers/host-config.ts';
+import { findContainer, isGone, type LocalContainer } from '../containers/local-containers.ts';
+import { encodeAs } from '../encoding/json.ts';
+import { boolParameter } from '../encoding/query.ts';
+import { formatInstant, zeroInstant } from '../encoding/time.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { hostConfigOf } from '../host-config.ts';
 import type { Stream } from '../http.ts';
-import { encodeAs } from '../json.ts';
-import { findContainer, isGone, type LocalContainer } from '../local-containers.ts';
 import { configOf, type Engine, instantOf, requireWritable, volatileStateOf, waitFor } from '../node.ts';
-import { boolParameter } from '../query.ts';
 import { empty, type Reply, type RouteCall, typedJson } from '../route.ts';
-import { formatInstant, zeroInstant } from '../time.ts';
 import { isOlder } from '../version.ts';
 import { processesOf } from './container-top.ts';
 

@@ -2,12 +2,12 @@
 
 import { container as containerType } from '../api/container.ts';
 import type * as api from '../api.ts';
-import { detailsOf } from '../container-details.ts';
-import { sizesOf } from '../container-summary.ts';
-import { findContainer, type LocalContainer } from '../local-containers.ts';
-import { predefinedNetworks } from '../local-networks.ts';
+import { detailsOf } from '../containers/details.ts';
+import { findContainer, type LocalContainer } from '../containers/local-containers.ts';
+import { sizesOf } from '../containers/summary.ts';
+import { boolParameter } from '../encoding/query.ts';
+import { predefinedNetworks } from '../networks/local-networks.ts';
 import type { Engine } from '../node.ts';
-import { boolParameter } from '../query.ts';
 import { type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { isOlder } from '../version.ts';
 import { archiveRoutes } from './archive.ts';

@@ -1,13 +1,13 @@
 // `GET /system/df`: the machine's objects and which are in use. Only containers have a size.
 
 import type * as api from '../api.ts';
-import { sizesOf, toContainerSummary } from '../container-summary.ts';
+import { listLocalContainers } from '../containers/local-containers.ts';
+import { sizesOf, toContainerSummary } from '../containers/summary.ts';
+import { unescapePart } from '../encoding/query.ts';
 import { RequestFailure } from '../failure.ts';
 import { listLocalImages, toImageSummary } from '../images.ts';
-import { listLocalContainers } from '../local-containers.ts';
 import { containersUsingVolume, plainVolumes } from '../local-volumes.ts';
 import { type Engine, volatileStateOf } from '../node.ts';
-import { unescapePart } from '../query.ts';
 import { json, type Reply, type Route, type RouteCall } from '../route.ts';
 import { isOlder } from '../version.ts';
 

@@ -2,11 +2,7 @@
 
 import { second } from '../../model/duration.ts';
 import { attempt, ParseFailure } from '../../model/failure.ts';
-import { repositoryOf } from '../../model/image-behaviour.ts';
-import type { EngineEvent } from '../event-log.ts';
-import { eventLogOf } from '../events.ts';
-import { RequestFailure } from '../failure.ts';
-import type { Fiber } from '../fiber.ts';
+import { repositoryOf } from '../../model/images/image-behaviour.ts';
 import {
   type Filters,
   hasLabels,
@@ -14,13 +10,17 @@ import {
   matchesPrefix,
   parseFilters,
   valuesFor,
-} from '../filters.ts';
+} from '../encoding/filters.ts';
+import { encodeJsonEscapingHtml } from '../encoding/json.ts';
+import type { Query } from '../encoding/query.ts';
+import { parseUnixTime } from '../encoding/time.ts';
+import type { EngineEvent } from '../events/event-log.ts';
+import { eventLogOf } from '../events/events.ts';
+import { RequestFailure } from '../failure.ts';
+import type { Fiber } from '../fiber.ts';
 import { ConnectionLost, type Stream } from '../http.ts';
-import { encodeJsonEscapingHtml } from '../json.ts';
 import { type Engine, instantOf, volatileStateOf, waitFor } from '../node.ts';
-import type { Query } from '../query.ts';
 import type { Reply, Route, RouteCall } from '../route.ts';
-import { parseUnixTime } from '../time.ts';
 
 export const eventRoutes: readonly Route[] = [{ method: 'GET', path: '/events', handle: follow }];
 

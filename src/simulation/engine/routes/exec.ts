@@ -3,19 +3,19 @@
 import { unknownUserError } from '../../agent/commands/start.ts';
 import { type Container, killedExitCode } from '../../agent/container.ts';
 import { resolveUser } from '../../container/sessions.ts';
-import { encodeBase64 } from '../../model/base64.ts';
-import { sha256 } from '../../model/sha256.ts';
+import { encodeBase64 } from '../../model/encoding/base64.ts';
+import { sha256 } from '../../model/encoding/sha256.ts';
 import { execOptions, execStartOptions } from '../api/exec.ts';
 import type { TypeOf } from '../api/schema.ts';
-import { readBody } from '../body.ts';
-import { onCommandNote } from '../command-notes.ts';
+import { onCommandNote } from '../containers/command-notes.ts';
+import { findContainer, listLocalContainers, stateOf } from '../containers/local-containers.ts';
+import { hijackedReply, ProcessStream } from '../containers/process-stream.ts';
+import { areDetachKeys, charactersOfKeys, readSize } from '../containers/terminal-options.ts';
+import { readBody } from '../encoding/body.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { findContainer, listLocalContainers, stateOf } from '../local-containers.ts';
 import { type Engine, requireWritable, sendCommand, waitFor } from '../node.ts';
-import { hijackedReply, ProcessStream } from '../process-stream.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
-import { areDetachKeys, charactersOfKeys, readSize } from '../terminal-options.ts';
 import { shownPid } from '../view.ts';
 
 export const execRoutes: readonly Route[] = [

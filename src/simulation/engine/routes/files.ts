@@ -5,13 +5,19 @@ import type { FileSpec } from '../../model/spec.ts';
 import { configSpec, config as configType, secretSpec, secret as secretType } from '../api/file.ts';
 import { type Schema, slice } from '../api/schema.ts';
 import type * as api from '../api.ts';
-import { readBody } from '../body.ts';
+import { readBody } from '../encoding/body.ts';
+import {
+  checkFilterKeys,
+  matchesExactly,
+  matchesLabels,
+  matchesPrefix,
+  parseFilters,
+} from '../encoding/filters.ts';
+import { parseVersion } from '../encoding/query.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { checkFilterKeys, matchesExactly, matchesLabels, matchesPrefix, parseFilters } from '../filters.ts';
 import { caseInsensitive, find } from '../lookup.ts';
 import { type Engine, mutate, queryTables, requireManager } from '../node.ts';
-import { parseVersion } from '../query.ts';
 import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { isOlder } from '../version.ts';
 import type { View } from '../view.ts';

@@ -3,13 +3,13 @@
 
 import { findImage, imageIdOf, storedReference } from '../../agent/local-images.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { familiarImage, parseImage, withDefaultTag } from '../../model/image.ts';
-import { imageConfig } from '../../model/image-config.ts';
+import { familiarImage, parseImage, withDefaultTag } from '../../model/images/image.ts';
+import { imageConfig } from '../../model/images/image-config.ts';
 import { assert } from '../../sim/assert.ts';
 import { type BuildMessage, buildRequest } from '../api/image.ts';
-import { readBody } from '../body.ts';
 import { Build, type Image } from '../build/builder.ts';
 import type { Instruction } from '../build/dockerfile.ts';
+import { readBody } from '../encoding/body.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { requireImage, tagImage } from '../images.ts';

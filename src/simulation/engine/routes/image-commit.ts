@@ -3,16 +3,16 @@
 
 import type { Container } from '../../agent/container.ts';
 import { imageIdOf, storedReference } from '../../agent/local-images.ts';
-import { parseImage } from '../../model/image.ts';
-import type { ImageConfig } from '../../model/image-config.ts';
-import { sha256 } from '../../model/sha256.ts';
+import { sha256 } from '../../model/encoding/sha256.ts';
+import { parseImage } from '../../model/images/image.ts';
+import type { ImageConfig } from '../../model/images/image-config.ts';
 import { containerConfig } from '../api/container.ts';
-import { readBody } from '../body.ts';
+import { findContainer, labelsOf } from '../containers/local-containers.ts';
+import { readBody } from '../encoding/body.ts';
+import { encodeAs } from '../encoding/json.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { tagImage } from '../images.ts';
-import { encodeAs } from '../json.ts';
-import { findContainer, labelsOf } from '../local-containers.ts';
 import { type Engine, sendCommand, volatileStateOf, waitFor } from '../node.ts';
 import { json, type Reply, type RouteCall } from '../route.ts';
 import { fromMap } from '../wire/common.ts';

@@ -1,13 +1,13 @@
 // `POST /images/create`: pulls an image and streams its progress.
 
 import { storedReference } from '../../agent/local-images.ts';
-import { canonicalImage, familiarImage, parseImage, withDefaultTag } from '../../model/image.ts';
+import { canonicalImage, familiarImage, parseImage, withDefaultTag } from '../../model/images/image.ts';
 import { assert } from '../../sim/assert.ts';
 import type * as api from '../api.ts';
+import { encodeJson } from '../encoding/json.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import type { Stream } from '../http.ts';
-import { encodeJson } from '../json.ts';
 import { type Engine, requireWritable, volatileStateOf, waitFor } from '../node.ts';
 import { checkPlatform } from '../platform.ts';
 import type { Reply, RouteCall } from '../route.ts';

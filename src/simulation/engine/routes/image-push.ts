@@ -3,14 +3,14 @@
 
 import { imageIdOf, type LocalImage, storedReference } from '../../agent/local-images.ts';
 import { hasCredentials, withPushed } from '../../agent/registry.ts';
-import type { RequestOutcome } from '../../cluster/requests.ts';
+import type { RequestOutcome } from '../../cluster/traffic/requests.ts';
 import { second } from '../../model/duration.ts';
-import { canonicalImage, parseImage } from '../../model/image.ts';
-import { behaviourOf, registryOf, repositoryOf } from '../../model/image-behaviour.ts';
-import type { HttpRequest } from '../../model/traffic.ts';
+import { canonicalImage, parseImage } from '../../model/images/image.ts';
+import { behaviourOf, registryOf, repositoryOf } from '../../model/images/image-behaviour.ts';
+import type { HttpRequest } from '../../model/networking/traffic.ts';
+import { encodeJson } from '../encoding/json.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { encodeJson } from '../json.ts';
 import {
   configOf,
   type Engine,

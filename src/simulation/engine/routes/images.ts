@@ -1,15 +1,13 @@
 // The image routes: registry lookups, local images, and login, whose credentials are not verified.
 
 import { imageIdOf, isImageId, type LocalImage, storedReference } from '../../agent/local-images.ts';
-import { parseImage } from '../../model/image.ts';
-import { repositoryOf } from '../../model/image-behaviour.ts';
-import { imageConfig } from '../../model/image-config.ts';
+import { parseImage } from '../../model/images/image.ts';
+import { repositoryOf } from '../../model/images/image-behaviour.ts';
+import { imageConfig } from '../../model/images/image-config.ts';
 import { assert } from '../../sim/assert.ts';
 import { authConfig } from '../api/image.ts';
 import type * as api from '../api.ts';
-import { readBody } from '../body.ts';
-import { RequestFailure } from '../failure.ts';
-import type { Fiber } from '../fiber.ts';
+import { readBody } from '../encoding/body.ts';
 import {
   booleanFilter,
   checkFilterKeys,
@@ -18,7 +16,12 @@ import {
   parseFilters,
   parseFilterTime,
   valuesFor,
-} from '../filters.ts';
+} from '../encoding/filters.ts';
+import { matchesGlob } from '../encoding/pattern.ts';
+import { boolParameter } from '../encoding/query.ts';
+import { formatInstant } from '../encoding/time.ts';
+import { RequestFailure } from '../failure.ts';
+import type { Fiber } from '../fiber.ts';
 import { ImageRemoval } from '../image-removal.ts';
 import {
   builtAt,
@@ -31,11 +34,8 @@ import {
 } from '../images.ts';
 import { configOf, type Engine, instantOf, requestFromNode } from '../node.ts';
 import { imageAsOf } from '../older-versions.ts';
-import { matchesGlob } from '../pattern.ts';
 import { checkPlatform } from '../platform.ts';
-import { boolParameter } from '../query.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
-import { formatInstant } from '../time.ts';
 import { goArchitecture, isOlder } from '../version.ts';
 import { toMap } from '../wire/common.ts';
 import { build } from './image-build.ts';

@@ -1,20 +1,20 @@
 // `GET /info`: the engine's properties and its role in the swarm (R-R217).
 
-import { advertisedAddress, advertisedIp } from '../../cluster/address.ts';
+import { advertisedAddress, advertisedIp } from '../../cluster/membership/address.ts';
 import { engineVersion } from '../../cluster/shape.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
-import { hexOf } from '../../model/hex.ts';
+import { hexOf } from '../../model/encoding/hex.ts';
 import { info as infoType } from '../api/info.ts';
 import type * as api from '../api.ts';
+import { stateOf } from '../containers/local-containers.ts';
+import { formatInstant } from '../encoding/time.ts';
 import { RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { stateOf } from '../local-containers.ts';
 import { configOf, type Engine, instantOf, queryTables, volatileStateOf } from '../node.ts';
 import { infoAsOf } from '../older-versions.ts';
 import { ping } from '../ping.ts';
 import { json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { startError, swarmState } from '../swarm-state.ts';
-import { formatInstant } from '../time.ts';
 import { getVersion, isOlder, kernelVersion } from '../version.ts';
 import { toClusterInfo } from '../wire/cluster.ts';
 import { toGenericResources } from '../wire/common.ts';

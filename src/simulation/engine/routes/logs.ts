@@ -2,14 +2,16 @@
 
 import { type Container, isUp } from '../../agent/container.ts';
 import { detailsOf, hasUnsimulatedLog, keepsLogs } from '../../agent/logs.ts';
-import { imageName } from '../../model/image-behaviour.ts';
+import { imageName } from '../../model/images/image-behaviour.ts';
 import type { LogLine, LogRequest, LogStream, TaskLog } from '../../model/messages.ts';
 import type { Labels } from '../../model/spec.ts';
+import type { LocalContainer } from '../containers/local-containers.ts';
+import { concat, frame, terminalText, writtenText } from '../encoding/frames.ts';
+import { boolParameter, escapeQuery, type Query } from '../encoding/query.ts';
+import { formatInstantPadded, parseUnixTime } from '../encoding/time.ts';
 import { managerFailure, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
-import { concat, frame, terminalText, writtenText } from '../frames.ts';
 import { ConnectionLost, type Stream, unsimulatedLogHeader } from '../http.ts';
-import type { LocalContainer } from '../local-containers.ts';
 import {
   type Engine,
   instantOf,
@@ -19,9 +21,7 @@ import {
   volatileStateOf,
   waitFor,
 } from '../node.ts';
-import { boolParameter, escapeQuery, type Query } from '../query.ts';
 import type { Reply, RouteCall } from '../route.ts';
-import { formatInstantPadded, parseUnixTime } from '../time.ts';
 import { isOlder } from '../version.ts';
 import { findService, findTask } from './find.ts';
 

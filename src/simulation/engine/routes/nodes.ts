@@ -4,9 +4,7 @@ import type { Node } from '../../model/objects.ts';
 import type { NodeRole } from '../../model/state.ts';
 import { node, nodeSpec } from '../api/node.ts';
 import type * as api from '../api.ts';
-import { readBody } from '../body.ts';
-import { RequestFailure } from '../failure.ts';
-import type { Fiber } from '../fiber.ts';
+import { readBody } from '../encoding/body.ts';
 import {
   checkFilterKeys,
   type Filters,
@@ -14,12 +12,14 @@ import {
   matchesPrefix,
   parseFilters,
   valuesFor,
-} from '../filters.ts';
-import { encodeAs } from '../json.ts';
-import { cachedJson } from '../json-cache.ts';
+} from '../encoding/filters.ts';
+import { encodeAs } from '../encoding/json.ts';
+import { cachedJson } from '../encoding/json-cache.ts';
+import { boolParameter, parseVersion } from '../encoding/query.ts';
+import { RequestFailure } from '../failure.ts';
+import type { Fiber } from '../fiber.ts';
 import { find } from '../lookup.ts';
 import { type Engine, mutate, queryTables, requireManager, type Tables } from '../node.ts';
-import { boolParameter, parseVersion } from '../query.ts';
 import { empty, encodedJson, jsonList, type Reply, type Route, type RouteCall } from '../route.ts';
 import { fromNodeSpec, toNode } from '../wire/node.ts';
 import { toTlsInfo } from '../wire/tls.ts';

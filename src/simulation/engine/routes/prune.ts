@@ -4,12 +4,11 @@
 import { isUp } from '../../agent/container.ts';
 import { imageIdOf } from '../../agent/local-images.ts';
 import { attempt } from '../../model/failure.ts';
-import { imageConfig } from '../../model/image-config.ts';
+import { imageConfig } from '../../model/images/image-config.ts';
 import { anonymousLabel } from '../../model/volume-options.ts';
 import type * as api from '../api.ts';
-import { sizesOf } from '../container-summary.ts';
-import { RequestFailure } from '../failure.ts';
-import { attemptFiber, type Fiber } from '../fiber.ts';
+import { isGone, isRunning, labelsOf, listLocalContainers } from '../containers/local-containers.ts';
+import { sizesOf } from '../containers/summary.ts';
 import {
   booleanFilter,
   checkFilterKeys,
@@ -18,16 +17,22 @@ import {
   parseFilters,
   untilFilter,
   valuesFor,
-} from '../filters.ts';
+} from '../encoding/filters.ts';
+import { parseBool } from '../encoding/query.ts';
+import { parseInstant } from '../encoding/time.ts';
+import { RequestFailure } from '../failure.ts';
+import { attemptFiber, type Fiber } from '../fiber.ts';
 import { ImageRemoval } from '../image-removal.ts';
 import { builtAt, listLocalImages, referencesOf } from '../images.ts';
-import { isGone, isRunning, labelsOf, listLocalContainers } from '../local-containers.ts';
-import { containersUsingNetwork, gateway, localNetworks, removeLocalNetwork } from '../local-networks.ts';
 import { containersUsingVolume, plainVolumes } from '../local-volumes.ts';
+import {
+  containersUsingNetwork,
+  gateway,
+  localNetworks,
+  removeLocalNetwork,
+} from '../networks/local-networks.ts';
 import { type Engine, instantOf, mutate, sendCommand, volatileStateOf, waitFor } from '../node.ts';
-import { parseBool } from '../query.ts';
 import { json, type Reply, type Route, type RouteCall } from '../route.ts';
-import { parseInstant } from '../time.ts';
 import { isOlder } from '../version.ts';
 import { toMap } from '../wire/common.ts';
 import { swarmNetworks, swarmTables } from './networks.ts';

@@ -2,15 +2,13 @@
 // order (R-D5).
 
 import { equalData } from '../../model/equal.ts';
-import { familiarImage, tryParseImage, withDefaultTag } from '../../model/image.ts';
+import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
 import type { Network, Service, Task } from '../../model/objects.ts';
 import type { ServiceSpec } from '../../model/spec.ts';
 import { slice } from '../api/schema.ts';
 import { serviceSpec, service as serviceType } from '../api/service.ts';
 import type * as api from '../api.ts';
-import { readBody } from '../body.ts';
-import { managerFailure, RequestFailure } from '../failure.ts';
-import type { Fiber } from '../fiber.ts';
+import { readBody } from '../encoding/body.ts';
 import {
   checkFilterKeys,
   type Filters,
@@ -18,14 +16,16 @@ import {
   matchesLabels,
   matchesPrefix,
   parseFilters,
-} from '../filters.ts';
-import { encodeAs } from '../json.ts';
-import { cachedJson } from '../json-cache.ts';
-import { findLocalNetwork } from '../local-networks.ts';
+} from '../encoding/filters.ts';
+import { encodeAs } from '../encoding/json.ts';
+import { cachedJson } from '../encoding/json-cache.ts';
+import { parseVersion, strictBool } from '../encoding/query.ts';
+import { managerFailure, RequestFailure } from '../failure.ts';
+import type { Fiber } from '../fiber.ts';
 import { randomName } from '../names.ts';
+import { findLocalNetwork } from '../networks/local-networks.ts';
 import { type Engine, mutate, queryTables, requestFromNode, requireManager } from '../node.ts';
 import { serviceAsOf } from '../older-versions.ts';
-import { parseVersion, strictBool } from '../query.ts';
 import { empty, encodedJson, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { isOlder } from '../version.ts';
 import { toService, toServiceStatus } from '../wire/service.ts';

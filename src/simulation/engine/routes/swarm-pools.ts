@@ -1,7 +1,7 @@
 // Validates a new swarm's default address pools and data path port.
 
 import { defaultDataPathPort } from '../../model/defaults.ts';
-import { parseCidr } from '../../model/ip.ts';
+import { parseCidr } from '../../model/networking/ip.ts';
 import { RequestFailure } from '../failure.ts';
 
 const defaultSize = 24;

@@ -1,13 +1,13 @@
 // The routes that init, join, leave, update, unlock and inspect the swarm.
 
-import { notManagerError, notManagerNode } from '../../cluster/init.ts';
+import { notManagerError, notManagerNode } from '../../cluster/membership/init.ts';
 import type { NodeAnswer } from '../../cluster/types.ts';
 import type { ClusterSeed } from '../../manager/state.ts';
 import { defaultClusterSpec, defaultListenPort } from '../../model/defaults.ts';
 import { millisecond, second } from '../../model/duration.ts';
 import { attempt } from '../../model/failure.ts';
-import { isLoopback } from '../../model/ip.ts';
 import type { CallError } from '../../model/messages.ts';
+import { isLoopback } from '../../model/networking/ip.ts';
 import type { Cluster } from '../../model/objects.ts';
 import type { Availability } from '../../model/state.ts';
 import {
@@ -20,7 +20,8 @@ import {
 } from '../address.ts';
 import { swarm, swarmInitRequest, swarmJoinRequest, swarmSpec, unlockRequest } from '../api/swarm.ts';
 import type * as api from '../api.ts';
-import { readBody } from '../body.ts';
+import { readBody } from '../encoding/body.ts';
+import { boolParameter, parseBool, parseVersion, type Query } from '../encoding/query.ts';
 import { engineFailure, managerFailure, RequestFailure } from '../failure.ts';
 import { type Fiber, sleepUntil } from '../fiber.ts';
 import {
@@ -32,7 +33,6 @@ import {
   volatileStateOf,
   waitFor,
 } from '../node.ts';
-import { boolParameter, parseBool, parseVersion, type Query } from '../query.ts';
 import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { swarmState } from '../swarm-state.ts';
 import { isOlder } from '../version.ts';

@@ -5,8 +5,6 @@ import type { Network, Node, Service, Task } from '../../model/objects.ts';
 import { TaskState, taskStateName } from '../../model/state.ts';
 import { fullTaskName } from '../../model/task-name.ts';
 import { task as taskType } from '../api/task.ts';
-import { RequestFailure } from '../failure.ts';
-import type { Fiber } from '../fiber.ts';
 import {
   checkFilterKeys,
   type Filters,
@@ -14,9 +12,11 @@ import {
   matchesPrefix,
   parseFilters,
   valuesFor,
-} from '../filters.ts';
-import { encodeAs } from '../json.ts';
-import { cachedJson } from '../json-cache.ts';
+} from '../encoding/filters.ts';
+import { encodeAs } from '../encoding/json.ts';
+import { cachedJson } from '../encoding/json-cache.ts';
+import { RequestFailure } from '../failure.ts';
+import type { Fiber } from '../fiber.ts';
 import { type Engine, queryTables, requireManager } from '../node.ts';
 import { jsonList, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { readerOf } from '../tables.ts';

@@ -1,13 +1,11 @@
 // The routes for local and cluster volumes.
 
-import { hexOf } from '../../model/hex.ts';
+import { hexOf } from '../../model/encoding/hex.ts';
 import type { Volume } from '../../model/objects.ts';
 import { anonymousLabel, createVolumeError } from '../../model/volume-options.ts';
 import { volumeCreateRequest, volumeList, volume as volumeType, volumeUpdateRequest } from '../api/volume.ts';
 import type * as api from '../api.ts';
-import { readBody } from '../body.ts';
-import { RequestFailure } from '../failure.ts';
-import { attemptFiber, type Fiber } from '../fiber.ts';
+import { readBody } from '../encoding/body.ts';
 import {
   booleanFilter,
   checkFilterKeys,
@@ -15,7 +13,10 @@ import {
   matchesExactly,
   matchesPattern,
   parseFilters,
-} from '../filters.ts';
+} from '../encoding/filters.ts';
+import { boolParameter, parseVersion } from '../encoding/query.ts';
+import { RequestFailure } from '../failure.ts';
+import { attemptFiber, type Fiber } from '../fiber.ts';
 import { containersUsingVolume, localVolumes } from '../local-volumes.ts';
 import {
   type Engine,
@@ -26,7 +27,6 @@ import {
   volatileStateOf,
   waitFor,
 } from '../node.ts';
-import { boolParameter, parseVersion } from '../query.ts';
 import { empty, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { isOlder } from '../version.ts';
 import { fromMap } from '../wire/common.ts';

@@ -4,7 +4,7 @@ import { makeLabels } from '../../model/labels.ts';
 import type { Meta } from '../../model/objects.ts';
 import type { Driver, GenericResource, Labels } from '../../model/spec.ts';
 import type * as api from '../api.ts';
-import { formatInstant } from '../time.ts';
+import { formatInstant } from '../encoding/time.ts';
 import type { View } from '../view.ts';
 import { numberOf } from './exact.ts';
 

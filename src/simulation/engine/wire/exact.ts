@@ -2,7 +2,7 @@
 // the model cannot represent are also stored as digit strings in the spec's `exact` field, so they round-trip
 // unchanged.
 
-import { type Integer, integerOf } from '../../model/integer.ts';
+import { type Integer, integerOf } from '../../model/encoding/integer.ts';
 import type { ExactValues } from '../../model/spec.ts';
 import type { Schema } from '../api/schema.ts';
 import type * as api from '../api.ts';

@@ -2,12 +2,18 @@
 
 import { networkSpec } from '../../model/defaults.ts';
 import { lookupLabel } from '../../model/labels.ts';
-import { driverOf, isNodeLocal, serialOption, subnetsOf, vxlanOption } from '../../model/network.ts';
+import {
+  driverOf,
+  isNodeLocal,
+  serialOption,
+  subnetsOf,
+  vxlanOption,
+} from '../../model/networking/network.ts';
 import type { Network } from '../../model/objects.ts';
 import type { Labels, NetworkSpec } from '../../model/spec.ts';
 import { type Ipam, network as networkType } from '../api/network.ts';
 import type * as api from '../api.ts';
-import { formatInstant } from '../time.ts';
+import { formatInstant } from '../encoding/time.ts';
 import type { View } from '../view.ts';
 import { fromMap, fromOptionalMap, toMap, toMapOrNull, toMeta } from './common.ts';
 

@@ -3,7 +3,7 @@
 
 import { emptyPlacement, emptyResources } from '../../model/defaults.ts';
 import { second } from '../../model/duration.ts';
-import type { Integer } from '../../model/integer.ts';
+import type { Integer } from '../../model/encoding/integer.ts';
 import { sizeLimits } from '../../model/limits.ts';
 import type {
   EndpointSpec,

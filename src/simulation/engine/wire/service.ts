@@ -3,7 +3,7 @@
 import type { Endpoint, Service, Task, UpdateStatus } from '../../model/objects.ts';
 import { countTasks } from '../../model/service-counts.ts';
 import type * as api from '../api.ts';
-import { formatInstant } from '../time.ts';
+import { formatInstant } from '../encoding/time.ts';
 import type { View } from '../view.ts';
 import { toMeta } from './common.ts';
 import { toEndpointSpec, toPort, toServiceSpec } from './service-spec.ts';

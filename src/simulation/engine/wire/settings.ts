@@ -2,8 +2,8 @@
 
 import type { Settings } from '../../model/spec.ts';
 import { decode, type Schema } from '../api/schema.ts';
-import { encodeAs, encodeJson } from '../json.ts';
-import { parseJson } from '../parse.ts';
+import { encodeAs, encodeJson } from '../encoding/json.ts';
+import { parseJson } from '../encoding/parse.ts';
 
 export function toSettings<T>(type: Schema<T>, value: NoInfer<T>): Settings {
   return JSON.parse(encodeAs(type, value));

@@ -3,7 +3,7 @@
 import type { Network, NetworkAttachment, Task, TaskStatus } from '../../model/objects.ts';
 import { taskStateName } from '../../model/state.ts';
 import type * as api from '../api.ts';
-import { formatInstant } from '../time.ts';
+import { formatInstant } from '../encoding/time.ts';
 import { shownPid, type View } from '../view.ts';
 import { toGenericResources, toMap, toMeta } from './common.ts';
 import { toSwarmNetwork } from './network.ts';

@@ -4,7 +4,7 @@
 
 import { type NetworkState, recordOf, type Suspected } from '../../agent/network/state.ts';
 import { second } from '../../model/duration.ts';
-import type { Suspicion } from '../../model/traffic.ts';
+import type { Suspicion } from '../../model/networking/traffic.ts';
 import { Clocks } from '../harness/clocks.ts';
 import type { Invariant } from '../harness/invariant.ts';
 

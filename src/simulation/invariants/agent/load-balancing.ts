@@ -6,8 +6,8 @@ import { backendsOf } from '../../agent/network/balancers.ts';
 import { requestKey } from '../../agent/network/serve.ts';
 import { type Balancer, type NetworkState, recordOf } from '../../agent/network/state.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
+import type { PortRequest } from '../../model/networking/traffic.ts';
 import { TaskState } from '../../model/state.ts';
-import type { PortRequest } from '../../model/traffic.ts';
 import { taskOf } from '../harness/event-scope.ts';
 import type { Invariant } from '../harness/invariant.ts';
 

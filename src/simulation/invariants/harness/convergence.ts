@@ -4,7 +4,7 @@
 // Nodes that have left, whose disks were wiped or are locked, or whose certificates have expired are ignored:
 // only an operator can fix them.
 
-import { identityFile, identityIn } from '../../cluster/identity.ts';
+import { identityFile, identityIn } from '../../cluster/membership/identity.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import { canRemove } from '../../manager/membership/quorum.ts';
 import { isConnected } from '../../manager/peers.ts';

@@ -1,7 +1,7 @@
 // Watches a swarm and passes its events to the invariants. Most events change nothing that an invariant
 // checks, so detecting that must be very cheap.
 
-import { isKilled } from '../../cluster/shutdown.ts';
+import { isKilled } from '../../cluster/daemon/shutdown.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import type { NodeMemory, SwarmTypes } from '../../cluster/types.ts';
 import { isFault, recordOf } from '../../faults/records.ts';

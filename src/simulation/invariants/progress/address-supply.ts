@@ -1,7 +1,7 @@
 // Counts the addresses that the records hold on each network, to tell whether an allocation can have failed.
 // One that has failed is retried only when its record changes or something is released (R-A3).
 
-import { parseSubnet } from '../../model/ip.ts';
+import { parseSubnet } from '../../model/networking/ip.ts';
 import type { Network, Node, Service, Task } from '../../model/objects.ts';
 import { isTerminal } from '../../model/state.ts';
 import type { StoreEvent } from '../../store/event.ts';

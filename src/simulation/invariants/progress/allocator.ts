@@ -4,7 +4,7 @@
 import { defaultAddressPool } from '../../model/defaults.ts';
 import { equalData } from '../../model/equal.ts';
 import { lookupLabel } from '../../model/labels.ts';
-import { vxlanOption } from '../../model/network.ts';
+import { vxlanOption } from '../../model/networking/network.ts';
 import type { Network, Node, Service, Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';

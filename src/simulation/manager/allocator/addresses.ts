@@ -1,7 +1,7 @@
 // IP address management: the addresses of a subnet (R-A14 to R-A17). Addresses are unsigned 32-bit integers.
 
-import { formatIpv4, parseIpv4, type Subnet } from '../../model/ip.ts';
-import { firstUsable, lastAddress, lastUsable } from '../../model/subnets.ts';
+import { formatIpv4, parseIpv4, type Subnet } from '../../model/networking/ip.ts';
+import { firstUsable, lastAddress, lastUsable } from '../../model/networking/subnets.ts';
 
 /** The addresses of one subnet. Plain data. */
 export interface AddressSpace {

@@ -1,12 +1,25 @@
 // Allocation of subnets, gateways and VXLAN IDs for networks, and of addresses on them (R-A10 to R-A17).
 
 import { defaultAddressPool, defaultSubnetSize } from '../../model/defaults.ts';
-import { formatIp, formatSubnet, maskIp, parseCidr, parseSubnet, type Subnet } from '../../model/ip.ts';
 import { lookupLabel } from '../../model/labels.ts';
-import { driverOf, isNodeLocal, serialOption, subnetsOf, vxlanOption } from '../../model/network.ts';
+import {
+  formatIp,
+  formatSubnet,
+  maskIp,
+  parseCidr,
+  parseSubnet,
+  type Subnet,
+} from '../../model/networking/ip.ts';
+import {
+  driverOf,
+  isNodeLocal,
+  serialOption,
+  subnetsOf,
+  vxlanOption,
+} from '../../model/networking/network.ts';
+import { findSubnet, overlap, poolOverlapError } from '../../model/networking/subnets.ts';
 import type { AllocatedSubnet, Network } from '../../model/objects.ts';
 import type { NetworkSpec } from '../../model/spec.ts';
-import { findSubnet, overlap, poolOverlapError } from '../../model/subnets.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { claimAddress, createAddressSpace, freeAddress, isFull, takeAddress } from './addresses.ts';

@@ -2,7 +2,7 @@
 // service's endpoint (R-A1 to R-A8).
 
 import { lookupLabel } from '../../model/labels.ts';
-import { isNodeLocal } from '../../model/network.ts';
+import { isNodeLocal } from '../../model/networking/network.ts';
 import type { NetworkAttachment, Service, Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import { predefinedLabel } from '../../model/validate.ts';

@@ -4,8 +4,8 @@
 
 import type { Member, RaftJoinCall } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
-import { parseIp } from '../../model/ip.ts';
 import type { CallError } from '../../model/messages.ts';
+import { parseIp } from '../../model/networking/ip.ts';
 import { type ConfigurationChange, proposeConfigurationChange } from '../../raft/index.ts';
 import { reader } from '../../store/store.ts';
 import type { ManagerContext } from '../context.ts';

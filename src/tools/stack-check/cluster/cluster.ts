@@ -13,10 +13,10 @@ import {
 } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
-import { profileOf, settingsOfImage } from '../images.ts';
-import type { Settings } from '../settings.ts';
-import type { OpenStack } from '../stack-file.ts';
-import { isDataTarget, pathScope, volumeScope } from '../storage.ts';
+import type { Settings } from '../load/settings.ts';
+import type { OpenStack } from '../load/stack-file.ts';
+import { profileOf, settingsOfImage } from '../services/images.ts';
+import { isDataTarget, pathScope, volumeScope } from '../services/storage.ts';
 import { externalsOf } from './externals.ts';
 import { labelsFor } from './labels.ts';
 import { machinesFor, type Placement, platformsFor, type Size, workersNeeded } from './machines.ts';

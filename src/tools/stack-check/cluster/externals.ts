@@ -5,7 +5,7 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import { objectName } from '../../../simulation/docker/compose/convert/file-objects.ts';
 import { isExternal, isPredefined } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { convertNetworks } from '../../../simulation/docker/compose/convert/networks.ts';
-import type { OpenStack } from '../stack-file.ts';
+import type { OpenStack } from '../load/stack-file.ts';
 
 /** The commands that create the external objects that the swarm does not have yet. */
 export function externalsOf(

@@ -3,8 +3,8 @@
 
 import { listOf } from '../../../lab/base/wording.ts';
 import type { Finding } from '../finding.ts';
-import { rowOf } from '../images.ts';
 import { allStoppedFirst } from '../judge/update.ts';
+import { rowOf } from '../services/images.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -12,8 +12,8 @@ import {
   type StackService,
   startsFirst,
   volumeSharers,
-} from '../services.ts';
-import { isSettingsFile } from '../storage.ts';
+} from '../services/services.ts';
+import { isSettingsFile } from '../services/storage.ts';
 import { healthTest } from './health-tests.ts';
 
 /** A sentence without a full stop; undefined if there is nothing to add to the finding. */

@@ -2,9 +2,9 @@
 
 import { type ClusterRequest, namesOf } from '../../../lab/api/cluster.ts';
 import type { Finding } from '../finding.ts';
-import { locator } from '../locate.ts';
+import { locator } from '../load/locate.ts';
+import { type OpenStack, type StackFile, sourcesOf } from '../load/stack-file.ts';
 import type { StackResult } from '../result.ts';
-import { type OpenStack, type StackFile, sourcesOf } from '../stack-file.ts';
 import { fixesFor, moreManagers } from './candidates.ts';
 import type { Change } from './change.ts';
 import { applyChanges } from './edit-file.ts';

@@ -5,9 +5,11 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
-import { settingsFileOf } from '../data-directory.ts';
 import type { Finding } from '../finding.ts';
-import { rowOf } from '../images.ts';
+import type { OpenStack } from '../load/stack-file.ts';
+import { replicasVariable } from '../load/written.ts';
+import { settingsFileOf } from '../services/data-directory.ts';
+import { rowOf } from '../services/images.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -16,11 +18,9 @@ import {
   type StackService,
   startsFirst,
   volumeSharers,
-} from '../services.ts';
-import type { OpenStack } from '../stack-file.ts';
-import { isIn, isSettingsFile } from '../storage.ts';
-import { isReadyWhenRunning } from '../timing.ts';
-import { replicasVariable } from '../written.ts';
+} from '../services/services.ts';
+import { isIn, isSettingsFile } from '../services/storage.ts';
+import { isReadyWhenRunning } from '../services/timing.ts';
 import type { Content } from './change.ts';
 import { combined, type Fix } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';

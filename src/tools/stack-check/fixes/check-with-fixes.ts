@@ -3,8 +3,8 @@
 import type { ClusterRequest } from '../../../lab/api/cluster.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../check.ts';
 import { occurrences } from '../finding.ts';
+import { openStack, type StackFile, withTexts } from '../load/stack-file.ts';
 import type { StackResult } from '../result.ts';
-import { openStack, type StackFile, withTexts } from '../stack-file.ts';
 import {
   asCommands,
   fixedSwarm,

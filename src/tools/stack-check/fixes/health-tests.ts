@@ -2,9 +2,9 @@
 // programs are known. Most tests open a TCP connection, which is right for any protocol and any URL layout.
 
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
-import { type Build, buildOf } from '../../../simulation/model/known-images.ts';
-import { tagOf } from '../images.ts';
-import type { StackService } from '../services.ts';
+import { type Build, buildOf } from '../../../simulation/model/images/known-images.ts';
+import { tagOf } from '../services/images.ts';
+import type { StackService } from '../services/services.ts';
 
 const netcat = (port: number): string => `nc -z 127.0.0.1 ${port}`;
 const bash = (port: number): string => `bash -c ': </dev/tcp/127.0.0.1/${port}'`;

@@ -3,7 +3,7 @@
 import { listOf } from '../../../lab/base/wording.ts';
 import { seconds } from '../report/format.ts';
 import { type Cell, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
-import { hasHealthCheck, type StackService } from '../services.ts';
+import { hasHealthCheck, type StackService } from '../services/services.ts';
 
 export interface LongerOutage {
   readonly group: TrialGroup;

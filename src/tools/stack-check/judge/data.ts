@@ -2,10 +2,10 @@
 
 import { listOf } from '../../../lab/base/wording.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
-import { settingsFileOf } from '../data-directory.ts';
 import type { Guess } from '../finding.ts';
-import { rowOf } from '../images.ts';
 import { seconds } from '../report/format.ts';
+import { settingsFileOf } from '../services/data-directory.ts';
+import { rowOf } from '../services/images.ts';
 import {
   areRivals,
   clusterOf,
@@ -16,8 +16,8 @@ import {
   type StackService,
   startsFirst,
   volumeSharers,
-} from '../services.ts';
-import { isDataTarget, isIn, type Storage } from '../storage.ts';
+} from '../services/services.ts';
+import { isDataTarget, isIn, type Storage } from '../services/storage.ts';
 import {
   acceptedGuess,
   dataGuess,

@@ -3,8 +3,8 @@
 import { listOf } from '../../../lab/base/wording.ts';
 import { seconds } from '../report/format.ts';
 import type { Cell, Fact, TrialGroup } from '../result.ts';
-import type { TrialResult } from '../run-trial.ts';
-import { canOverlap, type StackService } from '../services.ts';
+import { canOverlap, type StackService } from '../services/services.ts';
+import type { TrialResult } from '../trials/run-trial.ts';
 import { asksForContinuity } from './outage.ts';
 import type { Surroundings } from './violation.ts';
 

@@ -4,9 +4,9 @@
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { type Finding, findingNames } from '../finding.ts';
 import type { Cell, TrialGroup } from '../result.ts';
-import type { TrialResult } from '../run-trial.ts';
-import type { StackService } from '../services.ts';
+import type { StackService } from '../services/services.ts';
 import type { SettledSwarm } from '../settle.ts';
+import type { TrialResult } from '../trials/run-trial.ts';
 import { cellOf } from './cells.ts';
 import { dataLost, twoWriters } from './data.ts';
 import { missingPath, pathOnSeveralMachines } from './paths.ts';

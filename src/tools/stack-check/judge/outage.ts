@@ -3,8 +3,8 @@
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { badImageLifetime } from '../deploy-lines.ts';
-import { hasHostPort, needsExclusiveAccess, type StackService, startsFirst } from '../services.ts';
-import { restartTime } from '../timing.ts';
+import { hasHostPort, needsExclusiveAccess, type StackService, startsFirst } from '../services/services.ts';
+import { restartTime } from '../services/timing.ts';
 import type { Subject } from './violation.ts';
 
 /** What any update may lose, in seconds of requests. */

@@ -1,11 +1,11 @@
 // Violations of recovery: whether a service runs and responds again after machines fail.
 
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
-import { shareNetwork } from '../dependencies.ts';
 import { seconds } from '../report/format.ts';
 import type { TrialGroup } from '../result.ts';
+import { shareNetwork } from '../services/dependencies.ts';
 import { isOutOfAddresses } from '../task-error.ts';
-import { storesNeededBy } from '../trials.ts';
+import { storesNeededBy } from '../trials/trials.ts';
 import { acceptedGuess, earlyExitGuess, roomGuess } from './guesses.ts';
 import { outageLimit, outageOf, replacementTime } from './outage.ts';
 import { networkFull } from './start.ts';

@@ -1,12 +1,12 @@
 // Violations that show without any failure: a service does not come up, or cannot reach what it needs.
 
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
-import { settingsOf } from '../data-directory.ts';
-import { shareNetwork } from '../dependencies.ts';
-import { rowOf } from '../images.ts';
-import { definesHealthCheck, type StackService } from '../services.ts';
+import { settingsOf } from '../services/data-directory.ts';
+import { shareNetwork } from '../services/dependencies.ts';
+import { rowOf } from '../services/images.ts';
+import { definesHealthCheck, type StackService } from '../services/services.ts';
+import { healthTimeout } from '../services/timing.ts';
 import { isIngressFull, isOutOfAddresses } from '../task-error.ts';
-import { healthTimeout } from '../timing.ts';
 import { acceptedGuess, ingressGuess, roomGuess, workersGuess } from './guesses.ts';
 import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
 

@@ -1,10 +1,10 @@
 // Violations during updates: whether a good image is rolled out without an outage, and a bad one is contained.
 
 import { seconds } from '../report/format.ts';
-import { hasHealthCheck, type StackService, startsFirst } from '../services.ts';
+import { hasHealthCheck, type StackService, startsFirst } from '../services/services.ts';
+import { isReadyWhenRunning } from '../services/timing.ts';
 import { isOutOfAddresses } from '../task-error.ts';
-import { isReadyWhenRunning } from '../timing.ts';
-import { badTag } from '../trials.ts';
+import { badTag } from '../trials/trials.ts';
 import { badReleaseGuess, healthCheckGuess, roomGuess, startupGuess } from './guesses.ts';
 import { asksForContinuity, mayRestart, outageLimit, outageOf } from './outage.ts';
 import { hasUpdateEnded } from './recovery.ts';

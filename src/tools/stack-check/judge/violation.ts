@@ -1,10 +1,10 @@
 // What the judges take and return. A judge looks at one service in one trial.
 
 import type { Finding } from '../finding.ts';
-import type { ServiceObservation } from '../service-observer.ts';
-import type { StackService } from '../services.ts';
-import type { Settings } from '../settings.ts';
-import type { Trial } from '../trials.ts';
+import type { Settings } from '../load/settings.ts';
+import type { StackService } from '../services/services.ts';
+import type { ServiceObservation } from '../trials/service-observer.ts';
+import type { Trial } from '../trials/trials.ts';
 
 /** The swarm in which the trials ran. */
 export interface Surroundings {

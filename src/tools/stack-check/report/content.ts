@@ -2,6 +2,7 @@
 
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { occurrences } from '../finding.ts';
+import type { Acceptance } from '../load/settings.ts';
 import {
   type Cell,
   missingCells,
@@ -10,8 +11,7 @@ import {
   verdictOf,
   wasJudged,
 } from '../result.ts';
-import type { StackService } from '../services.ts';
-import type { Acceptance } from '../settings.ts';
+import type { StackService } from '../services/services.ts';
 
 /** The verdict in one sentence, and what was simulated in another. */
 export function headline(result: StackResult): readonly [string, string] {

@@ -6,7 +6,7 @@ import { type Finding, occurrences, servicesIn } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
 import type { FindingWithFix, Fix, ResultWithFixes } from '../fixes/fixed-result.ts';
 import { changeLines } from '../fixes/yaml-fragment.ts';
-import { placeText } from '../locate.ts';
+import { placeText } from '../load/locate.ts';
 import type { StackResult } from '../result.ts';
 
 export interface Row {

@@ -2,7 +2,7 @@
 
 import { servicesIn } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
-import type { Place } from '../locate.ts';
+import type { Place } from '../load/locate.ts';
 import { verdictOf } from '../result.ts';
 import { unjudged } from './content.ts';
 

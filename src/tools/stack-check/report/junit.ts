@@ -4,7 +4,7 @@
 
 import { suiteText, type TestCase } from '../../io/junit.ts';
 import { type Finding, servicesIn } from '../finding.ts';
-import { placeText } from '../locate.ts';
+import { placeText } from '../load/locate.ts';
 import { failsCheck, type StackResult, verdictOf, wasJudged } from '../result.ts';
 import { columnName, headline } from './content.ts';
 

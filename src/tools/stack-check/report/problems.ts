@@ -2,9 +2,9 @@
 
 import type { Severity } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
-import type { Place } from '../locate.ts';
+import type { Place } from '../load/locate.ts';
+import type { Acceptance } from '../load/settings.ts';
 import { verdictOf } from '../result.ts';
-import type { Acceptance } from '../settings.ts';
 import { headline, unusedAcceptanceText } from './content.ts';
 import { causeRows, fixRows, plainLines } from './finding-rows.ts';
 import type { Rule } from './rules.ts';

@@ -2,7 +2,7 @@
 
 import { noColour, type Paint } from '../../../lab/base/screen.ts';
 import { wrapped } from '../../../lab/base/wrap.ts';
-import { alignColumns } from '../../../simulation/docker/table.ts';
+import { alignColumns } from '../../../simulation/docker/output/table.ts';
 import type { Finding } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { type StackResult, verdictOf } from '../result.ts';

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { course } from '../../../../src/apps/cli/lesson-files.ts';
+import { course } from '../../../../src/apps/cli/learn/lesson-files.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
 import { en, zh } from '../../../../src/apps/web/page/texts/lessons.ts';
 import {

@@ -8,7 +8,7 @@ import { plain } from '../../../../src/apps/web/page/texts/sentence.tsx';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
 import { notableEvents } from '../../../../src/apps/web/page/timeline/notable-events.ts';
 import { Run } from '../../../../src/apps/web/worker/run.ts';
-import { ViewModelBuilder } from '../../../../src/lab/observe/build-view-model.ts';
+import { ViewModelBuilder } from '../../../../src/lab/observe/view-model/build-view-model.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
 
 function start(managers = 1, workers = 2) {

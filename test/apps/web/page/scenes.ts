@@ -22,7 +22,7 @@ import type {
   Stop,
   TaskViewModel,
   ViewModel,
-} from '../../../../src/lab/observe/view-model.ts';
+} from '../../../../src/lab/observe/view-model/view-model.ts';
 
 const s = 1_000_000;
 

@@ -12,7 +12,7 @@ import type {
 } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import { release } from '../../../../src/lab/base/release.ts';
-import type { RequestLeg } from '../../../../src/lab/observe/view-model.ts';
+import type { RequestLeg } from '../../../../src/lab/observe/view-model/view-model.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
 

@@ -10,7 +10,7 @@ import { embeddedPlan } from '../../../../src/lab/session/export/embedded.ts';
 import { scriptText } from '../../../../src/lab/session/export/script-text.ts';
 import type { Plan, PlanLine } from '../../../../src/lab/session/plan/plan.ts';
 import { readPlan } from '../../../../src/lab/session/plan/read.ts';
-import { bytesOfText } from '../../../../src/simulation/model/bytes.ts';
+import { bytesOfText } from '../../../../src/simulation/model/encoding/bytes.ts';
 import { mirrorFolder } from '../../../../src/tools/io/folder.ts';
 import { writePlan } from '../../../../src/tools/io/write-plan.ts';
 import { runPlan } from '../../../../src/tools/run/plan.ts';

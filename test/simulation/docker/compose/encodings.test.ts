@@ -1,7 +1,7 @@
 // Stack files and env files in the encodings that editors produce, and files that would exhaust memory.
 
 import { describe, expect, test } from 'vitest';
-import { textOfBytes } from '../../../../src/simulation/model/bytes.ts';
+import { textOfBytes } from '../../../../src/simulation/model/encoding/bytes.ts';
 import { runDocker } from './process.ts';
 
 const stack = 'services:\n  w:\n    image: nginx:1.27\n    environment:\n      NAME: Grüße\n';

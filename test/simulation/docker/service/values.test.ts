@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readCsvRecord } from '../../../../src/simulation/docker/csv.ts';
+import { readCsvRecord } from '../../../../src/simulation/docker/command-line/csv.ts';
 import { absolutePath } from '../../../../src/simulation/docker/path.ts';
 import {
   newCapabilities,
@@ -15,8 +15,8 @@ import { parsePublish } from '../../../../src/simulation/docker/service/publish.
 import { splitWords } from '../../../../src/simulation/docker/service/shell-words.ts';
 import { updatePorts } from '../../../../src/simulation/docker/service/update-ports.ts';
 import type { PortConfig } from '../../../../src/simulation/engine/api.ts';
+import { integerOf } from '../../../../src/simulation/model/encoding/integer.ts';
 import { ParseFailure } from '../../../../src/simulation/model/failure.ts';
-import { integerOf } from '../../../../src/simulation/model/integer.ts';
 
 const port = fc.integer({ min: 1, max: 65_535 });
 const nearbyPort = fc.integer({ min: 80, max: 90 });

@@ -3,7 +3,7 @@
 import { containerConfig } from '../../../../src/simulation/engine/api/container.ts';
 import { execOptions, execStartOptions } from '../../../../src/simulation/engine/api/exec.ts';
 import { containerUpdateRequest } from '../../../../src/simulation/engine/api/host-config.ts';
-import { createRequest } from '../../../../src/simulation/engine/container-request.ts';
+import { createRequest } from '../../../../src/simulation/engine/containers/request.ts';
 import {
   connectRequest,
   disconnectRequest,

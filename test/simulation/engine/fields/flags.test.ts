@@ -2,8 +2,8 @@
 // succeeds. It must change the requests or the output, or be refused, or be listed on the fidelity page.
 
 import { expect, test } from 'vitest';
-import type { Command } from '../../../../src/simulation/docker/command.ts';
-import type { Flag } from '../../../../src/simulation/docker/flag.ts';
+import type { Command } from '../../../../src/simulation/docker/command-line/command.ts';
+import type { Flag } from '../../../../src/simulation/docker/command-line/flag.ts';
 import { emptyConfig } from '../../../../src/simulation/docker/process.ts';
 import { root } from '../../../../src/simulation/docker/root.ts';
 import type { Endpoint, Response } from '../../../../src/simulation/engine/http.ts';

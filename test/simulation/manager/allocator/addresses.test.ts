@@ -8,8 +8,8 @@ import {
   freeAddress,
   takeAddress,
 } from '../../../../src/simulation/manager/allocator/addresses.ts';
-import { formatSubnet, parseSubnet, type Subnet } from '../../../../src/simulation/model/ip.ts';
-import { findSubnet, overlap } from '../../../../src/simulation/model/subnets.ts';
+import { formatSubnet, parseSubnet, type Subnet } from '../../../../src/simulation/model/networking/ip.ts';
+import { findSubnet, overlap } from '../../../../src/simulation/model/networking/subnets.ts';
 
 function subnet(text: string): Subnet {
   const parsed = parseSubnet(text);

@@ -1,7 +1,7 @@
 // External load balancers, with what their health checks have found about each backend.
 
 import type { JSX } from 'preact';
-import type { BalancerViewModel } from '../../../../lab/observe/view-model.ts';
+import type { BalancerViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { namedClass } from '../state/lesson.ts';
 import { swarm } from '../state/world.ts';

@@ -1,7 +1,7 @@
 // Highlights the tasks that have just changed.
 
 import { effect, signal } from '@preact/signals';
-import type { MachineViewModel } from '../../../../lab/observe/view-model.ts';
+import type { MachineViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { prefersReducedMotion } from '../state/preferences.ts';
 import { machines, now } from '../state/world.ts';
 

@@ -3,7 +3,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { maxDetailedMachines, type SwarmView } from '../../../../lab/observe/view-model.ts';
+import { maxDetailedMachines, type SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
 import { ComparedBranches, CompareHeadline } from '../panels/compare.tsx';
 import { FirstSuggestion } from '../panels/phone.tsx';
 import { phone } from '../state/preferences.ts';

@@ -13,7 +13,7 @@ import {
   swarmsOf,
   totalTasks,
   type ViewModel,
-} from '../../../../lab/observe/view-model.ts';
+} from '../../../../lab/observe/view-model/view-model.ts';
 import type { Marks, TimelineEvent } from '../../protocol.ts';
 import { second } from '../timeline/format-time.ts';
 

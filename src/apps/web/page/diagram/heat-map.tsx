@@ -3,7 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { MachineViewModel } from '../../../../lab/observe/view-model.ts';
+import type { MachineViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { theme } from '../state/preferences.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';

@@ -7,7 +7,7 @@ import type {
   ManagerState,
   ManagerViewModel,
   SwarmView,
-} from '../../../../lab/observe/view-model.ts';
+} from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { machines, marks, now } from '../state/world.ts';
 import { plain } from '../texts/sentence.tsx';

@@ -8,7 +8,7 @@ import type {
   ServiceViewModel,
   SwarmView,
   TaskViewModel,
-} from '../../../../lab/observe/view-model.ts';
+} from '../../../../lab/observe/view-model/view-model.ts';
 import { openMachine } from '../panels/machine-menu.ts';
 import { Term } from '../panels/term.tsx';
 import { namedClass } from '../state/lesson.ts';

@@ -4,7 +4,7 @@
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { hasQuorum, type SwarmView } from '../../../../lab/observe/view-model.ts';
+import { hasQuorum, type SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { namedInLesson, showsRaft } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';

@@ -1,7 +1,7 @@
 // The Raft messages in flight with their contents, and the buttons that step through, drop and delay them.
 
 import type { JSX } from 'preact';
-import type { RaftMessageViewModel, SwarmView } from '../../../../lab/observe/view-model.ts';
+import type { RaftMessageViewModel, SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
 import { explainFlight } from '../state/explanation.ts';
 import { previewedLine, typeLine } from '../state/typing.ts';
 import { tell } from '../state/worker-link.ts';

@@ -9,7 +9,7 @@ import type {
   RaftMessageFields,
   RaftMessageViewModel,
   SwarmView,
-} from '../../../../lab/observe/view-model.ts';
+} from '../../../../lab/observe/view-model/view-model.ts';
 import type { Frame } from '../../protocol.ts';
 import { explainFlight } from '../state/explanation.ts';
 import { prefersReducedMotion } from '../state/preferences.ts';

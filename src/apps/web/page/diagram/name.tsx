@@ -1,7 +1,7 @@
 // Names in little room: the stack prefix is dropped first, then the middle. A trailing number always stays.
 
 import type { JSX } from 'preact';
-import type { ServiceViewModel } from '../../../../lab/observe/view-model.ts';
+import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 
 /** Names up to this length are never cut. */
 const short = 10;

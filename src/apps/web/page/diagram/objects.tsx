@@ -1,7 +1,7 @@
 // A swarm's networks, configs and secrets, with the services that use them.
 
 import type { JSX } from 'preact';
-import type { ObjectViewModel } from '../../../../lab/observe/view-model.ts';
+import type { ObjectViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { namedClass } from '../state/lesson.ts';
 import { texts } from '../texts/texts.ts';

@@ -1,7 +1,11 @@
 // Tasks that are on no machine, grouped by service, with the scheduler's reason.
 
 import type { JSX } from 'preact';
-import type { ServiceViewModel, SwarmView, TaskViewModel } from '../../../../lab/observe/view-model.ts';
+import type {
+  ServiceViewModel,
+  SwarmView,
+  TaskViewModel,
+} from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { now, speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';

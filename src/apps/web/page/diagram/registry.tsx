@@ -2,7 +2,7 @@
 
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { RegistryViewModel, ShortDigest } from '../../../../lab/observe/view-model.ts';
+import type { RegistryViewModel, ShortDigest } from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';

@@ -1,6 +1,6 @@
 // The paths of requests in the diagram: from a published port to a machine, and on to a task.
 
-import type { RequestLeg, Stop } from '../../../../lab/observe/view-model.ts';
+import type { RequestLeg, Stop } from '../../../../lab/observe/view-model/view-model.ts';
 import type { Place } from './ring-layout.ts';
 
 /** The position of a stop in the diagram. */

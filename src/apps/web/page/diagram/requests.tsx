@@ -4,7 +4,7 @@
 import { effect, type Signal, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { RequestLeg } from '../../../../lab/observe/view-model.ts';
+import type { RequestLeg } from '../../../../lab/observe/view-model/view-model.ts';
 import type { Frame } from '../../protocol.ts';
 import { BranchBeside, explainLeg } from '../state/explanation.ts';
 import { prefersReducedMotion } from '../state/preferences.ts';

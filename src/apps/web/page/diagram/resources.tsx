@@ -1,7 +1,11 @@
 // The foot of a machine's card: plain containers, reservations, volumes, networks and images.
 
 import type { JSX } from 'preact';
-import type { ContainerViewModel, MachineViewModel, Share } from '../../../../lab/observe/view-model.ts';
+import type {
+  ContainerViewModel,
+  MachineViewModel,
+  Share,
+} from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { texts } from '../texts/texts.ts';
 import { Name } from './name.tsx';

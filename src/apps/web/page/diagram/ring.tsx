@@ -1,7 +1,11 @@
 // The managers of one swarm as a ring: the leader, election timeouts, votes and messages.
 
 import type { JSX } from 'preact';
-import { hasQuorum, type ManagerViewModel, type SwarmView } from '../../../../lab/observe/view-model.ts';
+import {
+  hasQuorum,
+  type ManagerViewModel,
+  type SwarmView,
+} from '../../../../lab/observe/view-model/view-model.ts';
 import type { LinkViewModel } from '../../protocol.ts';
 import { openMachine } from '../panels/machine-menu.ts';
 import { phone } from '../state/preferences.ts';

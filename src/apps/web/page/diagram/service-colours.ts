@@ -1,7 +1,7 @@
 // The colour and letter of each service. They follow the order of creation, so they are stable while the service exists.
 
 import { computed } from '@preact/signals';
-import type { ServiceViewModel } from '../../../../lab/observe/view-model.ts';
+import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import type { TimelineEvent } from '../../protocol.ts';
 import { beside, marks, swarm } from '../state/world.ts';
 import { servicesOf } from './swarms.ts';

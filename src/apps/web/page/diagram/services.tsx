@@ -1,7 +1,7 @@
 // The services: how many tasks really run, what Docker reports where it differs, and the progress of updates.
 
 import type { JSX } from 'preact';
-import type { ServiceViewModel } from '../../../../lab/observe/view-model.ts';
+import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { serviceActions } from '../panels/actions.ts';
 import { openMenu } from '../panels/menu.tsx';
 import { Term } from '../panels/term.tsx';

@@ -1,7 +1,7 @@
 // The swarms of the world that is shown, and their services.
 
 import { computed } from '@preact/signals';
-import { type ServiceViewModel, swarmsOf } from '../../../../lab/observe/view-model.ts';
+import { type ServiceViewModel, swarmsOf } from '../../../../lab/observe/view-model/view-model.ts';
 import { type SwarmViewModel, swarm } from '../state/world.ts';
 
 export function servicesOf(picture: SwarmViewModel | undefined): readonly ServiceViewModel[] {

@@ -2,7 +2,11 @@
 
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { ServiceViewModel, TaskStateWord, TaskViewModel } from '../../../../lab/observe/view-model.ts';
+import type {
+  ServiceViewModel,
+  TaskStateWord,
+  TaskViewModel,
+} from '../../../../lab/observe/view-model/view-model.ts';
 import { BranchBeside, chosen, explain } from '../state/explanation.ts';
 import { namedClass } from '../state/lesson.ts';
 import { phone, tab } from '../state/preferences.ts';

@@ -1,7 +1,7 @@
 // Many machines: a small tile each, with a letter for each task.
 
 import type { JSX } from 'preact';
-import type { MachineViewModel, TaskViewModel } from '../../../../lab/observe/view-model.ts';
+import type { MachineViewModel, TaskViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { openMachine } from '../panels/machine-menu.ts';
 import { texts } from '../texts/texts.ts';
 import { colourOf, serviceMarks } from './service-colours.ts';

@@ -1,7 +1,7 @@
 // The slots of an update on a time axis: old tasks above, new tasks below, with batches, delays and monitor periods.
 
 import type { JSX } from 'preact';
-import type { SlotLane, TaskBar, UpdateViewModel } from '../../../../lab/observe/update-view.ts';
+import type { SlotLane, TaskBar, UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
 import { phone } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';

@@ -1,8 +1,8 @@
 // The update view: the state machine of a service's update, the reason for each transition, and a lane for each slot.
 
 import type { JSX } from 'preact';
-import type { UpdateViewModel } from '../../../../lab/observe/update-view.ts';
-import type { ServiceViewModel } from '../../../../lab/observe/view-model.ts';
+import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
+import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import type { UpdateState } from '../../../../simulation/model/state.ts';
 import { shownUpdate, updateChoice } from '../state/views.ts';
 import { texts } from '../texts/texts.ts';

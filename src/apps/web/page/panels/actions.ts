@@ -5,7 +5,7 @@ import {
   type MachineViewModel,
   type ServiceViewModel,
   type SwarmView,
-} from '../../../../lab/observe/view-model.ts';
+} from '../../../../lab/observe/view-model/view-model.ts';
 import { servicesById, swarms } from '../diagram/swarms.ts';
 import { explain } from '../state/explanation.ts';
 import { showsRaft } from '../state/lesson.ts';

@@ -6,7 +6,7 @@ import {
   swarmsOf,
   totalTasks,
   type ViewModel,
-} from '../../../../lab/observe/view-model.ts';
+} from '../../../../lab/observe/view-model/view-model.ts';
 import type { ComparisonRow, Marks } from '../../protocol.ts';
 import { Machine } from '../diagram/machines.tsx';
 import { Pending } from '../diagram/pending.tsx';

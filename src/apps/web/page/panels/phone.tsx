@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { maxDetailedMachines } from '../../../../lab/observe/view-model.ts';
+import { maxDetailedMachines } from '../../../../lab/observe/view-model/view-model.ts';
 import { headline } from '../diagram/headline-text.ts';
 import { chosen, forget } from '../state/explanation.ts';
 import { lessonView } from '../state/lesson.ts';

@@ -2,7 +2,7 @@
 
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
-import { hasQuorum } from '../../../../lab/observe/view-model.ts';
+import { hasQuorum } from '../../../../lab/observe/view-model/view-model.ts';
 import type { TimelineEvent } from '../../protocol.ts';
 import { explain, subjectOf } from '../state/explanation.ts';
 import { isRepairing, showsRaft } from '../state/lesson.ts';

@@ -6,7 +6,7 @@ import {
   type MachineViewModel,
   type ServiceViewModel,
   type SwarmView,
-} from '../../../../lab/observe/view-model.ts';
+} from '../../../../lab/observe/view-model/view-model.ts';
 import { services, swarms } from '../diagram/swarms.ts';
 import { isRepairing } from '../state/lesson.ts';
 import { machines } from '../state/world.ts';

@@ -2,7 +2,7 @@
 
 import { signal } from '@preact/signals';
 import { createContext } from 'preact';
-import type { Flight, RequestLeg } from '../../../../lab/observe/view-model.ts';
+import type { Flight, RequestLeg } from '../../../../lab/observe/view-model/view-model.ts';
 import type { PageExplanation, TimelineEvent } from '../../protocol.ts';
 import { part, phone, tab } from './preferences.ts';
 import { askWhy, type Refusal } from './worker-link.ts';

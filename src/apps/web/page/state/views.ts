@@ -1,7 +1,7 @@
 // Which of the two detailed views are open: Raft on the whole stage, and the update of a service.
 
 import { computed, effect, signal } from '@preact/signals';
-import type { UpdateViewModel } from '../../../../lab/observe/update-view.ts';
+import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
 import { second } from '../timeline/format-time.ts';
 import { lessonView } from './lesson.ts';
 import { now, updates } from './world.ts';

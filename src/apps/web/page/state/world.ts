@@ -1,8 +1,8 @@
 // The page's view of the world: signals that the worker's messages set.
 
 import { batch, signal } from '@preact/signals';
-import type { UpdateViewModel } from '../../../../lab/observe/update-view.ts';
-import type { MachineViewModel, ViewModel } from '../../../../lab/observe/view-model.ts';
+import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
+import type { MachineViewModel, ViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import type { Branch, Frame, LinkViewModel, Marks, UserFile } from '../../protocol.ts';
 
 export type SwarmViewModel = Omit<ViewModel, 'machines'>;

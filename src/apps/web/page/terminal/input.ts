@@ -1,7 +1,7 @@
 // Keyboard input of the terminal: the line being typed, history, completion, and switching machines.
 
 import { computed, signal } from '@preact/signals';
-import { isDaemonDown } from '../../../../lab/observe/view-model.ts';
+import { isDaemonDown } from '../../../../lab/observe/view-model/view-model.ts';
 import { openMenu } from '../panels/menu.tsx';
 import { edit } from '../state/editor.ts';
 import { isCauseHidden } from '../state/lesson.ts';

@@ -2,7 +2,7 @@
 
 import { useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
-import { isDaemonDown } from '../../../../lab/observe/view-model.ts';
+import { isDaemonDown } from '../../../../lab/observe/view-model/view-model.ts';
 import { isCauseHidden, lessonView } from '../state/lesson.ts';
 import { phone, terminal } from '../state/preferences.ts';
 import { prompts, usedMachines } from '../state/terminals.ts';

@@ -1,6 +1,6 @@
 // The built-in functions of jq for strings, formats, regular expressions and dates.
 
-import { decodeBase64, encodeBase64 } from '../../../../simulation/model/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../../simulation/model/encoding/base64.ts';
 import {
   dayNames,
   dayOfYear,

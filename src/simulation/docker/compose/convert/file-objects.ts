@@ -1,7 +1,7 @@
 // Converts a stack's secrets and configs to create requests, and resolves the services' references to them.
 
 import type { ConfigSpec, Driver, SecretSpec } from '../../../engine/api.ts';
-import { encodeBase64 } from '../../../model/base64.ts';
+import { encodeBase64 } from '../../../model/encoding/base64.ts';
 import { CommandFailure } from '../../failure.ts';
 import { sortedMap } from '../../maps.ts';
 import type { DockerHost } from '../../process.ts';

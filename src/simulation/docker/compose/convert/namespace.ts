@@ -1,7 +1,7 @@
 // The stack namespace: the name prefix and the label that identify a stack's objects.
 
 import type { StringMap } from '../../../engine/api.ts';
-import type { Filters } from '../../filters.ts';
+import type { Filters } from '../../command-line/filters.ts';
 import { sortedMap } from '../../maps.ts';
 import { stringAt } from '../read.ts';
 import type { Mapping } from '../value.ts';

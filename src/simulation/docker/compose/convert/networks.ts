@@ -1,8 +1,8 @@
 // Converts a stack's networks to create requests.
 
 import type { Ipam, NetworkCreateRequest } from '../../../engine/api.ts';
-import { compareText } from '../../format.ts';
 import { sortedMap } from '../../maps.ts';
+import { compareText } from '../../output/format.ts';
 import type { Config } from '../config.ts';
 import { booleanAt, mappingAt, mappingsAt, pairsAt, stringAt } from '../read.ts';
 import type { Mapping } from '../value.ts';

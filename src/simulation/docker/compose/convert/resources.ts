@@ -1,7 +1,7 @@
 // Converts compose resource limits and reservations for a task spec.
 
 import type { ResourceRequirements } from '../../../engine/api.ts';
-import type { Integer } from '../../../model/integer.ts';
+import type { Integer } from '../../../model/encoding/integer.ts';
 import { parseCpus } from '../../service/numbers.ts';
 import { integerAt, mappingAt, mappingsAt, stringAt } from '../read.ts';
 import type { Mapping } from '../value.ts';

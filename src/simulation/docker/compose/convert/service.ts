@@ -10,10 +10,10 @@ import type {
   Ulimit,
   UpdateConfig,
 } from '../../../engine/api.ts';
-import type { Integer } from '../../../model/integer.ts';
+import type { Integer } from '../../../model/encoding/integer.ts';
 import { CommandFailure } from '../../failure.ts';
-import { compareText } from '../../format.ts';
 import { sortedMap } from '../../maps.ts';
+import { compareText } from '../../output/format.ts';
 import { newCapabilities } from '../../service/capabilities.ts';
 import { normalizeSpec } from '../../service/normalize-spec.ts';
 import type { Config } from '../config.ts';

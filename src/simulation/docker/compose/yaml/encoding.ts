@@ -1,11 +1,11 @@
 // Decodes YAML input: UTF-8 with or without a byte order mark, or UTF-16 with one. Other encodings are
 // rejected, not guessed.
 
-import { bytesOfText, escapedByte } from '../../../model/bytes.ts';
+import { bytesOfText, escapedByte } from '../../../model/encoding/bytes.ts';
 import { YamlSyntaxError } from './cursor.ts';
 
 /**
- * @param file the file's text, with invalid UTF-8 bytes escaped as in model/bytes.ts
+ * @param file the file's text, with invalid UTF-8 bytes escaped as in model/encoding/bytes.ts
  * @throws YamlSyntaxError with Go's message
  */
 export function decodeYaml(file: string): string {

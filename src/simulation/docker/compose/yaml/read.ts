@@ -3,9 +3,9 @@
 // document is read.
 
 import { Alias, isMap, isScalar, isSeq, LineCounter, type Node, parseAllDocuments, type Scalar } from 'yaml';
-import { decodeBase64 } from '../../../model/base64.ts';
+import { decodeBase64 } from '../../../model/encoding/base64.ts';
+import { quote } from '../../../model/encoding/quote.ts';
 import { ParseFailure } from '../../../model/failure.ts';
-import { quote } from '../../../model/quote.ts';
 import { CommandFailure } from '../../failure.ts';
 import { isMapping, isSequence, type Mapping, type Value } from '../value.ts';
 import { checkYaml } from './check.ts';

@@ -1,6 +1,6 @@
 // English texts of the diagram.
 
-import type { MachineViewModel, TaskStateWord } from '../../../../../lab/observe/view-model.ts';
+import type { MachineViewModel, TaskStateWord } from '../../../../../lab/observe/view-model/view-model.ts';
 import { list, seconds } from './format.ts';
 
 const taskStates: Readonly<Record<TaskStateWord, string>> = {

@@ -1,7 +1,7 @@
 // The headline in English.
 
-import { entryRange, votesText } from '../../../../../lab/observe/raft-text.ts';
-import type { Outage, Shortage } from '../../../../../lab/observe/view-model.ts';
+import { entryRange, votesText } from '../../../../../lab/observe/raft/text.ts';
+import type { Outage, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { Headline, Members } from '../../diagram/headline.ts';
 import { capital, few, list, many, seconds } from './format.ts';
 

@@ -1,7 +1,7 @@
 // English texts of the Raft view.
 
-import { fieldsText } from '../../../../../lab/observe/raft-text.ts';
-import type { RaftMessageFields } from '../../../../../lab/observe/view-model.ts';
+import { fieldsText } from '../../../../../lab/observe/raft/text.ts';
+import type { RaftMessageFields } from '../../../../../lab/observe/view-model/view-model.ts';
 import { capital, list, many, seconds } from './format.ts';
 
 export const raftTexts = {

@@ -1,7 +1,7 @@
 // English texts of the Story panel.
 
 import type { ContainerChange } from '../../../../../lab/observe/plain-containers.ts';
-import { discardText, refusalText, votesText } from '../../../../../lab/observe/raft-text.ts';
+import { discardText, refusalText, votesText } from '../../../../../lab/observe/raft/text.ts';
 import type { TimelineEvent } from '../../../protocol.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, many } from './format.ts';

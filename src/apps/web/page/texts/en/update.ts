@@ -5,7 +5,7 @@ import type {
   Transition,
   UpdateViewModel,
   Verdict,
-} from '../../../../../lab/observe/update-view.ts';
+} from '../../../../../lab/observe/view-model/update-view.ts';
 import { moment } from '../../timeline/format-time.ts';
 import { list, many, seconds } from './format.ts';
 

@@ -1,6 +1,6 @@
 // The headline in Chinese.
 
-import type { Outage, Shortage } from '../../../../../lab/observe/view-model.ts';
+import type { Outage, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { Members } from '../../diagram/headline.ts';
 import type { headlineTexts as english } from '../en/headline.ts';
 import { list, seconds } from './format.ts';

@@ -1,6 +1,6 @@
 // Chinese texts of the Raft view.
 
-import type { RaftMessageFields, SplitVote } from '../../../../../lab/observe/view-model.ts';
+import type { RaftMessageFields, SplitVote } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { LogEnd, VoteRefusal } from '../../../../../simulation/manager/context.ts';
 import type { raftTexts as english } from '../en/raft.ts';
 import { list, seconds } from './format.ts';

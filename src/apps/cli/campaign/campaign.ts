@@ -1,0 +1,155 @@
+// `swarmlab campaign` and `swarmlab self-test`: run one seed after another, and report each violated property
+// with a shrunk counterexample.
+
+import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
+import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
+import { parseFaultKind } from '../../../lab/session/faults/schedule.ts';
+import { type FaultOptions, parseDurationRange } from '../../../tools/campaign/fault-options.ts';
+import { Tally } from '../../../tools/campaign/progress.ts';
+import type { RunRecord } from '../../../tools/campaign/record.ts';
+import { type PreparedCampaign, prepareCampaign, sourceHash } from '../../../tools/campaign/setup.ts';
+import { hasSource, seedResults, seedRunner, subjectOf } from '../../../tools/campaign/spec.ts';
+import { summaryOf } from '../../../tools/campaign/summary.ts';
+import { print, printError } from '../../../tools/io/output.ts';
+import { checkWritable } from '../../../tools/io/session-file.ts';
+import type { StackOptions } from '../../../tools/stack-check/load/files.ts';
+import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
+import { Sweep } from '../../../tools/sweep/sweep.ts';
+import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
+import { runSweep, type SweepFlags } from '../run-sweep.ts';
+import { createStopControl } from '../stop.ts';
+import { Regressions } from './regressions.ts';
+import { printReport, type ReportFlags, type ReportOptions } from './report.ts';
+
+interface FaultFlags extends Pick<FaultOptions, 'concurrent' | 'rounds' | 'targets' | 'spare' | 'by'> {
+  readonly faultKinds?: readonly string[];
+  readonly faultDuration?: string;
+}
+
+export interface CampaignFlags extends ReportFlags, HtmlFlags, SweepFlags, FaultFlags, StackOptions {
+  readonly property?: readonly string[];
+  readonly seeds: readonly string[];
+  /** Runs the seeds 1, 2, 3 and so on for this wall-clock time, in milliseconds, instead of `seeds`. */
+  readonly for?: number;
+  readonly invariants?: boolean;
+}
+
+/**
+ * @param file the workload or stack file; without it and `--swarm`, swarms are generated
+ * @returns the exit code
+ */
+export function campaignCommand(file: string | undefined, flags: CampaignFlags): Promise<number> {
+  const name = file ?? flags.swarm;
+  return withHtmlFile(flags, name === undefined ? ['self-test'] : ['campaign', name], async (html) => {
+    const { property: properties = [], invariants = false, junit } = flags;
+    if (junit !== undefined) checkWritable(junit, '--junit');
+    const faults = asUsageError(() => faultOptionsOf(flags));
+    for (const line of properties) asUsageError(() => checkProperty('--property', line));
+    if (name === undefined && (Object.keys(faults).length > 0 || flags.regressions !== undefined))
+      throw new UsageError(
+        'generated swarms bring their own faults: give a file, or remove the fault options',
+      );
+    const regressions =
+      name && flags.regressions !== undefined ? new Regressions(flags.regressions, name) : undefined;
+    const saved = regressions?.runs ?? [];
+    if (regressions?.isForOthers)
+      printError(`note: no counterexample in ${flags.regressions} is for ${name}`);
+    const options = { properties, faults, invariants, ...(saved.length > 0 && { saved }) };
+    const campaign = await prepareCampaign(file, options, flags);
+    const { workload } = campaign.spec;
+    if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
+      printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
+    return await runCampaign(campaign, flags, {
+      html,
+      name,
+      savesTo: flags.shard === undefined ? regressions : undefined,
+    });
+  });
+}
+
+/** @throws ScenarioFailure for an unknown kind or a malformed duration */
+export function faultOptionsOf(flags: FaultFlags): FaultOptions {
+  const { faultKinds: kinds, faultDuration: duration, concurrent, rounds, targets, spare, by } = flags;
+  if (duration !== undefined) parseDurationRange('--fault-duration', duration);
+  return {
+    ...(kinds && { kinds: kinds.map((kind) => parseFaultKind('each of --fault-kinds', kind)) }),
+    ...(duration !== undefined && { duration }),
+    ...(concurrent !== undefined && { concurrent }),
+    ...(rounds !== undefined && { rounds }),
+    ...(targets && { targets }),
+    ...(spare && { spare }),
+    ...(by !== undefined && { by }),
+  };
+}
+
+async function runCampaign(
+  { spec, files, id: campaign, inventory }: PreparedCampaign,
+  flags: CampaignFlags,
+  { name: file, ...outputs }: { readonly name: string | undefined } & Pick<ReportOptions, 'html' | 'savesTo'>,
+): Promise<number> {
+  const { shard = wholeSweep, for: time, json } = flags;
+  const { stack, properties, invariants } = spec;
+  const saved = shard.number === 1 ? (spec.saved ?? []) : [];
+  const requested = [...new Set(flags.seeds)];
+  const seeds = [...saved, ...seedsOfShard(requested, shard)];
+  const sweep = new Sweep({
+    runs: () => (time === undefined ? seeds : endlessSeeds(saved, shard)),
+    run: seedRunner(spec, files),
+  });
+  const { outcomes } = sweep;
+  const tally = new Tally();
+  const start = performance.now();
+  const stop = createStopControl(time);
+  const lost = await runSweep(sweep, {
+    ...flags,
+    ...seedResults,
+    jobOf: (runs) => ({ spec, files: files.data, runs }),
+    stop: stop.signal,
+    onOutcome: (outcome, wall) => {
+      const share = time === undefined ? outcomes.length / seeds.length : wall / time;
+      if (json === true) print(JSON.stringify({ ...outcome, campaign }));
+      tally.add(outcome);
+      return { share, ...(json !== true && { text: tally.text(wall) }) };
+    },
+  }).finally(stop.end);
+  const problems = lost === undefined ? [] : [lost];
+  const signal = stop.received();
+  if (signal !== undefined && (time !== undefined || outcomes.length < seeds.length)) {
+    const total = time === undefined ? ` of ${seeds.length}` : '';
+    problems.push(`interrupted by ${signal} after ${outcomes.length}${total} seeds: the rest is not tested`);
+  }
+  const name = shardName(shard);
+  if (time === undefined && seeds.length === 0)
+    problems.push(`${name} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
+  const run: RunRecord = {
+    campaign,
+    ...(file !== undefined && { file }),
+    test: {
+      properties,
+      invariants,
+      ...(hasSource(spec) && inventory && { source: sourceHash(spec), inventory }),
+      ...(stack && { stack: stack.options }),
+    },
+    ...(saved.length > 0 && { saved }),
+    ...(time === undefined && { requested: seedSetOf(requested) }),
+    shard,
+    finished: problems.length === 0 && outcomes.length > 0,
+  };
+  const summary = summaryOf({
+    outcomes,
+    run,
+    problems: problems.map((message) => ({ subject: name, message })),
+  });
+  return await printReport(summary, {
+    ...flags,
+    ...outputs,
+    subject: hasSource(spec) ? subjectOf(spec, files) : undefined,
+    wall: performance.now() - start,
+    skipsShrinking: signal === 'SIGTERM',
+  });
+}
+
+function* endlessSeeds(first: readonly string[], { number, of }: Shard): Generator<string> {
+  yield* first;
+  for (let seed = number; ; seed += of) yield String(seed);
+}

@@ -1,0 +1,164 @@
+// Prints a shrunk counterexample for each property that a campaign has found violated.
+
+import process from 'node:process';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import type { PropertyFailure } from '../../../lab/properties/failure.ts';
+import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
+import type { Plan } from '../../../lab/session/plan/plan.ts';
+import { shrinkingSteps } from '../../../tools/campaign/counterexample.ts';
+import { firstFailures, isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
+import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
+import { mostReliable } from '../../../tools/campaign/reliability.ts';
+import { reportOf } from '../../../tools/campaign/report.ts';
+import { briefReport, scheduleReport } from '../../../tools/campaign/report-text.ts';
+import { Progress, print } from '../../../tools/io/output.ts';
+import type { Finding } from '../../../tools/report/campaign.ts';
+import type { Subject } from '../../../tools/run/check-test.ts';
+import { runCommandLine } from '../../../tools/run/command-line.ts';
+import { noFaults } from '../../../tools/run/fault-counts.ts';
+import { runAndCheck } from '../../../tools/self-test/run-plan.ts';
+import { selfTestName } from '../../../tools/self-test/self-test.ts';
+import { shrink } from '../../../tools/self-test/shrink.ts';
+import type { Regression } from './regressions.ts';
+
+/** How long one counterexample is shrunk and tried with other seeds, milliseconds. */
+const shrinkTime = 60_000;
+
+/** Whether there is time left, if this share of it may be used. */
+type MayContinue = (share?: number) => Promise<boolean>;
+
+export class Findings {
+  readonly #run: Pick<RunRecord, 'file' | 'test'> | undefined;
+  readonly #subject: Subject | undefined;
+  /** The schedules that have been shrunk, by run. */
+  readonly #shrunk = new Map<string, string>();
+  /** The same for the plans of generated swarms. */
+  readonly #shrunkPlans = new Map<string, Plan>();
+  readonly #reliabilities = new Map<string, readonly string[]>();
+  readonly #texts = new Map<string, string | undefined>();
+
+  /** @param subject the user's workload; undefined for generated swarms, or if its file is not at hand */
+  constructor(run: Pick<RunRecord, 'file' | 'test'> | undefined, subject: Subject | undefined) {
+    this.#run = run;
+    this.#subject = subject;
+  }
+
+  /** The command that repeats a seed; undefined for a result of an earlier release. */
+  readonly replayOf = ({ run, seed, schedule = 'none' }: SeedOutcome): string | undefined => {
+    const { file, test } = this.#run ?? {};
+    if (test === undefined) return undefined;
+    if (file === undefined)
+      return [
+        'swarmlab',
+        'self-test',
+        '--seeds',
+        seed,
+        ...test.properties.flatMap((text) => ['--property', text]),
+      ]
+        .map(quoted)
+        .join(' ');
+    const { properties: property, invariants, stack } = test;
+    const faults = this.#shrunk.get(run) ?? schedule;
+    return runCommandLine(namedFile({ file, test }), { ...stack, seed, property, faults, invariants });
+  };
+
+  /** The counterexamples that no saved one stands for. */
+  unsaved(outcomes: readonly SeedOutcome[]): readonly Omit<Regression, 'file'>[] {
+    return firstFailures(outcomes).flatMap((outcome) => {
+      const { run, seed, schedule, broken } = outcome;
+      if (isSaved(outcome) || schedule === undefined || broken?.verdict === 'not tested') return [];
+      return { property: broken?.promise ?? '', seed, faults: this.#shrunk.get(run) ?? schedule };
+    });
+  }
+
+  /** The counterexamples as data. They are shrunk only if they have been printed. */
+  list(outcomes: readonly SeedOutcome[]): readonly Finding[] {
+    return firstFailures(outcomes).flatMap((outcome) => {
+      const { run, seed, broken: failure } = outcome;
+      if (failure === undefined) return [];
+      return {
+        seed,
+        failure,
+        schedule: this.#shrunk.get(run) ?? outcome.schedule,
+        plan: this.#shrunkPlans.get(run) ?? outcome.plan,
+        isShrunk: this.#shrunk.has(run) || this.#shrunkPlans.has(run),
+        replay: this.#replayOrHint(outcome),
+        reliability: this.#reliabilities.get(run) ?? [],
+        text: this.#texts.get(run),
+      };
+    });
+  }
+
+  #replayOrHint(outcome: SeedOutcome): string {
+    return this.replayOf(outcome) ?? `swarmlab campaign FILE --seeds ${quoted(outcome.seed)}`;
+  }
+
+  /** @param skipsShrinking reports counterexamples as they were found. So does Ctrl-C. */
+  async print(outcomes: readonly SeedOutcome[], skipsShrinking: boolean): Promise<void> {
+    let isInterrupted = skipsShrinking;
+    const interrupt = (): void => {
+      isInterrupted = true;
+    };
+    process.once('SIGINT', interrupt);
+    for (const outcome of firstFailures(outcomes)) {
+      const { run, seed, broken } = outcome;
+      if (broken === undefined) continue;
+      const start = performance.now();
+      const progress = new Progress();
+      const mayContinue: MayContinue = async (limit = 1) => {
+        // Lets the event loop deliver Ctrl-C.
+        await new Promise(setImmediate);
+        const share = (performance.now() - start) / shrinkTime;
+        progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
+        return share < limit && !isInterrupted;
+      };
+      const text =
+        outcome.schedule === undefined
+          ? outcome.plan && (await this.#planText({ ...outcome, plan: outcome.plan, broken }, mayContinue))
+          : await this.#scheduleText(outcome, broken, mayContinue);
+      progress.end();
+      this.#texts.set(run, text);
+      print(
+        `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n`,
+      );
+    }
+    process.off('SIGINT', interrupt);
+  }
+
+  async #scheduleText(
+    outcome: SeedOutcome,
+    failure: PropertyFailure,
+    mayContinue: MayContinue,
+  ): Promise<string> {
+    const { run, seed } = outcome;
+    const schedule = parseSchedule('schedule', outcome.schedule ?? 'none');
+    const subject = this.#subject;
+    const steps =
+      subject && (await shrinkingSteps(subject, { seed, schedule, failure }, () => mayContinue(0.5)));
+    if (subject === undefined || steps === undefined) {
+      const lines = scheduleLines(schedule, this.#run?.test?.inventory?.machines ?? []);
+      return briefReport(failure, lines, this.#replayOrHint(outcome));
+    }
+    const found = await mostReliable(subject, steps, mayContinue);
+    this.#shrunk.set(run, scheduleText(found.schedule));
+    this.#reliabilities.set(run, found.reliability);
+    return scheduleReport(found, this.#replayOrHint(outcome), found.reliability);
+  }
+
+  async #planText(
+    outcome: SeedOutcome & { readonly plan: Plan; readonly broken: PropertyFailure },
+    mayContinue: () => Promise<boolean>,
+  ): Promise<string | undefined> {
+    const { plan, broken } = outcome;
+    // Shrinking would remove the setup, in which a reader looks for the misspelled name. A step of a round
+    // trip also fails without the steps before it, but then shows no bug.
+    const keepsPlan =
+      broken.verdict === 'not tested' ||
+      (broken.promise === 'lab expect' && selfTestName(plan) !== undefined);
+    const smallest = keepsPlan
+      ? outcome
+      : await shrink({ faults: noFaults, ...outcome }, runAndCheck, mayContinue);
+    if (!keepsPlan) this.#shrunkPlans.set(outcome.run, smallest.plan);
+    return await reportOf(smallest.plan, broken, 'swarmlab run');
+  }
+}

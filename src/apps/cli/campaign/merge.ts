@@ -1,0 +1,55 @@
+// `swarmlab campaign merge`: reads the results of shards and reports them as one campaign.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { campaignFormat } from '../../../tools/campaign/json-lines.ts';
+import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
+import { sourceHash } from '../../../tools/campaign/setup.ts';
+import { readSource } from '../../../tools/campaign/source.ts';
+import { subjectOf } from '../../../tools/campaign/spec.ts';
+import { summaryOf } from '../../../tools/campaign/summary.ts';
+import { printError } from '../../../tools/io/output.ts';
+import { checkWritable } from '../../../tools/io/session-file.ts';
+import { requireOwnScenario } from '../../../tools/jobs/job.ts';
+import type { Subject } from '../../../tools/run/check-test.ts';
+import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
+import { readShards } from '../shard-files.ts';
+import { Regressions } from './regressions.ts';
+import { printReport, type ReportFlags } from './report.ts';
+
+/**
+ * @param paths result files, or folders that contain them
+ * @returns the exit code
+ */
+export function mergeCommand(paths: readonly string[], flags: ReportFlags & HtmlFlags): Promise<number> {
+  return withHtmlFile(flags, ['campaign', 'merge', ...paths], async (html) => {
+    if (flags.junit !== undefined) checkWritable(flags.junit, '--junit');
+    const { outcomes, records, problems } = readShards(paths, campaignFormat);
+    const [first] = records;
+    const run = first && {
+      ...(first.file !== undefined && { file: first.file }),
+      ...(first.test && { test: first.test }),
+    };
+    const hasSchedules = outcomes.some(({ passed, schedule }) => !passed && schedule !== undefined);
+    const subject = first && hasSchedules ? subjectIn(first) : undefined;
+    const { regressions } = flags;
+    const savesTo =
+      regressions !== undefined && run?.file ? new Regressions(regressions, run.file) : undefined;
+    return await printReport(summaryOf({ outcomes, problems, run }), { ...flags, html, subject, savesTo });
+  });
+}
+
+/** The workload of the shards, if its file is here as it was when they ran. */
+function subjectIn({ file, test }: RunRecord): Subject | undefined {
+  if (file === undefined || test === undefined) return undefined;
+  try {
+    const { spec, files } = readSource(namedFile({ file, test }), test.stack ?? {});
+    if (sourceHash(spec) !== test.source)
+      throw new ScenarioFailure(`${file} has changed since the shards ran`);
+    if (spec.workload?.kind === 'scenario') requireOwnScenario(spec.workload);
+    return subjectOf({ properties: test.properties, invariants: test.invariants, ...spec }, files);
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure)) throw error;
+    printError(`note: counterexamples are not shrunk: ${error.message}`);
+    return undefined;
+  }
+}

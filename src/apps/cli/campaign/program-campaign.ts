@@ -1,0 +1,235 @@
+// `swarmlab campaign SETUP -- COMMAND`: runs a program of the host once for each fault at each of its requests.
+
+import { writeFileSync } from 'node:fs';
+import process from 'node:process';
+import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import { count } from '../../../lab/base/wording.ts';
+import { checkProperty, parseProperty } from '../../../lab/properties/conditions/parse.ts';
+import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { defaultProperty } from '../../../tools/campaign/baseline.ts';
+import { openSource, readSource } from '../../../tools/campaign/source.ts';
+import { suiteText } from '../../../tools/io/junit.ts';
+import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
+import { checkWritable } from '../../../tools/io/session-file.ts';
+import type { ClientOptions, Program } from '../../../tools/run/client.ts';
+import type { Workload } from '../../../tools/run/workload.ts';
+import type { StackOptions } from '../../../tools/stack-check/load/files.ts';
+import { Sweep } from '../../../tools/sweep/sweep.ts';
+import { checkProgram } from '../../client/options.ts';
+import { programWorkload } from '../../client/program.ts';
+import { type ClientOutcome, ClientSearch, type SearchResult } from '../../client/search.ts';
+import { countsText, findingText, summaryLines } from '../../client/search-text.ts';
+import { reportingFailure } from '../report-failure.ts';
+import { createStopControl, type StopControl } from '../stop.ts';
+import { type CampaignFlags, faultOptionsOf } from './campaign.ts';
+
+export interface ProgramFlags
+  extends Omit<CampaignFlags, 'seeds'>,
+    StackOptions,
+    Omit<Program, 'command'>,
+    ClientOptions {
+  /** Absent unless the user has given them. */
+  readonly seeds: readonly string[] | undefined;
+  readonly faults?: string;
+}
+
+/**
+ * @param file the setup; absent for the services of `--swarm`
+ * @returns the exit code
+ */
+export function programCampaign(
+  file: string | undefined,
+  command: readonly string[],
+  flags: ProgramFlags,
+): Promise<number> {
+  return reportingFailure(async () => {
+    const stop = createStopControl();
+    try {
+      const start = performance.now();
+      const search = await prepare(file, { ...flags, command }, stop.signal);
+      const result = await runAll(search, flags, stop);
+      const replayOf = (outcome: ClientOutcome): string => replayLine(file, command, flags, outcome);
+      if (flags.junit !== undefined) writeFileSync(flags.junit, junitText(result, replayOf));
+      for (const finding of flags.json === true ? [] : result.findings) {
+        const isOnlyRun = result.outcomes.length === 1 || stop.signal.aborted;
+        const isUnsure = !isOnlyRun && (await search.isFlaky(finding));
+        const remark = isUnsure && !stop.signal.aborted ? unreliable : '';
+        print(`${findingText(finding, remark + replayOf(finding.outcome))}\n`);
+      }
+      printSummary(result, flags, performance.now() - start);
+      return result.verdict === 'held' ? exitCodes.passed : exitCodes.failed;
+    } finally {
+      stop.end();
+    }
+  });
+}
+
+const unreliable =
+  '# It did not fail in this way a second time, so it depends on timing, or on what an earlier run left behind.\n';
+
+/** @throws ScenarioFailure for a flag or a file with which nothing would be tested */
+async function prepare(
+  file: string | undefined,
+  given: ProgramFlags & Program,
+  signal: AbortSignal,
+): Promise<ClientSearch> {
+  const { property = [], invariants = false, strict = false, seeds, junit, queue } = given;
+  if (queue !== undefined)
+    throw new UsageError(
+      'the workers of a queue never start a program: use --workers for several runs at once',
+    );
+  const unsupported = (['shard', 'for', 'html', 'regressions'] as const).find(
+    (key) => given[key] !== undefined,
+  );
+  if (unsupported !== undefined)
+    throw new UsageError(`--${unsupported} is not available for a program: remove it`);
+  asUsageError(() =>
+    checkProgram(given, given, (key) => (key === 'command' ? 'the command after --' : flagOf(key))),
+  );
+  for (const line of property) asUsageError(() => checkProperty('--property', line));
+  const faults = asUsageError(() => faultOptionsOf(given));
+  const { faults: text } = given;
+  const schedule = text === undefined ? undefined : asUsageError(() => parseSchedule('--faults', text));
+  if (junit !== undefined) checkWritable(junit, '--junit');
+  const { spec, files } = readSource(file, given);
+  const { workload: setup, properties } = openSource(spec, files, true).subject(property);
+  const workload = programWorkload(withDefaultProperty(setup), given, given, signal);
+  const test = {
+    subject: { workload, properties, invariants, strict },
+    seed: seeds?.[0] ?? '1',
+    faults,
+    isPaced: true,
+  };
+  if (schedule !== undefined) return ClientSearch.underSchedule(test, schedule, seeds ?? ['1']);
+  return await ClientSearch.atEveryRequest(test, seeds);
+}
+
+function flagOf(key: string): string {
+  return `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+
+/** Only the end of the setup shows whether it states a property. */
+function withDefaultProperty(setup: Workload): Workload {
+  return {
+    ...setup,
+    start: (session, io) => {
+      const execution = setup.start(session, io);
+      const run = async () => {
+        const failure = await execution.run();
+        if (session.properties.results.length === 0) session.properties.add(parseProperty(defaultProperty));
+        return failure;
+      };
+      return { location: () => execution.location(), run };
+    },
+  };
+}
+
+/** The runs mostly wait for the wall clock, so `--workers` makes several at once in this process. */
+async function runAll(
+  search: ClientSearch,
+  { workers = 1, json }: ProgramFlags,
+  { signal, received }: StopControl,
+): Promise<SearchResult> {
+  const sweep = new Sweep(search);
+  const { outcomes } = sweep;
+  const { length: total } = search.runs();
+  const progress = new Progress();
+  if (total > 1 && json !== true)
+    printError(
+      `The run without faults has passed. ${count(total - 1, 'run')} to go, ${workers} at a time (--workers).`,
+    );
+  sweep.onOutcome = (outcome) => {
+    const failed = outcomes.filter(({ passed }) => !passed).length;
+    if (json === true) return print(JSON.stringify(outcome));
+    // A search takes minutes, and its first failures come in seconds.
+    if (outcome.broken !== undefined && outcomes.length < total && search.isNewFailure(outcome)) {
+      const { promise, found } = outcome.broken;
+      progress.end();
+      printError(`Run ${outcomes.length} has failed (Ctrl-C for the report): ${promise}: ${found}`);
+    }
+    progress.draw(outcomes.length / total, `${outcomes.length} of ${total} runs, ${failed} failed`);
+  };
+  const names = sweep.handOut();
+  const work = async (): Promise<void> => {
+    // Leaving the loop closes the generator, so an error in one run starts no others.
+    for (const name of names) {
+      if (signal.aborted) return;
+      const outcome = await search.run(name);
+      if (!signal.aborted) sweep.add(outcome);
+    }
+  };
+  const working = Array.from({ length: workers }, work);
+  await Promise.all(working).finally(() => Promise.allSettled(working));
+  await sweep.end();
+  progress.end();
+  const message = `interrupted by ${received()} after ${outcomes.length} of ${count(total, 'run')}: the rest is not tested`;
+  return search.result(outcomes, signal.aborted ? [{ subject: 'the runs', message }] : []);
+}
+
+function replayLine(
+  file: string | undefined,
+  command: readonly string[],
+  flags: ProgramFlags,
+  { seed, schedule }: ClientOutcome,
+): string {
+  const repeated = ['property', 'onSuccess', 'verify', 'envFile'] as const;
+  const single = ['swarm', 'name', 'machine', 'speed', 'timeout', 'duration', 'allowExit'] as const;
+  return [
+    ...['swarmlab', 'campaign', ...(file === undefined ? [] : [file])],
+    ...repeated.flatMap((key) =>
+      (flags[key] ?? []).flatMap((value) => [flagOf(key === 'envFile' ? 'dotenv' : key), value]),
+    ),
+    ...single.flatMap((key) => (flags[key] === undefined ? [] : [flagOf(key), String(flags[key])])),
+    ...(['restart', 'invariants', 'strict'] as const).filter((key) => flags[key] === true).map(flagOf),
+    ...(seed === '1' ? [] : ['--seeds', seed]),
+    ...['--faults', schedule, '--', ...command],
+  ]
+    .map(quoted)
+    .join(' ');
+}
+
+function junitText(
+  { outcomes, problems }: SearchResult,
+  replayOf: (outcome: ClientOutcome) => string,
+): string {
+  return suiteText([
+    ...outcomes.map((outcome) => {
+      const { run: name, broken, output = [] } = outcome;
+      if (broken === undefined) return { name };
+      const lines = [`${broken.promise}: ${broken.found}`, ...output, `Run it again: ${replayOf(outcome)}`];
+      return { name, failure: lines.join('\n') };
+    }),
+    ...problems.map(({ subject, message }) => ({ name: subject, failure: message })),
+  ]);
+}
+
+/** @param wall wall-clock time, milliseconds */
+function printSummary(result: SearchResult, { json }: ProgramFlags, wall: number): void {
+  const { verdict, outcomes, failed, requests, faults, properties, notes, problems } = result;
+  if (json === true) {
+    const counts = {
+      runs: outcomes.length,
+      passed: outcomes.length - failed.length,
+      failed: failed.map(({ run }) => run),
+    };
+    const notTested = [...problems, ...notes].map(({ message }) => message);
+    print(
+      JSON.stringify({
+        ...counts,
+        verdict,
+        requests,
+        faults,
+        properties,
+        notTested,
+        wallMilliseconds: Math.round(wall),
+      }),
+    );
+  } else {
+    const counts = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', countsText(result));
+    print(`${count(outcomes.length, 'run')}: ${counts} (${(wall / 1000).toFixed(1)} s)`);
+    for (const line of summaryLines(result)) print(line);
+  }
+  for (const { message } of problems) printError(message);
+}

@@ -1,0 +1,122 @@
+// Prints the report at the end of a campaign, and writes its JUnit and HTML files.
+
+import { writeFileSync } from 'node:fs';
+import process from 'node:process';
+import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { formatTime } from '../../../lab/base/time.ts';
+import { aligned, count } from '../../../lab/base/wording.ts';
+import { coverageCells } from '../../../tools/campaign/coverage-table.ts';
+import { junitText } from '../../../tools/campaign/junit.ts';
+import { isSaved } from '../../../tools/campaign/outcome.ts';
+import { type CampaignSummary, failureLists, type TitledList } from '../../../tools/campaign/summary.ts';
+import { painter, print, printError } from '../../../tools/io/output.ts';
+import type { Subject } from '../../../tools/run/check-test.ts';
+import { exportHint } from '../../../tools/run/command-line.ts';
+import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
+import { evidenceText } from '../../../tools/sweep/evidence-text.ts';
+import { strictly } from '../../../tools/sweep/strict.ts';
+import type { HtmlFile } from '../html-file.ts';
+import { Findings } from './findings.ts';
+import type { Regressions } from './regressions.ts';
+
+export interface ReportFlags {
+  readonly strict?: boolean;
+  readonly json?: boolean;
+  readonly junit?: string;
+  /** The file of saved counterexamples. */
+  readonly regressions?: string;
+}
+
+export interface ReportOptions extends ReportFlags {
+  readonly html: HtmlFile | undefined;
+  /** The user's workload, with which counterexamples are shrunk. */
+  readonly subject: Subject | undefined;
+  /** Where new counterexamples are saved. A shard leaves that to `merge`. */
+  readonly savesTo?: Regressions | undefined;
+  /** Wall-clock time, milliseconds. Absent for a merge. */
+  readonly wall?: number;
+  /** Reports counterexamples as they were found, because the process is to end at once. */
+  readonly skipsShrinking?: boolean;
+}
+
+/** @returns the exit code */
+export async function printReport(given: CampaignSummary, options: ReportOptions): Promise<number> {
+  const summary = options.strict === true ? strictly(given) : given;
+  const { verdict, outcomes, problems, notes, run } = summary;
+  const { json, junit, html, subject, wall, skipsShrinking = false } = options;
+  const findings = new Findings(run, subject);
+  const writeJunit = (): void => {
+    if (junit !== undefined) writeFileSync(junit, junitText(summary, findings.replayOf));
+  };
+  // Shrinking takes a while, and the process may be killed meanwhile.
+  writeJunit();
+  const lists = failureLists(summary, findings.replayOf);
+  if (json === true) {
+    print(summaryJson(summary, wall));
+    for (const { message } of notes) printError(`note: ${message}`);
+  } else if (outcomes.length > 0) {
+    await findings.print(outcomes, skipsShrinking);
+    writeJunit();
+    printSummary(summary, lists, wall);
+    const hint = verdict === 'violated' ? exportHint(run?.file) : undefined;
+    if (hint !== undefined) print(hint);
+  }
+  const added = options.savesTo?.add(findings.unsaved(outcomes)) ?? 0;
+  if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
+  for (const { message } of problems) printError(message);
+  await html?.writeCampaign({ ...summary, subject, lists, findings: findings.list(outcomes) });
+  return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
+}
+
+function summaryJson(summary: CampaignSummary, wall: number | undefined): string {
+  const { outcomes, passed, failed, verdict, faults, run, properties, gaps } = summary;
+  return JSON.stringify({
+    seeds: outcomes.length,
+    passed,
+    failed: failed.map(({ seed }) => seed),
+    ...totalsOf(summary),
+    wallMilliseconds: wall === undefined ? undefined : Math.round(wall),
+    verdict,
+    faults,
+    ...run,
+    ...(gaps && { properties, notTested: gaps }),
+    ...notSimulatedIn(outcomes),
+  });
+}
+
+function totalsOf({ outcomes }: CampaignSummary): { readonly events: number; readonly time: number } {
+  return {
+    events: outcomes.reduce((sum, { events }) => sum + events, 0),
+    time: outcomes.reduce((sum, { time }) => sum + time, 0),
+  };
+}
+
+function printSummary(
+  summary: CampaignSummary,
+  lists: readonly TitledList[],
+  wall: number | undefined,
+): void {
+  const { verdict, counts, outcomes, facts, properties, gaps, notTested = [] } = summary;
+  const { events, time } = totalsOf(summary);
+  const painted = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts);
+  const speed =
+    wall === undefined
+      ? []
+      : [`${(wall / 1000).toFixed(1)} s`, `${((outcomes.length * 1000) / wall).toFixed(1)} seeds a second`];
+  const figures = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
+  const saved = outcomes.filter(isSaved).length;
+  const others = saved > 0 ? ` and ${count(saved, 'saved counterexample')}` : '';
+  print(`${count(outcomes.length - saved, 'seed')}${others}: ${painted} (${figures})`);
+  for (const line of facts) print(line);
+  printList(['Properties', properties.map((each) => evidenceText(each))]);
+  for (const list of lists) printList(list);
+  if (gaps !== undefined) printList(['Faults by machine and kind', aligned(coverageCells(gaps.table), 2)]);
+  printList(['Not tested', notTested]);
+}
+
+const maxListed = 20;
+
+function printList([heading, lines]: TitledList): void {
+  const more = lines.length > maxListed ? [`and ${lines.length - maxListed} more`] : [];
+  if (lines.length > 0) print([`${heading}:`, ...lines.slice(0, maxListed), ...more].join('\n  '));
+}

@@ -1,0 +1,365 @@
+// `swarmlab check` for a stack file or a real swarm: reads the files, runs the check and prints the report.
+
+import { existsSync, writeFileSync } from 'node:fs';
+import process from 'node:process';
+import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { asUsageError, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
+import { encodeLike, fileText } from '../../../lab/base/file-text.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import { count } from '../../../lab/base/wording.ts';
+import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
+import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
+import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
+import { checkWritable } from '../../../tools/io/session-file.ts';
+import { clusterFromFile } from '../../../tools/io/swarm-file.ts';
+import { baselineChanges, withEntries } from '../../../tools/stack-check/acceptance.ts';
+import { type CheckSettings, checkStack, checkSwarm } from '../../../tools/stack-check/check.ts';
+import { inSwarm } from '../../../tools/stack-check/existing-swarm.ts';
+import type { Severity } from '../../../tools/stack-check/finding.ts';
+import { fixStack, fixSwarm } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
+import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
+import {
+  existingSettings,
+  readBytes,
+  settingsBeside,
+  settingsPath,
+  stackFileOf,
+} from '../../../tools/stack-check/load/files.ts';
+import { locator } from '../../../tools/stack-check/load/locate.ts';
+import { StackRejection } from '../../../tools/stack-check/load/rejection.ts';
+import { readSettings, type Settings, UnfitSetting } from '../../../tools/stack-check/load/settings.ts';
+import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
+import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
+import { fenced, printable } from '../../../tools/stack-check/report/format.ts';
+import { errorJson, reportJson } from '../../../tools/stack-check/report/json.ts';
+import { reportMarkdown } from '../../../tools/stack-check/report/markdown.ts';
+import { findingsSummary, reportText, type TextOptions } from '../../../tools/stack-check/report/text.ts';
+import { type StackResult, verdictOf } from '../../../tools/stack-check/result.ts';
+import { untagged } from '../../../tools/stack-check/services/images.ts';
+import { showFinding } from '../../../tools/stack-check/show.ts';
+import { HtmlFile, type HtmlFlags } from '../html-file.ts';
+import { type CiFlags, CiReports } from './ci.ts';
+
+export interface StackFlags extends HtmlFlags, CiFlags {
+  /** The stack files, if there are several or they are given with `-c`. */
+  readonly composeFile?: readonly string[];
+  readonly failOn?: Severity;
+  /** Whether to accept the findings in `swarmlab.yml`, instead of reporting them. */
+  readonly writeBaseline?: boolean;
+  readonly property?: readonly string[];
+  readonly survive?: readonly string[];
+  /** The name of the stack. */
+  readonly name?: string;
+  readonly envFile?: readonly string[];
+  /** The number of the finding to replay. */
+  readonly show?: number;
+  readonly json?: boolean;
+  readonly markdown?: boolean;
+  /** Whether a long report gives every finding and assumption in full. */
+  readonly verbose?: boolean;
+  /** Where to write the stack file with all fixes applied. */
+  readonly fixed?: string;
+  /** Whether the report ends with the fixes as a unified diff. */
+  readonly diff?: boolean;
+  /** The file of docker output that describes a real swarm. */
+  readonly swarm?: string;
+}
+
+interface Original {
+  readonly path: string;
+  readonly bytes: Uint8Array;
+}
+
+/** The name of standard input in reports. */
+const standardInput = 'stdin';
+
+/** A stack or a swarm. */
+interface Subject {
+  /** The stack files. */
+  readonly originals: readonly Original[];
+  check(settings: CheckSettings): Promise<StackResult>;
+  fix(result: StackResult, settings: CheckSettings): Promise<ResultWithFixes>;
+}
+
+/**
+ * Checks the services that already run in a real swarm.
+ *
+ * @param from the file of docker output that describes it
+ * @returns the exit code
+ */
+export async function swarmCommand(from: string, flags: StackFlags): Promise<number> {
+  warnIgnored('without a stack file', {
+    '--diff': flags.diff,
+    '--name': flags.name,
+    '--env-file': flags.envFile,
+  });
+  return await runCheck(from, [], flags, () => {
+    if (flags.fixed !== undefined)
+      throw new ScenarioFailure('--fixed needs a stack file: name one, or remove the flag');
+    const cluster = clusterFromFile(from, '--swarm');
+    return {
+      originals: [],
+      check: (settings) => checkSwarm(cluster, settings),
+      fix: (result, settings) => fixSwarm(cluster, result, settings),
+    };
+  });
+}
+
+/**
+ * @param files in the order in which docker merges them; `-` is standard input
+ * @returns the exit code
+ */
+export async function stackCommand(
+  files: readonly [string, ...string[]],
+  flags: StackFlags,
+): Promise<number> {
+  const [first, ...overrides] = files;
+  return await runCheck(first === '-' ? standardInput : first, files, flags, () => {
+    if (files.filter((file) => file === '-').length > 1)
+      throw new ScenarioFailure('standard input can be read only once: give - once');
+    if (flags.fixed !== undefined && overrides.length > 0)
+      throw new ScenarioFailure('--fixed writes one file, and the stack has several: use --diff');
+    const originals = [readOriginal(first), ...overrides.map(readOriginal)] as const;
+    const sourceOf = ({ path, bytes }: Original) => ({ path, text: fileText(bytes) });
+    const own = stackFileOf([sourceOf(originals[0]), ...originals.slice(1).map(sourceOf)], flags);
+    const { file: stack, ...swarm } =
+      flags.swarm === undefined ? { file: own } : inSwarm(own, clusterFromFile(flags.swarm, '--swarm'));
+    return {
+      originals,
+      check: (settings) => checkStack(stack, { ...settings, ...swarm }),
+      fix: (result, settings) => fixStack(stack, result, { ...settings, ...swarm }),
+    };
+  });
+}
+
+function readOriginal(file: string): Original {
+  if (file === '-') return { path: standardInput, bytes: readBytes(0, 'standard input') };
+  try {
+    return { path: file, bytes: readBytes(file, 'the stack file') };
+  } catch (error) {
+    throw error instanceof ScenarioFailure ? new StackRejection({ file }, error.message) : error;
+  }
+}
+
+/**
+ * @param path the file in whose folder `swarmlab.yml` is looked up
+ * @param files the stack files on the command line
+ * @returns the exit code
+ */
+async function runCheck(
+  path: string,
+  files: readonly string[],
+  flags: StackFlags,
+  read: () => Subject,
+): Promise<number> {
+  const { show, json, markdown, fixed, diff, writeBaseline } = flags;
+  const hasReport = show === undefined && writeBaseline !== true;
+  warnAboutUnusedFlags(flags);
+  const progress = new TrialProgress();
+  let ci: CiReports | undefined;
+  let html: HtmlFile | undefined;
+  try {
+    if (hasReport) html = await HtmlFile.open(flags, ['check', path]);
+    if (hasReport) ci = new CiReports(path, flags, json === true || markdown === true ? printError : print);
+    if (fixed !== undefined) checkWritable(fixed, '--fixed');
+    if (writeBaseline) checkWritable(settingsPath(path), '--write-baseline');
+    const subject = read();
+    const settings = settingsFor(path, flags);
+    const result = await subject.check({ ...settings, onTrial: progress.start('Checking') });
+    progress.end();
+    warnAboutUnusedSettings(settings, result);
+    if (show !== undefined) await showFinding(result, show, painter(process.stdout), print);
+    else if (writeBaseline)
+      await saveBaseline(settingsPath(path), result, (accept) => subject.check({ ...settings, accept }));
+    if (!hasReport) return exitCodes.passed;
+    if (progress.isSlow && result.weaknesses.length > 0 && process.stderr.isTTY)
+      printError(`${findingsSummary(result)}\n`);
+    const task = `Searching for fixes for ${count(result.weaknesses.length, 'finding')}`;
+    const withFixes = await subject.fix(result, { ...settings, onTrial: progress.start(task) });
+    progress.end();
+    const texts = [withFixes.mended, ...(withFixes.fixedOverrides ?? [])];
+    const edits = subject.originals.map((original, i) => ({
+      original,
+      edited: encodeLike(original.bytes, texts[i] ?? ''),
+    }));
+    if (fixed !== undefined && edits[0] !== undefined) writeFileSync(fixed, edits[0].edited);
+    const options = textOptions(path, files, flags);
+    html?.write((await import('../../../tools/report/stack.ts')).stackHtml(withFixes, options));
+    if (json === true) print(reportJson(withFixes));
+    else print(markdown === true ? reportMarkdown(withFixes, path) : reportText(withFixes, options));
+    ci?.write(withFixes, settings);
+    if (diff === true && json !== true)
+      for (const { original, edited } of edits) printDiff(original, edited, markdown === true);
+    return verdictOf(result) === 'held' ? exitCodes.passed : exitCodes.failed;
+  } catch (thrown) {
+    progress.end();
+    if (!(thrown instanceof ScenarioFailure)) throw thrown;
+    const error = thrown instanceof UnfitSetting ? attributed(thrown, path, flags) : thrown;
+    const isPlaced = error instanceof StackRejection;
+    const message = isPlaced || files.length === 0 ? error.message : `${path}: ${error.message}`;
+    printError(message.split('\n').map(printable).join('\n'));
+    if (json === true && hasReport) print(errorJson(message, isPlaced ? error.place : {}));
+    ci?.writeError(message, error);
+    await html?.writeError(message);
+    return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
+  }
+}
+
+function warnAboutUnusedFlags(flags: StackFlags): void {
+  const { show, writeBaseline, json, markdown, junit, html, sarif, annotations, fixed, diff } = flags;
+  const reports = { json, markdown, junit, html, sarif, annotations, fixed, diff };
+  const dashed = Object.fromEntries(Object.entries(reports).map(([name, value]) => [`--${name}`, value]));
+  if (show !== undefined) warnIgnored('with --show', { ...dashed, '--write-baseline': writeBaseline });
+  else if (writeBaseline) warnIgnored('with --write-baseline', dashed);
+  else if (json === true) warnIgnored('with --json', { '--markdown': markdown, '--diff': diff });
+}
+
+/** A usage error if the setting came from a flag, and otherwise an error with its place in `swarmlab.yml`. */
+function attributed(error: UnfitSetting, file: string, flags: StackFlags): ScenarioFailure {
+  const { property = [], survive = [] } = flags;
+  if ([...property, ...survive].includes(error.line)) return new UsageError(error.message);
+  const [text, path] = settingsBeside(file);
+  const locate = locator([{ text, path }]);
+  const found = ['properties', 'promises', 'survive']
+    .map((key) => locate([key, error.line]))
+    .find((each) => each?.isExact);
+  return found === undefined ? error : new StackRejection(found.place, error.message);
+}
+
+/**
+ * Accepting a finding lets the trials behind it run, so this checks again until they show nothing new.
+ * @param path that of `swarmlab.yml`
+ */
+async function saveBaseline(
+  path: string,
+  first: StackResult,
+  recheck: (accept: Settings['accept']) => Promise<StackResult>,
+): Promise<void> {
+  print(findingsSummary(first));
+  const original = existsSync(path) ? readBytes(path, path) : new Uint8Array();
+  let text = fileText(original);
+  let findings = 0;
+  for (let result = first; baselineChanges(result).length > 0; ) {
+    if (result !== first) print(findingsSummary(result));
+    text = withEntries(text, baselineChanges(result));
+    findings += result.weaknesses.length;
+    if (!result.cells.some(({ isBlocked }) => isBlocked)) break;
+    result = await recheck(readSettings(text, path).accept);
+  }
+  if (text === fileText(original)) {
+    print(`There is nothing to accept, so ${printable(path)} is unchanged.`);
+    return;
+  }
+  writeFileSync(path, encodeLike(original, text));
+  const what = findings === 0 ? 'the trials that cannot run' : count(findings, 'finding');
+  print(`Accepted ${what} in ${printable(path)}. New and more severe findings still fail the check.`);
+}
+
+/** `patch` needs the exact bytes, so control characters are escaped only on a terminal. */
+function printDiff({ path, bytes }: Original, edited: Uint8Array, isMarkdown: boolean): void {
+  const diff = unifiedDiff(path, textOfBytes(bytes), textOfBytes(edited)).replace(/\n$/, '');
+  if (diff === '') return;
+  const text = process.stdout.isTTY ? diff.split(/\r?\n/).map(printable).join('\n') : diff;
+  process.stdout.write(bytesOfText(`\n${isMarkdown ? fenced('diff', text) : text}\n`));
+}
+
+/** The numbers of the findings depend on these flags, so printed commands repeat them. */
+function textOptions(path: string, files: readonly string[], flags: StackFlags): TextOptions {
+  const { swarm, name, envFile, property, survive, failOn, verbose = false } = flags;
+  const repeated = Object.entries({
+    swarm,
+    name,
+    dotenv: envFile,
+    property,
+    survive,
+    'fail-on': failOn,
+  }).flatMap(([flag, values]) => [values ?? []].flat().map((value) => `--${flag} ${quoted(value)}`));
+  const { stdout } = process;
+  return {
+    file: path,
+    args: [...files.map((file) => `${flags.composeFile ? '-c ' : ''}${quoted(file)}`), ...repeated].join(' '),
+    paint: painter(stdout),
+    isVerbose: verbose,
+    ...(stdout.isTTY && stdout.columns > 0 && { columns: stdout.columns }),
+  };
+}
+
+/** The least time between two lines of progress in a log, in milliseconds. */
+const progressInterval = 3_000;
+
+/** Progress on stderr: a bar on a terminal, and otherwise a line every few seconds. */
+class TrialProgress {
+  readonly #bar = new Progress();
+  readonly #began = performance.now();
+  #printedAt = this.#began;
+
+  get isSlow(): boolean {
+    return performance.now() - this.#began >= progressInterval;
+  }
+
+  /** @returns the callback for the trials of this task */
+  start(task: string): NonNullable<CheckSettings['onTrial']> {
+    let round = 0;
+    return (_name, number, of) => {
+      if (number === 1) round += 1;
+      const text = `${task}: ${round > 1 ? `round ${round}, ` : ''}trial ${number} of ${of}`;
+      this.#bar.draw((number - 1) / of, text);
+      if (process.stderr.isTTY || performance.now() - this.#printedAt < progressInterval) return;
+      this.#printedAt = performance.now();
+      printError(text);
+    };
+  }
+
+  end(): void {
+    this.#bar.end();
+  }
+}
+
+/** @param values by the name of the flag or setting; undefined if it is not given */
+function warnIgnored(condition: string, values: Readonly<Record<string, unknown>>): void {
+  for (const [name, value] of Object.entries(values))
+    if (value !== undefined) printError(`warning: ${name} is ignored ${condition}`);
+}
+
+/** Merges the flags into the settings of the `swarmlab.yml` next to the file. */
+function settingsFor(
+  file: string,
+  { property = [], survive = [], swarm, failOn = 'warning' }: StackFlags,
+): Settings & CheckSettings {
+  for (const line of property) asUsageError(() => checkProperty('--property', line));
+  const [read, ignored] = existingSettings(file);
+  if (ignored !== undefined)
+    printError(`warning: ${printable(ignored)} is ignored, because ${printable(read ?? '')} exists`);
+  const saved = readSettings(...settingsBeside(file));
+  if (swarm !== undefined) {
+    const { managers, workers, labels } = saved;
+    warnIgnored('with --swarm', {
+      'managers in swarmlab.yml': managers,
+      'workers in swarmlab.yml': workers,
+      'labels in swarmlab.yml': labels.size > 0 ? labels : undefined,
+    });
+  }
+  return {
+    ...saved,
+    failOn,
+    properties: [...saved.properties, ...property],
+    survive: [...saved.survive, ...survive],
+  };
+}
+
+/** Several stack files can share a swarmlab.yml, so a setting that matches nothing is not an error. */
+function warnAboutUnusedSettings({ images, roles, zeroDowntime = [] }: Settings, result: StackResult): void {
+  const { services } = result;
+  for (const entry of result.unusedAcceptances)
+    printError(`warning: ${printable(unusedAcceptanceText(entry))}`);
+  const unused = [
+    ...[...images.keys()].filter(
+      (name) => !services.some(({ image }) => image === name || untagged(image) === name),
+    ),
+    ...[...roles.keys(), ...(zeroDowntime === true ? [] : zeroDowntime)].filter(
+      (name) => !services.some((service) => service.name === name),
+    ),
+  ];
+  for (const name of unused)
+    printError(`warning: ${printable(name)} in swarmlab.yml matches no service or image here`);
+}

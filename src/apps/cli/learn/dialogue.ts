@@ -1,0 +1,330 @@
+// The dialogue of `swarmlab learn`: shows a lesson step by step, and handles the lesson commands.
+
+import { formatTime } from '../../../lab/base/time.ts';
+import type { Console } from '../../../lab/shell/console.ts';
+import { formatDuration, second } from '../../../simulation/model/duration.ts';
+import { differenceText } from '../../../tools/lessons/difference-text.ts';
+import {
+  commandBlocks,
+  isExercise,
+  isFunction,
+  type Lesson,
+  type Position,
+  questionOf,
+  solutionOf,
+  whatIfsOf,
+} from '../../../tools/lessons/lesson.ts';
+import type { Messages } from '../../../tools/lessons/messages.ts';
+import type { LessonPlayer } from '../../../tools/lessons/player.ts';
+import { LessonPrinter } from '../../../tools/lessons/printer.ts';
+import { unmetText } from '../../../tools/lessons/unmet-text.ts';
+import { LessonShell } from './shell.ts';
+
+export interface DialogueOptions {
+  readonly lesson: Lesson;
+  readonly console: Console;
+  readonly words: Messages;
+  readonly seed: string;
+  /** Called whenever the player's state may have changed. */
+  readonly onChange: (player: LessonPlayer) => void;
+  /** The messages that say how to go on after the end. */
+  readonly closing: readonly string[];
+  /** Whether one step is played, as an item of the final test. */
+  readonly isTest: boolean;
+}
+
+export class LessonDialogue {
+  readonly #options: DialogueOptions;
+  readonly #words: Messages;
+  readonly #print: LessonPrinter;
+  #shell: LessonShell;
+  /** The lesson or a what-if branch has ended. */
+  #isFreePlay = false;
+  /** The learner has left an item of the final test for the next. */
+  #isOver = false;
+
+  constructor(options: DialogueOptions) {
+    const { lesson, seed, console, words } = options;
+    this.#options = options;
+    this.#words = words;
+    this.#print = new LessonPrinter(console.out, console.screen);
+    this.#shell = new LessonShell(lesson, seed, console);
+  }
+
+  get #player(): LessonPlayer {
+    return this.#shell.player;
+  }
+
+  complete(line: string): ReturnType<LessonShell['complete']> {
+    return this.#shell.complete(line);
+  }
+
+  /**
+   * Runs until `exit`, the end of the input, or the end of an item of the final test.
+   * @param step the index of the first step to show
+   * @returns false if the learner has left
+   */
+  async run(step: number): Promise<boolean> {
+    const { lesson } = this.#player;
+    const { isTest, onChange } = this.#options;
+    this.#print.message('', 'bold', [{ kind: 'text', text: lesson.title }]);
+    for (const block of lesson.intro) if (block.kind === 'prose') this.#print.block(block);
+    if (isExercise(lesson)) this.#print.message(this.#words.exerciseUsage, 'dim');
+    else if (isTest) this.#showEarlierCommands(step);
+    else this.#print.message(this.#words.usage, 'dim');
+    if (step > 0 && !isTest) this.#print.message(this.#words.resumed(step + 1), 'dim');
+    await this.#shell.open({ step });
+    await this.#startSection();
+    for (onChange(this.#player); !this.#isOver; onChange(this.#player)) {
+      const answer = await this.#shell.ask();
+      if (answer.kind === 'dropped') continue;
+      const line = answer.kind === 'line' ? answer.text.normalize('NFKC').trim() : 'exit';
+      if (/^(?:exit|logout|quit)\b/.test(line) && this.#player.isAtLoginShell) return false;
+      if (await this.#lessonCommand(line)) continue;
+      const { nextBlock, state } = this.#player;
+      this.#shell.highlights = nextBlock?.expected ?? [];
+      await this.#shell.enter(answer);
+      const hasRunBlock = this.#player.nextBlock !== nextBlock;
+      if (state.phase !== 'working' || (await this.#endIfReached())) continue;
+      if (this.#player.isStuck) this.#explain();
+      else if (hasRunBlock) this.#suggest();
+    }
+    return true;
+  }
+
+  #showEarlierCommands(step: number): void {
+    const { intro, steps } = this.#player.lesson;
+    const blocks = commandBlocks([...intro, ...steps.slice(0, step).flatMap(({ before }) => before)]);
+    this.#print.message(this.#words.earlierCommands, 'dim');
+    this.#print.commands(blocks.flatMap(({ commands }) => commands).filter(({ text }) => !isFunction(text)));
+  }
+
+  /** @returns false if the line is for bash */
+  async #lessonCommand(line: string): Promise<boolean> {
+    const words = this.#words;
+    const { position } = this.#player.state;
+    const [, step] = /^step (\d+)$/.exec(line) ?? [];
+    if (line === '') await this.#proceed();
+    else if (/^\d+$/.test(line)) await this.#choose(Number(line) - 1);
+    else if (step !== undefined && !this.#options.isTest) {
+      const { length } = this.#options.lesson.steps;
+      if (Number(step) >= 1 && Number(step) <= length) await this.#goTo({ step: Number(step) - 1 });
+      else this.#print.message(words.noSuchChoice(length));
+    } else if (line === 'again') await this.#goTo(position);
+    else if (line === 'skip') await this.#skip();
+    else if (line === 'why') this.#explain();
+    else if (line === 'show') this.#showSection();
+    else if (line === 'solution') {
+      this.#player.revealSolution();
+      this.#suggest();
+    } else if (line === 'hint') {
+      // The hint of a question all but answers it.
+      const hint = this.#options.isTest && !this.#player.isRepair ? undefined : this.#player.hint();
+      if (hint === undefined) this.#print.message(words.noHint);
+      else this.#print.prose(words.hint, hint);
+    } else if (line === 'help') {
+      this.#print.labelled(words.help.map(([command = '', text = '']) => [`  ${command.padEnd(9)}`, text]));
+      this.#print.message(words.shellHelp);
+    } else return false;
+    return true;
+  }
+
+  /** Enter: continues to the next step, runs the next block, or waits. */
+  async #proceed(): Promise<void> {
+    const player = this.#player;
+    if (player.state.phase === 'differs') return this.#goTo(player.state.position);
+    if (player.state.phase === 'done') {
+      if (this.#options.isTest) this.#isOver = true;
+      else if (player.next()) await this.#startSection();
+      else if (!this.#isFreePlay) this.#finish();
+      return;
+    }
+    if (this.#options.isTest && player.isAsking) return this.#suggest();
+    player.answer('skipped');
+    if (player.nextBlock !== undefined && !player.isOnItsWay()) {
+      await this.#shell.runNext();
+      if (await this.#endIfReached()) return;
+      if ((player.nextBlock !== undefined || player.isSolutionHidden) && !player.isStuck)
+        return this.#suggest();
+    }
+    await this.#wait();
+  }
+
+  async #wait(): Promise<void> {
+    const startedAt = this.#shell.now;
+    const isReached = await this.#shell.wait();
+    const waited = Math.round((this.#shell.now - startedAt) / second) * second;
+    if (waited > 0) this.#print.message(this.#words.waited(formatDuration(waited)), 'dim');
+    if (isReached) await this.#showResult();
+    else this.#explain();
+  }
+
+  async #choose(index: number): Promise<void> {
+    const player = this.#player;
+    const whatIfs = whatIfsOf(this.#options.lesson);
+    const position = whatIfs[index]?.position;
+    if (player.answer(index)) {
+      if (!(await this.#endIfReached())) this.#suggest();
+    } else if (player.isAsking)
+      this.#print.message(this.#words.noSuchChoice(questionOf(player.section)?.choices.length ?? 0));
+    else if (!this.#isFreePlay || whatIfs.length === 0) this.#suggest();
+    else if (position === undefined) this.#print.message(this.#words.noSuchChoice(whatIfs.length));
+    else await this.#goTo(position);
+  }
+
+  async #open(position: Position): Promise<void> {
+    const { lesson, seed, console } = this.#options;
+    this.#shell = new LessonShell(lesson, seed, console);
+    this.#isFreePlay = false;
+    await this.#shell.open(position);
+  }
+
+  async #goTo(position: Position): Promise<void> {
+    await this.#open(position);
+    await this.#startSection();
+  }
+
+  /** Plays the step from its start, because the learner's commands may have put its goal out of reach. */
+  async #skip(): Promise<void> {
+    const { position, phase, answer = 'skipped' } = this.#player.state;
+    if (phase === 'done') return this.#proceed();
+    await this.#open(position);
+    this.#player.answer(answer);
+    this.#player.revealSolution();
+    while (this.#player.nextBlock !== undefined) await this.#shell.runNext();
+    await this.#wait();
+  }
+
+  async #startSection(): Promise<void> {
+    this.#showSection();
+    const hasCommands = this.#player.nextBlock !== undefined;
+    if (!(await this.#endIfReached()) && (this.#player.isAsking || !hasCommands)) this.#suggest();
+  }
+
+  #showSection(): void {
+    const { section, state, lesson } = this.#player;
+    const { step, whatIf } = state.position;
+    const isOnly = this.#options.isTest || (isExercise(lesson) && lesson.steps.length === 1);
+    const number = isOnly ? '' : this.#words.step(step + 1, lesson.steps.length);
+    const label = whatIf === undefined ? number : this.#words.whatIf;
+    this.#print.message(label, 'bold', section.title);
+    for (const block of section.before) this.#print.block(block);
+    this.#options.console.out('\n');
+  }
+
+  /** Says what Enter does next. */
+  #suggest(): void {
+    const { isAsking, nextBlock, state, isSolutionHidden } = this.#player;
+    const words = this.#words;
+    if (this.#isFreePlay) this.#print.message(words.freePlay, 'dim');
+    else if (state.phase === 'done') this.#print.message(words.enterToContinue, 'dim');
+    else if (state.phase === 'differs') this.#print.message(words.enterToRepeat, 'dim');
+    else if (isAsking)
+      this.#print.message(this.#options.isTest ? words.askTestAnswer : words.askAnswer, 'dim');
+    else if (nextBlock === undefined && isSolutionHidden) this.#print.message(words.yourTurn, 'dim');
+    else if (nextBlock === undefined) this.#print.message(words.enterToWait, 'dim');
+    else {
+      this.#print.message(words.enterToRun, 'dim');
+      this.#print.commands(nextBlock.commands);
+    }
+  }
+
+  #explain(): void {
+    const words = this.#words;
+    const unmet = this.#player.unmet();
+    if (unmet === undefined) {
+      this.#suggest();
+      return;
+    }
+    const { expected, found } = unmetText(
+      unmet,
+      this.#player.section.until.length > 0,
+      this.#options.lesson.language,
+    );
+    const isTable = found.text.includes('\n');
+    this.#print.message(words.notDone, 'yellow');
+    this.#print.labelled([
+      [words.expected, expected],
+      [words.found, isTable ? '' : found.text],
+    ]);
+    if (isTable) this.#print.output(found.text);
+    const reason = this.#player.reason(unmet, this.#options.lesson.language);
+    if (reason !== undefined) this.#print.labelled([[words.reason, reason]]);
+    this.#print.message(words.stuck, 'dim');
+  }
+
+  async #endIfReached(): Promise<boolean> {
+    if (!(await this.#player.poll())) return false;
+    await this.#showResult();
+    return true;
+  }
+
+  /** Runs and prints what follows `until`. The grade comes after the first commands, which prove it. */
+  async #showResult(): Promise<void> {
+    const player = this.#player;
+    const { after, until } = player.section;
+    if (player.state.phase === 'differs') return this.#showDifference();
+    if (until.length > 0)
+      this.#print.message(player.isRepair ? this.#words.repaired : this.#words.stepDone, 'green');
+    this.#showGrade();
+    for (const block of after) {
+      if (block.kind !== 'commands') this.#print.block(block);
+      else {
+        this.#options.console.out('\n');
+        await this.#shell.runNext();
+      }
+    }
+    this.#shell.highlights = [];
+    await player.poll();
+    const solution = solutionOf(player.section).flatMap(({ commands }) => commands);
+    if (solution.length > 0) {
+      this.#print.message(this.#words.solution, 'bold');
+      this.#print.commands(solution);
+    }
+    const { position, grade } = player.state;
+    const decisive = grade?.moments.at(-1);
+    if (decisive !== undefined) this.#print.message(this.#words.provedAt(formatTime(decisive.at)), 'dim');
+    if (position.whatIf !== undefined) return this.#offerWhatIfs();
+    const isLast = position.step + 1 === player.lesson.steps.length;
+    if (isLast && !this.#options.isTest) this.#finish();
+    else this.#suggest();
+  }
+
+  #showDifference(): void {
+    const { lesson, state, ownCommands } = this.#player;
+    this.#print.message(this.#words.differs, 'yellow');
+    const sentences = differenceText(lesson, state.position, ownCommands, lesson.language);
+    this.#print.labelled(sentences.map((sentence) => ['- ', sentence]));
+    this.#suggest();
+  }
+
+  #showGrade(): void {
+    const { section, state } = this.#player;
+    if (state.grade === undefined) return;
+    const words = this.#words;
+    const { right, isCorrect } = state.grade;
+    const index = isCorrect === true && typeof state.answer === 'number' ? state.answer : right[0];
+    const content = index === undefined ? undefined : questionOf(section)?.choices[index]?.content;
+    if (content === undefined) this.#print.message(words.noOutcome, 'yellow');
+    else if (isCorrect === undefined) this.#print.message(words.outcome, 'bold', content);
+    else
+      this.#print.message(isCorrect ? words.correct : words.incorrect, isCorrect ? 'green' : 'red', content);
+  }
+
+  #finish(): void {
+    const { takeaway } = this.#player.lesson;
+    if (takeaway.length > 0) this.#print.prose(this.#words.takeaway, takeaway);
+    this.#offerWhatIfs();
+  }
+
+  #offerWhatIfs(): void {
+    const titles = whatIfsOf(this.#player.lesson).map(({ section }) => section.title);
+    this.#isFreePlay = true;
+    if (titles.length > 0) {
+      this.#print.message(this.#words.whatIfs);
+      this.#print.numbered(titles);
+    }
+    for (const message of this.#options.closing) this.#print.message(message);
+    this.#suggest();
+  }
+}

@@ -1,0 +1,42 @@
+// Keeps the learner's progress in the user's state directory. I/O errors are ignored: a lesson also works
+// without it.
+
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import process from 'node:process';
+import { statePath } from '../../../tools/io/history-file.ts';
+import {
+  isNewerProgress,
+  type Progress,
+  parseProgress,
+  progressText,
+} from '../../../tools/lessons/progress.ts';
+
+const fileName = 'progress.json';
+
+export function readProgress(): Progress {
+  return parseProgress(storedText());
+}
+
+/** Leaves the file of a later release as it is. */
+export function updateProgress(change: (progress: Progress) => Progress): void {
+  const text = storedText();
+  if (isNewerProgress(text)) return;
+  try {
+    const path = statePath(fileName);
+    const temporary = `${path}.${process.pid}`;
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    writeFileSync(temporary, progressText(change(parseProgress(text))));
+    renameSync(temporary, path);
+  } catch {
+    // The progress is not kept.
+  }
+}
+
+function storedText(): string {
+  try {
+    return readFileSync(statePath(fileName), 'utf8');
+  } catch {
+    return '';
+  }
+}

@@ -1,0 +1,140 @@
+// The shell in which a lesson is played: a player and its session, connected to a console.
+
+import { noColour } from '../../../lab/base/screen.ts';
+import { formatTime } from '../../../lab/base/time.ts';
+import type { Answer } from '../../../lab/bash/interact.ts';
+import { endLine, interruptLine } from '../../../lab/session/plan/command-history.ts';
+import { complete } from '../../../lab/shell/completion.ts';
+import type { Console } from '../../../lab/shell/console.ts';
+import { realWallClock } from '../../../lab/shell/shell-loop.ts';
+import { createHost, firstMachine, type LessonHost } from '../../../tools/lessons/host.ts';
+import { type Lesson, matchesOutput, type Position, type SourceLine } from '../../../tools/lessons/lesson.ts';
+import { LessonPlayer } from '../../../tools/lessons/player.ts';
+
+/** Virtual microseconds per wall-clock millisecond: a minute per second, as in `swarmlab shell`. */
+const rate = 60_000;
+/** Milliseconds of work after which the console gets a turn. */
+const slice = 20;
+
+export class LessonShell {
+  readonly player: LessonPlayer;
+  /** Lines of output to highlight. */
+  highlights: readonly SourceLine[] = [];
+  readonly #console: Console;
+  readonly #host: LessonHost;
+  #isOpen = false;
+  /** Whether the console has already shown the line that the terminal reads next. */
+  #isEchoed = false;
+  #isInterrupted = false;
+
+  constructor(lesson: Lesson, seed: string, console: Console) {
+    this.#console = console;
+    const { screen } = console;
+    this.#host = createHost(lesson, seed, {
+      print: (_machine, text, isTyped) => this.#print(text, isTyped),
+      edit: (request) => (this.#isOpen ? console.edit?.(request) : undefined),
+      onFailure: (_machine, failure) => this.player.onFailure(failure),
+      ...(screen && { screen }),
+    });
+    this.player = new LessonPlayer(lesson, {
+      ...this.#host,
+      advance: (limit, mayContinue) => this.#advance(limit, mayContinue),
+    });
+    console.onInterrupt(() => {
+      this.#isInterrupted = true;
+      if (this.#host.terminals.isBusy) this.#host.type(interruptLine);
+    });
+  }
+
+  /** Plays the lesson up to `position`, silently and at full speed. */
+  async open(position: Position): Promise<void> {
+    await this.player.open(position);
+    this.#isOpen = true;
+  }
+
+  /** Virtual time, in microseconds. */
+  get now(): number {
+    return this.#host.session.swarm.world.now;
+  }
+
+  complete(line: string): ReturnType<typeof complete> {
+    const { terminals, session } = this.#host;
+    const shell = terminals.shellAt(firstMachine(session));
+    return complete(line, session, (path) => {
+      const folder = path.slice(0, path.lastIndexOf('/') + 1);
+      if (shell?.files.find(shell.path(folder))?.kind !== 'folder') return [];
+      return shell.files.list(shell.path(folder)).map((name) => folder + name);
+    });
+  }
+
+  ask(): Promise<Answer> {
+    const { paint = noColour } = this.#console.screen ?? {};
+    this.#isInterrupted = false;
+    const time = this.player.isAtPrompt ? `${paint('dim', formatTime(this.now))} ` : '';
+    const isSecret = this.#host.terminals.isSecretAt(firstMachine(this.#host.session));
+    return this.#console.ask(time + this.#prompt, isSecret);
+  }
+
+  /** Runs the learner's input, and asks for more while the command is incomplete or reads from the terminal. */
+  async enter(first: Answer): Promise<void> {
+    const lines: string[] = [];
+    for (let answer = first; ; answer = await this.ask()) {
+      const line = answer.kind === 'line' ? answer.text : answer.kind === 'end' ? endLine : interruptLine;
+      if (this.#prompt !== '') {
+        lines.push(line);
+        this.player.onCommand(lines.join('\n'));
+      }
+      this.#isEchoed = this.#console.screen !== undefined;
+      this.#host.type(line);
+      await this.#advance(Number.MAX_SAFE_INTEGER, () => this.#host.terminals.isBusy);
+      if (this.player.isAtPrompt) break;
+    }
+  }
+
+  /** Runs the next block of the lesson. */
+  async runNext(): Promise<void> {
+    this.highlights = this.player.nextBlock?.expected ?? [];
+    this.player.runNext();
+    await this.#advance(Number.MAX_SAFE_INTEGER, () => this.#host.terminals.isBusy);
+    if (!this.player.isAtPrompt) await this.enter(await this.ask());
+  }
+
+  /** Waits for the step's goal, or for Ctrl-C. */
+  wait(): Promise<boolean> {
+    return this.player.wait(() => !this.#isInterrupted);
+  }
+
+  get #prompt(): string {
+    return this.#host.terminals.promptOf(firstMachine(this.#host.session)) ?? '';
+  }
+
+  #print(text: string, isTyped: boolean): void {
+    if (!isTyped) this.player.onOutput(text);
+    const isShown =
+      this.#isOpen && !(isTyped && this.#isEchoed) && !(this.#isInterrupted && text === `${interruptLine}\n`);
+    if (isTyped) this.#isEchoed = false;
+    if (!isShown) return;
+    const { paint = noColour } = this.#console.screen ?? {};
+    const highlighted = (line: string): string =>
+      !isTyped && this.highlights.some((each) => matchesOutput(each.text, line))
+        ? paint('yellow', line)
+        : line;
+    this.#console.out(text.replace(/.+/g, highlighted));
+  }
+
+  /** Follows the wall clock while a command runs on a screen, and lets the console handle Ctrl-C. */
+  async #advance(limit: number, mayContinue: () => boolean): Promise<boolean> {
+    const { advance, terminals } = this.#host;
+    const isPaced = this.#isOpen && this.#console.screen !== undefined;
+    while (mayContinue()) {
+      const startedAt = realWallClock.now();
+      const isInSlice = (): boolean => realWallClock.now() - startedAt < slice;
+      const due = isPaced && terminals.isBusy ? Math.min(limit, this.now + slice * rate) : limit;
+      const hasReached = await advance(due, () => mayContinue() && isInSlice());
+      if (hasReached && due === limit) return true;
+      while (hasReached && isInSlice()) await realWallClock.pause();
+      if (isPaced) await realWallClock.pause();
+    }
+    return false;
+  }
+}

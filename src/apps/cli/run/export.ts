@@ -1,0 +1,50 @@
+// `swarmlab run --export`: writes the test as a script for a real swarm.
+
+import { statSync, writeFileSync } from 'node:fs';
+import { asUsageError, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { exportTest } from '../../../tools/export/script.ts';
+import { printError } from '../../../tools/io/output.ts';
+import { checkWritable } from '../../../tools/io/session-file.ts';
+import type { RunFlags } from './flags.ts';
+import type { Program } from './programs.ts';
+
+const otherSeeds = 9;
+
+/**
+ * Makes the script before `run`, so that a refusal comes at once, and writes it afterwards.
+ * @returns the exit code of `run`
+ */
+export async function withExport(
+  { file, out }: { readonly file: string; readonly out: string },
+  program: Program | undefined,
+  { seed = '1', faults, repair = true }: RunFlags,
+  run: () => Promise<number>,
+): Promise<number> {
+  if (program?.source === undefined)
+    throw new UsageError(`--export takes a bash script or a stack file, and ${file} is neither`);
+  asUsageError(() => checkWritable(out, '--export'));
+  if (statSync(out, { throwIfNoEntry: false })?.ino === statSync(file).ino)
+    throw new UsageError(`--export ${out} would overwrite the file that it exports: give another name`);
+  const { name, source } = program;
+  const schedule = faults === undefined ? undefined : parseSchedule('--faults', faults);
+  const request = {
+    name,
+    source,
+    test: { ...program.test(), seed },
+    schedule,
+    skipsRepair: !repair,
+    otherSeeds,
+  };
+  const { text, notes, doubts } = await exportTest(request).catch((error: unknown) => {
+    throw error instanceof ScenarioFailure ? new UsageError(`--export: ${file}: ${error.message}`) : error;
+  });
+  const exitCode = await run();
+  writeFileSync(out, text, { mode: 0o755 });
+  printError(`\nWrote ${out}. Not carried over:`);
+  for (const note of notes) printError(`  - ${note}`);
+  for (const doubt of doubts) printError(`warning: ${doubt}`);
+  printError(`To see what it would do to your swarm: bash ${quoted(out)} SWARM_FILE`);
+  return exitCode;
+}

@@ -1,0 +1,19 @@
+// The flags of `swarmlab run`.
+
+import type { ReplayFlags } from '../../../tools/run/command-line.ts';
+
+export interface RunFlags extends Omit<ReplayFlags, 'seed'> {
+  /** Default: that of a plan, or else 1. */
+  readonly seed?: string | undefined;
+  readonly seeds?: readonly string[];
+  /** The file to write the trace to. Not with `seeds`. */
+  readonly trace?: string;
+  /** The subject to explain once the run has ended. Not with `seeds`. */
+  readonly explain?: string;
+  /** The file to write the plan of the run to. Not with `seeds`. */
+  readonly plan?: string;
+  /** The file to write the test to, as a script for a real swarm. Not with `seeds`. */
+  readonly export?: string;
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}

@@ -1,0 +1,109 @@
+// One run of `swarmlab run`, with everything that its flags say about the run itself.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { fromSchedule } from '../../../lab/session/faults/injector.ts';
+import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { BrokenInvariant } from '../../../simulation/invariants/harness/invariant.ts';
+import { WorldError } from '../../../simulation/sim/world.ts';
+import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
+import { failureText } from '../../../tools/run/scenario.ts';
+import { problemLines, type ScriptOutcome, scriptOutcome, stopText } from '../../../tools/run/session-run.ts';
+import { type Judgement, judge } from '../../../tools/sweep/judge.ts';
+import { type Outcome, outcomeOf } from '../../../tools/sweep/outcome.ts';
+import type { RunFlags } from './flags.ts';
+import type { Program } from './programs.ts';
+
+export interface ProgramOutcome extends Outcome {
+  /** As it is printed. */
+  readonly result: ScriptOutcome;
+  /** Why it failed, unless the workload has said so itself. */
+  readonly problems: readonly string[];
+}
+
+export interface ProgramRun {
+  readonly outcome: ProgramOutcome;
+  /** Absent if the swarm of a scenario could not be formed. */
+  readonly checked?: CheckedRun;
+}
+
+export interface RunRequest {
+  readonly file: string;
+  readonly program: Program;
+  readonly seed: string;
+  /** Of the run, within its sweep. */
+  readonly name: string;
+}
+
+/** @throws ScenarioFailure if a script or plan cannot start */
+export async function runProgram(
+  { file, program, seed, name }: RunRequest,
+  { faults: schedule, invariants = false, strict = false, keepGoing = false, repair = true }: RunFlags,
+  options: CheckOptions,
+): Promise<ProgramRun> {
+  const faults = schedule === undefined ? undefined : fromSchedule(parseSchedule('--faults', schedule));
+  const isScenario = program.title !== undefined;
+  let checked: CheckedRun;
+  try {
+    checked = await checkTest(
+      { ...program.test(), seed, faults },
+      { ...options, invariants, strict, keepsGoing: keepGoing, skipsRepair: !repair },
+    );
+  } catch (error) {
+    const isExpected = [ScenarioFailure, BrokenInvariant, WorldError].some((type) => error instanceof type);
+    if (!isScenario || !isExpected) throw error;
+    return { outcome: withoutSwarm({ file, program, seed, name }, failureText(error, undefined)) };
+  }
+  const [problems, result] = [problemLines(checked.run), scriptOutcome(checked.run)];
+  // A scenario has no exit code to show.
+  const failure = isScenario ? (stopText(checked.run) ?? problems[0]) : result.failure;
+  return { checked, outcome: { ...outcomeOf(name, checked), result: { ...result, failure }, problems } };
+}
+
+function withoutSwarm({ file, seed, name }: RunRequest, failure: string): ProgramOutcome {
+  return {
+    run: name,
+    properties: [],
+    workload: { verdict: 'violated', at: 0, cause: failure },
+    result: {
+      exitCode: 1,
+      passed: false,
+      failure,
+      stack: undefined,
+      seed,
+      time: 0,
+      events: 0,
+      digest: '',
+      promises: 0,
+    },
+    problems: [`${file}: ${failure}`],
+  };
+}
+
+/** @param runs the names of the runs that were to be made */
+export function judgeRuns<O extends Outcome>(
+  runs: readonly string[],
+  outcomes: readonly O[],
+  { faults = 'none' }: RunFlags,
+): Judgement<O> {
+  return judge({ runs, isUnderFaults: parseSchedule('--faults', faults).faults.length > 0 }, outcomes);
+}
+
+/** What stands beside the verdicts: their gaps, and what they assume. */
+export function remarksOn({ problems, notes, properties }: Judgement): readonly string[] {
+  return [
+    ...problems.map(({ message }) => message),
+    ...notes.map(({ message }) => `note: ${message}`),
+    ...properties.flatMap(({ property, assumes, failed }) =>
+      assumes === undefined || failed > 0 ? [] : `note: ${property}: assumes ${assumes}`,
+    ),
+  ];
+}
+
+/** The keys of a run in the JSON. */
+export function resultJson(
+  file: string,
+  { title }: Program,
+  { exitCode: _, ...result }: ScriptOutcome,
+): object {
+  return { file, title, ...result };
+}

@@ -1,0 +1,140 @@
+// `swarmlab run --seeds`: a sweep over seeds alone. It prints each failure with the command that replays it.
+
+import { basename } from 'node:path';
+import process from 'node:process';
+import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { count, listOf } from '../../../lab/base/wording.ts';
+import { assert } from '../../../simulation/sim/assert.ts';
+import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
+import { runCommandLine } from '../../../tools/run/command-line.ts';
+import { notSimulatedIn, notSimulatedLines } from '../../../tools/run/not-simulated.ts';
+import { hasFailed } from '../../../tools/sweep/outcome.ts';
+import { Sweep } from '../../../tools/sweep/sweep.ts';
+import type { RunFlags } from './flags.ts';
+import {
+  judgeRuns,
+  type ProgramOutcome,
+  type RunRequest,
+  remarksOn,
+  resultJson,
+  runProgram,
+} from './program.ts';
+import type { Program } from './programs.ts';
+
+/** How many failures are printed in full. The rest are listed by seed. */
+const maxDetailedFailures = 20;
+
+/** How much of the end of a script's stdout a failure shows, in lines and in characters. */
+const outputLines = 3;
+const maxOutput = 1_000;
+
+interface SeedsOutcome extends ProgramOutcome {
+  readonly request: RunRequest;
+  /** What a script that failed has written: the end of stdout, then stderr. */
+  readonly output: string;
+}
+
+/** @returns the exit code */
+export async function runSeeds(
+  file: string,
+  programs: readonly Program[],
+  seeds: readonly string[],
+  flags: RunFlags,
+): Promise<number> {
+  const requests = new Map(
+    seeds.flatMap((seed) =>
+      programs.map((program) => {
+        const name = `${program.name}, seed ${seed}`;
+        return [name, { file, program, seed, name }] as const;
+      }),
+    ),
+  );
+  const sweep = new Sweep({ runs: () => requests.keys(), run: (name) => runSeed(requests.get(name), flags) });
+  const progress = new Progress();
+  let failures = 0;
+  sweep.onOutcome = (outcome) => {
+    const done = sweep.outcomes.length;
+    failures += Number(hasFailed(outcome));
+    progress.draw(
+      done / requests.size,
+      `${done}/${requests.size}${failures > 0 ? `, ${failures} failed` : ''}`,
+    );
+  };
+  const start = performance.now();
+  const outcomes = await sweep.runAll().finally(() => progress.end());
+  const wallMilliseconds = Math.round(performance.now() - start);
+  const judgement = judgeRuns([...requests.keys()], outcomes, flags);
+  // A file can set its own seed, so these are the seeds that ran, not the requested ones.
+  const ran = [...new Set(outcomes.map(({ result }) => result.seed))];
+  const runs = distinctRuns(outcomes).length;
+  const lacksEvidence = judgement.problems.length > 0;
+  const failed = distinctRuns(lacksEvidence ? outcomes : judgement.failed);
+  if (!flags.json && !flags.quiet) printFailures(distinctRuns(judgement.failed), flags);
+  if (ran.length < new Set(seeds).size) {
+    printError(
+      `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf(ran, 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
+    );
+  }
+  const notSimulated = notSimulatedIn(outcomes);
+  for (const line of [...remarksOn(judgement), ...notSimulatedLines(notSimulated)]) printError(line);
+  const isScenario = programs.some(({ title }) => title !== undefined);
+  const summary = {
+    file,
+    seeds: ran.length,
+    ...(isScenario && { runs }),
+    passed: runs - failed.length,
+    failed: failed.map(({ request, result }) =>
+      isScenario ? resultJson(file, request.program, result) : result.seed,
+    ),
+    events: outcomes.reduce((sum, { result }) => sum + result.events, 0),
+    wallMilliseconds,
+    verdict: judgement.verdict,
+    ...notSimulated,
+  };
+  const hasPassed = judgement.verdict === 'held';
+  const verdict = painter(process.stdout)(
+    hasPassed ? 'green' : 'red',
+    `${summary.passed} passed, ${failed.length} failed`,
+  );
+  const counts = `${count(ran.length, 'seed')}${runs === ran.length ? '' : `, ${runs} runs`}`;
+  const cost = `${(wallMilliseconds / 1000).toFixed(2)} s wall, ${summary.events} events`;
+  print(flags.json ? JSON.stringify(summary) : `${basename(file)}: ${counts}: ${verdict} (${cost})`);
+  return hasPassed ? exitCodes.passed : exitCodes.failed;
+}
+
+async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promise<SeedsOutcome> {
+  assert(request !== undefined, 'a sweep makes the runs of its strategy');
+  let stderr = '';
+  const err = (text: string): void => {
+    stderr += text;
+  };
+  let stdout = '';
+  const out = (text: string): void => {
+    stdout = (stdout + text).slice(-maxOutput);
+  };
+  const hasStory = request.program.title === undefined;
+  const { outcome } = await runProgram(request, flags, { sharesSometimes: true, hasStory, out, err });
+  const output = [...stdout.trimEnd().split('\n').slice(-outputLines), stderr].join('\n').trim();
+  return { ...outcome, request, output: hasFailed(outcome) ? output : '' };
+}
+
+/** The first run of each program with each seed that was really used. */
+function distinctRuns(outcomes: readonly SeedsOutcome[]): readonly SeedsOutcome[] {
+  const firsts = new Map<string, SeedsOutcome>();
+  for (const outcome of outcomes) {
+    const key = `${outcome.request.program.name} ${outcome.result.seed}`;
+    if (!firsts.has(key)) firsts.set(key, outcome);
+  }
+  return [...firsts.values()];
+}
+
+function printFailures(failed: readonly SeedsOutcome[], flags: RunFlags): void {
+  for (const { request, result, output, problems } of failed.slice(0, maxDetailedFailures)) {
+    const { file, program, seed } = request;
+    const lines = [...(program.title === undefined ? [result.failure, output] : []), ...problems];
+    printError(`${program.name}, seed ${result.seed}: ${lines.filter((line) => line !== '').join('\n')}`);
+    printError(`  replay: ${runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed })}`);
+  }
+  const rest = failed.slice(maxDetailedFailures).map(({ result }) => result.seed);
+  if (rest.length > 0) printError(`and ${rest.length} more, with seeds ${[...new Set(rest)].join(',')}`);
+}

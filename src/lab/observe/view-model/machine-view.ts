@@ -1,0 +1,138 @@
+// The view model of a machine: its node record, combined with what really runs on it.
+
+import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
+import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { Node, Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { plainContainersOn } from '../plain-containers.ts';
+import type { RunningContainer } from '../running.ts';
+import { isRecent, isShown, taskView } from './task-view.ts';
+import type { MachineDetails, MachineViewModel, TaskViewModel, VolumeViewModel } from './view-model.ts';
+
+export interface MachineFacts extends Pick<MachineViewModel, 'name' | 'swarm' | 'leads' | 'truth'> {
+  readonly node: Node | undefined;
+  /** The tasks that the managers have stored for its node. */
+  readonly stored: readonly Task[];
+  /** For a machine whose daemon does not run: its state just after a restart. */
+  readonly memory: NodeMemory | undefined;
+  readonly running: readonly RunningContainer[];
+  readonly details: MachineDetails | undefined;
+}
+
+/** Values that are all the same as long as `machineView` gives the same result. */
+export function machineKey(
+  { swarm, leads, truth, node, stored, memory, running, details }: MachineFacts,
+  world: SwarmWorld,
+): readonly unknown[] {
+  const { now } = world;
+  let hash = 0;
+  const mix = (value: number): void => {
+    hash = (Math.imul(hash, 31) + value + 1) | 0;
+  };
+  for (const task of stored) if (isTerminal(task.status.state)) mix(Number(isShown(task, now)));
+  if (memory?.agent !== undefined && memory.agent.tasks.size > 0) {
+    for (const { task } of memory.agent.tasks.values()) {
+      mix(task.status.state);
+      if (isTerminal(task.status.state)) mix(Number(isRecent(task, now)));
+    }
+  }
+  for (const { container, isHealthy } of running) {
+    mix(container.pid);
+    mix(Number(isHealthy) + 2 * Number(container.paused === undefined));
+    mix(container.health.failures);
+  }
+  if (memory !== undefined && memory.volumes.size > 0) {
+    for (const { size } of memory.volumes.values()) mix(size);
+    for (const { size } of world.shared.values()) mix(size);
+  }
+  const tasks = stored.length === 0 ? 0 : stored;
+  return [swarm, leads, truth, node, tasks, roleOf(node, memory), hash, details && JSON.stringify(details)];
+}
+
+export function machineView(world: SwarmWorld, facts: MachineFacts): MachineViewModel {
+  const { name, swarm, leads, truth, node, stored, memory, details } = facts;
+  const labels = (node?.spec.labels ?? []).map(([key, value]) => (value === '' ? key : `${key}=${value}`));
+  const reserved = reservedOn(node, stored);
+  const volumes = volumesOn(world, facts);
+  return {
+    name,
+    swarm,
+    role: roleOf(node, memory),
+    leads,
+    truth,
+    belief: node?.status.state,
+    availability: node?.spec.availability ?? 'active',
+    ...(labels.length > 0 && { labels }),
+    ...(reserved && { reserved }),
+    ...(volumes.length > 0 && { volumes }),
+    ...details,
+    tasks: tasksOn(world, facts),
+  };
+}
+
+function roleOf(node: Node | undefined, memory: NodeMemory | undefined): MachineViewModel['role'] {
+  return node?.role ?? memory?.identity?.role ?? (memory?.locked === undefined ? 'none' : 'manager');
+}
+
+function tasksOn(
+  world: SwarmWorld,
+  { truth, node, stored, memory, running }: MachineFacts,
+): readonly TaskViewModel[] {
+  const isDown = truth === 'off' || truth === 'stopped';
+  const local = isDown ? undefined : memory?.agent?.tasks;
+  // The agent knows a status before the managers do, and for as long as they have no quorum.
+  const known = stored.map((task) => {
+    const status = local?.get(task.id)?.task.status;
+    return status !== undefined && status.state > task.status.state ? { ...task, status } : task;
+  });
+  // Containers outlive the records of their tasks if the agent is not told.
+  const ids = new Set(stored.map(({ id }) => id));
+  const containers = new Map(running.map((each) => [each.task.id, each]));
+  const unknown = running
+    .filter(({ task }) => !ids.has(task.id))
+    .map(({ task }) => (node === undefined ? task : { ...task, desiredState: TaskState.Remove }));
+  return [...known, ...unknown]
+    .filter(({ spec }) => spec.attachment === undefined)
+    .sort((a, b) => a.meta.createdAt - b.meta.createdAt || a.slot - b.slot)
+    .flatMap((task): readonly TaskViewModel[] => {
+      // A task that was starting makes no progress without a daemon.
+      if (isDown && !isTerminal(task.status.state)) return [{ ...taskView(task), state: 'silent' }];
+      const live = containers.get(task.id);
+      if (live === undefined) return isShown(task, world.now) ? [taskView(task)] : [];
+      const digest = memory?.images.get(live.container.imageId)?.digest;
+      return [taskView(task, { ...live, digest, isCutOff: truth === 'cut' })];
+    });
+}
+
+/** As the scheduler counts: a task holds its reservation until it has ended. */
+function reservedOn(node: Node | undefined, tasks: readonly Task[]): MachineViewModel['reserved'] {
+  const total = node?.description?.resources;
+  const active = tasks.filter(({ status }) => !isTerminal(status.state)).map(({ spec }) => spec.reservations);
+  const nanoCpus = active.reduce((sum, each) => sum + each.nanoCpus, 0);
+  const memoryBytes = active.reduce((sum, each) => sum + each.memoryBytes, 0);
+  if (total === undefined || nanoCpus + memoryBytes === 0) return undefined;
+  return { nanoCpus: [nanoCpus, total.nanoCpus], memoryBytes: [memoryBytes, total.memoryBytes] };
+}
+
+function volumesOn(
+  world: SwarmWorld,
+  { name: host, memory, running }: MachineFacts,
+): readonly VolumeViewModel[] {
+  if (memory === undefined || memory.volumes.size === 0) return [];
+  const plain = plainContainersOn(world, host).filter(({ phase }) => phase === 'running');
+  const users = [...running.map(({ container }) => container), ...plain];
+  const mounted = new Set(users.flatMap(({ mounts }) => mounts.map(({ source }) => source)));
+  // Names that start with a slash are directories of the host.
+  return [...memory.volumes.keys()]
+    .filter((name) => !name.startsWith('/'))
+    .map((name) => {
+      const backing = backingAt(memory, name);
+      const hasData = entriesAt(world, memory, name).size > 0;
+      return {
+        name,
+        inUse: mounted.has(name),
+        hasData,
+        ...(backing.kind === 'share' && { share: backing.url }),
+      };
+    });
+}

@@ -1,0 +1,152 @@
+// The view model of a service: its spec, what really runs, and why tasks are missing.
+
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
+import { isIngress } from '../../../simulation/manager/allocator/ports.ts';
+import { isDirty } from '../../../simulation/manager/orchestrator/dirty.ts';
+import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { usableConstraints } from '../../../simulation/model/constraint.ts';
+import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
+import { countTasks } from '../../../simulation/model/service-counts.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
+import { type Failure, failuresOf } from './shortage.ts';
+import { shortDigest, shouldRun, taskView } from './task-view.ts';
+import type { Remedy, ServiceViewModel, Share, Shortage, TaskViewModel } from './view-model.ts';
+
+/** The number of a service's unscheduled tasks that the view model lists. */
+const maxUnscheduled = 50;
+
+/** What follows from the managers' records alone. */
+export interface StoredService {
+  readonly view: Omit<ServiceViewModel, 'running' | 'believed' | 'updated' | 'shortage'>;
+  readonly believed: Share;
+  /** Its first tasks that have no node. */
+  readonly unscheduled: readonly TaskViewModel[];
+  readonly failures: readonly Failure[];
+  /** Whether its tasks are on a network, be it only the ingress network. */
+  readonly needsAddresses: boolean;
+  /** The tasks with the new spec, while an update or rollback is in progress or paused. */
+  readonly updatedTasks: ReadonlySet<string> | undefined;
+}
+
+/** The stack that a service or task belongs to, if its name starts with it. */
+export function stackOf({ name, labels }: Task['serviceAnnotations']): string | undefined {
+  const stack = labels.find(([key]) => key === 'com.docker.stack.namespace')?.[1];
+  return stack !== undefined && name.startsWith(`${stack}_`) ? stack : undefined;
+}
+
+/** Whether the scheduler has looked for a node for a task and found none. */
+export function isUnschedulable(task: Task): boolean {
+  return task.status.state === TaskState.Pending && task.status.err !== '' && shouldRun(task);
+}
+
+/** @param running the IDs of its tasks that should run and do */
+export function serviceView(
+  { view, believed, updatedTasks }: StoredService,
+  running: readonly string[],
+  findShortage: () => Shortage,
+): ServiceViewModel {
+  const differs = believed[0] !== running.length || believed[1] !== view.wanted;
+  return {
+    ...view,
+    running: running.length,
+    ...(differs && { believed }),
+    ...(running.length < view.wanted && view.completed === undefined && { shortage: findShortage() }),
+    ...(updatedTasks && { updated: running.filter((id) => updatedTasks.has(id)).length }),
+  };
+}
+
+export function storedService(state: Reader, service: Service): StoredService {
+  const { id, spec, previousSpec, updateStatus, endpoint } = service;
+  const { mode } = spec;
+  const tasks = state.tasksOfService(id);
+  const active = tasks.filter(shouldRun);
+  const { running, desired, completed } = countTasks(service, tasks);
+  const image = shortImage(spec.task.container.image);
+  const formerImage = previousSpec && shortImage(previousSpec.task.container.image);
+  const isUpdating = updateStatus !== undefined && !updateStatus.state.endsWith('completed');
+  const stack = stackOf(spec);
+  const pending = pendingOf(state, service, active);
+  const unscheduled = active.filter(({ nodeId }) => nodeId === '').sort((a, b) => a.slot - b.slot);
+  const [, digest] = spec.task.container.image.split('@');
+  const total = mode.kind === 'replicated-job' ? mode.totalCompletions : desired + completed;
+  return {
+    view: {
+      id,
+      name: spec.name,
+      ...(stack !== undefined && { stack }),
+      mode: mode.kind,
+      // Docker leaves out the nodes whose task waits for its restart delay.
+      wanted: mode.kind === 'global' ? new Set(active.map(({ nodeId }) => nodeId)).size : desired,
+      ...(service.jobStatus && { completed: [completed, total] }),
+      image,
+      ...(digest !== undefined && { digest: shortDigest(digest) }),
+      ...(isUpdating && formerImage !== undefined && formerImage !== image && { formerImage }),
+      ports: (endpoint?.ports ?? []).map(({ publishedPort }) => publishedPort),
+      ...(updateStatus && { update: updateStatus.state }),
+      ...(unscheduled.length > maxUnscheduled && { unlisted: unscheduled.length - maxUnscheduled }),
+      ...(pending && { pending }),
+    },
+    believed: [running, desired],
+    unscheduled: unscheduled.slice(0, maxUnscheduled).map((task) => taskView(task)),
+    failures: failuresOf(tasks),
+    needsAddresses: spec.task.networks.length > 0 || (spec.endpoint?.ports.some(isIngress) ?? false),
+    updatedTasks: isUpdating ? upToDate(state, service, active) : undefined,
+  };
+}
+
+function upToDate(state: Reader, service: Service, tasks: readonly Task[]): ReadonlySet<string> {
+  // Comparing specs is slow, so one task stands for all of its version.
+  const samples = new Map(tasks.map((task) => [task.specVersion, task]));
+  const versions = [...samples]
+    .filter(([, task]) => !isDirty(state, service, task))
+    .map(([version]) => version);
+  return new Set(tasks.filter(({ specVersion }) => versions.includes(specVersion)).map(({ id }) => id));
+}
+
+function pendingOf(state: Reader, service: Service, active: readonly Task[]): ServiceViewModel['pending'] {
+  const pending = active.filter(isUnschedulable);
+  const [first] = pending;
+  if (first === undefined) return undefined;
+  const remedy = remedyFor(state, service, first, active.length - pending.length);
+  const reason = first.status.err;
+  return {
+    count: pending.length,
+    reason,
+    ...(reason.includes('constraints') && { constraints: first.spec.placement.constraints }),
+    ...(remedy && { remedy }),
+  };
+}
+
+function remedyFor(state: Reader, { spec }: Service, task: Task, placed: number): Remedy | undefined {
+  const { constraints } = task.spec.placement;
+  const nodes = state.list('node');
+  const isAvailable = ({ status, spec }: Node) => status.state === 'ready' && spec.availability === 'active';
+  const fitting = nodes.filter((node) => meetsConstraints(constraints, node));
+  if (fitting.length === 0) return constraintRemedy(constraints, nodes.filter(isAvailable));
+  const node = fitting.find((each) => !isAvailable(each))?.description?.hostname;
+  const isOnlyWay = !fitting.some(isAvailable);
+  if (node !== undefined && task.nodeId === '' && (isOnlyWay || placed > 0)) return { kind: 'node', node };
+  if (placed > 0 && spec.mode.kind === 'replicated') return { kind: 'scale', replicas: placed };
+  return task.status.err.includes('insufficient resources') ? { kind: 'reservations' } : undefined;
+}
+
+/** Labels for a node that meets all other constraints, a worker if possible, or else the constraints that no node meets. */
+function constraintRemedy(constraints: readonly string[], nodes: readonly Node[]): Remedy | undefined {
+  for (const role of ['worker', 'manager']) {
+    const byName = (a: Node, b: Node) =>
+      (a.description?.hostname ?? '') < (b.description?.hostname ?? '') ? -1 : 1;
+    for (const node of nodes.filter((each) => each.role === role).sort(byName)) {
+      const unmet = usableConstraints(constraints.filter((each) => !meetsConstraints([each], node)));
+      if (
+        node.description === undefined ||
+        !unmet.every(({ field, operator }) => field === 'node label' && operator === '==')
+      )
+        continue;
+      const labels = unmet.map(({ label, value }) => `${label}=${value}`);
+      return { kind: 'labels', node: node.description.hostname, labels };
+    }
+  }
+  const remove = constraints.filter((each) => !nodes.some((node) => meetsConstraints([each], node)));
+  return remove.length === 0 ? undefined : { kind: 'constraints', remove };
+}

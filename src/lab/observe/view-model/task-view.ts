@@ -1,0 +1,106 @@
+// The view model of a task.
+
+import type { Container } from '../../../simulation/agent/container.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
+import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import type { RunningContainer } from '../running.ts';
+import type { HealthViewModel, ShortDigest, TaskStateWord, TaskViewModel } from './view-model.ts';
+
+/** How long a task is shown after it has ended. */
+const shownAfterEnd = 30 * second;
+
+/** Whether a task should run. The desired state of a job's task is `complete`. */
+export function shouldRun({ desiredState }: Task): boolean {
+  return desiredState <= TaskState.Complete;
+}
+
+/** Ended tasks disappear at whole seconds, so that a view model can be reused in between. */
+export function wholeSeconds(time: number): number {
+  return time - (time % second);
+}
+
+/** Whether its status has changed so lately that it is shown even if it has ended. */
+export function isRecent({ status }: Task, now: number): boolean {
+  return wholeSeconds(now) - status.timestamp < shownAfterEnd;
+}
+
+export function isShown(task: Task, now: number): boolean {
+  return !isTerminal(task.status.state) || task.desiredState <= TaskState.Running || isRecent(task, now);
+}
+
+/** `web.1`, or `web` for a global service. */
+export function cardName({ serviceAnnotations: { name }, slot }: Task): string {
+  return slot === 0 ? name : `${name}.${slot}`;
+}
+
+export function shortDigest(digest: string): ShortDigest {
+  return digest.replace('sha256:', '').slice(0, 6);
+}
+
+/** The command of a container's health check; empty if it has none. */
+export function checkCommand({ healthCheck }: Container): string {
+  return healthCheck?.test.slice(1).join(' ') ?? '';
+}
+
+/** The running container of a task. */
+export interface LiveContainer extends Pick<RunningContainer, 'container' | 'isHealthy'> {
+  /** Of its image; undefined if the image has been removed. */
+  readonly digest: string | undefined;
+  /** The managers cannot tell its machine to stop it. */
+  readonly isCutOff: boolean;
+}
+
+export function taskView(task: Task, live?: LiveContainer): TaskViewModel {
+  const { id, serviceId, desiredState, status, spec, meta } = task;
+  const isDelayed = status.state === TaskState.Ready && desiredState === TaskState.Ready;
+  const health = live && healthOf(live.container);
+  return {
+    id,
+    name: cardName(task),
+    service: serviceId,
+    wanted: shouldRun(task) ? 'run' : 'stop',
+    state: live === undefined ? withoutContainer[status.state] : liveState(task, live),
+    since: status.timestamp,
+    image: shortImage(spec.container.image),
+    ...(live?.digest !== undefined && { digest: shortDigest(live.digest) }),
+    ...(health && { health }),
+    ...(status.err !== '' && { error: status.err }),
+    ...(isDelayed && { startsAt: meta.createdAt + (spec.restart?.delay ?? defaultRestartDelay) }),
+  };
+}
+
+function liveState(task: Task, { container, isHealthy, isCutOff }: LiveContainer): TaskStateWord {
+  if (isHealthy) return shouldRun(task) || isCutOff ? 'running' : 'stopping';
+  if (container.paused !== undefined) return 'paused';
+  return container.health.status === 'starting' ? 'starting' : 'unhealthy';
+}
+
+function healthOf(container: Container): HealthViewModel | undefined {
+  const { health, healthCheck } = container;
+  if (health.status === 'none' || healthCheck === undefined) return undefined;
+  return {
+    status: health.status,
+    failures: [health.failures, healthCheck.retries],
+    command: checkCommand(container),
+  };
+}
+
+const withoutContainer: Readonly<Record<TaskState, TaskStateWord>> = {
+  [TaskState.New]: 'new',
+  [TaskState.Pending]: 'pending',
+  [TaskState.Assigned]: 'assigned',
+  [TaskState.Accepted]: 'accepted',
+  [TaskState.Preparing]: 'preparing',
+  [TaskState.Ready]: 'ready',
+  [TaskState.Starting]: 'starting',
+  [TaskState.Running]: 'silent',
+  [TaskState.Complete]: 'complete',
+  [TaskState.Shutdown]: 'shutdown',
+  [TaskState.Failed]: 'failed',
+  [TaskState.Rejected]: 'rejected',
+  [TaskState.Remove]: 'remove',
+  [TaskState.Orphaned]: 'orphaned',
+};

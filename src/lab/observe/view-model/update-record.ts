@@ -1,0 +1,270 @@
+// The record of one update. It only grows, and everything in it has a time, so it can be shown at any moment.
+
+import { compareNatural } from '../../../simulation/docker/output/format.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
+import type { Update } from '../../../simulation/manager/orchestrator/update.ts';
+import { minute, second } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
+import {
+  isInProgress,
+  type Period,
+  type Settings,
+  type TaskBar,
+  type Transition,
+  type UpdateViewModel,
+  type Verdict,
+} from './update-view.ts';
+
+/** Of a larger service, only the slots that are updated first get a lane. */
+const maxLanes = 12;
+/** Of a slot that keeps crashing, only the newest tasks are kept. */
+const maxBars = 60;
+/** How long tasks are recorded after the last transition, to show a crash that comes too late. */
+const aftermath = 5 * minute;
+/** How far the time axis reaches beyond the last thing that concerns the update. */
+const margin = 5 * second;
+
+/** The work of one updater. A rollback has its own, and so has each new leader. */
+interface Pass {
+  readonly update: Update;
+  readonly from: number;
+  /** When it stopped evaluating failures. */
+  to?: number;
+  /** The updater lengthens the monitor period at the end if the delay is longer (R-O94). */
+  readonly windows: { readonly at: number; readonly window: number }[];
+  /** When each task was counted as failed, by its ID. */
+  readonly failures: Map<string, number>;
+  /** The index in `update.slots`, by the key of the slot. */
+  readonly indexes: ReadonlyMap<string, number>;
+}
+
+interface Bar extends Pick<TaskBar, 'id' | 'image' | 'isNew' | 'created'> {
+  running?: number;
+  ended?: number;
+  hasFailed?: boolean;
+  /** The updater that created it. */
+  pass?: Pass;
+}
+
+interface Lane {
+  readonly name: string;
+  readonly batches: { readonly at: number; readonly number: number; readonly pass: Pass }[];
+  readonly delays: (Period & { readonly pass: Pass })[];
+  readonly bars: Bar[];
+}
+
+export class UpdateRecord {
+  readonly service: Service;
+  readonly from: number;
+  readonly #transitions: Transition[];
+  readonly #passes: Pass[] = [];
+  readonly #lanes = new Map<string, Lane>();
+  readonly #slots: number;
+
+  /** @param service with the spec that the command asked for */
+  constructor(state: Reader, service: Service, first: Transition) {
+    this.service = service;
+    this.from = first.at;
+    this.#transitions = [first];
+    const tasks = state.tasksOfService(service.id).filter(({ status }) => !isTerminal(status.state));
+    this.#slots = new Set(tasks.map(keyOf)).size;
+    if (this.#slots <= maxLanes) for (const task of tasks) this.#laneOf(state, task);
+  }
+
+  isRecording(now: number): boolean {
+    const last = this.#transitions.at(-1);
+    return last?.to !== undefined && (isInProgress(last.to) || now - last.at < aftermath);
+  }
+
+  add(transition: Transition): void {
+    this.#transitions.push(transition);
+  }
+
+  /** The failures that the latest updater has counted. */
+  get failures(): { readonly failed: number; readonly slots: number; readonly maxFailureRatio: number } {
+    const update = this.#passes.at(-1)?.update;
+    return {
+      failed: update?.failed.size ?? 0,
+      slots: update?.slots.length ?? 0,
+      maxFailureRatio: update?.config.maxFailureRatio ?? 0,
+    };
+  }
+
+  /** @param task as it is now, or as it was when it was deleted */
+  recordTask(state: Reader, task: Task, now: number, isDeleted: boolean): void {
+    const isLive = !isDeleted && !isTerminal(task.status.state);
+    const lane =
+      this.#lanes.get(keyOf(task)) ??
+      (this.#slots <= maxLanes && isLive ? this.#addLane(state, task) : undefined);
+    let bar = lane?.bars.find(({ id }) => id === task.id);
+    if (lane !== undefined && bar === undefined && isLive) {
+      bar = this.#barOf(task, now);
+      if (lane.bars.push(bar) > maxBars) lane.bars.shift();
+    }
+    if (bar === undefined || bar.ended !== undefined) return;
+    if (task.status.state === TaskState.Running) bar.running ??= now;
+    if (isLive) return;
+    bar.ended = now;
+    bar.hasFailed = !isDeleted && task.desiredState <= TaskState.Running;
+  }
+
+  /** @param update the service's updater on the leader, if it has one */
+  recordUpdater(state: Reader, update: Update | undefined, now: number): void {
+    const previous = this.#passes.at(-1);
+    // An updater can count a failure and end within one event.
+    if (previous !== undefined && previous.to === undefined) {
+      this.#recordPass(state, previous, now);
+      if (previous.update !== update || update.stopped) previous.to = now;
+    }
+    if (update === undefined || update === previous?.update) return;
+    const indexes = new Map(update.slots.flatMap(([task], i) => (task ? [[keyOf(task), i] as const] : [])));
+    const pass: Pass = { update, from: now, windows: [], failures: new Map(), indexes };
+    this.#passes.push(pass);
+    this.#recordPass(state, pass, now);
+  }
+
+  #recordPass(state: Reader, pass: Pass, now: number): void {
+    const { update, windows, failures, indexes } = pass;
+    const { parallelism, delay } = update.config;
+    if (windows.at(-1)?.window !== update.window) windows.push({ at: now, window: update.window });
+    if (failures.size < update.failed.size)
+      for (const id of update.failed) if (!failures.has(id)) failures.set(id, now);
+    for (const index of update.lanes.keys()) {
+      if (this.#lanes.size >= maxLanes) break;
+      const task = update.slots[index]?.[0];
+      if (task !== undefined) this.#laneOf(state, task);
+    }
+    for (const [key, { batches, delays, bars }] of this.#lanes) {
+      for (const bar of bars) if (update.made.has(bar.id)) bar.pass = pass;
+      const index = indexes.get(key) ?? -1;
+      const phase = update.lanes.get(index)?.phase;
+      if (phase !== undefined && batches.at(-1)?.pass !== pass)
+        batches.push({ at: now, number: parallelism === 0 ? 1 : Math.floor(index / parallelism) + 1, pass });
+      if (phase === 'resting' && delays.at(-1)?.pass !== pass)
+        delays.push({ from: now, to: now + delay, pass });
+    }
+  }
+
+  /** Makes sure that the slot of a task has a lane, with the tasks that are there now. */
+  #laneOf(state: Reader, task: Task): void {
+    if (this.#lanes.has(keyOf(task))) return;
+    const { bars } = this.#addLane(state, task);
+    for (const each of state.tasksOfService(task.serviceId)) {
+      if (keyOf(each) !== keyOf(task) || isTerminal(each.status.state)) continue;
+      const bar = this.#barOf(each, this.from);
+      if (each.status.state === TaskState.Running) bar.running = this.from;
+      bars.push(bar);
+    }
+  }
+
+  #addLane(state: Reader, task: Task): Lane {
+    const lane: Lane = { name: slotName(state, task), batches: [], delays: [], bars: [] };
+    this.#lanes.set(keyOf(task), lane);
+    return lane;
+  }
+
+  #barOf({ id, spec }: Task, created: number): Bar {
+    const isNew = equalData(spec, this.service.spec.task);
+    return { id, image: shortImage(spec.container.image), isNew, created };
+  }
+
+  /** The update as it was at `now`, which is not before its start. */
+  at(now: number): UpdateViewModel {
+    const transitions = this.#transitions.filter(({ at }) => at <= now);
+    const last = transitions.at(-1);
+    const lanes = [...this.#lanes.values()];
+    const ends = lanes.flatMap(({ bars }) =>
+      bars.flatMap(({ pass, hasFailed, ended = now }) => (pass && hasFailed && ended <= now ? [ended] : [])),
+    );
+    const settled = Math.max(this.from, ...transitions.flatMap(({ at, to }) => (to ? [at] : [])), ...ends);
+    const cleared = last?.to === undefined ? (last?.at ?? now) : now;
+    const to = isInProgress(last?.to) ? now : Math.min(cleared, settled + margin);
+    const pass = this.#passes.findLast(({ from, update }) => from <= now && update.slots.length > 0);
+    return {
+      serviceId: this.service.id,
+      service: this.service.spec.name,
+      image: shortImage(this.service.spec.task.container.image),
+      from: this.from,
+      to,
+      transitions,
+      ...(pass && {
+        pass: {
+          ...settingsOf(pass, now),
+          failed: [...pass.failures.values()].filter((at) => at <= now).length,
+        },
+      }),
+      lanes: lanes
+        .map(({ name, batches, delays, bars }) => ({
+          name,
+          batches: batches.filter(({ at }) => at <= to).map(({ at, number }) => ({ at, number })),
+          delays: delays
+            .filter(({ from }) => from <= to)
+            .map((delay) => ({ from: delay.from, to: Math.min(delay.to, endOf(delay.pass, now)) })),
+          tasks: bars.filter(({ created }) => created <= to).map((bar) => barAt(bar, to, now)),
+        }))
+        .filter(({ batches, tasks }) => (this.#slots <= maxLanes ? tasks : batches).length > 0)
+        .sort((a, b) => compareNatural(a.name, b.name)),
+      otherSlots:
+        this.#slots <= maxLanes
+          ? 0
+          : this.#slots - lanes.filter(({ batches: [first] }) => first && first.at <= to).length,
+    };
+  }
+}
+
+function keyOf({ slot, nodeId }: Task): string {
+  return slot === 0 ? nodeId : String(slot);
+}
+
+export function slotName(state: Reader, { serviceAnnotations, slot, nodeId }: Task): string {
+  if (slot !== 0) return `${serviceAnnotations.name}.${slot}`;
+  return state.get('node', nodeId)?.description?.hostname ?? nodeId;
+}
+
+/** When a pass stopped, as far as that is known at `now`. */
+function endOf({ to }: Pass, now: number): number {
+  return to !== undefined && to <= now ? to : Number.POSITIVE_INFINITY;
+}
+
+function settingsOf({ update, windows }: Pass, now: number): Settings {
+  const { parallelism, delay, failureAction, maxFailureRatio } = update.config;
+  const monitor = windows.findLast(({ at }) => at <= now)?.window ?? update.window;
+  const { rollingBack: isRollback, slots } = update;
+  return { isRollback, parallelism, delay, monitor, failureAction, maxFailureRatio, slots: slots.length };
+}
+
+function barAt(bar: Bar, to: number, now: number): TaskBar {
+  const { id, image, isNew, created, pass } = bar;
+  const [running, ended] = [bar.running, bar.ended].map((at) =>
+    at !== undefined && at <= to ? at : undefined,
+  );
+  const verdict = ended === undefined ? undefined : verdictOf(bar, ended, now);
+  const isMonitored = pass !== undefined && running !== undefined && running < endOf(pass, now);
+  return {
+    id,
+    image,
+    isNew,
+    created,
+    ...(running !== undefined && { running }),
+    ...(ended !== undefined && { ended }),
+    ...(isMonitored && {
+      monitor: { from: running, to: Math.min(running + settingsOf(pass, now).monitor, endOf(pass, now)) },
+    }),
+    ...(verdict && { verdict }),
+  };
+}
+
+function verdictOf({ id, pass, running, hasFailed }: Bar, ended: number, now: number): Verdict | undefined {
+  if ((pass?.failures.get(id) ?? Number.POSITIVE_INFINITY) <= now) return 'counted';
+  if (!hasFailed) return undefined;
+  if (pass === undefined) return 'unwatched';
+  const { failureAction, monitor } = settingsOf(pass, now);
+  if (failureAction === 'continue') return 'ignored';
+  // A failure that is counted later waits in the queue, even if the monitor period has yet to be lengthened for it.
+  const isQueued = pass.failures.has(id) || (pass.to === undefined && pass.update.ended.includes(id));
+  if (isQueued) return 'queued';
+  return running !== undefined && ended - running > monitor ? 'late' : 'missed';
+}

@@ -1,0 +1,96 @@
+// The view model of one update, from the user's command to its end: the transitions of its status, and what happened
+// in each slot. Times are those at which the leader learned of something, because the updater goes by them.
+
+import type { UpdateConfig } from '../../../simulation/model/spec.ts';
+import type { UpdateState } from '../../../simulation/model/state.ts';
+
+export interface UpdateViewModel {
+  readonly serviceId: string;
+  readonly service: string;
+  /** The image that the command asked for. */
+  readonly image: string;
+  /** The time axis. It ends a little after the last thing that concerns the update. */
+  readonly from: number;
+  readonly to: number;
+  /** Oldest first; there is at least one. */
+  readonly transitions: readonly Transition[];
+  /** The settings and the failures of the latest updater; absent until one has started. */
+  readonly pass?: Settings & { readonly failed: number };
+  readonly lanes: readonly SlotLane[];
+  /** The number of slots that have no lane. */
+  readonly otherSlots: number;
+}
+
+export type Transition = {
+  readonly at: number;
+  /** Undefined: the service has no update status. */
+  readonly to: UpdateState | undefined;
+} & (
+  | /** The user's. `change`: one that replaces no task, or that starts another update. */
+  { readonly cause: 'update' | 'rollback' | 'change' }
+  /** The updater's, as are the following. `task` is the one that failed last. */
+  | {
+      readonly cause: 'failures';
+      readonly task: string;
+      readonly failed: number;
+      readonly slots: number;
+      readonly maxFailureRatio: number;
+    }
+  | { readonly cause: 'done'; readonly failed: number }
+);
+
+export interface Settings
+  extends Pick<UpdateConfig, 'parallelism' | 'delay' | 'failureAction' | 'maxFailureRatio'> {
+  /** Whether the `--rollback-` settings apply. */
+  readonly isRollback: boolean;
+  readonly monitor: number;
+  /** The number of outdated slots, by which failures are divided. */
+  readonly slots: number;
+}
+
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface SlotLane {
+  /** `web.1`, or the node of a global service's task. */
+  readonly name: string;
+  /** When an updater took the slot, and in which of its batches, counted from 1. */
+  readonly batches: readonly { readonly at: number; readonly number: number }[];
+  readonly delays: readonly Period[];
+  readonly tasks: readonly TaskBar[];
+}
+
+export interface TaskBar {
+  readonly id: string;
+  readonly image: string;
+  /** Whether it has the spec that the command asked for. */
+  readonly isNew: boolean;
+  /** Times before the update count as its start. The last two are absent until they have happened. */
+  readonly created: number;
+  readonly running?: number;
+  readonly ended?: number;
+  /** The period in which its end counts as a failure. It may reach into the future. */
+  readonly monitor?: Period;
+  /** Absent unless it ended although it should run, or its end was counted. */
+  readonly verdict?: Verdict;
+}
+
+/** Whether the end of a task counts against the update. */
+export type Verdict =
+  | 'counted'
+  /** It came after the monitor period. */
+  | 'late'
+  /** The updater has not evaluated it yet (R-O89). */
+  | 'queued'
+  /** The updater had stopped, or evaluated it only after the monitor period. */
+  | 'missed'
+  /** The failure action is `continue`. */
+  | 'ignored'
+  /** No updater created the task (R-O86). */
+  | 'unwatched';
+
+export function isInProgress(state: UpdateState | undefined): boolean {
+  return state === 'updating' || state === 'rollback_started';
+}

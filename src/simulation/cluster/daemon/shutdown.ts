@@ -1,0 +1,137 @@
+// How a daemon ends on a machine that has power.
+//
+// In an orderly shutdown (moby: cmd/dockerd/daemon.go) the API closes, the agent drops its tasks, and the swarm
+// components stop without waiting for them. Then all containers get their stop signal, and the process exits.
+//
+// A killed daemon leaves its containers running, and the kernel goes on routing requests to them. The next daemon
+// stops them before it does anything else (moby: daemon/daemon.go, restore).
+//
+// The leader is never told: it misses the node's heartbeats. A manager's connections close, however.
+
+import { dropTasksAtShutdown, stopAgent, withContainer } from '../../agent/agent.ts';
+import { isUp } from '../../agent/container.ts';
+import type { NetworkTimer } from '../../agent/context.ts';
+import { stopForShutdown } from '../../agent/lifecycle.ts';
+import { millisecond, second } from '../../model/duration.ts';
+import { breakStaleStreams } from '../logs.ts';
+import { type NodeContext, stopManager, withAgent, withDaemon } from '../membership/identity.ts';
+import { refuseConnection } from '../membership/join.ts';
+import { refuse } from '../traffic/requests.ts';
+import type { NodeConfig, NodeMemory, SwarmTypes } from '../types.ts';
+
+/** Why a daemon ends, and what follows. */
+export interface StopRequest {
+  /** Whether the daemon, or its machine, starts again. */
+  readonly restart: boolean;
+  /** It was sent a signal behind the back of systemd, which therefore restarts it only after `RestartSec`. */
+  readonly signal?: 'TERM' | 'KILL';
+  /** The whole machine shuts down. */
+  readonly machine?: true;
+}
+
+/** A shutdown in progress. */
+export interface Shutdown {
+  /** Whether it drops its tasks, waits for its containers, or waits for the successor of a killed daemon. */
+  phase: 'tasks' | 'containers' | 'successor';
+  /** When it stops waiting, by this host's clock. */
+  deadline: number;
+  restart: boolean;
+  /** These two are as in `StopRequest`. */
+  signal?: 'TERM' | 'KILL';
+  machine?: true;
+}
+
+/** systemd's default `TimeoutStopSec`, after which it kills what is left. */
+const stopTimeout = 90 * second;
+/** `RestartSec` (moby: contrib/init/systemd/docker.service). */
+const restartDelay = 2 * second;
+const pollInterval = 100 * millisecond;
+/** The time from a daemon's exit until its successor runs. */
+const daemonStartTime = second;
+/** The time from the end of a machine's shutdown to its daemon's start, as on a small server. */
+export const bootTime = 30 * second;
+
+export function beginShutdown(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  { restart, signal, machine }: StopRequest,
+): void {
+  const isFirst = memory.shutdown === undefined;
+  const shutdown = memory.shutdown ?? { phase: 'tasks', deadline: context.now() + stopTimeout, restart };
+  memory.shutdown = shutdown;
+  // Neither a signal nor `systemctl` undoes a decision that ranks above it.
+  if (machine || (signal === undefined && !shutdown.machine)) shutdown.restart = restart;
+  if (machine) shutdown.machine = true;
+  if (signal === 'KILL' || (signal !== undefined && isFirst)) shutdown.signal = signal;
+  withDaemon(context, config, memory, (agentContext, daemon) => {
+    daemon.shuttingDown = true;
+    if (isFirst && signal !== 'KILL') dropTasksAtShutdown(agentContext, daemon);
+  });
+  if (signal === 'KILL') {
+    shutdown.phase = 'successor';
+    shutdown.deadline = context.now() + restartDelay;
+    stopManager(context, memory);
+  }
+  if (isFirst) continueShutdown(context, config, memory);
+}
+
+/** Takes the next step of a shutdown, if what it waits for has happened. */
+export function continueShutdown(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
+  const { shutdown } = memory;
+  if (shutdown === undefined) return;
+  const hasContainers = (): boolean => [...memory.daemon.containers.values()].some(isUp);
+  const isWaiting = (): boolean =>
+    context.now() < shutdown.deadline && (shutdown.phase === 'successor' || hasContainers());
+  if (shutdown.phase === 'successor' && !isWaiting()) {
+    shutdown.phase = 'containers';
+    // systemd does not limit the time that the daemon takes to start.
+    shutdown.deadline = shutdown.machine ? context.now() + stopTimeout : Number.MAX_SAFE_INTEGER;
+  } else if (shutdown.phase === 'tasks') {
+    shutdown.phase = 'containers';
+    stopManager(context, memory);
+    breakStaleStreams(context, memory);
+    withAgent(context, config, memory, stopAgent);
+  }
+  if (shutdown.phase === 'containers') {
+    withDaemon(context, config, memory, (agentContext, daemon) => {
+      for (const key of [...daemon.containers.keys()]) {
+        withContainer(agentContext, daemon, key, (container) => stopForShutdown(agentContext, container));
+      }
+    });
+  }
+  if (isWaiting()) context.later(pollInterval, { kind: 'node.shutdown' });
+  else {
+    context.exit({
+      ...(shutdown.restart && { restartAfter: downtime(shutdown) }),
+      ...(shutdown.machine && { powerOff: true }),
+    });
+  }
+}
+
+function downtime({ machine, signal }: Shutdown): number {
+  if (machine) return bootTime;
+  return daemonStartTime + (signal === 'TERM' ? restartDelay : 0);
+}
+
+/** Whether only the containers of a killed daemon are left. */
+export function isKilled({ shutdown }: NodeMemory): boolean {
+  return shutdown?.signal === 'KILL';
+}
+
+/** The timers of gossip. Without them, the kernel keeps the routes that the daemon has last given it. */
+const gossipTimers: readonly NetworkTimer['what'][] = ['news', 'probe', 'silence', 'given-up', 'join'];
+
+/** Whether an event belongs to the daemon's process, and not to the kernel or a container. */
+export function needsDaemon(body: SwarmTypes['body']): boolean {
+  if (body.kind === 'agent.network') return gossipTimers.includes(body.what);
+  return body.kind === 'call' || body.kind === 'reply' || /^(?:raft|gossip|registry)/.test(body.kind);
+}
+
+/** What the kernel of a machine without a daemon does with a message: it refuses TCP connections. */
+export function refuseMessage(context: NodeContext, config: NodeConfig, body: SwarmTypes['body']): void {
+  if (body.kind === 'request') refuse(context, body);
+  else if (body.kind === 'call') refuseConnection(context, config, body);
+  else if (body.kind === 'raft.probe')
+    context.send(context.from, { ...body, kind: 'raft.probed', listening: false });
+}

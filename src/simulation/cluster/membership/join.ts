@@ -1,0 +1,311 @@
+// `docker swarm join`: the node fetches the root certificate, requests its own certificate with its token,
+// joins the Raft group if it is a manager, and then starts its agent (R-R116, R-R119 to R-R123).
+
+import { connectionError, connectionRefused } from '../../manager/error-messages.ts';
+import { joinManager } from '../../manager/manager.ts';
+import { reject } from '../../manager/router.ts';
+import type { ControlReply, ControlResult, ManagerCall } from '../../model/calls.ts';
+import { defaultListenPort } from '../../model/defaults.ts';
+import { millisecond, second } from '../../model/duration.ts';
+import { digestInHex, parseJoinToken } from '../../model/ids.ts';
+import type { CallError, CallMessage } from '../../model/messages.ts';
+import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
+import { advertisedAddress } from './address.ts';
+import { isValidAt, ownCertificateError, rootValidity, validityFrom, x509Error } from './certificate.ts';
+import {
+  alreadyInSwarm,
+  answerError,
+  deleteSwarmState,
+  enterSwarm,
+  managerOptions,
+  type NodeContext,
+  nextCallId,
+} from './identity.ts';
+import { isStoppedLocked, lockedError } from './lock.ts';
+
+/** The number of attempts for each certificate, and the delay after each rejection (R-R116). */
+const certificateAttempts = 5;
+const certificateRetryDelay = 2 * second;
+/** The timeout of each phase's call. The one for joining the Raft group is R-R10. */
+const phaseTimeouts = { root: 5 * second, certificate: 25 * second, membership: 25 * second };
+/** A swarm node that could not join the Raft group restarts with exponential backoff (R-R154). */
+const restartBackoffBase = 200 * millisecond;
+const restartBackoffMax = 30 * second;
+/** How long the daemon blocks the client. The join then continues in the background (R-R123). */
+const joinTimeout = 20 * second;
+
+const timeoutMessage =
+  'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
+
+export function beginJoin(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  {
+    command,
+    manager,
+    port,
+    token,
+    availability,
+    advertised,
+  }: Extract<NodeCommand, { readonly kind: 'node.join' }>,
+): void {
+  if (memory.identity !== undefined || memory.joining !== undefined) {
+    answerError(context, command, alreadyInSwarm);
+    return;
+  }
+  if (isStoppedLocked(memory)) {
+    answerError(context, command, lockedError);
+    deleteSwarmState(context, memory);
+    return;
+  }
+  // Without a token, the node asks all the same, and the manager refuses.
+  if (token !== '' && parseJoinToken(token) === undefined) {
+    answerError(context, command, { code: 'InvalidArgument', message: 'invalid join token' });
+    return;
+  }
+  context.later(joinTimeout, { kind: 'node.join-limit', command });
+  begin(context, config, memory, {
+    command,
+    manager,
+    port,
+    token,
+    availability,
+    advertised,
+    certificate: undefined,
+  });
+}
+
+/**
+ * Asks a manager to add this node to the Raft group. The node already has the manager role (R-R120, R-R128).
+ */
+export function joinManagers(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  manager: string,
+  certificate: Certificate,
+): void {
+  begin(context, config, memory, {
+    command: undefined,
+    manager,
+    port: undefined,
+    token: '',
+    availability: 'active',
+    advertised: memory.identity?.advertised,
+    certificate,
+  });
+}
+
+type Beginning = Omit<Joining, 'phase' | 'tries' | 'call' | 'timer' | 'refusal'>;
+
+function begin(context: NodeContext, config: NodeConfig, memory: NodeMemory, start: Beginning): void {
+  const phase = start.certificate === undefined ? 'root' : 'membership';
+  const joining: Joining = { ...start, phase, tries: 0, call: 0, timer: 0, refusal: undefined };
+  memory.joining = joining;
+  sendRequest(context, config, memory, joining);
+}
+
+function sendRequest(context: NodeContext, config: NodeConfig, memory: NodeMemory, joining: Joining): void {
+  const id = nextCallId(memory);
+  joining.call = id;
+  joining.tries += 1;
+  joining.refusal = undefined;
+  joining.timer = context.later(phaseTimeouts[joining.phase], { kind: 'node.join-retry' });
+  const call = request(context, config, joining, id);
+  context.send(joining.manager, { kind: 'call', route: [context.host], forwarded: false, call });
+}
+
+function request(context: NodeContext, config: NodeConfig, joining: Joining, id: number): ManagerCall {
+  const { port, token, availability, certificate } = joining;
+  if (joining.phase === 'root') return { method: 'swarm.root', id, ...(port !== undefined && { port }) };
+  if (certificate === undefined) {
+    const { hostname } = config.description;
+    return { method: 'swarm.join', id, token, hostname, addr: config.addr, availability };
+  }
+  const addr = advertisedAddress(config, joining);
+  return { method: 'raft.join', id, nodeId: certificate.nodeId, host: context.host, addr };
+}
+
+/** Continues a join after the delay that follows a rejection, or after a call has timed out. */
+export function joinRetry(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
+  const { joining } = memory;
+  if (joining === undefined) return;
+  if (joining.refusal === undefined) {
+    handleRejection(context, memory, joining, {
+      code: 'DeadlineExceeded',
+      message: 'context deadline exceeded',
+    });
+  } else if (joining.phase !== 'membership' && joining.tries >= certificateAttempts) {
+    failJoin(context, memory, joining, joining.refusal);
+  } else {
+    // A node in the swarm knows more managers than the one it asked.
+    const known = joining.command === undefined ? (joining.certificate?.managers ?? []) : [];
+    const manager = known[joining.tries % known.length] ?? joining.manager;
+    memory.joining = { ...joining, manager };
+    sendRequest(context, config, memory, memory.joining);
+  }
+}
+
+/** Handles the reply to the last request of a join. */
+export function joinAnswered(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  reply: ControlReply,
+): void {
+  const { joining } = memory;
+  if (joining === undefined || joining.call !== reply.id || joining.refusal !== undefined) return;
+  context.cancel(joining.timer);
+  if (reply.method === 'control.failed') handleRejection(context, memory, joining, reply.error);
+  else proceed(context, config, memory, joining, reply.result);
+}
+
+/** Starts the next step of a join. */
+function proceed(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  joining: Joining,
+  result: ControlResult,
+): void {
+  switch (result.kind) {
+    case 'root': {
+      const error = trustError(joining, result, context.now());
+      if (error === undefined) enterPhase(context, config, memory, joining, 'certificate');
+      else handleRejection(context, memory, joining, error);
+      return;
+    }
+    case 'certificate': {
+      const { nodeId, role, managers, expiry, issuedAt = context.now() } = result;
+      const validity = validityFrom(issuedAt, expiry);
+      if (!isValidAt(validity, context.now())) {
+        const message = ownCertificateError(nodeId, validity, context.now());
+        failJoin(context, memory, joining, { code: 'Unknown', message });
+        return;
+      }
+      joining.certificate = { nodeId, role, managers, validity };
+      if (role === 'manager') enterPhase(context, config, memory, joining, 'membership');
+      else joined(context, config, memory, joining, joining.certificate);
+      return;
+    }
+    case 'member': {
+      const { raftId, members } = result;
+      const self = members.find((member) => member.raftId === raftId);
+      if (self === undefined || joining.certificate === undefined) return;
+      memory.manager = joinManager(context, self, members, managerOptions(config, memory));
+      joined(context, config, memory, joining, joining.certificate);
+      return;
+    }
+    default:
+      return;
+  }
+}
+
+/** Why a joining node does not trust the root certificate or the manager's own, if it does not. */
+function trustError(
+  { token }: Joining,
+  { caDigest, createdAt, presented }: Extract<ControlResult, { readonly kind: 'root' }>,
+  now: number,
+): CallError | undefined {
+  const expected = parseJoinToken(token)?.caDigest ?? caDigest;
+  if (caDigest !== expected) {
+    return {
+      code: 'Unknown',
+      message: `remote CA does not match fingerprint. Expected: ${digestInHex(expected)}`,
+    };
+  }
+  const root = createdAt === undefined ? undefined : rootValidity(createdAt);
+  if (root !== undefined && !isValidAt(root, now)) {
+    return {
+      code: 'Unknown',
+      message: `error while validating Root CA Certificate: ${x509Error(root, now)}`,
+    };
+  }
+  if (presented === undefined || isValidAt(presented, now)) return undefined;
+  return connectionError(
+    `authentication handshake failed: tls: failed to verify certificate: ${x509Error(presented, now)}`,
+  );
+}
+
+/** Adds to a joining node's first call what it learns in the TLS handshake with this manager. */
+export function withPresentedCertificate(
+  { identity }: NodeMemory,
+  message: CallMessage<ManagerCall>,
+): CallMessage<ManagerCall> {
+  const { call, forwarded } = message;
+  if (call.method !== 'swarm.root' || forwarded || identity?.validity === undefined) return message;
+  return { ...message, call: { ...call, presented: identity.validity } };
+}
+
+function enterPhase(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  joining: Joining,
+  phase: Joining['phase'],
+): void {
+  joining.phase = phase;
+  joining.tries = 0;
+  sendRequest(context, config, memory, joining);
+}
+
+/**
+ * Handles a rejection. Certificate requests are tried up to five times. A rejected Raft join ends a
+ * `docker swarm join`, like any failure before the swarm node has been ready (R-R123). A swarm node that has
+ * been ready restarts and tries again.
+ */
+function handleRejection(context: NodeContext, memory: NodeMemory, joining: Joining, error: CallError): void {
+  if (joining.phase === 'membership' && joining.command !== undefined) {
+    failJoin(context, memory, joining, error);
+    return;
+  }
+  joining.refusal = error;
+  const delay =
+    joining.phase === 'membership'
+      ? Math.min(restartBackoffBase * 2 ** (joining.tries - 1), restartBackoffMax)
+      : certificateRetryDelay;
+  joining.timer = context.later(delay, { kind: 'node.join-retry' });
+}
+
+function failJoin(context: NodeContext, memory: NodeMemory, { command }: Joining, error: CallError): void {
+  memory.joining = undefined;
+  if (command !== undefined) answerError(context, command, error);
+}
+
+function joined(
+  context: NodeContext,
+  config: NodeConfig,
+  memory: NodeMemory,
+  { command, advertised }: Joining,
+  { managers, ...certificate }: Certificate,
+): void {
+  memory.joining = undefined;
+  // A promoted node is in the swarm already and has an agent.
+  if (command === undefined) return;
+  const identity: Identity = { ...certificate, ...(advertised !== undefined && { advertised }) };
+  enterSwarm(context, config, memory, identity, managers);
+  context.note({ kind: 'answer', command, joined: identity });
+}
+
+/**
+ * Refuses the connection of a joining node or an agent, because only managers listen. Other calls are dropped and
+ * time out.
+ */
+export function refuseConnection(
+  context: NodeContext,
+  { addr }: NodeConfig,
+  message: CallMessage<ManagerCall>,
+): void {
+  const { call } = message;
+  if (call.method !== 'swarm.root' && call.method !== 'swarm.join' && call.method !== 'dispatcher.session')
+    return;
+  const port = (call.method === 'swarm.root' && call.port) || defaultListenPort;
+  reject(context, message, connectionRefused(`${addr}:${port}`));
+}
+
+/** Reports the timeout to the client. The join continues. */
+export function joinTimedOut(context: NodeContext, memory: NodeMemory, command: number): void {
+  if (memory.joining?.command !== command) return;
+  answerError(context, command, { code: 'Unavailable', message: timeoutMessage });
+}

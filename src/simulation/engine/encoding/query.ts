@@ -1,0 +1,88 @@
+// Parses query strings and their values.
+
+import { RequestFailure } from '../failure.ts';
+
+/** The first value of each parameter. */
+export type Query = ReadonlyMap<string, string>;
+
+/** @throws RequestFailure 400 for an invalid escape or a semicolon */
+export function parseQuery(text: string): Query {
+  const query = new Map<string, string>();
+  for (const pair of text.split('&')) {
+    if (pair === '') continue;
+    if (pair.includes(';')) throw new RequestFailure(400, 'invalid semicolon separator in query');
+    const equals = pair.indexOf('=');
+    const key = unescapeQuery(equals < 0 ? pair : pair.slice(0, equals));
+    const value = equals < 0 ? '' : unescapeQuery(pair.slice(equals + 1));
+    if (!query.has(key)) query.set(key, value);
+  }
+  return query;
+}
+
+function unescapeQuery(text: string): string {
+  return unescapePart(text.replaceAll('+', ' '));
+}
+
+/** @throws RequestFailure 400 for an invalid escape */
+export function unescapePart(text: string): string {
+  const invalid = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(text);
+  if (invalid !== null) throw new RequestFailure(400, `invalid URL escape ${JSON.stringify(invalid[0])}`);
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    // Invalid UTF-8 cannot match any name, so it is replaced.
+    return text
+      .replace(/(?:%[89a-fA-F][0-9a-fA-F])+/g, '\ufffd')
+      .replace(/%([0-7][0-9a-fA-F])/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+  }
+}
+
+/** As Go's `url.QueryEscape`. */
+export function escapeQuery(text: string): string {
+  return encodeURIComponent(text)
+    .replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replaceAll('%20', '+');
+}
+
+/** A lenient boolean parameter: true unless it is empty or a word for false (R-D4). */
+export function boolParameter(query: Query, name: string): boolean {
+  const value = (query.get(name) ?? '').trim().toLowerCase();
+  return !['', '0', 'no', 'false', 'none'].includes(value);
+}
+
+const trueWords: readonly string[] = ['1', 't', 'T', 'true', 'True', 'TRUE'];
+const falseWords: readonly string[] = ['0', 'f', 'F', 'false', 'False', 'FALSE'];
+
+/** Go's `strconv.ParseBool`; undefined for an invalid value. */
+export function parseBool(text: string): boolean | undefined {
+  if (trueWords.includes(text)) return true;
+  return falseWords.includes(text) ? false : undefined;
+}
+
+/**
+ * A strict boolean parameter; false if absent.
+ * @throws RequestFailure 400 with Go's parse error
+ */
+export function strictBool(query: Query, name: string): boolean {
+  const text = query.get(name) ?? '';
+  const value = text === '' ? false : parseBool(text);
+  if (value !== undefined) return value;
+  const reason = `strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`;
+  throw new RequestFailure(400, `invalid value for ${name}: ${text}: ${reason}`);
+}
+
+/**
+ * The `version` parameter: the object version that an update is based on.
+ * @throws RequestFailure 400 `invalid service version 'x': ...`
+ */
+export function parseVersion(query: Query, what: string): number {
+  const text = query.get('version') ?? '';
+  const isNumber = /^[0-9]+$/.test(text);
+  // No object has a version beyond 2^53, so losing precision there is harmless.
+  if (isNumber && BigInt(text) < 2n ** 64n) return Number(text);
+  const reason = isNumber ? 'value out of range' : 'invalid syntax';
+  throw new RequestFailure(
+    400,
+    `invalid ${what} version '${text}': strconv.ParseUint: parsing ${JSON.stringify(text)}: ${reason}`,
+  );
+}

@@ -1,0 +1,123 @@
+// Looks images up in the table of well-known images, which the containers and the stack check both read.
+
+import { baseBuilds } from '../image-table/base.ts';
+import { databases } from '../image-table/databases.ts';
+import { operations } from '../image-table/operations.ts';
+import { queues } from '../image-table/queues.ts';
+import type { Build, ImageKind } from '../image-table/row.ts';
+import { webServers } from '../image-table/web.ts';
+import { parseImage } from './image.ts';
+
+export type { BaseImage, Build, ImageKind, Writer } from '../image-table/row.ts';
+
+/** By kind. The first match wins, so that `postgres-exporter` is no database. */
+export const knownImages: ReadonlyMap<string, ImageKind> = new Map(
+  [operations, webServers, databases, queues].flatMap((rows) => Object.entries(rows)),
+);
+
+/** The publishers of the original images. */
+export const upstreamPublishers =
+  /^(?:library|percona|mysql|mongodb|mssql|clickhouse|redis|valkey|grafana|prom|prometheus|portainer|jenkins|gitlab|hashicorp|vaultwarden|elasticsearch|opensearchproject|cockroachdb|coreos|minio|keycloak)\//;
+/** Publishers whose builds have their own layout of directories. */
+const repackagers = /(?:^|\/)(?:bitnami\w*|linuxserver)\//;
+/** Options that tell a member of any of these clusters where the others are. */
+export const peerOptions =
+  /cluster|seed|peer|route|discovery|join|quorum|voter|servers|zookeeper|connect|cookie|wsrep|replset|sentinel|master|bootstrap|patroni|partner|tasks\.|\.\.\./i;
+
+const builds: ReadonlyMap<string, Build> = new Map(
+  [baseBuilds, ...[...knownImages.values()].map((kind) => kind.builds ?? {})].flatMap(Object.entries),
+);
+
+/**
+ * What is known about the repository and tag of an image, on any registry: a mirror has the same paths.
+ * @throws ParseFailure if the text is not an image reference
+ */
+export function buildOf(image: string): Build | undefined {
+  const { path, tag = '' } = parseImage(image);
+  const build = builds.get(path);
+  const variant = build?.variants?.find(([tags]) => tags.test(tag));
+  return variant === undefined ? build : { ...build, ...variant[1] };
+}
+
+/**
+ * The variables of which a build needs one, if none of them is set; otherwise empty. Each may also name a file. The
+ * entrypoint checks them only before it starts the server.
+ * @param args the arguments of the image's own entrypoint
+ */
+export function missingVariables(
+  { requires, cmd }: Build,
+  [first]: readonly string[],
+  env: readonly string[],
+): readonly string[] {
+  const startsServer = first === undefined || first.startsWith('-') || first === cmd?.[0];
+  const names = (startsServer && requires?.split(' ')) || [];
+  const given = env.flatMap((entry) => /^(\w+?)(?:_FILE)?=./s.exec(entry)?.[1] ?? []);
+  return names.some((name) => given.includes(name)) ? [] : names;
+}
+
+/**
+ * The volumes that a server's image declares for something other than its data, such as logs.
+ * @param options its arguments and variables. One that moves the data directory leaves all of them unused.
+ */
+export function sideVolumes(image: string, options: readonly string[]): readonly string[] {
+  const known: Partial<ImageKind> = knownImages.get(kindOf(parseImage(image).path) ?? '') ?? {};
+  const { data = [], dataOf = [] } = known;
+  const paths = movesData(known, options) ? [] : [...data, ...dataOf.flatMap(([, own]) => own)];
+  const holdsData = (volume: string): boolean => paths.some((path) => isIn(path, volume));
+  return buildOf(image)?.volumes?.filter((volume) => !holdsData(volume)) ?? [];
+}
+
+/** The data directories of an image of a kind, unless its options move them. Undefined if they are not known. */
+export function dataDirectories(
+  known: ImageKind | undefined,
+  repository: string,
+  tag: string,
+): readonly string[] | undefined {
+  const [, own] = known?.dataOf?.find(([image]) => image.test(`${repository}:${tag}`)) ?? [];
+  if (own !== undefined || known?.data === undefined || known.data.length === 0) return own ?? known?.data;
+  // Other builds of a program may keep its data elsewhere.
+  const mayDiffer =
+    repackagers.test(repository) || (known.isDatabase && !upstreamPublishers.test(repository));
+  return mayDiffer ? undefined : known.data;
+}
+
+/**
+ * The directory in which a server has the only copy of its data, if it is in the container's own files.
+ * @param options its arguments and variables
+ * @param targets the paths of its mounts
+ */
+export function unmountedData(
+  image: string,
+  options: readonly string[],
+  targets: readonly string[],
+): string | undefined {
+  const { path, tag = 'latest' } = parseImage(image);
+  const known = knownImages.get(kindOf(path) ?? '');
+  if (!known?.isDatabase && !known?.needsVolume) return undefined;
+  const text = options.join(' ');
+  const isElsewhere =
+    [known.statelessWith, known.storedElsewhereWith, known.dataWith?.[0]].some((each) => each?.test(text)) ||
+    movesData(known, options);
+  const paths = isElsewhere ? [] : (dataDirectories(known, path, tag) ?? []);
+  const isMounted = (data: string): boolean =>
+    targets.some((target) => isIn(data, target) || isIn(target, data));
+  return paths.some(isMounted) ? undefined : paths[0];
+}
+
+function movesData({ dataOptions = '' }: Partial<ImageKind>, options: readonly string[]): boolean {
+  return options.some(
+    (option) => dataOptions !== '' && dataOptions.split(' ').includes(option.split('=')[0] ?? ''),
+  );
+}
+
+function isIn(path: string, directory: string): boolean {
+  return `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
+}
+
+/** The kind of a repository, such as `postgres` for `bitnami/postgresql`; undefined if it is not known. */
+export function kindOf(repository: string): string | undefined {
+  const last = repository.slice(repository.lastIndexOf('/') + 1);
+  const matches = (name: string): boolean =>
+    new RegExp(`^${name.replaceAll('*', '.*')}$`).test(name.includes('/') ? repository : last);
+  return [...knownImages].find(([, { names }]) => names.split(' ').some(matches))?.[0];
+}

@@ -1,0 +1,24 @@
+// Facts about swarm networks that managers, agents and engines share.
+
+import type { AllocatedSubnet, Network } from '../objects.ts';
+import type { NetworkSpec } from '../spec.ts';
+
+/** The driver option with the VXLAN IDs of an overlay's subnets, separated by commas. */
+export const vxlanOption = 'com.docker.network.driver.overlay.vxlanid_list';
+
+/** The IPAM option that makes addresses count up, instead of reusing the lowest free one (R-A15). */
+export const serialOption = 'com.docker.network.ipam.serial';
+
+export function driverOf({ driver }: NetworkSpec): string {
+  return driver === '' ? 'overlay' : driver;
+}
+
+/** Whether each node allocates the network's addresses itself (R-A10). */
+export function isNodeLocal({ driver }: NetworkSpec): boolean {
+  return ['bridge', 'host', 'ipvlan', 'macvlan'].includes(driver);
+}
+
+/** In the order of the spec. Empty until the network is allocated. */
+export function subnetsOf({ ipam }: Network): readonly AllocatedSubnet[] {
+  return ipam === undefined ? [] : [ipam, ...(ipam.others ?? [])];
+}

@@ -1,0 +1,142 @@
+// Finds the line that makes docker reject a stack. Docker's messages have no common form, so the search does not
+// read them: it leaves out one key after another, and sees which one takes the error with it.
+
+import { LineCounter, parseDocument } from 'yaml';
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { listOf } from '../../../lab/base/wording.ts';
+import { isMapping, isSequence, type Mapping, type Value } from '../../../simulation/docker/compose/value.ts';
+import { type KeyPath, locator, type Place, placeText } from './locate.ts';
+import type { UnsetVariable } from './variables.ts';
+import type { Source } from './written.ts';
+
+/** A file has a mistake, such as one for which docker rejects the stack. The message starts with the place. */
+export class StackRejection extends ScenarioFailure {
+  readonly place: Place;
+  /** The message without the place. */
+  readonly reason: string;
+
+  /** @param unset the variables whose stand-ins may have caused it */
+  constructor(place: Place, error: string, unset: readonly UnsetVariable[] = []) {
+    const names = unset.filter(({ standIn }) => standIn !== undefined).map(({ name }) => name);
+    const hint = `\nNot set: ${listOf(names, 10)}. Export the values, or pass --env-file.`;
+    const reason = error + (names.length === 0 ? '' : hint);
+    super([placeText(place), reason].filter((part) => part !== '').join(': '));
+    this.place = place;
+    this.reason = reason;
+  }
+}
+
+/**
+ * What copying leaves in a file: a code fence, or a character that looks like a space where YAML needs one, which is
+ * in the indentation and after a key or a dash.
+ */
+const strayCharacters = [
+  [
+    /^(?:[^\S\n]*(?:- *)?|[^\n#:"']*: *)[\u00a0\u2007\u202f](?=.*\S)/m,
+    'has a no-break space, which YAML does not take as a space: replace it',
+  ],
+  [/^ *\t(?=.*\S)/m, 'is indented with a tab, which YAML does not allow: use spaces'],
+  [/^```/m, 'is a code fence of Markdown: remove it'],
+] as const;
+
+/** Names such a character in a rejected file. Docker's message does not, and an editor may not show it. */
+export function invisibleMistake(sources: readonly Source[], error: string): StackRejection | undefined {
+  for (const { path, text } of sources) {
+    // Scripts in block scalars may well contain tabs.
+    const hasSyntaxError = parseDocument(text, { uniqueKeys: false }).errors.length > 0;
+    for (const [pattern, remedy] of hasSyntaxError ? strayCharacters : strayCharacters.slice(0, 1)) {
+      const index = text.search(pattern);
+      if (index < 0) continue;
+      const line = text.slice(0, index).split('\n').length;
+      return new StackRejection(
+        { ...(path !== undefined && { file: path }), line },
+        `${error}\nLine ${line} ${remedy}.`,
+      );
+    }
+  }
+  return undefined;
+}
+
+/** The place of an error in the YAML itself. Go names the line before a construct, or none, so it is asked second. */
+export function syntaxErrorPlace({ path, text }: Source, error: string): Place {
+  const lineCounter = new LineCounter();
+  const [own] = parseDocument(text, { lineCounter }).errors;
+  const line = own?.linePos?.[0].line ?? Number(/\bline (\d+)/.exec(error)?.[1] ?? lineOfAlias(text, error));
+  return {
+    ...(path !== undefined && { file: path }),
+    line: Math.min(line, text.trimEnd().split('\n').length),
+  };
+}
+
+function lineOfAlias(text: string, error: string): number {
+  const [, anchor] = /anchor '(.*)'/.exec(error) ?? [];
+  return anchor === undefined ? 1 : text.slice(0, text.indexOf(`*${anchor}`)).split('\n').length;
+}
+
+/** It yields changed files, and gets docker's error for them, or undefined if docker accepts them. */
+export type Search<Result> = Generator<readonly Mapping[], Result, string | undefined>;
+
+/** How well the removal of a key explains the error. Lower is better. */
+const ranks = { accepted: 0, otherError: 1, causedByRemoval: 2 } as const;
+const causedByRemoval =
+  /undefined (?:volume|network|secret|config)|no image specified|is required|version mismatched/;
+
+interface Suspect {
+  readonly source: number;
+  readonly path: KeyPath;
+  readonly rank: number;
+}
+
+/** @param contents those of the sources */
+export function* searchCause(
+  sources: readonly Source[],
+  contents: readonly Mapping[],
+  error: string,
+): Search<Place> {
+  const suspects: Suspect[] = [];
+  // The removal of an item changes the indexes of the later ones.
+  const withoutIndexes = (text: string): string => text.replace(/(?<=[.[])\d+\b/g, '');
+  function* examine(source: number, value: Value, path: KeyPath, inherited: number): Search<void> {
+    for (const [key, child] of childrenOf(value)) {
+      const at = [...path, key];
+      const after = yield contents.map((content, i) => (i === source ? withoutKey(content, at) : content));
+      if (after !== undefined && withoutIndexes(after) === withoutIndexes(error)) continue;
+      const isCaused = after !== undefined && causedByRemoval.test(after) && !causedByRemoval.test(error);
+      const own = after === undefined ? ranks.accepted : ranks.otherError;
+      const rank = isCaused ? ranks.causedByRemoval : Math.min(own, inherited);
+      yield* examine(source, child, at, rank);
+      suspects.push({ source, path: at, rank });
+    }
+  }
+  for (const [source, content] of [...contents.entries()].reverse())
+    yield* examine(source, content, [], ranks.causedByRemoval);
+  // A definition is at fault before the service that uses it, and that before the version that lacks its key.
+  const order = ({ path }: Suspect): number => ['services', 'version'].indexOf(String(path[0]));
+  const [{ source = 0, path = [] } = {}] = suspects.sort((a, b) => a.rank - b.rank || order(a) - order(b));
+  return locator(sources.slice(source, source + 1))(path)?.place ?? {};
+}
+
+function childrenOf(value: Value): readonly (readonly [string | number, Value])[] {
+  return isMapping(value) || isSequence(value) ? [...value.entries()] : [];
+}
+
+function withoutKey(mapping: Mapping, [key, ...rest]: KeyPath): Mapping {
+  return new Map(
+    [...mapping].flatMap(([name, value]): readonly (readonly [string, Value])[] => {
+      if (name !== key) return [[name, value]];
+      if (rest.length > 0) return [[name, without(value, rest)]];
+      // A service needs an image, so it gets a valid one instead.
+      return name === 'image' ? [[name, 'image']] : [];
+    }),
+  );
+}
+
+function without(value: Value, path: KeyPath): Value {
+  if (isMapping(value)) return withoutKey(value, path);
+  if (!isSequence(value)) return value;
+  const [index, ...rest] = path;
+  return value.flatMap((item, i) => {
+    if (i !== index) return [item];
+    return rest.length === 0 ? [] : [without(item, rest)];
+  });
+}

@@ -1,0 +1,63 @@
+// Adds what the user's repository says about its images to the settings, so that the check need not guess it.
+
+import {
+  booleanAt,
+  mappingAt,
+  numberAt,
+  stringAt,
+  stringsAt,
+} from '../../../simulation/docker/compose/read.ts';
+import type { Mapping } from '../../../simulation/docker/compose/value.ts';
+import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import { type ImageProfile, type ImageSettings, profileOf, settingsOfImage } from '../services/images.ts';
+import { healthTimeout } from '../services/timing.ts';
+import type { Settings } from './settings.ts';
+import type { OpenStack } from './stack-file.ts';
+
+/** `swarmlab.yml` overrides a Dockerfile, and both override what the stack file implies. */
+export function withRepository<S extends Settings>(settings: S, { config, builds }: OpenStack): S {
+  const services = [...config.services.values()];
+  const built = new Map(builds);
+  const images = new Set(services.map((service) => stringAt(service, 'image')));
+  const settingsOf = (image: string): ImageSettings => {
+    const given = { ...built.get(image), ...settingsOfImage(image, settings.images) };
+    const checks = services
+      .filter((service) => stringAt(service, 'image') === image)
+      .map((service) => mappingAt(service, 'healthcheck'));
+    const stated = { ...given, ...impliedStartup(profileOf(image, given), checks) };
+    if (checks.every((check) => check && isDisabled(check))) return { ...stated, hasHealthCheck: false };
+    // Times without a test only make sense for a check of the image.
+    const isImplied = checks.some(
+      (check) => check && check.size > 0 && !isDisabled(check) && stringsAt(check, 'test').length === 0,
+    );
+    return isImplied && profileOf(image, stated).hasHealthCheck === undefined
+      ? { ...stated, hasHealthCheck: true, isHealthCheckImplied: true }
+      : stated;
+  };
+  return { ...settings, images: new Map([...images].map((image) => [image, settingsOf(image)])) };
+}
+
+/** The author's health check says more about the startup of an image than an assumed time does. */
+function impliedStartup(
+  { stated, respondsAfter, hasHealthCheck }: ImageProfile,
+  checks: readonly (Mapping | undefined)[],
+): ImageSettings {
+  const timeouts = checks.flatMap((check) => {
+    if (check === undefined || isDisabled(check)) return [];
+    if (hasHealthCheck === false && stringsAt(check, 'test').length === 0) return [];
+    const microseconds = (key: string): number => Math.round((numberAt(check, key) ?? 0) / 1000);
+    return healthTimeout({
+      startPeriod: microseconds('start_period'),
+      interval: microseconds('interval'),
+      retries: numberAt(check, 'retries') ?? 0,
+    });
+  });
+  const shortest = Math.min(...timeouts);
+  return stated.respondsAfter === undefined && shortest <= parseDuration(respondsAfter)
+    ? { respondsWithin: formatDuration(shortest) }
+    : {};
+}
+
+function isDisabled(check: Mapping): boolean {
+  return booleanAt(check, 'disable') || stringsAt(check, 'test')[0] === 'NONE';
+}

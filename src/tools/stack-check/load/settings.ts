@@ -1,0 +1,280 @@
+// Reads `swarmlab.yml`, the user's settings next to the stack file.
+
+import { parseDocument } from 'yaml';
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { optionOrAlias } from '../../../lab/base/option-alias.ts';
+import {
+  boolean,
+  type Check,
+  isRecord,
+  list,
+  mapOf,
+  number,
+  oneOf,
+  options,
+  text,
+  time,
+} from '../../../lab/base/validate.ts';
+import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
+import { type FindingName, findingNames, type Severity } from '../finding.ts';
+import type { ImageSettings } from '../services/images.ts';
+import { type Role, roles } from '../services/roles.ts';
+import type { PathScope, StorageSettings } from '../services/storage.ts';
+import { type KeyPath, locator } from './locate.ts';
+import { invisibleMistake, StackRejection } from './rejection.ts';
+
+export interface Settings {
+  readonly managers?: number;
+  readonly workers?: number;
+  /** The subnet of the ingress network, such as `10.11.0.0/16`. Default: docker's, a /24. */
+  readonly ingress?: string;
+  /** By image name without tag, as the stack file has it. */
+  readonly images: ReadonlyMap<string, ImageSettings>;
+  /** By service name. */
+  readonly roles: ReadonlyMap<string, Role>;
+  readonly storage: StorageSettings;
+  /** The number of machines that have a label, by `KEY=VALUE`. */
+  readonly labels: ReadonlyMap<string, number>;
+  readonly properties: readonly string[];
+  /** The services for which any downtime in an update is a finding, or all. */
+  readonly zeroDowntime?: readonly string[] | true;
+  readonly accept: readonly Acceptance[];
+  readonly survive: readonly string[];
+}
+
+export interface Acceptance {
+  /** `not-tested` accepts the cells that could not be tested. `one-machine` was a finding, and is now a note. */
+  readonly finding: FindingName | 'one-machine' | 'not-tested';
+  /** Absent: every service. */
+  readonly service?: string;
+  /** The highest severity that it accepts. Default: `error`. */
+  readonly severity?: Severity;
+  readonly reason: string;
+}
+
+interface ImageYaml {
+  readonly responds_after?: string;
+  /** The released name of `responds_after`. */
+  readonly answers_after?: string;
+  readonly stops_in?: string;
+  readonly data?: readonly string[];
+  readonly writer?: 'single' | 'own' | 'any';
+  readonly healthcheck?: boolean;
+  readonly releases_work?: boolean;
+  readonly retries_connections?: boolean;
+}
+
+interface AcceptanceYaml extends Partial<Acceptance> {
+  /** The released name of `finding`. */
+  readonly weakness?: Acceptance['finding'];
+}
+
+interface SettingsYaml {
+  readonly managers?: number;
+  readonly workers?: number;
+  readonly ingress?: string;
+  readonly images?: Readonly<Record<string, ImageYaml>>;
+  readonly roles?: Readonly<Record<string, Role>>;
+  readonly storage?: Readonly<Record<string, PathScope>>;
+  readonly labels?: Readonly<Record<string, number>>;
+  readonly properties?: readonly string[];
+  /** The released name of `properties`. */
+  readonly promises?: readonly string[];
+  readonly zero_downtime?: readonly string[] | boolean;
+  readonly accept?: readonly AcceptanceYaml[];
+  readonly survive?: readonly string[];
+}
+
+const stops: Check = (what, value) => (value === 'ignores' ? undefined : time(what, value));
+
+const machineCount: Check = (place, value) => {
+  if (!Number.isInteger(value) || Number(value) < 1)
+    throw new ScenarioFailure(`${place} must be the number of machines with this label, from 1`);
+};
+
+const subnet: Check = (place, value) => {
+  const [, address, length] = /^((?:\d{1,3}\.){3}\d{1,3})\/(\d+)$/.exec(String(value)) ?? [];
+  const isAddress = address?.split('.').every((octet) => Number(octet) < 256) === true;
+  if (!isAddress || Number(length) < 8 || Number(length) > 28)
+    throw new ScenarioFailure(`${place} must be an IPv4 subnet from /8 to /28, such as 10.11.0.0/16`);
+};
+
+const serviceChoice: Check = (place, value) => {
+  if (Array.isArray(value)) list(text)(place, value);
+  else if (typeof value !== 'boolean')
+    throw new ScenarioFailure(`${place} must be true or a list of services, such as [web, api]`);
+};
+
+const findingName = oneOf(...findingNames, 'one-machine', 'not-tested');
+
+const property: Check = (place, value) => {
+  text(place, value);
+  checkProperty(place, String(value));
+};
+
+const check = options<SettingsYaml>({
+  managers: number,
+  workers: number,
+  ingress: subnet,
+  images: mapOf(
+    options<ImageYaml>({
+      responds_after: time,
+      answers_after: time,
+      stops_in: stops,
+      data: list(text),
+      writer: oneOf('single', 'own', 'any'),
+      healthcheck: boolean,
+      releases_work: boolean,
+      retries_connections: boolean,
+    }),
+  ),
+  roles: mapOf(oneOf(...roles)),
+  storage: mapOf(oneOf('shared', 'local')),
+  labels: mapOf(machineCount),
+  properties: list(property),
+  promises: list(property),
+  zero_downtime: serviceChoice,
+  accept: list(
+    options<AcceptanceYaml>({
+      finding: findingName,
+      weakness: findingName,
+      service: text,
+      severity: oneOf('warning', 'error'),
+      reason: text,
+    }),
+  ),
+  survive: list(text),
+});
+
+export const noSettings: Settings = {
+  images: new Map(),
+  roles: new Map(),
+  storage: new Map(),
+  labels: new Map(),
+  properties: [],
+  accept: [],
+  survive: [],
+};
+
+/**
+ * @param path that of the file, for error messages
+ * @throws StackRejection with the line of the first invalid setting
+ */
+export function readSettings(content: string, path: string): Settings {
+  const source = { path, text: content };
+  const reject = (line: number | undefined, message: string): StackRejection =>
+    invisibleMistake([source], message) ?? new StackRejection({ file: path, line: line ?? 1 }, message);
+  const document = parseDocument(content);
+  const [error] = document.errors;
+  if (error !== undefined) throw reject(error.linePos?.[0].line, error.message.split(/:?\n/)[0] ?? '');
+  const written: SettingsYaml = document.toJS() ?? {};
+  // A key with nothing below it, such as an `accept:` whose last entry was removed.
+  const yaml: SettingsYaml =
+    document.get('accept') === undefined && document.has('accept') ? { ...written, accept: [] } : written;
+  const name = path.replace(/^.*[/\\]/, '');
+  const errorIn = (value: unknown) => attemptSettings(value, name);
+  const settings = errorIn(yaml);
+  if (typeof settings !== 'string') return settings;
+  const keys = culprit(yaml, (part) => errorIn(part) === settings);
+  throw reject(locator([source])(keys)?.place.line, settings);
+}
+
+/** The keys of the first entry with which a value is wrong: the entries before it do not cause that yet. */
+function culprit(value: unknown, isWrong: (part: unknown) => boolean): KeyPath {
+  if (!isRecord(value) && !Array.isArray(value)) return [];
+  const entries: readonly (readonly [string | number, unknown])[] = Array.isArray(value)
+    ? [...value.entries()]
+    : Object.entries(value);
+  const upTo = (i: number, last: unknown): unknown => {
+    const kept = entries.slice(0, i + 1).map(([key, child], j) => [key, j === i ? last : child] as const);
+    return Array.isArray(value) ? kept.map(([, child]) => child) : Object.fromEntries(kept);
+  };
+  const i = entries.findIndex(([, child], j) => isWrong(upTo(j, child)));
+  const [key, child] = entries[i] ?? [];
+  // A key that is unknown is wrong with any value.
+  if (key === undefined || isWrong(upTo(i, undefined))) return key === undefined ? [] : [key];
+  return [key, ...culprit(child, (part) => isWrong(upTo(i, part)))];
+}
+
+/** @returns the message if they are invalid */
+function attemptSettings(yaml: unknown, file: string): Settings | string {
+  try {
+    assertSettings(yaml, file);
+    return settingsFrom(yaml, file);
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return error.message;
+    throw error;
+  }
+}
+
+function assertSettings(yaml: unknown, file: string): asserts yaml is SettingsYaml {
+  check(file, yaml);
+}
+
+function settingsFrom(yaml: SettingsYaml, file: string): Settings {
+  const { images = {}, properties = [], promises = [], accept = [], survive = [], ...rest } = yaml;
+  const { roles: roleByService = {}, storage = {}, labels = {}, zero_downtime: zeroDowntime, ...size } = rest;
+  return {
+    ...size,
+    ...(zeroDowntime && { zeroDowntime }),
+    roles: new Map(Object.entries(roleByService)),
+    storage: new Map(Object.entries(storage)),
+    labels: new Map(Object.entries(labels).map(([label, n]) => [label.replace(/\s*==?\s*/, '='), n])),
+    images: new Map(
+      Object.entries(images).map(([name, image]) => [name, imageSettingsOf(`${file}.images.${name}`, image)]),
+    ),
+    properties: [...properties, ...promises],
+    accept: accept.map((entry, i) => acceptanceOf(`${file}.accept[${i}]`, entry)),
+    survive,
+  };
+}
+
+function acceptanceOf(place: string, entry: AcceptanceYaml): Acceptance {
+  const finding = optionOrAlias(place, entry, 'finding', 'weakness');
+  const { service, severity, reason } = entry;
+  if (finding === undefined)
+    throw new ScenarioFailure(`${place} needs a finding: the name in parentheses in the report`);
+  if (reason === undefined)
+    throw new ScenarioFailure(`${place} needs a reason: say why the finding is acceptable`);
+  return {
+    finding,
+    ...(service !== undefined && { service }),
+    ...(severity !== undefined && { severity }),
+    reason,
+  };
+}
+
+function imageSettingsOf(place: string, image: ImageYaml): ImageSettings {
+  const respondsAfter = optionOrAlias(place, image, 'responds_after', 'answers_after');
+  const { stops_in, data, writer, healthcheck, releases_work, retries_connections } = image;
+  return {
+    ...(respondsAfter !== undefined && { respondsAfter }),
+    ...(stops_in !== undefined && { stopsIn: stops_in }),
+    ...(data !== undefined && { data }),
+    ...(writer !== undefined && { writer }),
+    ...(healthcheck !== undefined && { hasHealthCheck: healthcheck }),
+    ...(releases_work !== undefined && { releasesWork: releases_work }),
+    ...(retries_connections !== undefined && { retriesConnections: retries_connections }),
+  };
+}
+
+/** A property or a failure to survive that does not fit the stack. It may come from `swarmlab.yml` or from a flag. */
+export class UnfitSetting extends ScenarioFailure {
+  readonly line: string;
+
+  constructor(line: string, message: string) {
+    super(message);
+    this.line = line;
+  }
+}
+
+/** @throws UnfitSetting for the first line that `read` rejects */
+export function eachSetting<T>(lines: readonly string[], read: (line: string) => readonly T[]): readonly T[] {
+  return lines.flatMap((line) => {
+    try {
+      return read(line);
+    } catch (error) {
+      throw error instanceof ScenarioFailure ? new UnfitSetting(line, error.message) : error;
+    }
+  });
+}

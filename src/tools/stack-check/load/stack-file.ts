@@ -1,0 +1,171 @@
+// Parses stack files as the docker client does, without a swarm. Files that they refer to are not read, and
+// variables that only containers use get a placeholder. Neither affects the check, and so no secret can reach
+// a report.
+
+import type { Config } from '../../../simulation/docker/compose/config.ts';
+import { convertConfigs, convertSecrets } from '../../../simulation/docker/compose/convert/file-objects.ts';
+import { ForbiddenKeysError, loadConfig } from '../../../simulation/docker/compose/files.ts';
+import { mappingAt, stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
+import type { Mapping } from '../../../simulation/docker/compose/value.ts';
+import { explainKeys } from '../../../simulation/docker/compose/warnings.ts';
+import { readYaml } from '../../../simulation/docker/compose/yaml/read.ts';
+import { CommandFailure, failureText } from '../../../simulation/docker/failure.ts';
+import { type DockerHost, emptyConfig } from '../../../simulation/docker/process.ts';
+import { ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
+import { ParseFailure } from '../../../simulation/model/failure.ts';
+import { parseImage } from '../../../simulation/model/images/image.ts';
+import type { ImageSettings } from '../services/images.ts';
+import { invisibleMistake, StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
+import { placeholder, resolveVariables, type UnsetVariable } from './variables.ts';
+import type { Source } from './written.ts';
+
+export interface StackFile extends Source {
+  /** The name of the stack, as `docker stack deploy` gets it. */
+  readonly stack: string;
+  /** The user has not given that name. */
+  readonly isNameGuessed?: true;
+  /** Further files, which docker merges into this one in order. */
+  readonly overrides?: readonly Source[];
+  /** What the Dockerfiles of the services say, by image. */
+  readonly builds?: readonly (readonly [image: string, settings: ImageSettings])[];
+  /** The user's environment, for variable interpolation. */
+  readonly env: ReadonlyMap<string, string>;
+}
+
+export interface OpenStack extends StackFile {
+  /** Each file before interpolation. */
+  readonly contents: readonly Mapping[];
+  readonly config: Config;
+  /** The variables to export before the stack is deployed. */
+  readonly variables: ReadonlyMap<string, string>;
+  /** The absolute paths of other files that the docker client reads. */
+  readonly files: readonly string[];
+  readonly unset: readonly UnsetVariable[];
+}
+
+/** The directory of the stack file on the first manager. */
+export const folder = '/root';
+/** Variables that every shell has. The simulated shell uses its own values. */
+const shellVariables: ReadonlyMap<string, string> = new Map([
+  ['HOME', folder],
+  ['PWD', folder],
+  ['USER', 'root'],
+  ['HOSTNAME', 'manager1'],
+]);
+
+/** The stack file and its overrides. */
+export function sourcesOf({ path, text, overrides = [] }: Omit<StackFile, 'stack'>): readonly Source[] {
+  return [{ ...(path !== undefined && { path }), text }, ...overrides];
+}
+
+/** @param texts one for each source */
+export function withTexts<F extends StackFile>(file: F, texts: readonly string[]): F {
+  const overrides = file.overrides?.map((source, i) => ({ ...source, text: texts[i + 1] ?? source.text }));
+  return { ...file, text: texts[0] ?? file.text, ...(overrides && { overrides }) };
+}
+
+/** @throws StackRejection if the docker client rejects a file */
+export function openStack(file: StackFile): OpenStack {
+  const sources = sourcesOf(file);
+  const contents = sources.map(contentOf);
+  const { values, unset } = resolveVariables(contents, file.env, new Set(shellVariables.keys()));
+  const loadWith = (files: readonly Mapping[], variables: readonly UnsetVariable[]) => {
+    const standIns = variables.map(({ name, standIn = placeholder }) => [name, standIn] as const);
+    const open = (): OpenStack => ({
+      ...file,
+      contents,
+      ...load(file.stack, files, new Map([...values, ...standIns])),
+      unset: variables,
+    });
+    return orClientError(open);
+  };
+  const first = loadWith(contents, unset);
+  if (typeof first !== 'string') return first;
+  // A stand-in can make a valid file invalid. Docker itself substitutes an empty string.
+  const second = loadWith(
+    contents,
+    unset.map((each) => (each.standIn === undefined ? each : { ...each, standIn: '' })),
+  );
+  if (typeof second !== 'string') return second;
+  const invisible = invisibleMistake(sources, first);
+  if (invisible !== undefined) throw invisible;
+  const search = searchCause(sources, contents, first);
+  let step = search.next();
+  while (!step.done) {
+    const loaded = loadWith(step.value, unset);
+    step = search.next(typeof loaded === 'string' ? loaded : undefined);
+  }
+  throw new StackRejection(step.value, first, unset);
+}
+
+function contentOf(source: Source): Mapping {
+  const content = orClientError(() => readYaml(source.text));
+  if (typeof content === 'string')
+    throw (
+      invisibleMistake([source], content) ?? new StackRejection(syntaxErrorPlace(source, content), content)
+    );
+  return content;
+}
+
+/** The result of a step of the docker client, or the message that it prints. */
+function orClientError<Result extends object>(step: () => Result): Result | string {
+  try {
+    return step();
+  } catch (error) {
+    if (error instanceof ForbiddenKeysError)
+      return `Compose file contains unsupported options:\n\n${explainKeys(error.reasons)}`;
+    return error instanceof ConstraintError ? error.message : failureText(error);
+  }
+}
+
+function load(
+  stack: string,
+  contents: readonly Mapping[],
+  variables: ReadonlyMap<string, string>,
+): Pick<OpenStack, 'config' | 'variables' | 'files'> {
+  const read = new Set<string>();
+  const host = client(new Map([...shellVariables, ...variables]), (path) => {
+    read.add(path);
+    return placeholder;
+  });
+  const files = contents.map((content) => ({ name: '', content }));
+  const config = loadConfig({ files, folder }, host, false, () => {});
+  for (const [key, service] of config.services) {
+    const image = stringAt(service, 'image');
+    try {
+      if (image === '') throw new ParseFailure('no image specified');
+      parseImage(image);
+    } catch (error) {
+      throw new CommandFailure(`invalid image reference for service ${key}: ${failureText(error)}`);
+    }
+    const placement = mappingAt(mappingAt(service, 'deploy') ?? new Map(), 'placement') ?? new Map();
+    parseConstraints(stringsAt(placement, 'constraints'));
+  }
+  convertSecrets(stack, config.secrets, host);
+  convertConfigs(stack, config.configs, host);
+  return { config, variables, files: [...read] };
+}
+
+/** A docker client without an engine. */
+function client(env: ReadonlyMap<string, string>, readFile: (path: string) => string): DockerHost {
+  const nothing = () => {};
+  return {
+    endpoint: {
+      *request() {
+        yield* [];
+        throw new Error('a file is read without an engine');
+      },
+    },
+    connect: () => undefined,
+    now: () => 0,
+    *sleep() {},
+    stdin: () => '',
+    readFile,
+    env,
+    cwd: folder,
+    out: nothing,
+    err: nothing,
+    interrupted: () => false,
+    config: emptyConfig(),
+  };
+}

@@ -1,0 +1,177 @@
+// Chooses the values of a stack file's variables. An unset variable gets a stand-in that is valid where it is
+// used, and that differs from all others where docker needs unique values.
+
+import { isMapping, isSequence, type Mapping, type Value } from '../../../simulation/docker/compose/value.ts';
+import { hostsIn } from '../services/dependencies.ts';
+import { namesIn } from './written.ts';
+
+export interface UnsetVariable {
+  readonly name: string;
+  /** Absent if only containers read the variable: then its value does not matter to docker. */
+  readonly standIn?: string;
+}
+
+/** Replaces values that only containers read, so that no secret reaches a report or a plan. */
+export const placeholder = 'redacted';
+
+/** One reference to a variable. */
+interface Use {
+  /** The keys that lead to the value, without list indexes. */
+  readonly path: readonly string[];
+  /** The text of the value before and after the reference. */
+  readonly before: string;
+  readonly after: string;
+  readonly hasDefault: boolean;
+}
+
+/**
+ * @param contents the files before interpolation
+ * @param predefined variables that the simulated shell sets
+ */
+export function resolveVariables(
+  contents: readonly Mapping[],
+  env: ReadonlyMap<string, string>,
+  predefined: ReadonlySet<string>,
+): { readonly values: ReadonlyMap<string, string>; readonly unset: readonly UnsetVariable[] } {
+  const { uses, text } = usesIn(contents);
+  const services = new Set(namesIn(contents, 'services'));
+  const taken = new Set([text, ...[...uses.keys()].map((name) => env.get(name))].join(' ').match(/\d+/g));
+  let port = 20_000;
+  const freePort = (): string => {
+    do port += 1;
+    while (taken.has(String(port)));
+    return String(port);
+  };
+  const values = new Map<string, string>();
+  const unset: UnsetVariable[] = [];
+  for (const [name, all] of uses) {
+    if (predefined.has(name)) continue;
+    const byDocker = all.filter((use) => !isContainerOnly(use));
+    const value = env.get(name);
+    if (value !== undefined) values.set(name, byDocker.length > 0 ? value : redacted(value, services));
+    else if (byDocker.length > 0 && !all.every(({ hasDefault }) => hasDefault))
+      unset.push({
+        name,
+        standIn: definedName(byDocker, contents, unset) ?? standInFor(name, byDocker, freePort),
+      });
+    else if (!all.every(({ hasDefault }) => hasDefault)) unset.push({ name });
+  }
+  return { values, unset };
+}
+
+/** Keeps only what the check needs of a value: a reference to a service of the stack. */
+function redacted(value: string, services: ReadonlySet<string>): string {
+  if (value === '' || services.has(value)) return value;
+  const hosts = hostsIn(value).filter((host) => services.has(host));
+  return hosts.length === 0 ? placeholder : hosts.map((host) => `//${host}`).join(',');
+}
+
+function isContainerOnly({ path }: Use): boolean {
+  return /^(?:environment|command|entrypoint|(?:deploy\.)?labels|healthcheck\.test|logging\.options|build)(?:\.|$)/.test(
+    path.slice(2).join('.'),
+  );
+}
+
+/** Valid values of typed fields, by the end of their path. */
+const typedFields: readonly (readonly [RegExp, string])[] = [
+  [/\.(?:replicas|parallelism|retries|max_replicas_per_node|pids|value)$/, '1'],
+  [/\.(?:max_attempts|max_failure_ratio|uid|gid|oom_score_adj)$/, '0'],
+  [/\.ulimits\./, '1024'],
+  [/\.cpus$/, '0.1'],
+  [/\.(?:secrets|configs)\.mode$/, '0444'],
+  [/\.deploy\.mode$/, 'replicated'],
+  [/\.ports\.mode$/, 'ingress'],
+  [/\.ports\.protocol$/, 'tcp'],
+  [/\.endpoint_mode$/, 'vip'],
+  [/\.order$/, 'stop-first'],
+  [/\.failure_action$/, 'pause'],
+  [/\.condition$/, 'any'],
+  [/\.(?:external|attachable)$/, 'true'],
+  [/\.(?:internal|read_only|privileged|tty|stdin_open|disable|nocopy|init)$/, 'false'],
+  [/^networks\..*\.driver$/, 'overlay'],
+  [/^volumes\..*\.driver$/, 'local'],
+  [/\.logging\.driver$/, 'json-file'],
+  [/^version$/, '3.9'],
+];
+
+/** For a variable in the name of a network, secret, config or volume: the value that names one of the files. */
+function definedName(
+  uses: readonly Use[],
+  contents: readonly Mapping[],
+  others: readonly UnsetVariable[],
+): string | undefined {
+  const candidates = uses.flatMap(({ path: [top, , section = '', key = 'source'], before, after }) => {
+    if (top !== 'services' || key !== 'source' || !/^(?:networks|secrets|configs|volumes)$/.test(section))
+      return [];
+    const end = section === 'volumes' ? after.replace(/:.*/, '') : after;
+    // On its own, the source of a mount is more often a path.
+    if (section === 'volumes' && before + end === '') return [];
+    const names = [...namesIn(contents, section), ...(section === 'networks' ? ['default'] : [])];
+    return names
+      .filter((name) => name.startsWith(before) && name.endsWith(end) && name.length >= (before + end).length)
+      .map((name) => name.slice(before.length, name.length - end.length));
+  });
+  return candidates.find((value) => others.every(({ standIn }) => standIn !== value)) ?? candidates[0];
+}
+
+function standInFor(name: string, uses: readonly Use[], freePort: () => string): string {
+  const word = name.toLowerCase().replace(/_+/g, '-').replace(/^-|-$/g, '') || 'unset';
+  for (const use of uses) {
+    const value = typedStandIn(name, word, use, freePort);
+    if (value !== undefined) return value;
+  }
+  return word;
+}
+
+/** @returns undefined where any word is valid */
+function typedStandIn(name: string, word: string, use: Use, freePort: () => string): string | undefined {
+  const { before, after } = use;
+  const path = use.path.join('.');
+  const withUnit = (amount: string, unit: string): string => (after === '' ? amount + unit : amount);
+  const typed = typedFields.find(([pattern]) => pattern.test(path));
+  if (typed !== undefined) return typed[1];
+  if (/\.ports(?:\.published|\.target)?$|\.expose$/.test(path))
+    return /IP|ADDR|HOST|BIND/i.test(name) && !/PORT/i.test(name) ? '0.0.0.0' : freePort();
+  if (/\.(?:memory|size|shm_size)$/.test(path)) return withUnit('128', 'M');
+  if (/\.(?:delay|monitor|window|interval|timeout|start_period|start_interval|stop_grace_period)$/.test(path))
+    return withUnit('10', 's');
+  if (/\.subnet$/.test(path)) return `10.200.${Number(freePort()) % 256}.0${after === '' ? '/24' : ''}`;
+  if (/\.image$/.test(path) && before.endsWith(':') && after.startsWith('/')) return freePort();
+  if (/\.constraints$/.test(path)) {
+    if (before === '' && after === '') return `node.labels.${word} == true`;
+    if (before.includes('node.role')) return 'manager';
+    if (before.includes('node.platform')) return before.includes('.os') ? 'linux' : 'x86_64';
+  }
+  // In `${PREFIX}data:/data`, the empty string that docker substitutes leaves the name of a volume.
+  if (/\.volumes(?:\.source)?$/.test(path) && before === '' && /^\w/.test(after)) return '';
+  if (/\.volumes(?:\.source|\.target)?$|\.device$/.test(path) && /(?:^|:)$/.test(before)) return `/${word}`;
+  return undefined;
+}
+
+/** The references by variable, and all text of the file. */
+function usesIn(contents: readonly Mapping[]): {
+  readonly uses: ReadonlyMap<string, readonly Use[]>;
+  readonly text: string;
+} {
+  const uses = new Map<string, Use[]>();
+  const texts: string[] = [];
+  const walk = (value: Value, path: readonly string[]): void => {
+    if (isSequence(value)) for (const item of value) walk(item, path);
+    else if (isMapping(value)) for (const [key, item] of value) walk(item, [...path, key]);
+    else if (typeof value !== 'string') texts.push(JSON.stringify(value));
+    else {
+      texts.push(value);
+      for (const match of value.matchAll(/\$\$|\$\{([a-z_]\w*)(:?-)?[^}]*\}|\$([a-z_]\w*)/gi)) {
+        const name = match[1] ?? match[3];
+        if (name === undefined) continue;
+        const [before, after] = [value.slice(0, match.index), value.slice(match.index + match[0].length)];
+        // An extension field takes effect only where an alias repeats it, but it is still interpolated.
+        const usedAt = path[0]?.startsWith('x-') ? ['services', '', 'environment'] : path;
+        const use = { path: usedAt, before, after, hasDefault: match[2] !== undefined };
+        uses.set(name, [...(uses.get(name) ?? []), use]);
+      }
+    }
+  };
+  walk(contents, []);
+  return { uses, text: texts.join(' ') };
+}

@@ -1,0 +1,53 @@
+// Where a service keeps its data, as far as its command, environment and mounts show.
+
+import type { ContainerSpec } from '../../../simulation/model/spec.ts';
+import { type ImageProfile, rowOf } from './images.ts';
+import { isDataTarget } from './storage.ts';
+
+/** The command and the environment as one string. Flags come first, because they override variables. */
+export function settingsOf({ command, args, env }: ContainerSpec): string {
+  return [...command, ...args, ...env].join(' ');
+}
+
+/** @param options space-separated flags and variables */
+export function optionValue(settings: string, options: string): string | undefined {
+  const names = options.replaceAll('.', '\\.').replaceAll(' ', '|');
+  return new RegExp(`(?:^|[\\s"'])(?:${names})[= ]["']?([^\\s"';]*)`).exec(settings)?.[1];
+}
+
+/**
+ * The profile with the data directories of this container.
+ * @param hasUnreadOptions whether it has variables in an `env_file` or a Dockerfile
+ */
+export function withDataDirectory(
+  profile: ImageProfile,
+  container: ContainerSpec,
+  hasUnreadOptions: boolean,
+): ImageProfile {
+  const { data, isDataGuessed, isRebuilt } = profile;
+  if (data?.length === 0 || profile.stated.data !== undefined) return profile;
+  const settings = settingsOf(container);
+  const { dataOptions, dataWith: [option, other] = [] } = rowOf(profile);
+  const paths = dataOptions === undefined ? undefined : optionValue(settings, dataOptions)?.split(',');
+  if (paths !== undefined)
+    return { ...profile, data: paths.every((path) => path.startsWith('/')) ? paths : undefined };
+  const isConfirmed = container.mounts.some(({ target }) => isDataTarget(target, profile));
+  // Without a mount for its data, an option that makes one needless is likely among those that are not read.
+  const isLikely = other?.length === 0 && hasUnreadOptions && !isConfirmed;
+  if (!isRebuilt && (isLikely || option?.test(settings))) return { ...profile, data: other };
+  return isDataGuessed && !isConfirmed ? { ...profile, data: undefined } : profile;
+}
+
+/** Settings files and folders of a server, as opposed to its scripts and certificates. */
+const serverSettings =
+  /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|hcl|json)$|^\/etc\/(?!localtime|timezone|ssl)|\/conf(?:ig|\.d)?\/?$/;
+
+/** The path of a settings file that can move the data directory, or put the data in another store. */
+export function settingsFileOf(profile: ImageProfile, container: ContainerSpec): string | undefined {
+  if (rowOf(profile).hasFixedData) return undefined;
+  const { mounts, configs, secrets, command, args } = container;
+  const named = [...command, ...args].flatMap((word) => word.split(/[\s=]/));
+  return [...named, ...[...configs, ...secrets, ...mounts].map(({ target }) => target)].find(
+    (path) => serverSettings.test(path) && !/initdb\.d|provisioning|dashboards/.test(path),
+  );
+}

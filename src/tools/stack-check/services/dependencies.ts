@@ -1,0 +1,74 @@
+// Infers which services of a stack use each other. Swarm ignores `depends_on`, but the programs still have
+// these dependencies.
+
+import type { ServiceSpec } from '../../../simulation/model/spec.ts';
+
+export interface Dependency {
+  /** The name of the other service in the stack file. */
+  readonly service: string;
+  /** The keys of the stack file that name it, such as `environment`, `DATABASE_URL`. */
+  readonly cause: readonly string[];
+  readonly sharesNetwork: boolean;
+}
+
+interface Candidate {
+  readonly name: string;
+  readonly spec: ServiceSpec;
+}
+
+/**
+ * Indexes services by their host names.
+ * @returns a function that finds the dependencies of a service, given its `depends_on`
+ */
+export function dependencyFinder(
+  services: readonly Candidate[],
+): (service: Candidate, dependsOn: readonly string[]) => readonly Dependency[] {
+  const byHost = new Map<string, Candidate[]>();
+  for (const service of services) {
+    const { name, spec } = service;
+    for (const host of new Set([name, spec.name, ...spec.task.networks.flatMap(({ aliases }) => aliases)]))
+      byHost.set(host, [...(byHost.get(host) ?? []), service]);
+  }
+  return ({ spec }, dependsOn) => {
+    const { env, command, args } = spec.task.container;
+    const references = [
+      ...env.flatMap((variable) => {
+        const [key = '', value = ''] = variable.split(/=(.*)/s);
+        return hostsIn(value, key).map((host) => ({ host, cause: ['environment', key] }));
+      }),
+      ...[...command, ...args].flatMap((word) => hostsIn(word).map((host) => ({ host, cause: ['command'] }))),
+      ...dependsOn.map((host) => ({ host, cause: ['depends_on', host] })),
+    ];
+    const found = new Map<string, Dependency>();
+    for (const { host, cause } of references) {
+      const named = byHost.get(host.replace(/^tasks\./, '')) ?? [];
+      const reachable = named.find((other) => shareNetwork(spec, other.spec));
+      const other = reachable ?? named[0];
+      if (other === undefined || other.spec === spec || found.has(other.name)) continue;
+      found.set(other.name, { service: other.name, cause, sharesNetwork: reachable !== undefined });
+    }
+    return [...found.values()];
+  };
+}
+
+/** Variables whose value is a host name even without a scheme or a port. */
+const hostVariable = /(?:HOST|HOSTNAME|ADDR|ADDRESS|SERVER|URL|URI|ENDPOINT|BROKER|NODE|SEED|PEER)S?$/i;
+/** Variables that list the names by which others reach the service itself. */
+const ownNameVariable = /ALLOWED|TRUSTED|VIRTUAL_HOST|NO_PROXY|CORS|ORIGIN/i;
+
+/**
+ * The host names in a value: `postgres://app@db/app`, `db:5432`, or `db` in a variable such as `DB_HOST`.
+ * @param key the name of the variable
+ */
+export function hostsIn(value: string, key = ''): readonly string[] {
+  if (ownNameVariable.test(key)) return [];
+  return value.split(/[,;\s"'[\]()=]/).flatMap((part) => {
+    const [, prefix, host, port] = /^(.*@|.*?\/\/)?([\w.-]+)(:\d+)?(?:[:/?].*)?$/.exec(part) ?? [];
+    const isHost = prefix !== undefined || port !== undefined || hostVariable.test(key);
+    return host !== undefined && isHost ? [host] : [];
+  });
+}
+
+export function shareNetwork(one: ServiceSpec, other: ServiceSpec): boolean {
+  return one.task.networks.some(({ target }) => other.task.networks.some((each) => each.target === target));
+}

@@ -1,0 +1,293 @@
+// The deployed services of a stack, with their roles, their storage and the way they are observed.
+
+import { desiredTaskCount } from '../../../lab/observe/converged.ts';
+import { ContainerTracker } from '../../../lab/observe/running.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
+import { stringsAt } from '../../../simulation/docker/compose/read.ts';
+import { missingVariables } from '../../../simulation/model/images/known-images.ts';
+import type { Service } from '../../../simulation/model/objects.ts';
+import type { ContainerSpec, PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
+import type { Settings } from '../load/settings.ts';
+import type { OpenStack } from '../load/stack-file.ts';
+import { namesIn, writtenSource } from '../load/written.ts';
+import { settingsOf } from './data-directory.ts';
+import { type Dependency, dependencyFinder } from './dependencies.ts';
+import { columnOf, type ImageProfile, profileOf, rowOf, settingsOfImage } from './images.ts';
+import { clusterIdentity, type InferredRole, inferRole, serviceProfile, withoutServer } from './roles.ts';
+import { type Storage, storageOf } from './storage.ts';
+
+export interface StackService extends InferredRole {
+  /** The name in the stack file. */
+  readonly name: string;
+  /** The name in the swarm, such as `shop_web`. */
+  readonly fullName: string;
+  readonly id: string;
+  readonly spec: ServiceSpec;
+  /** As written in the stack file. */
+  readonly image: string;
+  readonly profile: ImageProfile;
+  /** The desired number of tasks. */
+  readonly replicas: number;
+  /** The first published port, preferably TCP. */
+  readonly port: PortConfig | undefined;
+  /** How requests reach it. Undefined if it gets none: then only its ready replicas are counted. */
+  readonly probe: Probe | undefined;
+  readonly usesHostNetwork: boolean;
+  /** Whether it has variables in a file, which is not read. */
+  readonly hasEnvFile: boolean;
+  /** The variables of which its image needs one to create its data, if the stack file sets none. */
+  readonly missingVariables: readonly string[];
+  /** Whether the user wants a finding for any downtime in its updates. */
+  readonly needsZeroDowntime: boolean;
+  /** Its named volumes and bind mounts. */
+  readonly storage: readonly Storage[];
+  /** The services of the stack that it names. */
+  readonly dependencies: readonly Dependency[];
+  /** The machine of each running task. */
+  readonly hosts: readonly string[];
+}
+
+export type Probe =
+  /** Requests from outside the swarm. */
+  | { readonly kind: 'published port'; readonly port: PortConfig }
+  /** Requests to its name, from a container on one of its networks. `port` is absent if the file has none. */
+  | { readonly kind: 'proxy' | 'dependency'; readonly port?: number };
+
+/** @param stack if absent, all services of the swarm are returned, under their full names */
+export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack): readonly StackService[] {
+  const state = swarm.state();
+  if (state === undefined) return [];
+  const running = ContainerTracker.of(swarm);
+  const described = deployedServices(state, stack).map(({ name, service }) => {
+    const { id, spec, endpoint } = service;
+    const { container } = spec.task;
+    const image = new Map(spec.labels).get('com.docker.stack.image') ?? container.image.replace(/@.*$/, '');
+    const hasEnvFile = stringsAt(stack?.config.services.get(name) ?? new Map(), 'env_file').length > 0;
+    const inferred = serviceProfile(
+      profileOf(image, settingsOfImage(image, settings.images)),
+      name,
+      spec,
+      hasEnvFile,
+    );
+    const profile =
+      settings.roles.get(name) === 'stateless' ? { ...withoutServer(inferred), data: [] } : inferred;
+    const ports = endpoint?.ports.filter(({ publishedPort }) => publishedPort > 0) ?? [];
+    return {
+      name,
+      fullName: spec.name,
+      id,
+      spec,
+      image,
+      profile,
+      replicas: desiredTaskCount(state, service),
+      port: ports.find(({ protocol }) => protocol === 'tcp') ?? ports[0],
+      usesHostNetwork: spec.task.networks.some(
+        ({ target }) => state.get('network', target)?.spec.name === 'host',
+      ),
+      hasEnvFile,
+      missingVariables: stack === undefined || hasEnvFile ? [] : unsetVariables(profile, container),
+      needsZeroDowntime: settings.zeroDowntime === true || (settings.zeroDowntime?.includes(name) ?? false),
+      storage: container.mounts.flatMap((mount) => {
+        const written = stack && writtenSource(stack.contents, name, mount.target);
+        const volume = stack?.config.volumes.get(written ?? '');
+        const origin = {
+          name: written ?? mount.source,
+          isExternal: volume !== undefined && isExternal(volume),
+        };
+        return storageOf(mount, origin, profile, settings.storage) ?? [];
+      }),
+      hosts: running.list(spec.name).map(({ machine }) => machine),
+    };
+  });
+  const dependenciesOf = dependencyFinder(described);
+  const linked = described.map((service) => {
+    const dependsOn = stringsAt(stack?.config.services.get(service.name) ?? new Map(), 'depends_on');
+    return { ...service, dependencies: dependenciesOf(service, dependsOn) };
+  });
+  const needed = new Set(linked.flatMap(({ dependencies }) => dependencies.map(({ service }) => service)));
+  return linked.map((service) => {
+    const { name, spec, profile, storage, port } = service;
+    const members = clusterOf(service, linked).reduce((sum, { replicas }) => sum + replicas, 0);
+    const writesTo = storage.find(({ holdsData }) => holdsData)?.target;
+    const role = settings.roles.get(name);
+    return {
+      ...service,
+      ...(role === undefined
+        ? inferRole({ name, spec, profile, writesTo, members })
+        : { role, roleReason: 'set in swarmlab.yml' }),
+      probe:
+        port === undefined ? internalProbe(state, spec, needed.has(name)) : { kind: 'published port', port },
+    };
+  });
+}
+
+function unsetVariables(
+  { build, stated }: ImageProfile,
+  { command, args, env }: ContainerSpec,
+): readonly string[] {
+  if (build === undefined || stated.base !== undefined || command.length > 0) return [];
+  // A variable that the file names may get its value only when the stack is deployed.
+  return missingVariables(
+    build,
+    args,
+    env.map((variable) => `${variable.split('=')[0]}=set`),
+  );
+}
+
+/** In the order of the stack file. */
+function deployedServices(
+  state: Reader,
+  stack: OpenStack | undefined,
+): readonly { readonly name: string; readonly service: Service }[] {
+  const prefix = stack === undefined ? '' : `${stack.stack}_`;
+  const byName = new Map(state.list('service').map((service) => [service.spec.name, service]));
+  const names = stack === undefined ? byName.keys() : namesIn(stack.contents, 'services');
+  return [...names].flatMap((name) => {
+    const service = byName.get(prefix + name);
+    return service === undefined ? [] : [{ name, service }];
+  });
+}
+
+/** The services that can form a cluster with this one, including itself. */
+export function clusterOf<S extends Pick<StackService, 'profile' | 'spec'>>(
+  service: S,
+  all: readonly S[],
+): readonly S[] {
+  if (!service.profile.isClustered) return [service];
+  const own = clusterIdentity(service.profile, service.spec);
+  return all.filter(({ profile, spec }) => {
+    const { type, name } = clusterIdentity(profile, spec);
+    return profile.isClustered && type === own.type && name === own.name;
+  });
+}
+
+const proxyRoutes = columnOf('routes');
+
+/** @param isNeeded whether another service names it */
+function internalProbe(state: Reader, { labels, task }: ServiceSpec, isNeeded: boolean): Probe | undefined {
+  if (!task.networks.some(({ target }) => state.get('network', target)?.spec.driver === 'overlay'))
+    return undefined;
+  const settings = [
+    ...[...labels, ...task.container.labels].map(([key, value]) => `${key}=${value}`),
+    ...task.container.env,
+  ].join('\n');
+  const route = proxyRoutes.find(({ by, unless }) => by.test(settings) && !unless?.test(settings));
+  if (route === undefined) return isNeeded ? { kind: 'dependency' } : undefined;
+  const [, port] = route.port?.exec(settings) ?? [];
+  return { kind: 'proxy', ...(port !== undefined && { port: Number(port) }) };
+}
+
+/** Whether the service is meant to keep running. Only such services are observed during failures. */
+export function isLongRunning({ role, replicas }: StackService): boolean {
+  return role !== 'job' && replicas > 0;
+}
+
+/** Whether the stack file gives it a health check. */
+export function definesHealthCheck({ spec }: StackService): boolean {
+  const [first] = spec.task.container.healthCheck?.test ?? [];
+  return first !== undefined && first !== 'NONE';
+}
+
+/** Whether its containers have a health check, from the stack file or from the image. */
+export function hasHealthCheck(service: StackService): boolean {
+  const isDisabled = service.spec.task.container.healthCheck?.test[0] === 'NONE';
+  return definesHealthCheck(service) || (service.profile.hasHealthCheck === true && !isDisabled);
+}
+
+/** Whether a constraint chooses its machines by name or by label. */
+export function isPinned({ spec }: StackService): boolean {
+  return spec.task.placement.constraints.some((each) =>
+    /^\s*(?:node\.(?:labels\.|hostname|id)|engine\.labels\.).*==/.test(each),
+  );
+}
+
+/** Whether it is a server that keeps its data under its hostname, which changes with each container. */
+export function lacksNodeName({ profile, spec: { task } }: StackService): boolean {
+  const isNamed = rowOf(profile).namedByHostUnless?.test(settingsOf(task.container)) ?? true;
+  return profile.isClustered && !isNamed && task.container.hostname === '';
+}
+
+export function hasHostPort({ spec, usesHostNetwork }: StackService): boolean {
+  return usesHostNetwork || (spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host') ?? false);
+}
+
+/** Whether clients reach any of its replicas under one name or port. A database has clients, even if no file names them. */
+export function hasOneAddress(service: StackService): boolean {
+  const { probe, profile, role } = service;
+  return (probe !== undefined || (profile.isDatabase && role === 'single writer')) && !hasHostPort(service);
+}
+
+export function startsFirst({ spec }: StackService): boolean {
+  return spec.update?.order === 'start-first';
+}
+
+/** Whether a second container on the same files can corrupt them. */
+export function needsExclusiveAccess({ role, profile }: StackService): boolean {
+  return (
+    role === 'single writer' || role === 'quorum member' || (role === 'proxy' && profile.writer === 'single')
+  );
+}
+
+/** Whether two of its containers can run at the same time without a risk to its data. */
+export function toleratesOverlap(service: StackService): boolean {
+  return (
+    (service.role === 'stateless' || service.role === 'proxy') &&
+    !needsExclusiveAccess(service) &&
+    !service.storage.some(({ holdsData }) => holdsData)
+  );
+}
+
+/** Whether a new container can start beside the old one. */
+export function canOverlap(service: StackService): boolean {
+  return toleratesOverlap(service) && !hasHostPort(service);
+}
+
+/** Its volumes that hold data and stay on a machine. The tasks of a global service never leave theirs. */
+export function localData({ spec, storage }: StackService): readonly Storage[] {
+  if (spec.mode.kind !== 'replicated') return [];
+  return storage.filter(({ type, scope, holdsData }) => type === 'volume' && scope === 'local' && holdsData);
+}
+
+/**
+ * The other services with which a service means to share a local volume or directory: at least one of the two
+ * writes to it. Databases that only use the same name do not, and neither do per-machine agents.
+ */
+export function volumeSharers(
+  service: StackService,
+  volume: Storage,
+  all: readonly StackService[],
+): readonly StackService[] {
+  const { scope, source } = volume;
+  if (scope !== 'local' || source.includes('{{') || service.spec.mode.kind !== 'replicated') return [];
+  // Host directories with settings are rarely marked read-only.
+  const isWritten = ({ type, readOnly, holdsData }: Storage): boolean =>
+    type === 'bind' ? holdsData : !readOnly;
+  return all.filter(
+    (other) =>
+      other.name !== service.name &&
+      other.spec.mode.kind === 'replicated' &&
+      !areRivals(service, other) &&
+      !areSeparateInstances(service, other) &&
+      other.storage.some((each) => each.source === source && (isWritten(volume) || isWritten(each))),
+  );
+}
+
+/** Whether both run the same command, and the file deliberately puts them on different machines. */
+function areSeparateInstances(one: StackService, other: StackService): boolean {
+  const program = ({ image, spec }: StackService): string =>
+    JSON.stringify([image, spec.task.container.command, spec.task.container.args]);
+  const hasOwnPin = (a: StackService, b: StackService): boolean =>
+    a.spec.task.placement.constraints.some(
+      (each) =>
+        /^node\.(?:labels\.|hostname|id).*==/.test(each) && !b.spec.task.placement.constraints.includes(each),
+    );
+  return program(one) === program(other) && hasOwnPin(one, other) && hasOwnPin(other, one);
+}
+
+/** Whether both run the same program, which needs its files to itself. */
+export function areRivals(one: StackService, other: StackService): boolean {
+  const { kind } = one.profile;
+  return kind !== undefined && kind === other.profile.kind && [one, other].every(needsExclusiveAccess);
+}

@@ -1,0 +1,126 @@
+// Classifies mounts: whether every machine sees the same files, and whether they hold data.
+
+import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
+import type { Mount } from '../../../simulation/model/spec.ts';
+import { columnOf, type ImageProfile } from './images.ts';
+
+/** `shared`: all machines mount the same file system there. `local`: each machine has its own, if any. */
+export type PathScope = 'shared' | 'local';
+
+/** A mount whose content outlives the container. */
+export interface Storage extends Pick<Mount, 'source' | 'target' | 'readOnly'> {
+  readonly type: 'volume' | 'bind';
+  /** The source as the stack file writes it, such as `./site.conf`. */
+  readonly name: string;
+  /** `system`: a path that every machine has, such as the Docker socket. */
+  readonly scope: PathScope | 'system';
+  /** Only the machines can tell its scope, and the user has not set it: it is a host path or an external volume. */
+  readonly isScopeGuessed: boolean;
+  /** Whether the service writes files there that it needs later. */
+  readonly holdsData: boolean;
+}
+
+/** The user's settings by host path or volume name. A path includes everything below it. */
+export type StorageSettings = ReadonlyMap<string, PathScope>;
+
+export function storageOf(
+  mount: Mount,
+  { name, isExternal }: { readonly name: string; readonly isExternal: boolean },
+  profile: ImageProfile,
+  settings: StorageSettings,
+): Storage | undefined {
+  const { type, source, target, readOnly, driver, options } = mount;
+  if (source === '' || type === 'tmpfs' || type === 'npipe') return undefined;
+  const scope =
+    settings.get(name) ??
+    (type === 'bind'
+      ? pathScope(source, settings)
+      : type === 'cluster'
+        ? 'shared'
+        : volumeScope(driver, new Map(options), settings));
+  const holdsData =
+    !readOnly &&
+    scope !== 'system' &&
+    isDataTarget(target, profile) &&
+    !(type === 'bind' && profile.data === undefined && isSettingsDirectory(target));
+  const path = type === 'bind' ? source : boundDevice(new Map(options));
+  return {
+    type: type === 'bind' ? 'bind' : 'volume',
+    source,
+    target,
+    readOnly,
+    name,
+    scope,
+    isScopeGuessed:
+      !settings.has(name) &&
+      (path === undefined ? isExternal : configuredScope(path, settings) === undefined),
+    holdsData,
+  };
+}
+
+/** Path components that suggest a network file system. */
+const sharedPath =
+  /(?:^|[/_.-])(?:nfs|gluster|gfs|ceph|cifs|smb|efs|nas|shared?|moosefs|seaweed|juicefs)(?:fs)?\d*(?:$|[/_.-])/i;
+/** Paths that the operating system or Docker maintains on each machine. */
+const systemPath =
+  /^\/(?:dev|proc|sys|run|boot|var\/(?:run|log|lib\/(?:docker|containerd))|lib\/modules|usr\/(?:share|bin))(?:\/|$)|^\/etc\/(?:os-release|lsb-release|machine-id|hostname|hosts|passwd|group|resolv\.conf|ssl\/certs)\/?$/;
+
+export function pathScope(path: string, settings: StorageSettings): Storage['scope'] {
+  const configured = configuredScope(path, settings);
+  if (configured !== undefined) return configured;
+  if (systemPath.test(path) || hasPath({ volumes: new Map() }, path)) return 'system';
+  return sharedPath.test(path) ? 'shared' : 'local';
+}
+
+/** The setting of the longest path that contains this one. */
+export function configuredScope(path: string, settings: StorageSettings): PathScope | undefined {
+  const matches = [...settings].filter(([parent]) => isIn(path, parent));
+  return matches.sort(([a], [b]) => b.length - a.length)[0]?.[1];
+}
+
+/** A volume of a plugin or on a file server follows its task. */
+export function volumeScope(
+  driver: string,
+  options: ReadonlyMap<string, string>,
+  settings: StorageSettings,
+): PathScope {
+  if (driver !== '' && driver !== 'local') return driver.includes('local-persist') ? 'local' : 'shared';
+  if (/nfs|cifs|smb|gluster|ceph/i.test(options.get('type') ?? '')) return 'shared';
+  const device = boundDevice(options);
+  return device !== undefined && pathScope(device, settings) === 'shared' ? 'shared' : 'local';
+}
+
+/** The host directory behind a volume with `o: bind`. */
+export function boundDevice(options: ReadonlyMap<string, string>): string | undefined {
+  return /\br?bind\b/.test(options.get('o') ?? '') ? options.get('device') : undefined;
+}
+
+/** Directories in a container whose content is conventionally disposable. */
+const disposableTarget = /\/(?:te?mp|\.?cache|logs?|run|node_modules|static|staticfiles)(?:\/|$)/;
+/** Mounts of a single settings file, which are often not marked read-only. */
+const settingsFile =
+  /\.(?:conf|cfg|cnf|ini|ya?ml|toml|xml|properties|pem|crt|key|sh|sql|template|hcl|vcl|alloy|env|htpasswd|php|js|py|html|txt)$|\/\w+file$/;
+
+const serverSettings = columnOf('settingsDirectory');
+
+/** Directories that the operator fills, if they are mounted from the host. */
+function isSettingsDirectory(target: string): boolean {
+  const path = target.replace(/\/$/, '');
+  return /[/_](?:ssl|tls|secrets|conf\.d|provisioning)$/.test(path) || serverSettings.includes(path);
+}
+
+export function isSettingsFile(target: string): boolean {
+  return settingsFile.test(target);
+}
+
+export function isDataTarget(target: string, { data, writer, isProxy }: ImageProfile): boolean {
+  if (data !== undefined) return data.some((path) => isIn(path, target) || isIn(target, path));
+  if (isSettingsFile(target) || target.includes('initdb.d')) return false;
+  // Databases and queues have data directories with names such as `log`.
+  return (writer !== 'any' && !isProxy && !isIn(target, '/var/log')) || !disposableTarget.test(target);
+}
+
+export function isIn(path: string, folder: string): boolean {
+  const whole = folder.replace(/\/+$/, '');
+  return path === whole || path.startsWith(`${whole}/`);
+}

@@ -1,0 +1,112 @@
+// Simulated clients that send requests to a service, and count the failures.
+
+import { type Batch, Client, publishedRoute, type Route } from '../../../lab/observe/client.ts';
+import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { RequestStats } from '../result.ts';
+import type { Probe, StackService } from '../services/services.ts';
+
+/** The time between two requests, in microseconds. */
+export const requestInterval = second / 2;
+/** A service that has been stable for this long gets only one request in this time, until that changes. */
+const idleInterval = 5 * second;
+/** A simulated container listens on every port. */
+const defaultPort = 80;
+
+export class Clients {
+  readonly #swarm: Swarm;
+  readonly #service: StackService;
+  readonly #probe: Probe;
+  readonly #neighbours: readonly StackService[];
+  readonly #client: Client;
+  #turn = 0;
+  #sent = 0;
+  #lost = 0;
+  #silence = 0;
+  #silentSince: number | undefined;
+  /** When the service was last unstable, or a request failed. */
+  #disturbedAt: number;
+  #sentAt = 0;
+
+  /** @param neighbours the services that share a network with it, including itself */
+  constructor(swarm: Swarm, service: StackService, probe: Probe, neighbours: readonly StackService[]) {
+    this.#swarm = swarm;
+    this.#service = service;
+    this.#probe = probe;
+    this.#neighbours = neighbours;
+    this.#disturbedAt = swarm.world.now;
+    this.#client = new Client(swarm, (batch) => this.#count(batch));
+  }
+
+  /**
+   * Sends the next request.
+   * @param spared machines that the trial does not affect, or all if it affects every one
+   * @param isStable whether all replicas are ready, and no update is in progress
+   */
+  send(spared: readonly string[], isStable: boolean): void {
+    const { now } = this.#swarm.world;
+    if (!isStable) this.#disturbedAt = now;
+    if (now - this.#disturbedAt > idleInterval && now - this.#sentAt < idleInterval) return;
+    this.#sentAt = now;
+    const route = this.#route(spared);
+    this.#turn += 1;
+    this.#client.send(route === undefined ? [] : [route]);
+  }
+
+  #count({ sentAt, failure }: Batch): void {
+    this.#sent += 1;
+    if (failure === undefined) {
+      this.#silence = Math.max(this.#silence, sentAt - (this.#silentSince ?? sentAt));
+      this.#silentSince = undefined;
+    } else {
+      this.#lost += 1;
+      this.#silentSince ??= sentAt;
+      this.#disturbedAt = this.#swarm.world.now;
+    }
+  }
+
+  /** @returns undefined if the request cannot succeed, because the service has no container */
+  #route(spared: readonly string[]): Route | undefined {
+    const own = ContainerTracker.of(this.#swarm).list(this.#service.fullName);
+    const probe = this.#probe;
+    if (own.length === 0) return undefined;
+    if (probe.kind === 'published port') {
+      // A host-mode port needs a local container, so requests rotate over those machines, as they would
+      // behind an external load balancer. Every machine serves an ingress port.
+      const host =
+        probe.port.publishMode === 'host'
+          ? own[this.#turn % own.length]?.machine
+          : spared.find((name) => this.#swarm.world.isUp(name));
+      return host === undefined ? undefined : publishedRoute(host, probe.port);
+    }
+    const source = this.#sparedNeighbour(spared) ?? own[0];
+    const to = { kind: 'container', to: this.#service.fullName, port: probe.port ?? defaultPort } as const;
+    return source && { from: source.machine, target: { ...to, taskId: source.task.id } };
+  }
+
+  /** A container that can reach the service, on a machine that the trial does not affect. */
+  #sparedNeighbour(spared: readonly string[]): RunningContainer | undefined {
+    const tracker = ContainerTracker.of(this.#swarm);
+    return this.#neighbours
+      .flatMap(({ fullName }) => tracker.list(fullName))
+      .find(({ machine }) => spared.includes(machine));
+  }
+
+  /** Whether the latest counted request failed. */
+  get isFailing(): boolean {
+    return this.#silentSince !== undefined;
+  }
+
+  get measured(): RequestStats {
+    const { now } = this.#swarm.world;
+    // An outage in progress is rounded down to whole request intervals.
+    const open = Math.floor((now - (this.#silentSince ?? now)) / requestInterval) * requestInterval;
+    return {
+      sent: this.#sent,
+      lost: this.#lost,
+      lostSeconds: (this.#lost * requestInterval) / second,
+      silence: Math.max(this.#silence, open) / second,
+    };
+  }
+}

@@ -1,0 +1,123 @@
+// Parses `--survive` into additional trials: `any 2 workers`, `any 1 zone`, `rack a`, `worker1 and worker2`, `isolate worker1`,
+// `registry down`. Their sets and leaders are those of a tolerance search.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { countSets, setsOf } from '../../../lab/base/subsets.ts';
+import { listOf } from '../../../lab/base/wording.ts';
+import { groupsBy, type Layout, leadersOf, type Machine } from '../../../lab/session/faults/layout.ts';
+import { candidatesAmong, leadersFor } from '../../sweep/failure-sets.ts';
+import type { Trial } from './trials.ts';
+
+/** More trials than this would take minutes, and are probably a mistake. */
+const maxTrials = 100;
+
+/** @throws ScenarioFailure if the line is invalid */
+export function survivalTrials(line: string, layout: Layout): readonly Trial[] {
+  const managers = leadersOf(layout);
+  return trialsIn(line, layout.machines).flatMap((trial) =>
+    (managers.length > 1 ? leadersFor(trial.touched, managers) : [layout.leader]).map((leader) =>
+      leader === undefined || leader === layout.leader
+        ? trial
+        : { ...trial, name: `${trial.name} while ${leader} leads`, leader },
+    ),
+  );
+}
+
+function trialsIn(line: string, all: readonly Machine[]): readonly Trial[] {
+  const machines = all.map(({ name }) => name);
+  const words = line.trim().split(/\s+/);
+  const [first = '', second = '', third = ''] = words;
+  if (first === 'any') return anyOf(Number(second), third, line, all);
+  if (first === 'isolate' || first === 'cut')
+    return words.slice(1).map((name) => cut(checkMachine(name, line, machines), machines));
+  if (first === 'registry' && second === 'down')
+    return machines.map((machine) =>
+      lost([machine], `${machine} is lost while the registry is down`, machines, ['lab registry down']),
+    );
+  const named = words.filter((word) => word !== 'and').map((word) => word.replace(/,$/, ''));
+  if (named.every((name) => machines.includes(name)))
+    return [lost(named, `${listOf(named)} are lost`, machines)];
+  const [label = '', value = second] = first.split('=');
+  const labelled = (groupsBy(all, label).get(value) ?? []).map(({ name }) => name);
+  if (labelled.length > 0 && labelled.length < machines.length)
+    return [lost(labelled, `all machines with ${label}=${value} are lost`, machines)];
+  throw new ScenarioFailure(
+    `--survive ${JSON.stringify(line)}: no machine or label has this name; try 'any 2 workers', 'isolate ${machines.at(-1)}', 'registry down', a machine, or a label that some machines have, as in 'rack a'`,
+  );
+}
+
+function checkMachine(name: string, line: string, machines: readonly string[]): string {
+  if (machines.includes(name)) return name;
+  throw new ScenarioFailure(
+    `--survive ${JSON.stringify(line)}: there is no machine ${name}; there are ${listOf(machines, 20)}`,
+  );
+}
+
+/** @param kind `machines`, `managers`, `workers`, or a label such as `zones` */
+function anyOf(count: number, kind: string, line: string, all: readonly Machine[]): readonly Trial[] {
+  const machines = all.map(({ name }) => name);
+  const pool = unitsOf(kind, all);
+  if (!(Number.isInteger(count) && count >= 1 && count <= pool.length))
+    throw new ScenarioFailure(
+      `--survive ${JSON.stringify(line)} must be like 'any 2 workers' or 'any 1 zone', with no more than there are`,
+    );
+  const ways = countSets(pool.length, count);
+  if (ways > maxTrials)
+    throw new ScenarioFailure(
+      `--survive ${JSON.stringify(line)}: this needs ${ways} trials, and the limit is ${maxTrials}: lower the number, or name the machines`,
+    );
+  return Array.from(setsOf(pool, count), (set) => {
+    const touched = set.flatMap((unit) => unit.machines);
+    if (touched.length === machines.length)
+      throw new ScenarioFailure(`--survive ${JSON.stringify(line)} leaves no machine: lower the number`);
+    return lost(
+      touched,
+      `${listOf(set.map(({ name }) => name))} ${count === 1 ? 'is' : 'are'} lost`,
+      machines,
+    );
+  });
+}
+
+/** What fails as one: a machine, or all machines with one value of a label. */
+function unitsOf(
+  kind: string,
+  all: readonly Machine[],
+): readonly { readonly name: string; readonly machines: readonly string[] }[] {
+  const singular = kind.replace(/s$/, '');
+  const isRole = ['machine', 'manager', 'worker'].includes(singular);
+  const label = groupsBy(all, kind).size > 0 ? kind : singular;
+  const candidates = isRole
+    ? candidatesAmong(all.filter(({ role }) => [role, 'machine'].includes(singular)))
+    : candidatesAmong(all, label);
+  return Array.from(candidates, ([name, machines]) => ({
+    name: isRole ? name : `${label} ${name}`,
+    machines,
+  }));
+}
+
+/** Commands run on a machine that the trial does not affect. */
+function terminalFor(touched: readonly string[], machines: readonly string[]): { readonly on?: string } {
+  const on = machines.find((name) => !touched.includes(name));
+  return on === undefined ? {} : { on };
+}
+
+function lost(
+  touched: readonly string[],
+  name: string,
+  machines: readonly string[],
+  before: readonly string[] = [],
+): Trial {
+  const lines = [...before, `lab crash ${touched.join(' ')}`];
+  const on = terminalFor(touched, machines);
+  return { name, group: 'asked for', steps: [lines.map((type) => ({ ...on, type }))], touched };
+}
+
+function cut(machine: string, machines: readonly string[]): Trial {
+  const on = terminalFor([machine], machines);
+  return {
+    name: `${machine} is cut off from the others, and comes back`,
+    group: 'asked for',
+    steps: [[{ ...on, type: `lab isolate ${machine}` }], [{ ...on, type: 'lab heal' }]],
+    touched: [machine],
+  };
+}

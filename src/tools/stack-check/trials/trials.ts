@@ -1,0 +1,199 @@
+// The built-in trials: common failures as command lines, the cheapest and likeliest first.
+
+import { quoted } from '../../../lab/base/shell-words.ts';
+import type { PlanLine } from '../../../lab/session/plan/plan.ts';
+import { badImageLifetime, badImageLine, imageLine } from '../deploy-lines.ts';
+import type { TrialGroup } from '../result.ts';
+import { tagOf, untagged } from '../services/images.ts';
+import type { StackService } from '../services/services.ts';
+
+export interface Trial {
+  /** The description in the report, such as `worker3 is drained`. */
+  readonly name: string;
+  readonly group: TrialGroup;
+  /** Each step starts when the swarm has settled after the previous one. */
+  readonly steps: readonly (readonly TrialCommand[])[];
+  /** The machines that the trial affects. */
+  readonly touched: readonly string[];
+  /** The manager that takes over before the trial begins. Default: the leader stays. */
+  readonly leader?: string;
+}
+
+/** A command line, which runs `after` seconds from the start of its step. */
+export interface TrialCommand extends Pick<PlanLine, 'on' | 'type'> {
+  readonly after?: number;
+}
+
+export interface Topology {
+  readonly machines: readonly string[];
+  /** The machines that are managers. */
+  readonly managers: readonly string[];
+  readonly leader: string;
+  readonly services: readonly StackService[];
+}
+
+/** Stands for the first deployment, from which all other trials start. */
+export const deployTrial: Trial = { name: 'the stack is deployed', group: 'deploy', steps: [], touched: [] };
+
+export function trialsOf(topology: Topology): readonly Trial[] {
+  const { machines } = topology;
+  if (machines.length === 1) return [newImage(topology), badImage(topology), powerCut(topology)];
+  return [
+    newImage(topology),
+    badImage(topology),
+    ...machines.map((machine) => drained(machine, topology)),
+    ...machines.map((machine) => lost(machine, topology)),
+    leaderLost(topology),
+    powerCut(topology),
+  ];
+}
+
+/** Ends the tag of the image that never responds and exits soon. */
+export const badTag = 'swarmlab-bad';
+/** Ends the tag of the image that behaves like the current one. */
+const goodTag = 'swarmlab-next';
+
+/** The tag starts with the current one, which selects the variant of a well-known image. */
+function nextImage(image: string, suffix: string): string {
+  return `${untagged(image)}:${(tagOf(image) || 'latest').slice(0, 100)}-${suffix}`;
+}
+
+/** The commands that update all services to another tag, as a deployment with new images does. */
+function updateLines(services: readonly StackService[], tag: string): readonly TrialCommand[] {
+  const lineOf = tag === badTag ? badImageLine : imageLine;
+  const images = services.map((service) => ({ service, image: nextImage(service.image, tag) }));
+  return [
+    ...new Set(images.map(({ service, image }) => lineOf(image, service.profile))),
+    ...images.map(
+      ({ service, image }) => `docker service update -d --image ${quoted(image)} ${service.fullName}`,
+    ),
+  ].map((type) => ({ type }));
+}
+
+function newImage(topology: Topology): Trial {
+  return {
+    name: 'it gets a new image',
+    group: 'new image',
+    steps: [updateLines(topology.services, goodTag)],
+    touched: [],
+  };
+}
+
+function badImage(topology: Topology): Trial {
+  return {
+    name: `it gets a bad image that exits after ${badImageLifetime}`,
+    group: 'bad image',
+    steps: [updateLines(topology.services, badTag)],
+    touched: [],
+  };
+}
+
+/** Commands run on a manager that the trial does not affect. */
+function elsewhere(machine: string, { managers }: Topology): Pick<TrialCommand, 'on'> {
+  const on = managers.find((name) => name !== machine);
+  return on === undefined ? {} : { on };
+}
+
+function drained(machine: string, topology: Topology): Trial {
+  return {
+    name: `${machine} is drained`,
+    group: 'machine drained',
+    steps: rebootOf(machine, topology),
+    touched: [machine],
+  };
+}
+
+function rebootOf(machine: string, topology: Topology): Trial['steps'] {
+  return ['drain', 'active'].map((availability) => [
+    {
+      ...elsewhere(machine, topology),
+      type: `docker node update --availability ${availability} ${machine}`,
+    },
+  ]);
+}
+
+/** Rolling maintenance. Swarm does not move tasks back afterwards. */
+export function rebooted(topology: Topology): Trial {
+  return {
+    name: 'every machine is rebooted in turn',
+    group: 'rebooted',
+    steps: topology.machines.flatMap((machine) => rebootOf(machine, topology)),
+    touched: [],
+  };
+}
+
+export function lostAfterwards(machine: string, topology: Topology): Trial {
+  return {
+    ...lost(machine, topology),
+    name: `every machine has been rebooted in turn, and ${machine} is lost`,
+    group: 'rebooted',
+  };
+}
+
+function lost(machine: string, topology: Topology): Trial {
+  return {
+    name: `${machine} is lost`,
+    group: 'machine lost',
+    steps: [[{ ...elsewhere(machine, topology), type: `lab crash ${machine}` }]],
+    touched: [machine],
+  };
+}
+
+function leaderLost(topology: Topology): Trial {
+  const { leader } = topology;
+  const on = elsewhere(leader, topology);
+  return {
+    name: 'the leader is lost 5 s into an update',
+    group: 'leader lost during an update',
+    steps: [
+      [
+        ...updateLines(topology.services, goodTag).map((line) => ({ ...line, ...on })),
+        { ...on, type: `lab crash ${leader}`, after: 5 },
+      ],
+    ],
+    touched: [leader],
+  };
+}
+
+/** When the first and the last machine have booted, in seconds after the power cut. */
+const boots = { first: 30, last: 90 };
+
+/** The databases and queues that a service names and can reach. */
+export function storesNeededBy(service: StackService, all: readonly StackService[]): readonly string[] {
+  const isStore = ({ role }: StackService): boolean => role === 'single writer' || role === 'quorum member';
+  if (isStore(service) || service.role === 'proxy' || service.profile.stated.retriesConnections) return [];
+  return service.dependencies
+    .filter(
+      ({ service: name, sharesNetwork }) =>
+        sharesNetwork && all.some((other) => other.name === name && isStore(other)),
+    )
+    .map(({ service: name }) => name);
+}
+
+/** A service may start before the database that it needs, and then exits. */
+function powerCut({ machines, services }: Topology): Trial {
+  // Behaviour belongs to an image, so it needs only what all of its services need.
+  const needs = services.flatMap(({ image, profile }) => {
+    const [first = [], ...others] = services
+      .filter((service) => service.image === image)
+      .map((service) => storesNeededBy(service, services));
+    const common = first.filter((name) => others.every((names) => names.includes(name)));
+    return common.length === 0 ? [] : [[imageLine(image, profile), ...common].join(' --needs ')];
+  });
+  const gap = (boots.last - boots.first) / Math.max(1, machines.length - 1);
+  return {
+    name: `all machines lose power and boot within ${boots.last} s`,
+    group: 'power cut',
+    steps: [
+      [
+        ...[...new Set(needs)].map((type) => ({ type })),
+        { type: `lab crash ${machines.join(' ')}` },
+        ...machines.map((machine, i) => ({
+          type: `lab restart ${machine}`,
+          after: Math.round(boots.first + i * gap),
+        })),
+      ],
+    ],
+    touched: machines,
+  };
+}

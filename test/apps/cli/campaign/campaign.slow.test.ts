@@ -1,0 +1,159 @@
+// Campaigns on a user's file as a process: the verdict, and the commands that the report prints.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { splitCommandLine } from '../../../../src/lab/base/shell-words.ts';
+import { cli } from '../../../built.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'swarmlab-campaign-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function swarmlab(...args: readonly string[]) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [cli, ...args], {
+    encoding: 'utf8',
+    cwd: folder,
+  });
+  return { code: status, out: stdout, err: stderr };
+}
+
+function file(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return name;
+}
+
+const replayOf = (report: string) => /^ {4}(swarmlab run .*)$/m.exec(report)?.[1] ?? '';
+const replay = (report: string) => swarmlab(...splitCommandLine(replayOf(report)).slice(1));
+
+const pinned = file(
+  "the user's db.sh",
+  'lab cluster --managers 1 --workers 1 --seed 9\ndocker service create -q --name db --constraint node.role==worker nginx',
+);
+const campaign = [
+  pinned,
+  '--property',
+  'db.running >= 1 within 2m',
+  '--fault-kinds',
+  'pause',
+  '--seeds',
+  '1..6',
+];
+
+test('the replay command shows the same violation, and JUnit and merge have it too', () => {
+  const { code, out } = swarmlab('check', ...campaign, '--junit', 'report.xml');
+  const [, time] = /violated at (\S+): 0 of db run/.exec(out) ?? [];
+  expect([code, replayOf(out)]).toEqual([
+    1,
+    expect.stringContaining("--faults 'pause worker1 at 0s for 2m1s'"),
+  ]);
+  expect(out).toContain('\n    lab pause worker1\n    sleep 121\n');
+  expect(replay(out)).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('fault: lab pause worker1'),
+    err: expect.stringContaining(`at ${time}: the property "db.running >= 1 within 2m" is violated`),
+  });
+  expect(readFileSync(join(folder, 'report.xml'), 'utf8')).toContain(
+    `Run it again: ${replayOf(out).replaceAll('>', '&gt;').replaceAll('"', '&quot;')}`,
+  );
+
+  const json = swarmlab('check', ...campaign, '--json', '--workers', '2').out;
+  const lines = json
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  expect(lines.map(({ seed }) => seed)).toEqual(['1', '2', '3', '4', '5', '6', undefined]);
+  const { plan, broken } = lines.find(({ passed }) => passed === false);
+  expect(swarmlab('run', file('plan.json', JSON.stringify(plan))).err).toContain(
+    `"${broken.promise}" is violated`,
+  );
+  expect(replayOf(swarmlab('check', 'merge', file('shard.json', json)).out)).toBe(replayOf(out));
+  const elsewhere = swarmlab('check', 'merge', file('moved.json', json.replaceAll(pinned, 'gone.sh')));
+  expect(elsewhere).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('The faults, not shrunk'),
+    err: 'note: counterexamples are not shrunk: gone.sh: there is no such file\n',
+  });
+});
+
+test('the explanation is about the fault, not about a repair that came too late', () => {
+  const { out } = swarmlab('check', ...campaign.map((word) => (word === 'pause' ? 'crash' : word)));
+  expect(out).toMatch(/lab restart worker1\n.*says, before the repair at .*worker1 loses power.*\[fault\]/s);
+});
+
+test('an assertion counts with every seed', () => {
+  const script = file(
+    'assertion.sh',
+    'lab cluster --managers 1 --workers 2\ndocker service create -q --name db postgres:17\nlab expect tasks db 1 worker2',
+  );
+  const failedOf = (command: string) =>
+    JSON.parse(swarmlab(command, script, '--seeds', '1..6', '--json').out.trim().split('\n').at(-1) ?? '')
+      .failed;
+  const failed = failedOf('run');
+  expect(failed).not.toEqual([]);
+  expect(failedOf('check')).toEqual(failed);
+});
+
+test('a scenario that fails because of a fault is reported with its line, and replays', () => {
+  const scenario = file(
+    'deploy.mjs',
+    `export default { title: 'deploy', cluster: { managers: 1 }, script(lab) {
+  lab.faults.begin();
+  lab.wait('10s');
+  lab.service.create('web', { image: 'nginx' });
+} };`,
+  );
+  const { out } = swarmlab('check', scenario, '--seeds', '1..6', '--fault-kinds', 'crash');
+  expect(out).toMatch(
+    /^seed \d: the workload succeeds: violated at \S+ deploy\.mjs:4:\d+ fails because of a fault: /,
+  );
+  expect(replay(out)).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/^deploy\.mjs:4:\d+: .*Cannot connect/),
+  });
+});
+
+test('`sometimes` needs one seed, and a property needs a fault', () => {
+  const reach = (...flags: string[]) =>
+    swarmlab('check', pinned, '--property', 'sometimes node worker1 down', '--seeds', '1..6', ...flags);
+  expect(reach()).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('sometimes node worker1 down: reached'),
+  });
+  expect(reach('--fault-duration', '1s')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('no run reached this state'),
+  });
+  const late = file(
+    'late.sh',
+    "lab cluster --managers 1 --workers 1\nlab property 'has quorum'\nlab property --end all",
+  );
+  expect(swarmlab('check', late, '--seeds', '1..2')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('no fault came while it applied'),
+  });
+});
+
+test('the default campaign finds the flaw of the maintenance script, and passes its correction', () => {
+  const check = (name: string) =>
+    swarmlab('check', resolve('sim-scenarios', name), '--seeds', '1..20', '--workers', '1');
+  expect(check('maintenance.sh').out).toMatch(
+    /^seed \d+: eventually web.running = 3: violated.*from `lab faults begin`/s,
+  );
+  expect(check('maintenance-fixed.sh')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('20 passed, 0 failed'),
+  });
+});
+
+test.each([
+  [['check', pinned, '--fault-kinds', 'crahs'], /did you mean crash\?/],
+  [['check', pinned, '--fault-duration', '20s..1s'], /give the shorter duration first/],
+  [['check', '--by', 'zone'], /generated swarms bring their own faults/],
+  [['run', pinned, '--faults', 'crash'], /is not a fault/],
+  [['run', pinned, '--cluster', 'big'], /--cluster must be JSON/],
+])('%j is rejected in one line', (args, message) => {
+  const { code, out, err } = swarmlab(...args);
+  expect([code, out, err.trim().split('\n')]).toEqual([2, '', [expect.stringMatching(message)]]);
+});

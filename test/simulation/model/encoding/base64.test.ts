@@ -1,0 +1,18 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { decodeBase64, encodeBase64 } from '../../../../src/simulation/model/encoding/base64.ts';
+import { ParseFailure } from '../../../../src/simulation/model/failure.ts';
+
+it('matches standard Base64 and round-trips (property)', () => {
+  fc.assert(
+    fc.property(fc.string({ unit: 'grapheme' }), (text) => {
+      const encoded = encodeBase64(text);
+      expect(encoded).toBe(Buffer.from(text, 'utf8').toString('base64'));
+      expect(decodeBase64(encoded)).toBe(text.replace(/^\ufeff/, ''));
+    }),
+  );
+});
+
+it('rejects invalid Base64', () => {
+  expect(() => decodeBase64('a-b=')).toThrow(ParseFailure);
+});
