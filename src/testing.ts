@@ -14,7 +14,7 @@ import type { FaultOptions } from './tools/campaign/fault-options.ts';
 import { type FaultCounts, faultCountsText, noFaults } from './tools/run/fault-counts.ts';
 import { evidenceText } from './tools/sweep/evidence-text.ts';
 import { type Gap, type Judgement, judge, type Verdict } from './tools/sweep/judge.ts';
-import { type Outcome, outcomeOf } from './tools/sweep/outcome.ts';
+import { outcomeOf, type RunOutcome } from './tools/sweep/outcome.ts';
 
 export type { LabProperty } from './apps/testing/custom-property.ts';
 export type { ClusterOptions, PlanOptions, Replay, TestPlan } from './apps/testing/generators.ts';
@@ -92,9 +92,9 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   for (const each of settings) checkOptions('holds', each);
   const custom = objects.flatMap((each) => (isOptions(each) ? [] : customProperty(each)));
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
-  const outcomes: Outcome[] = [];
+  const outcomes: RunOutcome[] = [];
   let isUnderFaults = false;
-  const run = async (plan: TestPlan): Promise<Outcome> => {
+  const run = async (plan: TestPlan): Promise<RunOutcome> => {
     const { checked, report, cause } = await testPlan(plan, expectations);
     const outcome = outcomeOf(String(outcomes.length + 1), checked);
     outcomes.push(outcome);
@@ -109,7 +109,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
       '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).',
     );
   const assert: PlanPredicate['assert'] = async (plans, parameters) => {
-    const own: Outcome[] = [];
+    const own: RunOutcome[] = [];
     let hasFaults = false;
     const property = fc.asyncProperty(plans, async (plan) => {
       hasFaults ||= hasGeneratedFaults(plan);
@@ -145,7 +145,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   });
 }
 
-function judgeRuns(outcomes: readonly Outcome[], isUnderFaults: boolean): Judgement {
+function judgeRuns(outcomes: readonly RunOutcome[], isUnderFaults: boolean): Judgement {
   return judge({ runs: outcomes.map(({ run }) => run), isUnderFaults }, outcomes);
 }
 

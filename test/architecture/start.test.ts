@@ -25,12 +25,12 @@ test('the command line is read without the lab', () => {
   expect(loaded.sort((a, b) => (a < b ? -1 : 1))).toEqual([
     'commander',
     'package.json',
-    'src/lab/base/exit-codes.ts',
-    'src/lab/base/release.ts',
-    'src/cli.ts',
+    'src/apps/cli/campaign/program-options.ts',
     'src/apps/cli/flag-values.ts',
     'src/apps/cli/options.ts',
-    'src/apps/cli/campaign/program-options.ts',
+    'src/cli.ts',
+    'src/lab/base/exit-codes.ts',
+    'src/lab/base/release.ts',
   ]);
 });
 

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Outcome } from '../../src/tools/sweep/outcome.ts';
+import type { RunOutcome } from '../../src/tools/sweep/outcome.ts';
 import { Sweep } from '../../src/tools/sweep/sweep.ts';
 import { prepareSearch, type ToleranceOptions } from '../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../src/tools/tolerance/search.ts';
@@ -49,7 +49,7 @@ export async function benchTolerance(): Promise<BenchRow[]> {
   try {
     for (const [name, workers, options, budget] of searches) {
       writeFileSync(file, script(workers));
-      let outcomes: readonly Outcome[] = [];
+      let outcomes: readonly RunOutcome[] = [];
       // The search goes first, so it is the one that pays for JIT compilation.
       const search = await cpuSeconds(async () => {
         outcomes = await new Sweep(new EverySet(await prepareSearch(file, options))).runAll();

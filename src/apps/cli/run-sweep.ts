@@ -4,7 +4,7 @@ import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { Progress, printError } from '../../tools/io/output.ts';
 import type { Job, QueueResults } from '../../tools/jobs/job.ts';
 import { runLocally } from '../../tools/jobs/local.ts';
-import type { Outcome } from '../../tools/sweep/outcome.ts';
+import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Shard } from '../../tools/sweep/shard.ts';
 import type { Sweep } from '../../tools/sweep/sweep.ts';
 
@@ -30,7 +30,7 @@ export interface SweepOptions<O> extends QueueResults<O>, SweepFlags {
 const firstEstimate = 1_000;
 
 /** @returns why runs were lost, if any were */
-export async function runSweep<O extends Outcome>(
+export async function runSweep<O extends RunOutcome>(
   sweep: Sweep<O>,
   { queue, workers, jobOf, stop, onOutcome, read, remedy }: SweepOptions<O>,
 ): Promise<string | undefined> {

@@ -6,7 +6,7 @@ import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { exportHint } from '../../tools/run/command-line.ts';
 import { notSimulatedIn, strictProblem } from '../../tools/run/not-simulated.ts';
-import type { Outcome } from '../../tools/sweep/outcome.ts';
+import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
 import { answerOf, reportOf, verdictOf } from '../../tools/tolerance/answer.ts';
 import { countRuns } from '../../tools/tolerance/plan.ts';
@@ -90,7 +90,7 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
 }
 
 interface SearchRuns extends Pick<PreparedSearch, 'plan'> {
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly RunOutcome[];
   /** Why runs are missing. */
   readonly problems: readonly string[];
 }
@@ -109,7 +109,7 @@ async function runSearch(
   const { outcomes } = sweep;
   const total = Math.ceil(countRuns(plan) / (flags.shard?.of ?? 1));
   let printedAt = 0;
-  const onOutcome = (_: Outcome, wall: number) => {
+  const onOutcome = (_: RunOutcome, wall: number) => {
     const left = Math.max(0, total + strategy.added - strategy.skipped - outcomes.length);
     const text = `${plan.name}: ${outcomes.length} runs done, at most ${left} left`;
     if (!process.stderr.isTTY && wall - printedAt >= progressInterval) {

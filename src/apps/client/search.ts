@@ -13,13 +13,13 @@ import { checkTargets } from '../../tools/campaign/fault-targets.ts';
 import { type CheckedRun, checkSubject } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
 import { type Gap, type Judgement, judge } from '../../tools/sweep/judge.ts';
-import { type Outcome, outcomeOf } from '../../tools/sweep/outcome.ts';
+import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Strategy } from '../../tools/sweep/sweep.ts';
 import { faultsAt, isPing, isWrite, placesAmong } from './places.ts';
 import { type ClientTest, runClientUnderFaults } from './random-run.ts';
 
 /** A line of the `--json` output, so the keys are fixed. */
-export interface ClientOutcome extends Outcome {
+export interface ClientOutcome extends RunOutcome {
   readonly seed: string;
   readonly passed: boolean;
   /** The faults that were injected, as `--faults` takes them. */
@@ -147,7 +147,7 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     const missed = outcomes.filter(
       ({ run, passed, schedule }) => passed && schedule === 'none' && this.#planned.get(run)?.request,
     );
-    const isAtWrite = ({ run }: Outcome): boolean => {
+    const isAtWrite = ({ run }: RunOutcome): boolean => {
       const request = this.#planned.get(run)?.request;
       return request !== undefined && isWrite(request);
     };
@@ -204,7 +204,7 @@ function wayOf({ broken, run: { failure } }: CheckedRun): string {
   return [broken?.promise, broken?.location, own].join('\n');
 }
 
-function missedGap(missed: readonly Outcome[], prefix = ''): readonly Gap[] {
+function missedGap(missed: readonly RunOutcome[], prefix = ''): readonly Gap[] {
   if (missed.length === 0) return [];
   const names = listOf(
     missed.map(({ run }) => JSON.stringify(run)),

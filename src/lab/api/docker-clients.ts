@@ -5,7 +5,7 @@
 import { noDaemonMessage } from '../../simulation/cluster/node-commands.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultAddress } from '../../simulation/docker/address.ts';
-import { type Client, createClient } from '../../simulation/docker/client.ts';
+import { type ApiClient, createClient } from '../../simulation/docker/client.ts';
 import { docker } from '../../simulation/docker/docker.ts';
 import { failureText } from '../../simulation/docker/failure.ts';
 import { emptyConfig, FileError } from '../../simulation/docker/process.ts';
@@ -115,7 +115,7 @@ export class DockerClients {
    * Fetches as data what a command would list. The story shows `line`.
    * @throws Rejection with docker's error message
    */
-  read<R>(host: string, line: readonly string[], read: (client: Client) => Fiber<R>): R {
+  read<R>(host: string, line: readonly string[], read: (client: ApiClient) => Fiber<R>): R {
     return this.#command(host, textOf(line), undefined, () => {
       const address = { address: defaultAddress, endpoint: this.engine(host), failure: undefined };
       try {

@@ -4,7 +4,7 @@
 import { assembleSwarm } from '../../simulation/cluster/bootstrap.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultAddress } from '../../simulation/docker/address.ts';
-import { type Client, createClient, postJson } from '../../simulation/docker/client.ts';
+import { type ApiClient, createClient, postJson } from '../../simulation/docker/client.ts';
 import { CommandFailure } from '../../simulation/docker/failure.ts';
 import { decode } from '../../simulation/engine/api/schema.ts';
 import { serviceSpec } from '../../simulation/engine/api/service.ts';
@@ -81,14 +81,14 @@ function scriptJobImages(swarm: Swarm, services: readonly api.ServiceSpec[]): vo
   }
 }
 
-function clientOf(swarm: Swarm): Client {
+function clientOf(swarm: Swarm): ApiClient {
   const [first = { name: '' }] = swarm.machines;
   const endpoint = createEngine(swarm, first.name);
   return createClient({ address: defaultAddress, endpoint, failure: undefined }, undefined);
 }
 
 function* createContent(
-  client: Client,
+  client: ApiClient,
   content: SwarmContent,
   services: readonly api.ServiceSpec[],
 ): Fiber<void> {

@@ -1,7 +1,7 @@
 // The results of the lab's `ls` and `ps` methods: what docker's commands list, fetched with the same API
 // requests and returned as plain data.
 
-import { type Client, fetchJson, fetchList } from '../../simulation/docker/client.ts';
+import { type ApiClient, fetchJson, fetchList } from '../../simulation/docker/client.ts';
 import { managerStatus } from '../../simulation/docker/commands/node-ls.ts';
 import { tasksOf } from '../../simulation/docker/commands/service-ps.ts';
 import { statusText } from '../../simulation/docker/commands/volume-ls.ts';
@@ -25,7 +25,7 @@ export interface ServiceView {
   readonly image: string;
 }
 
-export function* services(client: Client): Fiber<readonly ServiceView[]> {
+export function* services(client: ApiClient): Fiber<readonly ServiceView[]> {
   const found = yield* listServices(client, new Map(), true);
   return found
     .map((service) => ({
@@ -39,7 +39,7 @@ export function* services(client: Client): Fiber<readonly ServiceView[]> {
 }
 
 /** The tasks of a service, old ones included. */
-export function* tasks(client: Client, service: string): Fiber<readonly TaskView[]> {
+export function* tasks(client: ApiClient, service: string): Fiber<readonly TaskView[]> {
   const { tasks: found } = yield* tasksOf(client, [service]);
   const names = createNameResolver(client, true);
   const views: TaskView[] = [];
@@ -59,7 +59,7 @@ export function* tasks(client: Client, service: string): Fiber<readonly TaskView
   return views;
 }
 
-export function* nodes(client: Client): Fiber<readonly NodeView[]> {
+export function* nodes(client: ApiClient): Fiber<readonly NodeView[]> {
   const found = yield* fetchList<Node>(client, '/nodes');
   return found
     .map((node) => ({
@@ -74,7 +74,7 @@ export function* nodes(client: Client): Fiber<readonly NodeView[]> {
 }
 
 /** The cluster volumes. */
-export function* clusterVolumes(client: Client): Fiber<readonly VolumeView[]> {
+export function* clusterVolumes(client: ApiClient): Fiber<readonly VolumeView[]> {
   const { Volumes } = yield* fetchJson<VolumeList>(client, '/volumes');
   return (Volumes ?? [])
     .flatMap(({ Name: name, Driver: driver, ClusterVolume: own }) =>
@@ -94,7 +94,7 @@ export function* clusterVolumes(client: Client): Fiber<readonly VolumeView[]> {
 }
 
 /** The names of the swarm-scoped networks. */
-export function* networkNames(client: Client): Fiber<readonly string[]> {
+export function* networkNames(client: ApiClient): Fiber<readonly string[]> {
   const found = yield* fetchList<Network>(client, '/networks');
   return found
     .filter(({ Scope }) => Scope === 'swarm')
@@ -102,7 +102,7 @@ export function* networkNames(client: Client): Fiber<readonly string[]> {
     .sort(compareText);
 }
 
-export function* fileNames(client: Client, kind: 'config' | 'secret'): Fiber<readonly string[]> {
+export function* fileNames(client: ApiClient, kind: 'config' | 'secret'): Fiber<readonly string[]> {
   const found = yield* fetchList<Config | Secret>(client, `/${kind}s`);
   return found.map(({ Spec }) => Spec.Name ?? '').sort(compareText);
 }

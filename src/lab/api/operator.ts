@@ -1,7 +1,7 @@
 // Runs docker commands on one machine. `docker(...)` takes any command line; the other methods are typed
 // shorthands that build one.
 
-import type { Client } from '../../simulation/docker/client.ts';
+import type { ApiClient } from '../../simulation/docker/client.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Availability, NodeRole } from '../../simulation/model/state.ts';
@@ -67,7 +67,7 @@ export class Operator {
     return this.#clients.run(this.host, line, input);
   }
 
-  #read<R>(line: readonly string[], read: (client: Client) => Fiber<R>): R {
+  #read<R>(line: readonly string[], read: (client: ApiClient) => Fiber<R>): R {
     return this.#clients.read(this.host, line, read);
   }
 

@@ -52,9 +52,9 @@ export interface ClientState {
   timer?: number;
 }
 
-const clients = new WeakMap<Swarm, Set<Client>>();
+const clients = new WeakMap<Swarm, Set<RequestClient>>();
 
-export class Client {
+export class RequestClient {
   readonly #swarm: Swarm;
   readonly #onResult: (batch: Batch) => void;
   readonly state: ClientState;
@@ -69,14 +69,14 @@ export class Client {
     this.#swarm = swarm;
     this.#onResult = onResult;
     if (!swarm.world.hostNames().includes(clientName)) swarm.addClient(clientName);
-    Client.#openIn(swarm).add(this);
+    RequestClient.#openIn(swarm).add(this);
   }
 
   /** The open clients of a swarm share one watcher, because a watcher stays for the life of its world. */
-  static #openIn(swarm: Swarm): Set<Client> {
+  static #openIn(swarm: Swarm): Set<RequestClient> {
     const known = clients.get(swarm);
     if (known !== undefined) return known;
-    const open = new Set<Client>();
+    const open = new Set<RequestClient>();
     clients.set(swarm, open);
     swarm.watch({
       note: (_host, note) => {

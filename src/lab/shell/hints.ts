@@ -9,7 +9,7 @@ import { addressOf, isPoweredOn } from './machine.ts';
 import { forBuildx } from './programs/out-of-scope.ts';
 
 /** A command line that has ended. */
-export interface Outcome {
+export interface CommandOutcome {
   readonly line: string;
   /** What it printed to standard error. */
   readonly errors: string;
@@ -162,7 +162,7 @@ const labels: Readonly<Record<Language, string>> = { en: 'hint: ', zh: '提示�
 export class Hints {
   readonly #spent = new Set<Hint>();
 
-  after({ line, errors, host }: Outcome, session: Session, language: Language): string | undefined {
+  after({ line, errors, host }: CommandOutcome, session: Session, language: Language): string | undefined {
     const hint = hints.find((each) => each.error?.test(errors) !== false && each.line?.test(line) !== false);
     if (hint === undefined || this.#spent.has(hint)) return undefined;
     if (hint.isOnce) this.#spent.add(hint);

@@ -15,7 +15,7 @@ export const clientApiVersion = '1.50';
 /** The API version assumed for an engine that reports none. */
 const fallbackVersion = '1.24';
 
-export interface Client {
+export interface ApiClient {
   /** As in `tcp://127.0.0.1:2375`. */
   readonly address: string;
   readonly endpoint: Endpoint | undefined;
@@ -54,17 +54,17 @@ export interface ApiRequest {
 export function createClient(
   { address, endpoint, failure }: Address,
   pinnedVersion: string | undefined,
-): Client {
+): ApiClient {
   return { address, endpoint, failure, pinnedVersion, features: undefined };
 }
 
 /** Pings the engine once and caches the result. An unreachable engine is assumed to have the newest API. */
-export function* fetchDaemonFeatures(client: Client): Fiber<DaemonFeatures> {
+export function* fetchDaemonFeatures(client: ApiClient): Fiber<DaemonFeatures> {
   client.features ??= yield* ping(client);
   return client.features;
 }
 
-function* ping(client: Client): Fiber<DaemonFeatures> {
+function* ping(client: ApiClient): Fiber<DaemonFeatures> {
   const newest = client.pinnedVersion ?? clientApiVersion;
   // An unreachable engine counts as experimental, unless its address could not even be resolved.
   const experimental = client.failure === undefined;
@@ -94,7 +94,10 @@ function* ping(client: Client): Fiber<DaemonFeatures> {
  * Sends a request and returns the response.
  * @throws DaemonError for an error response, CommandFailure if there is no response
  */
-export function* call(client: Client, { method, path, query, body, headers }: ApiRequest): Fiber<Response> {
+export function* call(
+  client: ApiClient,
+  { method, path, query, body, headers }: ApiRequest,
+): Fiber<Response> {
   const { version } = yield* fetchDaemonFeatures(client);
   const target = `/v${version}${encodePath(path)}${encodeQuery(query)}`;
   const response = yield* transmit(client, method, target, body, headers);
@@ -107,7 +110,7 @@ export function* call(client: Client, { method, path, query, body, headers }: Ap
  * POSTs a request that turns the connection into a two-way stream.
  * @throws CommandFailure if the engine does not upgrade the connection
  */
-export function* hijack(client: Client, path: string, query: Query, body?: unknown): Fiber<Stream> {
+export function* hijack(client: ApiClient, path: string, query: Query, body?: unknown): Fiber<Stream> {
   const { version } = yield* fetchDaemonFeatures(client);
   const target = `/v${version}${encodePath(path)}${encodeQuery(query)}`;
   const headers = new Map([
@@ -120,27 +123,27 @@ export function* hijack(client: Client, path: string, query: Query, body?: unkno
 }
 
 /** GETs a JSON response. Its shape is not validated; `src/simulation/engine/api.ts` declares the types. */
-export function* fetchJson<T>(client: Client, path: string, query?: Query): Fiber<T> {
+export function* fetchJson<T>(client: ApiClient, path: string, query?: Query): Fiber<T> {
   return parseResponse(yield* fetchText(client, path, query));
 }
 
 /** GETs a JSON list. Go encodes a nil slice as `null`, which becomes an empty list. */
-export function* fetchList<T>(client: Client, path: string, query?: Query): Fiber<T[]> {
+export function* fetchList<T>(client: ApiClient, path: string, query?: Query): Fiber<T[]> {
   return (yield* fetchJson<T[] | null>(client, path, query)) ?? [];
 }
 
 /** GETs a response body as unparsed text. */
-export function* fetchText(client: Client, path: string, query?: Query): Fiber<string> {
+export function* fetchText(client: ApiClient, path: string, query?: Query): Fiber<string> {
   const optionalQuery = query === undefined ? {} : { query };
   return yield* readBodyText(yield* call(client, { method: 'GET', path, ...optionalQuery }));
 }
 
-export function* postJson<T>(client: Client, path: string, body: unknown, query: Query = {}): Fiber<T> {
+export function* postJson<T>(client: ApiClient, path: string, body: unknown, query: Query = {}): Fiber<T> {
   return parseResponse(yield* readBodyText(yield* call(client, { method: 'POST', path, query, body })));
 }
 
 /** Sends a request and ignores the response body. */
-export function* send(client: Client, request: ApiRequest): Fiber<void> {
+export function* send(client: ApiClient, request: ApiRequest): Fiber<void> {
   yield* call(client, request);
 }
 
@@ -190,7 +193,7 @@ export function* readChunk(stream: Stream): Fiber<Uint8Array | undefined> {
 }
 
 function* transmit(
-  { address, endpoint, failure }: Client,
+  { address, endpoint, failure }: ApiClient,
   method: string,
   target: string,
   body?: unknown,
@@ -213,7 +216,12 @@ function* transmit(
 }
 
 /** The message for an error response. */
-function errorMessage(client: Client, target: string, { status, headers }: Response, body: string): string {
+function errorMessage(
+  client: ApiClient,
+  target: string,
+  { status, headers }: Response,
+  body: string,
+): string {
   const statusText = statusTexts.get(status) ?? '';
   if (body === '') {
     const url = `${urlOf(client.address)}${target}`;

@@ -4,7 +4,7 @@
 import type { Fiber } from '../engine/fiber.ts';
 import { assert } from '../sim/assert.ts';
 import { configFolder, resolveAddress } from './address.ts';
-import { type Client, createClient, fetchDaemonFeatures } from './client.ts';
+import { type ApiClient, createClient, fetchDaemonFeatures } from './client.ts';
 import { type Arity, type Command, flagsOf, type Invocation, subcommand } from './command-line/command.ts';
 import { type Flags, readFlags } from './command-line/flags.ts';
 import { helpText, usageLine } from './command-line/help.ts';
@@ -93,7 +93,7 @@ function readGlobal(args: readonly string[], root: Command, host: DockerHost): G
 function* findAndRun(
   root: Command,
   { flags, words: all, help }: GlobalArgs,
-  client: Client,
+  client: ApiClient,
   host: DockerHost,
 ): Fiber<number> {
   const { chain, between, words } = findCommand(root, all);
@@ -127,7 +127,7 @@ const logLevels: readonly string[] = [
 function* runCommand(
   chain: readonly Command[],
   words: readonly string[],
-  client: Client,
+  client: ApiClient,
   host: DockerHost,
   global: Flags,
 ): Fiber<number> {
@@ -185,7 +185,7 @@ function* runCommand(
 function* unsupported(
   chain: readonly Command[],
   given: ReadonlyMap<string, readonly string[]>,
-  client: Client,
+  client: ApiClient,
 ): Fiber<string | undefined> {
   const command = chain.at(-1);
   if (command === undefined) return undefined;
@@ -226,7 +226,7 @@ function pathOf(chain: readonly Command[]): string {
 function* helpTopic(
   root: Command,
   words: readonly string[],
-  client: Client,
+  client: ApiClient,
   host: DockerHost,
 ): Fiber<number> {
   const path = `docker ${helpCommand.name}`;

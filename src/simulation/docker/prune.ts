@@ -8,7 +8,7 @@ import type {
   VolumesPruneReport,
 } from '../engine/api.ts';
 import type { Fiber } from '../engine/fiber.ts';
-import { type Client, postJson } from './client.ts';
+import { type ApiClient, postJson } from './client.ts';
 import { type Command, type Invocation, noArguments } from './command-line/command.ts';
 import { addFilter, encodeFilters, type Filters, readFilters } from './command-line/filters.ts';
 import { bool, type Flag, filter } from './command-line/flag.ts';
@@ -30,7 +30,7 @@ export interface PruneResult {
   readonly reclaimed: number;
 }
 
-export function* pruneContainers(client: Client, filters: Filters): Fiber<PruneResult> {
+export function* pruneContainers(client: ApiClient, filters: Filters): Fiber<PruneResult> {
   const { ContainersDeleted, SpaceReclaimed } = yield* post<ContainersPruneReport>(
     client,
     'containers',
@@ -39,17 +39,17 @@ export function* pruneContainers(client: Client, filters: Filters): Fiber<PruneR
   return { text: deletedText('Deleted Containers', ContainersDeleted), reclaimed: SpaceReclaimed };
 }
 
-export function* pruneNetworks(client: Client, filters: Filters): Fiber<PruneResult> {
+export function* pruneNetworks(client: ApiClient, filters: Filters): Fiber<PruneResult> {
   const { NetworksDeleted } = yield* post<NetworksPruneReport>(client, 'networks', filters);
   return { text: deletedText('Deleted Networks', NetworksDeleted), reclaimed: 0 };
 }
 
-export function* pruneVolumes(client: Client, filters: Filters): Fiber<PruneResult> {
+export function* pruneVolumes(client: ApiClient, filters: Filters): Fiber<PruneResult> {
   const { VolumesDeleted, SpaceReclaimed } = yield* post<VolumesPruneReport>(client, 'volumes', filters);
   return { text: deletedText('Deleted Volumes', VolumesDeleted), reclaimed: SpaceReclaimed };
 }
 
-export function* pruneImages(client: Client, filters: Filters, all: boolean): Fiber<PruneResult> {
+export function* pruneImages(client: ApiClient, filters: Filters, all: boolean): Fiber<PruneResult> {
   const imageFilters = new Map([...filters].map(([key, values]) => [key, new Set(values)] as const));
   addFilter(imageFilters, 'dangling', String(!all));
   const { ImagesDeleted, SpaceReclaimed } = yield* post<ImagesPruneReport>(client, 'images', imageFilters);
@@ -59,7 +59,7 @@ export function* pruneImages(client: Client, filters: Filters, all: boolean): Fi
   return { text: deletedText('Deleted Images', lines), reclaimed: SpaceReclaimed };
 }
 
-export function* pruneBuilds(client: Client, filters: Filters, all: boolean): Fiber<PruneResult> {
+export function* pruneBuilds(client: ApiClient, filters: Filters, all: boolean): Fiber<PruneResult> {
   const query = { all: all ? '1' : undefined, filters: encodeFilters(filters) ?? '' };
   const { CachesDeleted, SpaceReclaimed } = yield* postJson<BuildCachePruneReport>(
     client,
@@ -70,7 +70,7 @@ export function* pruneBuilds(client: Client, filters: Filters, all: boolean): Fi
   return { text: deletedText('Deleted build cache objects', CachesDeleted), reclaimed: SpaceReclaimed };
 }
 
-function* post<Report>(client: Client, resource: string, filters: Filters): Fiber<Report> {
+function* post<Report>(client: ApiClient, resource: string, filters: Filters): Fiber<Report> {
   return yield* postJson<Report>(client, `/${resource}/prune`, undefined, {
     filters: encodeFilters(filters),
   });

@@ -6,9 +6,9 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { CoveragePoint } from '../self-test/coverage.ts';
 import type { Result } from '../self-test/result.ts';
-import { held, type Outcome, outcomeOf, type RunVerdict } from '../sweep/outcome.ts';
+import { held, outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 
-export interface SeedOutcome extends Outcome {
+export interface SeedOutcome extends RunOutcome {
   readonly seed: string;
   readonly passed: boolean;
   /** Virtual time, microseconds. */

@@ -6,7 +6,7 @@ import type { PropertyResult } from '../../lab/properties/result.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { judge, type Verdict } from '../sweep/judge.ts';
-import type { Outcome } from '../sweep/outcome.ts';
+import type { RunOutcome } from '../sweep/outcome.ts';
 import type { Focus } from './targets.ts';
 import { conditionWords, declaration, secondsWord } from './words.ts';
 
@@ -18,7 +18,7 @@ export interface PredictedProperty extends Property {
 
 export function propertiesOf(
   { run }: CheckedRun,
-  outcome: Outcome,
+  outcome: RunOutcome,
   isUnderFaults: boolean,
 ): readonly PredictedProperty[] {
   const { results } = run.session.properties;

@@ -7,7 +7,7 @@ import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import type { CheckedRun } from '../run/check-test.ts';
-import { type Outcome, outcomeOf } from '../sweep/outcome.ts';
+import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 import { kindLine, neededFor } from './fault-functions.ts';
 import { headerOf } from './header.ts';
 import { type LabStep, labStep, noHandOver } from './lab-steps.ts';
@@ -39,7 +39,7 @@ export interface ExportedTest {
   /** The predictions that depend on the seed, one sentence each. */
   readonly doubts: readonly string[];
   /** What the script gives as swarmlab's prediction. */
-  readonly outcome: Outcome;
+  readonly outcome: RunOutcome;
 }
 
 /** A real swarm may be this much later with a violation than the simulated one. */

@@ -4,7 +4,7 @@ import { isAbsolute, relative, sep } from 'node:path';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { isFile, scenarioHash, type WorkloadSpec } from '../run/workload-file.ts';
 import type { FilesData, WorkloadFiles } from '../run/workload-files.ts';
-import type { Outcome } from '../sweep/outcome.ts';
+import type { RunOutcome } from '../sweep/outcome.ts';
 
 export interface Job<Spec = { readonly workload?: WorkloadSpec }> {
   /** What the strategy is made from. */
@@ -36,7 +36,7 @@ export interface QueueResults<O> {
 }
 
 /** Marks the outcome of each run that has asked for a file which its job does not have. */
-export async function runEach<O extends Outcome>(
+export async function runEach<O extends RunOutcome>(
   runs: readonly string[],
   files: WorkloadFiles,
   run: (name: string) => Promise<O>,

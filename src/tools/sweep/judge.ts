@@ -7,8 +7,8 @@ import { addFaultCounts, type FaultCounts, noFaults } from '../run/fault-counts.
 import {
   hasFailed,
   type Observation,
-  type Outcome,
   type PropertyOutcome,
+  type RunOutcome,
   type RunVerdict,
 } from './outcome.ts';
 
@@ -59,7 +59,7 @@ export interface PropertyEvidence extends Tally, Omit<Observation, 'outages' | '
   };
 }
 
-export interface Judgement<O extends Outcome = Outcome> {
+export interface Judgement<O extends RunOutcome = RunOutcome> {
   readonly verdict: Verdict;
   /** One for each planned run that has one, in the order of the plan. */
   readonly outcomes: readonly O[];
@@ -73,7 +73,7 @@ export interface Judgement<O extends Outcome = Outcome> {
   readonly notes: readonly Gap[];
 }
 
-export function judge<O extends Outcome>(plan: SweepPlan, given: readonly O[]): Judgement<O> {
+export function judge<O extends RunOutcome>(plan: SweepPlan, given: readonly O[]): Judgement<O> {
   const outcomes = outcomesOfPlan(plan, given);
   const incomplete = whyIncomplete(plan, outcomes);
   const isComplete = incomplete.length === 0;
@@ -102,7 +102,7 @@ export function judge<O extends Outcome>(plan: SweepPlan, given: readonly O[]): 
 }
 
 /** A run that was made twice counts once. If its outcomes differ, a failure counts. */
-function outcomesOfPlan<O extends Outcome>({ runs }: SweepPlan, given: readonly O[]): readonly O[] {
+function outcomesOfPlan<O extends RunOutcome>({ runs }: SweepPlan, given: readonly O[]): readonly O[] {
   const byRun = new Map<string, O>();
   for (const outcome of given) {
     const known = byRun.get(outcome.run);
@@ -111,7 +111,10 @@ function outcomesOfPlan<O extends Outcome>({ runs }: SweepPlan, given: readonly 
   return [...new Set(runs)].flatMap((name) => byRun.get(name) ?? []);
 }
 
-function whyIncomplete({ runs, problems = [] }: SweepPlan, { length }: readonly Outcome[]): readonly Gap[] {
+function whyIncomplete(
+  { runs, problems = [] }: SweepPlan,
+  { length }: readonly RunOutcome[],
+): readonly Gap[] {
   if (problems.length > 0) return problems;
   const planned = new Set(runs).size;
   if (length === planned && length > 0) return [];
@@ -120,7 +123,7 @@ function whyIncomplete({ runs, problems = [] }: SweepPlan, { length }: readonly 
   return [{ subject: 'the runs', message: `not tested: ${what}` }];
 }
 
-function hadNoFault({ faults }: Outcome): boolean {
+function hadNoFault({ faults }: RunOutcome): boolean {
   return faults?.total === 0;
 }
 
@@ -140,7 +143,7 @@ function tallyOf(verdicts: readonly RunVerdict[], isComplete: boolean): Tally {
 }
 
 /** What a run says about a property, which it may not have stated. */
-export function verdictIn({ properties }: Outcome, text: string): RunVerdict {
+export function verdictIn({ properties }: RunOutcome, text: string): RunVerdict {
   const found = properties.find(({ property }) => property === text);
   return found ?? { verdict: 'not judged', cause: 'the workload ended before it stated the property' };
 }
@@ -153,7 +156,7 @@ interface JudgedProperty {
 function judgeProperty(
   text: string,
   plan: SweepPlan,
-  outcomes: readonly Outcome[],
+  outcomes: readonly RunOutcome[],
   isComplete: boolean,
 ): JudgedProperty {
   const seen = outcomes.flatMap(({ run, properties }) =>

@@ -3,11 +3,11 @@
 // into how many shards the sweep is split.
 
 import type { Gap } from './judge.ts';
-import type { Outcome } from './outcome.ts';
+import type { RunOutcome } from './outcome.ts';
 import { type Shard, type ShardRecord, seedsIn, seedsOfShard, seedsText, shardName } from './shard.ts';
 
 /** `campaign` is the ID of its sweep, which release 0.2.0 did not write. */
-export type ShardOutcome = Outcome & { readonly campaign?: string };
+export type ShardOutcome = RunOutcome & { readonly campaign?: string };
 
 export interface SummaryLine<R = ShardRecord> {
   /** How many runs the shard has made. */

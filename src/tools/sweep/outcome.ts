@@ -42,7 +42,7 @@ export interface Observation {
 
 export type PropertyOutcome = Observation & RunVerdict;
 
-export interface Outcome extends WithNotSimulated {
+export interface RunOutcome extends WithNotSimulated {
   /** The name that the strategy has given the run. */
   readonly run: string;
   readonly properties: readonly PropertyOutcome[];
@@ -64,11 +64,11 @@ export function isFailure(verdict: RunVerdict): verdict is Failure {
   return verdict.verdict === 'violated' || verdict.verdict === 'not tested';
 }
 
-export function hasFailed({ properties, workload }: Outcome): boolean {
+export function hasFailed({ properties, workload }: RunOutcome): boolean {
   return isFailure(workload) || properties.some(isFailure);
 }
 
-export function outcomeOf(name: string, checked: CheckedRun): Outcome {
+export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
   const { run, faults, failed, broken } = checked;
   const { results } = run.session.properties;
   const commands = [...new Set(failed.map(({ location, line }) => location ?? line))];
@@ -145,7 +145,7 @@ function joined(outages: readonly Outage[], open: Outage | undefined): readonly 
 }
 
 /** Checks the outcome that another process has sent. */
-export function isOutcome(data: unknown): data is Outcome {
+export function isOutcome(data: unknown): data is RunOutcome {
   if (!isRecord(data) || typeof data.run !== 'string' || !Array.isArray(data.properties)) return false;
   return [data.workload, ...data.properties].every(isRunVerdict);
 }

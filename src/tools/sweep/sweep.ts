@@ -1,9 +1,9 @@
 // A sweep in progress: hands out the runs of a strategy, and collects their outcomes from wherever they are made.
 
-import type { Outcome } from './outcome.ts';
+import type { RunOutcome } from './outcome.ts';
 
 /** Says which runs to make, and makes one. It decides no verdict. */
-export interface Strategy<O extends Outcome> {
+export interface Strategy<O extends RunOutcome> {
   /**
    * The names of the runs, which are asked for one by one.
    * @param outcomes those so far, in a list that grows. They may make later runs unnecessary
@@ -14,7 +14,7 @@ export interface Strategy<O extends Outcome> {
   run(name: string): Promise<O>;
 }
 
-export class Sweep<O extends Outcome> {
+export class Sweep<O extends RunOutcome> {
   /** In the order in which the runs were handed out, however many processes make them. */
   readonly outcomes: O[] = [];
   /** Called with each outcome, in that order. */

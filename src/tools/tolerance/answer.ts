@@ -7,7 +7,7 @@ import { runCommandLine } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { compareNames } from '../sweep/failure-sets.ts';
 import { type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
-import { type Failure, isFailure, type Outcome } from '../sweep/outcome.ts';
+import { type Failure, isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { type RunIdentity, readRunName } from '../sweep/run-name.ts';
 import { closerRuns } from './closer-look.ts';
 import {
@@ -48,7 +48,7 @@ export function reportOf(files: readonly FileTolerance[]): ToleranceReport {
 
 interface SetRuns {
   readonly set: FailureSet;
-  readonly runs: readonly (PlannedRun & { readonly outcome: Outcome | undefined })[];
+  readonly runs: readonly (PlannedRun & { readonly outcome: RunOutcome | undefined })[];
   /** Those of a closer look at one property. */
   readonly closer: SetRuns['runs'];
 }
@@ -56,7 +56,7 @@ interface SetRuns {
 /** @param problems why runs are missing */
 export function answerOf(
   plan: SearchPlan,
-  outcomes: readonly Outcome[],
+  outcomes: readonly RunOutcome[],
   problems: readonly string[] = [],
 ): FileTolerance {
   const { name, fault, inTurn, by, candidates, upTo, seeds, hasDefaultProperties } = plan;
@@ -118,7 +118,7 @@ export function answerOf(
 }
 
 /** Release 0.4.0 did not plan to judge a workload without assertions, but recorded its failures. */
-function propertiesOf({ properties }: SearchPlan, outcomes: readonly Outcome[]): readonly PropertyPlan[] {
+function propertiesOf({ properties }: SearchPlan, outcomes: readonly RunOutcome[]): readonly PropertyPlan[] {
   const [first] = properties;
   const isPlanned = properties.some(({ text }) => text === workloadProperty);
   if (first === undefined || isPlanned || !outcomes.some(({ workload }) => isFailure(workload)))
@@ -272,7 +272,7 @@ function slowestOf(sets: readonly SetResult[]): PropertyTolerance['slowestRecove
   return slowest;
 }
 
-function failedCommandNotes(plan: SearchPlan, outcomes: readonly Outcome[]): readonly string[] {
+function failedCommandNotes(plan: SearchPlan, outcomes: readonly RunOutcome[]): readonly string[] {
   const commands = new Set(outcomes.flatMap(({ failedCommands = [] }) => failedCommands));
   return Array.from(commands, (command) => {
     const runs = outcomes.filter(({ failedCommands }) => failedCommands?.includes(command));

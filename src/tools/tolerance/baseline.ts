@@ -8,14 +8,14 @@ import type { Session } from '../../lab/session/session.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
 import type { Workload } from '../run/workload.ts';
-import { type Outcome, outcomeOf } from '../sweep/outcome.ts';
+import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 import { forkOf } from './fork.ts';
 import { type Moment, watchMoments } from './moments.ts';
 import { settle } from './steps.ts';
 
 export interface Baseline {
   readonly checked: CheckedRun;
-  readonly outcome: Outcome;
+  readonly outcome: RunOutcome;
   /** The swarm when sets fail first: at `lab faults begin`, or else once it is quiet. */
   readonly first: Sight;
   /** The swarm once the workload has ended and it is quiet. */

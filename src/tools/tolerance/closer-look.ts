@@ -1,6 +1,6 @@
 // A recovery near its limit may exceed it with another seed. So such a run is repeated with many more.
 
-import type { Outcome } from '../sweep/outcome.ts';
+import type { RunOutcome } from '../sweep/outcome.ts';
 import { runName } from '../sweep/run-name.ts';
 import { type PlannedRun, type PropertyPlan, type SearchPlan, verdictFor } from './plan.ts';
 
@@ -19,7 +19,7 @@ export function closerRuns(
   { closerSeeds = [] }: SearchPlan,
   { text, within }: PropertyPlan,
   runs: readonly PlannedRun[],
-  outcomes: ReadonlyMap<string, Outcome>,
+  outcomes: ReadonlyMap<string, RunOutcome>,
 ): readonly PlannedRun[] {
   const run = slowestOf(runs, text, outcomes)?.run;
   let closer: readonly PlannedRun[] = [];
@@ -38,7 +38,7 @@ export function closerRuns(
 function slowestOf(
   runs: readonly PlannedRun[],
   text: string,
-  outcomes: ReadonlyMap<string, Outcome>,
+  outcomes: ReadonlyMap<string, RunOutcome>,
 ): { readonly run: PlannedRun; readonly time: number } | undefined {
   let slowest: ReturnType<typeof slowestOf>;
   for (const run of runs) {

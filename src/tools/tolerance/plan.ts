@@ -6,7 +6,7 @@ import { kindOf } from '../../simulation/faults/kinds.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
 import { compareNames, leadersFor } from '../sweep/failure-sets.ts';
 import { verdictIn } from '../sweep/judge.ts';
-import { type Failure, isFailure, type Outcome, type RunVerdict } from '../sweep/outcome.ts';
+import { type Failure, isFailure, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import type { Moment } from './moments.ts';
 import type { FailureSet, SearchScope } from './result.ts';
@@ -60,12 +60,12 @@ export interface PropertyPlan {
 export const workloadProperty = 'the workload and its assertions succeed';
 
 /** @param text a property of the plan */
-export function verdictFor(outcome: Outcome, text: string): RunVerdict {
+export function verdictFor(outcome: RunOutcome, text: string): RunVerdict {
   return text === workloadProperty ? outcome.workload : verdictIn(outcome, text);
 }
 
 /** Why a run is not in favour of a property; undefined if it is. */
-export function failureIn(outcome: Outcome, text: string): Failure | undefined {
+export function failureIn(outcome: RunOutcome, text: string): Failure | undefined {
   const verdict = verdictFor(outcome, text);
   if (verdict.verdict === 'not judged') return { verdict: 'not tested', at: 0, cause: verdict.cause };
   return isFailure(verdict) ? { verdict: verdict.verdict, at: verdict.at, cause: verdict.cause } : undefined;

@@ -9,7 +9,7 @@ import { openSource, type SourceSpec } from '../campaign/source.ts';
 import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import { type Failure, isOutcome, type Outcome, outcomeOf } from '../sweep/outcome.ts';
+import { type Failure, isOutcome, outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 import { readRunName, runName } from '../sweep/run-name.ts';
 import { type Baseline, runBaseline } from './baseline.ts';
 import { Forks, forkOf } from './fork.ts';
@@ -43,7 +43,7 @@ export class Runner {
     return await baseline;
   }
 
-  async run(name: string): Promise<Outcome> {
+  async run(name: string): Promise<RunOutcome> {
     const { seed, faults } = readRunName(name);
     const steps = readSteps(faults);
     const checked = await (steps === undefined ? this.#runTimed(seed, faults) : this.runSteps(seed, steps));
@@ -118,7 +118,7 @@ export async function runSearchJob({
   spec,
   files: data,
   runs,
-}: Job<SearchSpec>): Promise<readonly Outcome[]> {
+}: Job<SearchSpec>): Promise<readonly RunOutcome[]> {
   const key = JSON.stringify([spec, data]);
   if (latest?.key !== key) {
     const files = new WorkloadFiles(data);
@@ -128,7 +128,7 @@ export async function runSearchJob({
   return await runEach(runs, files, (name) => runner.run(name));
 }
 
-export const searchResults: QueueResults<Outcome> = {
+export const searchResults: QueueResults<RunOutcome> = {
   read: (text) =>
     text.split('\n').map((line) => {
       const data: unknown = JSON.parse(line);

@@ -2,7 +2,7 @@
 // Then a closer look at those that come near a limit.
 
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
-import type { Outcome } from '../sweep/outcome.ts';
+import type { RunOutcome } from '../sweep/outcome.ts';
 import { type Shard, wholeSweep } from '../sweep/shard.ts';
 import type { Strategy } from '../sweep/sweep.ts';
 import { closerRuns, looks } from './closer-look.ts';
@@ -10,7 +10,7 @@ import { type PlannedRun, type PropertyPlan, runsOf, setsIn, verdictFor } from '
 import type { PreparedSearch } from './prepare.ts';
 import type { FailureSet } from './result.ts';
 
-export class EverySet implements Strategy<Outcome> {
+export class EverySet implements Strategy<RunOutcome> {
   readonly prepared: PreparedSearch;
   readonly #shard: Shard;
   /** Two sets have the same run if a machine of one does not exist at its moment. */
@@ -18,18 +18,18 @@ export class EverySet implements Strategy<Outcome> {
   /** How many runs of the shard were skipped, and how many a closer look has added. */
   skipped = 0;
   added = 0;
-  readonly laterRuns = looks.map(() => (outcomes: readonly Outcome[]) => this.#closerRuns(outcomes));
+  readonly laterRuns = looks.map(() => (outcomes: readonly RunOutcome[]) => this.#closerRuns(outcomes));
 
   constructor(prepared: PreparedSearch, shard = wholeSweep) {
     this.prepared = prepared;
     this.#shard = shard;
   }
 
-  run(name: string): Promise<Outcome> {
+  run(name: string): Promise<RunOutcome> {
     return this.prepared.runner.run(name);
   }
 
-  runs(outcomes: readonly Outcome[]): Iterable<string> {
+  runs(outcomes: readonly RunOutcome[]): Iterable<string> {
     const { plan } = this.prepared;
     const { number, of } = this.#shard;
     let position = 0;
@@ -41,7 +41,7 @@ export class EverySet implements Strategy<Outcome> {
     });
   }
 
-  #closerRuns(outcomes: readonly Outcome[]): Iterable<string> {
+  #closerRuns(outcomes: readonly RunOutcome[]): Iterable<string> {
     const { plan } = this.prepared;
     const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
     return this.#forEachSet(outcomes, (set, open) => {
@@ -58,7 +58,7 @@ export class EverySet implements Strategy<Outcome> {
    * @param runsFor is given the properties that no subset has broken
    */
   *#forEachSet(
-    outcomes: readonly Outcome[],
+    outcomes: readonly RunOutcome[],
     runsFor: (set: FailureSet, open: readonly PropertyPlan[]) => readonly PlannedRun[],
   ): Generator<string> {
     const { plan } = this.prepared;

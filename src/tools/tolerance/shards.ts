@@ -4,7 +4,7 @@ import { release } from '../../lab/base/release.ts';
 import { isRecord } from '../../lab/base/validate.ts';
 import { hashOf, sourceHash } from '../campaign/setup.ts';
 import type { ShardFormat, ShardOutcome, SummaryLine } from '../sweep/merge.ts';
-import { held, isFailure, type Observation, type Outcome, type RunVerdict } from '../sweep/outcome.ts';
+import { held, isFailure, type Observation, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 import type { Shard, ShardRecord } from '../sweep/shard.ts';
 import { type SearchPlan, verdictFor, workloadProperty } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
@@ -18,7 +18,7 @@ export interface ShardJson extends Shard {
   readonly checksum: string;
 }
 
-interface RunJson extends Pick<Outcome, 'run' | 'schedule' | 'failedCommands' | 'notSimulated'> {
+interface RunJson extends Pick<RunOutcome, 'run' | 'schedule' | 'failedCommands' | 'notSimulated'> {
   /** One for each property of the plan. Release 0.4.0 wrote no observations. */
   readonly verdicts: readonly (RunVerdict & Partial<Observation>)[];
   readonly workloadFailure?: string;
@@ -35,7 +35,7 @@ export function searchId(searches: readonly PreparedSearch[]): string {
 export function shardJson(
   { number, of }: Shard,
   id: string,
-  searches: readonly { readonly plan: SearchPlan; readonly outcomes: readonly Outcome[] }[],
+  searches: readonly { readonly plan: SearchPlan; readonly outcomes: readonly RunOutcome[] }[],
 ): ShardJson {
   const content = {
     number,
@@ -49,7 +49,7 @@ export function shardJson(
   return { ...content, checksum: hashOf(content) };
 }
 
-function runJson(outcome: Outcome, { properties }: SearchPlan): RunJson {
+function runJson(outcome: RunOutcome, { properties }: SearchPlan): RunJson {
   const { run, schedule, workload, failedCommands, notSimulated } = outcome;
   return {
     run,

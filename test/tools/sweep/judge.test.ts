@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { judge } from '../../../src/tools/sweep/judge.ts';
 import {
   held,
-  type Outcome,
   type PropertyOutcome,
+  type RunOutcome,
   type RunVerdict,
 } from '../../../src/tools/sweep/outcome.ts';
 import { seedsOfShard } from '../../../src/tools/sweep/shard.ts';
@@ -43,7 +43,7 @@ const sweeps = fc
   .map((runs) => {
     const faults = { total: 1, byKind: { crash: 1 }, leader: 0 };
     const outcomes = runs.map(
-      ([a, b, workload], i): Outcome => ({ run: `${i}`, properties: [a, b], workload, faults }),
+      ([a, b, workload], i): RunOutcome => ({ run: `${i}`, properties: [a, b], workload, faults }),
     );
     return { outcomes, plan: { runs: outcomes.map(({ run }) => run), isUnderFaults: true } };
   });

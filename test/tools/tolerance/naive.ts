@@ -3,12 +3,12 @@
 import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../../../src/tools/run/check-test.ts';
-import type { Outcome } from '../../../src/tools/sweep/outcome.ts';
+import type { RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { readRunName } from '../../../src/tools/sweep/run-name.ts';
 
 export function fromScratch(
   subject: Subject,
-  { run, schedule }: Pick<Outcome, 'run' | 'schedule'>,
+  { run, schedule }: Pick<RunOutcome, 'run' | 'schedule'>,
 ): Promise<CheckedRun> {
   const { seed, faults } = readRunName(run);
   return checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule ?? faults)) });

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { isProperSubsequence, setsOf } from '../../../src/lab/base/subsets.ts';
 import { scheduleText } from '../../../src/lab/session/faults/schedule.ts';
 import { tolerance } from '../../../src/testing.ts';
-import { type Outcome, outcomeOf } from '../../../src/tools/sweep/outcome.ts';
+import { outcomeOf, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { readRunName } from '../../../src/tools/sweep/run-name.ts';
 import { Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { answerOf } from '../../../src/tools/tolerance/answer.ts';
@@ -97,7 +97,7 @@ test.each([false, true])(
       // The loop takes no closer look.
       const [plan, runner] = [{ ...prepared.plan, closerSeeds: [] }, prepared.runner];
       const answer = answerOf(plan, await new Sweep(new EverySet({ ...prepared, plan })).runAll());
-      const runs: { set: readonly string[]; outcome: Outcome }[] = [];
+      const runs: { set: readonly string[]; outcome: RunOutcome }[] = [];
       for (const set of setsIn(plan))
         for (const { name } of runsOf(plan, set)) runs.push({ set, outcome: await runner.run(name) });
       for (const [i, { minimalFailures, sets }] of answer.properties.entries()) {

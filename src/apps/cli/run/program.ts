@@ -9,11 +9,11 @@ import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/ru
 import { failureText } from '../../../tools/run/scenario.ts';
 import { problemLines, type ScriptOutcome, scriptOutcome, stopText } from '../../../tools/run/session-run.ts';
 import { type Judgement, judge } from '../../../tools/sweep/judge.ts';
-import { type Outcome, outcomeOf } from '../../../tools/sweep/outcome.ts';
+import { outcomeOf, type RunOutcome } from '../../../tools/sweep/outcome.ts';
 import type { RunFlags } from './flags.ts';
 import type { Program } from './programs.ts';
 
-export interface ProgramOutcome extends Outcome {
+export interface ProgramOutcome extends RunOutcome {
   /** As it is printed. */
   readonly result: ScriptOutcome;
   /** Why it failed, unless the workload has said so itself. */
@@ -80,7 +80,7 @@ function withoutSwarm({ file, seed, name }: RunRequest, failure: string): Progra
 }
 
 /** @param runs the names of the runs that were to be made */
-export function judgeRuns<O extends Outcome>(
+export function judgeRuns<O extends RunOutcome>(
   runs: readonly string[],
   outcomes: readonly O[],
   { faults = 'none' }: RunFlags,

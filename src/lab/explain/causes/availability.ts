@@ -11,7 +11,7 @@ import { type Event, managerOn, type RunRecord } from '../record.ts';
 import { type Disruption, disruptionSince, lastDisruption } from './disruptions.ts';
 
 /** Why a machine is unavailable. */
-export interface Outage {
+export interface Unavailability {
   readonly state: 'off' | 'frozen' | 'locked' | 'cut off';
   /** A clause to follow the host name, such as `has lost power`. */
   readonly text: Message;
@@ -23,7 +23,7 @@ export interface Outage {
 const stops = ['crash', 'stop', 'node.stop-daemon'] as const;
 
 const faultKinds: {
-  readonly [State in Exclude<Outage['state'], 'locked'>]: readonly Event['body']['kind'][];
+  readonly [State in Exclude<Unavailability['state'], 'locked'>]: readonly Event['body']['kind'][];
 } = {
   off: stops,
   frozen: ['pause'],
@@ -31,7 +31,7 @@ const faultKinds: {
 };
 
 /** Returns undefined if the machine is running and can reach the leader. */
-export function currentOutage(record: RunRecord, host: string): Outage | undefined {
+export function currentOutage(record: RunRecord, host: string): Unavailability | undefined {
   const { world } = record;
   const memory = world.stateOf(host);
   const hasNoDaemon = world.hasExited(host) || (memory?.role === 'node' && isKilled(memory));

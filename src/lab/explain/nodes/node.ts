@@ -7,7 +7,7 @@ import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { currentOutage, type Outage } from '../causes/availability.ts';
+import { currentOutage, type Unavailability } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
 import { heartbeatSilence, timerOrigin } from '../causes/origins.ts';
@@ -80,7 +80,7 @@ function explainUnnoticed(
   record: RunRecord,
   host: string,
   node: Node,
-  { textWithDuration, cause }: Outage,
+  { textWithDuration, cause }: Unavailability,
   stateChange: Change<'node'>,
 ): Diagnosis {
   const grace = currentGrace(record, node);

@@ -13,9 +13,9 @@ import {
   type Period,
   type Settings,
   type TaskBar,
+  type TaskVerdict,
   type Transition,
   type UpdateViewModel,
-  type Verdict,
 } from './update-view.ts';
 
 /** Of a larger service, only the slots that are updated first get a lane. */
@@ -257,7 +257,11 @@ function barAt(bar: Bar, to: number, now: number): TaskBar {
   };
 }
 
-function verdictOf({ id, pass, running, hasFailed }: Bar, ended: number, now: number): Verdict | undefined {
+function verdictOf(
+  { id, pass, running, hasFailed }: Bar,
+  ended: number,
+  now: number,
+): TaskVerdict | undefined {
   if ((pass?.failures.get(id) ?? Number.POSITIVE_INFINITY) <= now) return 'counted';
   if (!hasFailed) return undefined;
   if (pass === undefined) return 'unwatched';

@@ -74,11 +74,11 @@ export interface TaskBar {
   /** The period in which its end counts as a failure. It may reach into the future. */
   readonly monitor?: Period;
   /** Absent unless it ended although it should run, or its end was counted. */
-  readonly verdict?: Verdict;
+  readonly verdict?: TaskVerdict;
 }
 
 /** Whether the end of a task counts against the update. */
-export type Verdict =
+export type TaskVerdict =
   | 'counted'
   /** It came after the monitor period. */
   | 'late'

@@ -250,13 +250,13 @@ export interface ContainerViewModel {
 }
 
 /** Machines that fail in the same way. `down`: it works, but the managers have marked it down. */
-export interface Outage {
+export interface OutageView {
   readonly state: Exclude<MachineViewModel['truth'], 'on'> | 'down';
   readonly machines: readonly string[];
 }
 
-export function outagesOf(machines: readonly MachineViewModel[]): readonly Outage[] {
-  const byState = new Map<Outage['state'], string[]>();
+export function outagesOf(machines: readonly MachineViewModel[]): readonly OutageView[] {
+  const byState = new Map<OutageView['state'], string[]>();
   for (const { name, truth, belief } of machines) {
     const state = truth !== 'on' ? truth : belief === 'down' ? belief : undefined;
     if (state === undefined) continue;
@@ -381,7 +381,7 @@ export type Shortage =
   /** The scheduler finds no node for them. */
   | { readonly why: 'pending'; readonly tasks: number }
   /** They are assigned to machines that do not work or cannot be reached. */
-  | { readonly why: 'lost'; readonly outages: readonly Outage[] }
+  | { readonly why: 'lost'; readonly outages: readonly OutageView[] }
   | { readonly why: 'unhealthy'; readonly command: string }
   /** `image`: the one that is missing, if that is the reason. */
   | { readonly why: 'rejected'; readonly error: string; readonly image?: string }

@@ -2,7 +2,7 @@
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { PortConfig } from '../../../simulation/model/spec.ts';
-import { type Batch, Client, type ClientState, type Route } from '../../observe/client.ts';
+import { type Batch, type ClientState, RequestClient, type Route } from '../../observe/client.ts';
 import { ContainerTracker } from '../../observe/running.ts';
 import type { RequestPath } from './condition.ts';
 import { type Routes, routesOf } from './request-routes.ts';
@@ -77,9 +77,9 @@ class ServiceClient {
   readonly listeners = new Set<Listener>();
   readonly #swarm: Swarm;
   readonly #path: RequestPath;
-  readonly #client: Client;
+  readonly #client: RequestClient;
   /** Sends the requests that only move a round robin on. */
-  readonly #shifter: Client;
+  readonly #shifter: RequestClient;
   readonly state: ServiceClientState;
   #routes: (Routes & { readonly version: string }) | undefined;
 
@@ -88,11 +88,11 @@ class ServiceClient {
     this.#path = path;
     const spread = { machines: 0, containers: 0 };
     this.state = saved ?? { client: { pending: [] }, shifter: { pending: [] }, spread, turn: 0 };
-    this.#shifter = new Client(swarm, () => {}, this.state.shifter);
+    this.#shifter = new RequestClient(swarm, () => {}, this.state.shifter);
     const onResult = (batch: Batch): void => {
       for (const listener of this.listeners) listener(batch, this.state.spread);
     };
-    this.#client = new Client(swarm, onResult, this.state.client);
+    this.#client = new RequestClient(swarm, onResult, this.state.client);
     this.#client.poll(interval, () => this.#nextRoutes(width));
   }
 

@@ -9,9 +9,9 @@ import type { Output } from '../state.ts';
 import type { System } from '../system.ts';
 import { optionsOf, parseSeconds } from './tool.ts';
 
-export type Outcome = NonNullable<ConnectionReport['outcome']>;
+export type ConnectionOutcome = NonNullable<ConnectionReport['outcome']>;
 
-export interface Client {
+export interface ClientTool {
   readonly host: string;
   readonly port: number;
   readonly http?: HttpRequest;
@@ -20,7 +20,7 @@ export interface Client {
   /** Called before the request is sent. */
   readonly connecting?: (address: string) => void;
   /** Prints the outcome, and returns the exit code. @param milliseconds how long it took */
-  readonly finish: (outcome: Outcome, address: string, milliseconds: number) => number;
+  readonly finish: (outcome: ConnectionOutcome, address: string, milliseconds: number) => number;
 }
 
 interface Url {
@@ -71,7 +71,7 @@ const connectErrors = {
   unreachable: 'Network is unreachable',
 } as const;
 
-function wget(system: System, args: readonly string[]): Client {
+function wget(system: System, args: readonly string[]): ClientTool {
   const options = optionsOf(
     args.filter((arg) => arg !== '-nv'),
     'q,quiet O,output-document= T,timeout= t,tries= spider S,server-response no-verbose no-check-certificate header= U= Y,proxy= no-proxy 4',
@@ -81,7 +81,7 @@ function wget(system: System, args: readonly string[]): Client {
   const say = (line: string): void => {
     if (!options.has('q')) system.warn(line);
   };
-  const finish = (outcome: Outcome, address: string): number => {
+  const finish = (outcome: ConnectionOutcome, address: string): number => {
     if (outcome.kind === 'unresolved') throw new ToolFailure(`bad address '${authority}'`);
     if (outcome.kind === 'timeout' && options.has('T')) throw new ToolFailure('download timed out');
     if (outcome.kind === 'closed') throw new ToolFailure('error getting response: Connection reset by peer');
@@ -108,13 +108,16 @@ function wget(system: System, args: readonly string[]): Client {
   return { host, port, http, timeout: parseSeconds(options.value('T') ?? '900'), connecting, finish };
 }
 
-function curl(system: System, args: readonly string[]): Client {
+function curl(system: System, args: readonly string[]): ClientTool {
   const options = optionsOf(
     args,
     's,silent S,show-error f,fail,fail-with-body L,location k,insecure I,head i,include o,output= w,write-out= m,max-time= connect-timeout= H,header= X,request= d,data= u,user= A,user-agent= cacert= 4 no-progress-meter',
   );
   const { host, port, target } = parseUrl(options);
-  const failure = (outcome: Outcome, milliseconds: number): readonly [number, string] | undefined => {
+  const failure = (
+    outcome: ConnectionOutcome,
+    milliseconds: number,
+  ): readonly [number, string] | undefined => {
     if (outcome.kind === 'response') {
       const fails = outcome.status >= 400 && options.has('f');
       return fails ? [22, `The requested URL returned error: ${outcome.status}`] : undefined;
@@ -127,7 +130,7 @@ function curl(system: System, args: readonly string[]): Client {
       `Failed to connect to ${host} port ${port} after ${milliseconds} ms: Couldn't connect to server`,
     ];
   };
-  const finish = (outcome: Outcome, _address: string, milliseconds: number): number => {
+  const finish = (outcome: ConnectionOutcome, _address: string, milliseconds: number): number => {
     const [exitCode, message] = failure(outcome, milliseconds) ?? [0];
     if (outcome.kind === 'response' && exitCode === 0) {
       const head = options.has('i', 'I') ? `HTTP/1.1 ${statusText(outcome.status)}\r\n\r\n` : '';
@@ -149,11 +152,11 @@ function curl(system: System, args: readonly string[]): Client {
   return { host, port, http, timeout, finish };
 }
 
-function nc(system: System, args: readonly string[]): Client {
+function nc(system: System, args: readonly string[]): ClientTool {
   const options = optionsOf(args, 'z v n w= 4');
   const [host = '', port = ''] = options.operands;
   if (!options.has('z') || !/^[1-9]\d*$/.test(port)) throw new NotSimulated('nc other than nc -z HOST PORT');
-  const finish = ({ kind }: Outcome, address: string): number => {
+  const finish = ({ kind }: ConnectionOutcome, address: string): number => {
     if (kind === 'unresolved') throw new ToolFailure(`bad address '${host}'`);
     const target = `${host} (${address}:${port})`;
     const isOpen = kind === 'response' || kind === 'closed';
@@ -164,6 +167,6 @@ function nc(system: System, args: readonly string[]): Client {
   return { host, port: Number(port), timeout: parseSeconds(options.value('w') ?? 'infinity'), finish };
 }
 
-export const clients: ReadonlyMap<string, (system: System, args: readonly string[]) => Client> = new Map(
+export const clients: ReadonlyMap<string, (system: System, args: readonly string[]) => ClientTool> = new Map(
   Object.entries({ curl, nc, wget }),
 );

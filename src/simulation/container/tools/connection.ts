@@ -5,7 +5,7 @@ import { assert } from '../../sim/assert.ts';
 import type { ConnectionReport } from '../host.ts';
 import type { Connection, Step } from '../state.ts';
 import type { System } from '../system.ts';
-import { type Client, clients, type Outcome } from './clients.ts';
+import { type ClientTool, type ConnectionOutcome, clients } from './clients.ts';
 import { addressOf } from './names.ts';
 import type { Tool } from './tool.ts';
 
@@ -13,7 +13,7 @@ import type { Tool } from './tool.ts';
 const firstRetransmission = second;
 const connectTimeout = 127 * second;
 
-function clientOf(system: System, [name = '', ...args]: readonly string[]): Client {
+function clientOf(system: System, [name = '', ...args]: readonly string[]): ClientTool {
   const parse = clients.get(name);
   assert(parse !== undefined, 'a connection belongs to a client');
   return parse(system, args);
@@ -42,7 +42,7 @@ type Progress = Pick<ConnectionReport, 'id' | 'address' | 'outcome' | 'time'>;
 function report(
   { host, proc }: System,
   [program = '']: readonly string[],
-  client: Client,
+  client: ClientTool,
   progress: Progress,
 ): void {
   host.reportConnection?.(proc.session, { program, name: client.host, port: client.port, ...progress });
@@ -51,8 +51,8 @@ function report(
 function finish(
   system: System,
   argv: readonly string[],
-  client: Client,
-  end: Progress & { readonly outcome: Outcome },
+  client: ClientTool,
+  end: Progress & { readonly outcome: ConnectionOutcome },
 ): number {
   report(system, argv, client, end);
   return client.finish(end.outcome, end.address, Math.floor(end.time / millisecond));

@@ -2,7 +2,7 @@
 // the same definitions.
 
 import type { Fiber } from '../../engine/fiber.ts';
-import type { Client } from '../client.ts';
+import type { ApiClient } from '../client.ts';
 import type { DockerHost } from '../process.ts';
 import type { Flag } from './flag.ts';
 import type { Flags } from './flags.ts';
@@ -47,7 +47,7 @@ export interface Invocation {
   readonly command: Command;
   readonly args: readonly string[];
   readonly flags: Flags;
-  readonly client: Client;
+  readonly client: ApiClient;
   /** The value of `--context`; empty if not given. */
   readonly context: string;
   /** `--debug` was given. */

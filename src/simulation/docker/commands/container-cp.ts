@@ -6,7 +6,7 @@ import { decodeBase64 } from '../../model/encoding/base64.ts';
 import { absolute } from '../../text/path.ts';
 import { packTar, type TarMember, unpackTar } from '../../text/tar-format.ts';
 import { fromBytes, toBytes } from '../../text/text.ts';
-import { type Client, call, parseResponse, RawBody, readBodyText, send } from '../client.ts';
+import { type ApiClient, call, parseResponse, RawBody, readBodyText, send } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
 import { bool } from '../command-line/flag.ts';
 import { CommandFailure, DaemonError } from '../failure.ts';
@@ -162,7 +162,7 @@ function* copyIn(invocation: Invocation, given: string, destination: Place): Fib
 }
 
 /** Undefined after any error of the daemon, as in docker. */
-function* kindIn(client: Client, place: Place): Fiber<Kind | undefined> {
+function* kindIn(client: ApiClient, place: Place): Fiber<Kind | undefined> {
   try {
     const { headers } = yield* call(client, {
       method: 'HEAD',

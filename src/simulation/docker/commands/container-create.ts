@@ -3,7 +3,7 @@
 import type { Fiber } from '../../engine/fiber.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { familiarImage, parseImage, withDefaultTag } from '../../model/images/image.ts';
-import { type Client, fetchDaemonFeatures, postJson } from '../client.ts';
+import { type ApiClient, fetchDaemonFeatures, postJson } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { string } from '../command-line/flag.ts';
 import { type CreateRequest, createRequest } from '../container/create-request.ts';
@@ -83,7 +83,7 @@ export function* createContainer(invocation: Invocation, request: CreateRequest)
 }
 
 /** Before API 1.44 the MAC address belongs to the container, and not to an endpoint. */
-function* withLegacyMac(client: Client, request: CreateRequest): Fiber<CreateRequest> {
+function* withLegacyMac(client: ApiClient, request: CreateRequest): Fiber<CreateRequest> {
   const { MacAddress } = request.NetworkingConfig.EndpointsConfig[request.HostConfig.NetworkMode] ?? {};
   const isLegacy = MacAddress && isOlder((yield* fetchDaemonFeatures(client)).version, '1.44');
   return isLegacy ? { ...request, MacAddress } : request;

@@ -4,7 +4,7 @@ import type { ContainerStats } from '../../engine/api/stats.ts';
 import type { ContainerSummary } from '../../engine/api.ts';
 import { allFibers, type Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
-import { type Client, fetchJson, fetchList } from '../client.ts';
+import { type ApiClient, fetchJson, fetchList } from '../client.ts';
 import type { Command, Invocation } from '../command-line/command.ts';
 import { listFormatFlag } from '../command-line/common-flags.ts';
 import { bool } from '../command-line/flag.ts';
@@ -59,14 +59,14 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   }
 }
 
-function* listedIds(client: Client, all: boolean): Fiber<readonly string[]> {
+function* listedIds(client: ApiClient, all: boolean): Fiber<readonly string[]> {
   const containers = yield* fetchList<ContainerSummary>(client, '/containers/json', {
     all: all ? '1' : undefined,
   });
   return containers.map(({ Id }) => shortId(Id));
 }
 
-function* sampleOf(client: Client, key: string): Fiber<Sample> {
+function* sampleOf(client: ApiClient, key: string): Fiber<Sample> {
   try {
     const path = `${objectPath('container', key)}/stats`;
     return { key, stats: yield* fetchJson<ContainerStats>(client, path, { stream: '0' }) };

@@ -4,7 +4,7 @@ import type { Info, Nanoseconds, SwarmInfo } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
 import { currentContext } from '../address.ts';
-import { type Client, clientApiVersion, fetchJson } from '../client.ts';
+import { type ApiClient, clientApiVersion, fetchJson } from '../client.ts';
 import { clientVersion } from '../client-version.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
@@ -68,7 +68,9 @@ Server:
 }
 
 /** The engine's info, or the error message if the request fails. */
-function* fetchInfo(client: Client): Fiber<{ readonly found: Info | undefined; readonly failure: string }> {
+function* fetchInfo(
+  client: ApiClient,
+): Fiber<{ readonly found: Info | undefined; readonly failure: string }> {
   try {
     return { found: yield* fetchJson<Info>(client, '/info'), failure: '' };
   } catch (error) {

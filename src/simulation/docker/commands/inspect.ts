@@ -11,7 +11,7 @@ import { task } from '../../engine/api/task.ts';
 import { volume } from '../../engine/api/volume.ts';
 import type { Info } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson, fetchText, parseResponse, type Query } from '../client.ts';
+import { type ApiClient, fetchJson, fetchText, parseResponse, type Query } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
 import { bool, string } from '../command-line/flag.ts';
@@ -102,7 +102,7 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
 
 /** @param isOnlyKind no other type will be tried, so a 404 is an error */
 function* fetchKind(
-  client: Client,
+  client: ApiClient,
   { path, schema }: ObjectKind,
   reference: string,
   query: Query | undefined,
@@ -115,6 +115,6 @@ function* fetchKind(
   return { value: schema === undefined ? fromJson(json) : typed(schema, json), raw };
 }
 
-function* controlsSwarm(client: Client): Fiber<boolean> {
+function* controlsSwarm(client: ApiClient): Fiber<boolean> {
   return (yield* fetchJson<Info>(client, '/info')).Swarm.ControlAvailable;
 }

@@ -2,7 +2,7 @@
 
 import type { Network } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson, send } from '../client.ts';
+import { type ApiClient, fetchJson, send } from '../client.ts';
 import { atLeast, type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { readFilters } from '../command-line/filters.ts';
 import { bool } from '../command-line/flag.ts';
@@ -52,7 +52,7 @@ function* remove({ args, flags, client, host }: Invocation): Fiber<number> {
   return 0;
 }
 
-function* isIngress(client: Client, reference: string): Fiber<boolean> {
+function* isIngress(client: ApiClient, reference: string): Fiber<boolean> {
   return (yield* fetchJson<Network>(client, objectPath('network', reference))).Ingress;
 }
 

@@ -3,7 +3,7 @@
 import { service as serviceType } from '../../engine/api/service.ts';
 import type { Network, Service } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson, fetchText, parseResponse } from '../client.ts';
+import { type ApiClient, fetchJson, fetchText, parseResponse } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
 import { bool } from '../command-line/flag.ts';
@@ -56,14 +56,14 @@ function* inspectPretty({ args, client, host }: Invocation): Fiber<number> {
 }
 
 /** @returns JSON @throws CommandFailure when there is no such service */
-function* fetchService(client: Client, ref: string): Fiber<string> {
+function* fetchService(client: ApiClient, ref: string): Fiber<string> {
   const found = fetchText(client, servicePath(ref), { insertDefaults: 'true' });
   const text = yield* attemptFiber(NotFoundError, found);
   if (text === undefined) throw new CommandFailure(`Error: no such service: ${ref}`);
   return text;
 }
 
-function* networkName(client: Client, target: string): Fiber<string> {
+function* networkName(client: ApiClient, target: string): Fiber<string> {
   const network = fetchJson<Network>(client, `/networks/${target}`, { scope: 'swarm' });
   return (yield* attemptFiber(DaemonError, network))?.Name ?? target;
 }

@@ -2,7 +2,7 @@
 
 import type { Task } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
-import { type Client, call, fetchJson } from '../client.ts';
+import { type ApiClient, call, fetchJson } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
 import { bool, string } from '../command-line/flag.ts';
 import { flagTimestamp } from '../command-line/timestamp.ts';
@@ -96,7 +96,7 @@ function* printLines(
  * Looks for a service first, then for a task with this ID.
  * @throws CommandFailure if neither exists
  */
-function* findSource(client: Client, ref: string): Fiber<Source> {
+function* findSource(client: ApiClient, ref: string): Fiber<Source> {
   const service = yield* attemptFiber(NotFoundError, findService(client, ref));
   if (service !== undefined) {
     const { Mode, TaskTemplate } = service.Spec;

@@ -2,7 +2,7 @@
 
 import type { Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { filterFlag } from '../command-line/common-flags.ts';
 import { encodeFilters, type Filters, readFilters } from '../command-line/filters.ts';
@@ -33,7 +33,7 @@ function* run(invocation: Invocation): Fiber<number> {
  * @throws CommandFailure if no service is found
  */
 export function* tasksOf(
-  client: Client,
+  client: ApiClient,
   services: readonly string[],
   extraFilters: Filters = new Map(),
 ): Fiber<{ readonly tasks: readonly Task[]; readonly missing: readonly string[] }> {
@@ -51,7 +51,7 @@ export function* tasksOf(
  * @throws CommandFailure if no service is found or a prefix is ambiguous
  */
 function* findServices(
-  client: Client,
+  client: ApiClient,
   refs: readonly string[],
 ): Fiber<{ readonly ids: readonly string[]; readonly missing: readonly string[] }> {
   const uniqueRefs = new Set(refs);
@@ -75,7 +75,7 @@ function* findServices(
 }
 
 /** Resolves `node=self` to the node ID of the connected engine. */
-function* withNodeReferences(client: Client, filters: Filters): Fiber<Filters> {
+function* withNodeReferences(client: ApiClient, filters: Filters): Fiber<Filters> {
   const nodes = filters.get('node');
   if (nodes === undefined) return filters;
   const references = new Set<string>();

@@ -3,7 +3,7 @@
 import type { ServiceMode } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { quote } from '../../model/encoding/quote.ts';
-import type { Client } from '../client.ts';
+import type { ApiClient } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { CommandFailure, withErrorPrefix } from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
@@ -57,7 +57,7 @@ function readReplicas(text: string): number {
   return Number(text);
 }
 
-function* scale(client: Client, ref: string, count: string, host: DockerHost): Fiber<void> {
+function* scale(client: ApiClient, ref: string, count: string, host: DockerHost): Fiber<void> {
   const replicas = readReplicas(count);
   const service = yield* findService(client, ref);
   const spec = normalizeSpec({ ...service.Spec, Mode: withReplicas(service.Spec.Mode, replicas) });

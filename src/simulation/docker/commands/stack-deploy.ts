@@ -11,7 +11,7 @@ import type {
 } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { parseImage } from '../../model/images/image.ts';
-import { type Client, fetchDaemonFeatures, fetchJson, postJson, send } from '../client.ts';
+import { type ApiClient, fetchDaemonFeatures, fetchJson, postJson, send } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
 import { encodeFilters } from '../command-line/filters.ts';
 import { bool, string } from '../command-line/flag.ts';
@@ -92,7 +92,7 @@ interface Deployment {
   /** The negotiated API version. */
   readonly version: string;
   readonly config: Config;
-  readonly client: Client;
+  readonly client: ApiClient;
   readonly host: DockerHost;
 }
 
@@ -154,7 +154,7 @@ function checkImage(key: string, image: string): void {
   }
 }
 
-function* checkManager(client: Client): Fiber<void> {
+function* checkManager(client: ApiClient): Fiber<void> {
   const info = yield* fetchJson<Info>(client, '/info');
   if (info.Swarm.ControlAvailable) return;
   throw new CommandFailure(
@@ -177,7 +177,7 @@ function* prune({ stack, config, client, host }: Deployment): Fiber<void> {
   yield* removeAll('service', obsolete, client, host);
 }
 
-function* stackServices(client: Client, stack: string): Fiber<readonly Service[]> {
+function* stackServices(client: ApiClient, stack: string): Fiber<readonly Service[]> {
   return yield* fetchJson(client, '/services', { filters: encodeFilters(stackFilters(stack)) });
 }
 
@@ -199,7 +199,7 @@ function* createNetworks({ stack, version, config, client, host }: Deployment): 
   }
 }
 
-function* checkExternal(name: string, client: Client): Fiber<void> {
+function* checkExternal(name: string, client: ApiClient): Fiber<void> {
   const network = yield* attemptFiber(NotFoundError, fetchJson<Network>(client, `/networks/${name}`));
   if (network === undefined) {
     throw new CommandFailure(
@@ -330,7 +330,7 @@ function sortByName<T>(references: readonly T[], nameOf: (reference: T) => strin
 function* waitOnServices(
   ids: readonly string[],
   quiet: boolean,
-  client: Client,
+  client: ApiClient,
   host: DockerHost,
 ): Fiber<void> {
   const failures = yield* collectFailures(ids, function* (id) {

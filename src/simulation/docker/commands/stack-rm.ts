@@ -3,7 +3,7 @@
 import type { Config, Network, Secret, Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
-import { type Client, fetchDaemonFeatures, fetchJson, send } from '../client.ts';
+import { type ApiClient, fetchDaemonFeatures, fetchJson, send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { encodeFilters } from '../command-line/filters.ts';
 import { bool } from '../command-line/flag.ts';
@@ -97,7 +97,7 @@ function sortByName(objects: readonly NamedObject[]): readonly NamedObject[] {
 export function* removeAll(
   kind: 'service' | 'secret' | 'config' | 'network',
   objects: readonly NamedObject[],
-  client: Client,
+  client: ApiClient,
   host: DockerHost,
 ): Fiber<boolean> {
   let succeeded = true;
@@ -134,7 +134,7 @@ const pollInterval = millisecond;
  * some still run, and never if tasks are deleted one by one.
  * @returns the failure messages
  */
-function* waitForTasks(name: string, client: Client, host: DockerHost): Fiber<readonly string[]> {
+function* waitForTasks(name: string, client: ApiClient, host: DockerHost): Fiber<readonly string[]> {
   const filters = encodeFilters(stackFilters(name));
   try {
     for (;;) {

@@ -5,7 +5,7 @@ import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
 import { increment } from '../../model/encoding/integer.ts';
 import { sha256 } from '../../model/encoding/sha256.ts';
-import { type Client, fetchJson, fetchList } from '../client.ts';
+import { type ApiClient, fetchJson, fetchList } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { bool, duration } from '../command-line/flag.ts';
 import type { Flags } from '../command-line/flags.ts';
@@ -116,7 +116,7 @@ function rotatedCaConfig(spec: SwarmSpec, flags: Flags, host: DockerHost): Swarm
 }
 
 /** Polls until every node has a certificate from the new CA and trusts only that CA. */
-function* waitForRotation(client: Client, host: DockerHost, print: (text: string) => void): Fiber<void> {
+function* waitForRotation(client: ApiClient, host: DockerHost, print: (text: string) => void): Fiber<void> {
   print('desired root digest: \n  rotated TLS certificates: \n  rotated CA certificates:  \n');
   let done = false;
   const nextSwarm = cachedPoll(host, () => fetchJson<Swarm>(client, '/swarm'));

@@ -3,7 +3,7 @@
 import { swarmSpec } from '../../engine/api/swarm.ts';
 import type { SwarmInitRequest } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Client, postJson } from '../client.ts';
+import { type ApiClient, postJson } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { bool, uint32 } from '../command-line/flag.ts';
 import { CommandFailure, DaemonError } from '../failure.ts';
@@ -76,7 +76,7 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
   return 0;
 }
 
-function* initialize(client: Client, request: SwarmInitRequest): Fiber<string> {
+function* initialize(client: ApiClient, request: SwarmInitRequest): Fiber<string> {
   try {
     return yield* postJson<string>(client, '/swarm/init', request);
   } catch (error) {

@@ -2,7 +2,7 @@
 
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { ConnectionLost, type Stdin, type Stream } from '../../engine/http.ts';
-import { type Client, send } from '../client.ts';
+import { type ApiClient, send } from '../client.ts';
 import { withBackground } from '../concurrent.ts';
 import { CommandFailure } from '../failure.ts';
 import { Interrupted, untilInterrupted } from '../interrupt.ts';
@@ -33,7 +33,7 @@ export function consoleSize({ rows, columns }: DockerHost): readonly [number, nu
 }
 
 /** Sends the size of the terminal, if there is one. @param path of the container or the exec */
-export function* resize(client: Client, path: string, host: DockerHost): Fiber<void> {
+export function* resize(client: ApiClient, path: string, host: DockerHost): Fiber<void> {
   const [height, width] = consoleSize(host);
   if (height === 0 && width === 0) return;
   const query = { h: String(height), w: String(width) };

@@ -5,7 +5,7 @@ import { parseInstant } from '../../engine/encoding/time.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
 import { familiarImage, tryParseImage } from '../../model/images/image.ts';
-import { type Client, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import type { Invocation } from '../command-line/command.ts';
 import { bool, type Flag, string } from '../command-line/flag.ts';
 import { DaemonError } from '../failure.ts';
@@ -120,7 +120,7 @@ export interface NameResolver {
  * Creates a caching resolver from IDs to names.
  * @param resolve if false, IDs are returned unchanged
  */
-export function createNameResolver(client: Client, resolve: boolean): NameResolver {
+export function createNameResolver(client: ApiClient, resolve: boolean): NameResolver {
   const cache = new Map<string, string>();
   function* lookUp(key: string, id: string, fetchName: () => Fiber<string>): Fiber<string> {
     if (!resolve || id === '') return id;

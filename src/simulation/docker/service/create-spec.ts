@@ -11,7 +11,7 @@ import type {
   ServiceSpec,
 } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import type { Client } from '../client.ts';
+import type { ApiClient } from '../client.ts';
 import type { Invocation } from '../command-line/command.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
@@ -162,7 +162,7 @@ function rejectFlag(flag: string, isGiven: boolean, modes: string): void {
   if (isGiven) throw new CommandFailure(`${flag} can only be used with ${modes} mode`);
 }
 
-function* attachments(flags: Flags, client: Client): Fiber<readonly NetworkAttachmentConfig[]> {
+function* attachments(flags: Flags, client: ApiClient): Fiber<readonly NetworkAttachmentConfig[]> {
   const networks: NetworkAttachmentConfig[] = [];
   for (const text of flags.list('network')) {
     const attachment = parseAttachment(text);
@@ -189,7 +189,7 @@ function resources(flags: Flags): ResourceRequirements {
 /** The configs mounted as files, and the config that holds the credential spec. */
 function* configReferences(
   flags: Flags,
-  client: Client,
+  client: ApiClient,
   credential: CredentialSpec | undefined,
 ): Fiber<readonly ConfigReference[]> {
   const files = flags.list('config').map((text) => parseFileRequest('config', text));

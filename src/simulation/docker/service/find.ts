@@ -2,7 +2,7 @@
 
 import type { Service } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import { objectPath } from '../object-path.ts';
 
 /**
@@ -14,6 +14,6 @@ export function servicePath(ref: string): string {
 }
 
 /** The service as it is stored, without defaults, so that it can be changed and sent back (D-E29). */
-export function* findService(client: Client, ref: string): Fiber<Service> {
+export function* findService(client: ApiClient, ref: string): Fiber<Service> {
   return yield* fetchJson<Service>(client, servicePath(ref), { insertDefaults: 'false' });
 }

@@ -3,7 +3,7 @@
 import type { Service, ServiceStatus, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { Integer } from '../../model/encoding/integer.ts';
-import { type Client, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import { encodeFilters, type Filters } from '../command-line/filters.ts';
 import { compareNatural, shortId } from '../output/format.ts';
 import type { Listing } from '../output/listing.ts';
@@ -37,7 +37,7 @@ ports: {{.Ports}}
  * @param withStatus include the running and desired task counts
  */
 export function* listServices(
-  client: Client,
+  client: ApiClient,
   filters: Filters,
   withStatus: boolean,
 ): Fiber<readonly Service[]> {
@@ -48,7 +48,7 @@ export function* listServices(
 }
 
 /** Old engines do not report `ServiceStatus`, so the client counts the tasks itself. */
-function* countTasks(client: Client, services: readonly Service[]): Fiber<readonly Service[]> {
+function* countTasks(client: ApiClient, services: readonly Service[]): Fiber<readonly Service[]> {
   const uncounted = services.filter(
     ({ ServiceStatus: status, Spec }) =>
       status === undefined && (Spec.Mode.Replicated ?? Spec.Mode.Global) !== undefined,

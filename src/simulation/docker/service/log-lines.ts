@@ -3,7 +3,7 @@
 import type { Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { quote } from '../../model/encoding/quote.ts';
-import { type Client, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import { CommandFailure } from '../failure.ts';
 import { compareText, shortId } from '../output/format.ts';
 import { createNameResolver } from '../output/tasks.ts';
@@ -29,7 +29,10 @@ const origin = {
  * Creates a formatter for frames of the form `[<timestamp> ]<details> <message>`. The formatter throws
  * CommandFailure if the origin is missing.
  */
-export function createLineFormatter(client: Client, options: LineOptions): (text: string) => Fiber<string> {
+export function createLineFormatter(
+  client: ApiClient,
+  options: LineOptions,
+): (text: string) => Fiber<string> {
   const names = createNameResolver(client, options.resolve);
   const prefixes = new Map<string, string>();
 

@@ -2,12 +2,12 @@
 
 import type { Network, NetworkAttachmentConfig } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import { objectPath } from '../object-path.ts';
 import { compareText } from '../output/format.ts';
 
 /** @throws DaemonError when there is no such network in the swarm */
-export function* networkId(client: Client, name: string): Fiber<string> {
+export function* networkId(client: ApiClient, name: string): Fiber<string> {
   return (yield* fetchJson<Network>(client, objectPath('network', name.trim()), { scope: 'swarm' })).Id;
 }
 

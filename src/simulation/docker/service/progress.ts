@@ -4,7 +4,7 @@
 import type { Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
-import { type Client, fetchDaemonFeatures, fetchJson } from '../client.ts';
+import { type ApiClient, fetchDaemonFeatures, fetchJson } from '../client.ts';
 import type { Invocation } from '../command-line/command.ts';
 import { encodeFilters } from '../command-line/filters.ts';
 import { isOlder } from '../daemon-features.ts';
@@ -42,7 +42,12 @@ export function* finishServiceChange(
  * @param quiet suppress progress output
  * @throws CommandFailure if an update or rollback is paused; DaemonError if the service is gone
  */
-export function* waitOnService(client: Client, ref: string, quiet: boolean, host: DockerHost): Fiber<void> {
+export function* waitOnService(
+  client: ApiClient,
+  ref: string,
+  quiet: boolean,
+  host: DockerHost,
+): Fiber<void> {
   if (isOlder((yield* fetchDaemonFeatures(client)).version, firstWithProgress)) return;
   const { columns } = host;
   const display = columns && new ProgressDisplay(columns);
@@ -100,7 +105,7 @@ interface TaskListing {
   readonly activeNodes: ReadonlySet<string>;
 }
 
-function* fetchTasks(client: Client, service: string): Fiber<readonly Task[]> {
+function* fetchTasks(client: ApiClient, service: string): Fiber<readonly Task[]> {
   const filters = encodeFilters(
     new Map([
       ['service', new Set([service])],

@@ -3,7 +3,7 @@
 import type { Config, ConfigReference, Secret, SecretReference } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { ParseFailure } from '../../model/failure.ts';
-import { type Client, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import { readCsvRecord } from '../command-line/csv.ts';
 import { encodeFilters } from '../command-line/filters.ts';
 import { readInteger } from '../command-line/flag.ts';
@@ -76,7 +76,10 @@ function readMode(text: string): number {
  * Resolves secret names to IDs.
  * @throws CommandFailure for unknown names and duplicate targets
  */
-export function* resolveSecrets(client: Client, requests: readonly FileRequest[]): Fiber<SecretReference[]> {
+export function* resolveSecrets(
+  client: ApiClient,
+  requests: readonly FileRequest[],
+): Fiber<SecretReference[]> {
   const ids = yield* lookUp<Secret>(client, 'secret', requests, requests);
   return requests.map((request) => ({
     File: fileTarget(request),
@@ -87,7 +90,7 @@ export function* resolveSecrets(client: Client, requests: readonly FileRequest[]
 
 /** Like `resolveSecrets`, for configs. */
 export function* resolveConfigs(
-  client: Client,
+  client: ApiClient,
   requests: readonly (FileRequest | RuntimeRequest)[],
 ): Fiber<ConfigReference[]> {
   const files = requests.filter(isFile);
@@ -100,7 +103,7 @@ export function* resolveConfigs(
 }
 
 function* lookUp<T extends Secret | Config>(
-  client: Client,
+  client: ApiClient,
   kind: Kind,
   requests: readonly RuntimeRequest[],
   files: readonly FileRequest[],

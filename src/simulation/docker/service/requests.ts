@@ -12,7 +12,7 @@ import type { Fiber } from '../../engine/fiber.ts';
 import type { Integer } from '../../model/encoding/integer.ts';
 import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
 import {
-  type Client,
+  type ApiClient,
   call,
   fetchDaemonFeatures,
   parseResponse,
@@ -39,7 +39,7 @@ export interface CreateServiceResult {
 }
 
 export function* createService(
-  client: Client,
+  client: ApiClient,
   spec: ServiceSpec,
   options: SendOptions,
 ): Fiber<CreateServiceResult> {
@@ -54,7 +54,7 @@ export function* createService(
  * @returns the warnings
  */
 export function* updateService(
-  client: Client,
+  client: ApiClient,
   { id, version }: { readonly id: string; readonly version: Integer },
   spec: ServiceSpec,
   options: SendOptions & { readonly authFrom?: string; readonly rollback?: string },
@@ -71,7 +71,7 @@ export function* updateService(
 }
 
 function* post(
-  client: Client,
+  client: ApiClient,
   path: string,
   query: Query,
   spec: ServiceSpec,
@@ -82,7 +82,7 @@ function* post(
 }
 
 function* resolveImage(
-  client: Client,
+  client: ApiClient,
   spec: ServiceSpec,
   { queryRegistry, auth }: SendOptions,
 ): Fiber<{ readonly sent: ServiceSpec; readonly warning: readonly string[] }> {
@@ -101,7 +101,7 @@ function* resolveImage(
 
 /** Undefined if the lookup fails for any reason. The service is then sent without a digest (D-E31). */
 function* inspectDistribution(
-  client: Client,
+  client: ApiClient,
   image: string,
   auth: string | undefined,
 ): Fiber<Distribution | undefined> {

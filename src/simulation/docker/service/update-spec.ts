@@ -12,7 +12,7 @@ import type {
 } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { type Integer, increment } from '../../model/encoding/integer.ts';
-import type { Client } from '../client.ts';
+import type { ApiClient } from '../client.ts';
 import type { Invocation } from '../command-line/command.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
@@ -146,7 +146,7 @@ function updatePlacement(flags: Flags, current: Placement | undefined): Placemen
 
 function* updateNetworks(
   flags: Flags,
-  client: Client,
+  client: ApiClient,
   { TaskTemplate, Networks: old = [] }: ServiceSpec,
 ): Fiber<readonly NetworkAttachmentConfig[]> {
   const { Networks: current = [] } = TaskTemplate;
@@ -192,7 +192,7 @@ function updateEndpoint(flags: Flags, current: ServiceSpec['EndpointSpec']): Ser
 
 function* updateSecrets(
   flags: Flags,
-  client: Client,
+  client: ApiClient,
   current: readonly SecretReference[],
 ): Fiber<readonly SecretReference[]> {
   const removed = flags.list('secret-rm');
@@ -204,7 +204,7 @@ function* updateSecrets(
 /** The config of a credential spec is kept as long as the credential spec is, despite `--config-rm`. */
 function* updateConfigs(
   flags: Flags,
-  client: Client,
+  client: ApiClient,
   { Configs: current = [], Privileges }: ContainerSpec,
 ): Fiber<readonly ConfigReference[]> {
   const isReplaced = flags.changed('credential-spec');

@@ -2,13 +2,13 @@
 
 import type { Info, Node, Swarm, UnlockKey } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import { withErrorPrefix } from '../failure.ts';
 import type { DockerHost } from '../process.ts';
 
 /** Prints the join command for a role. Prints nothing if the node is not a manager. */
 export function* printJoinCommand(
-  client: Client,
+  client: ApiClient,
   host: DockerHost,
   nodeId: string,
   role: 'worker' | 'manager',
@@ -24,13 +24,13 @@ export function* printJoinCommand(
 }
 
 /** The node ID of the connected engine. */
-export function* ownNodeId(client: Client): Fiber<string> {
+export function* ownNodeId(client: ApiClient): Fiber<string> {
   const info = yield* fetchJson<Info>(client, '/info');
   return info.Swarm.NodeID;
 }
 
 /** @throws CommandFailure */
-export function* fetchUnlockKey(client: Client): Fiber<string> {
+export function* fetchUnlockKey(client: ApiClient): Fiber<string> {
   const key = fetchJson<UnlockKey>(client, '/swarm/unlockkey');
   return (yield* withErrorPrefix('could not fetch unlock key', key)).UnlockKey;
 }

@@ -2,7 +2,7 @@
 
 import type { Info, Node, NodeSpec } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
-import { type Client, fetchJson, fetchList, fetchText, parseResponse, send } from '../client.ts';
+import { type ApiClient, fetchJson, fetchList, fetchText, parseResponse, send } from '../client.ts';
 import { CommandFailure } from '../failure.ts';
 import { entriesOf, sortedMap } from '../maps.ts';
 import { objectPath } from '../object-path.ts';
@@ -11,7 +11,7 @@ import { objectPath } from '../object-path.ts';
  * Resolves `self` to the ID of the connected engine's node.
  * @throws CommandFailure
  */
-export function* nodeReference(client: Client, reference: string): Fiber<string> {
+export function* nodeReference(client: ApiClient, reference: string): Fiber<string> {
   if (reference !== 'self') return reference;
   const info = yield* fetchJson<Info>(client, '/info');
   if (info.Swarm.NodeID !== '') return info.Swarm.NodeID;
@@ -21,12 +21,12 @@ export function* nodeReference(client: Client, reference: string): Fiber<string>
 }
 
 /** The identifiers of the nodes that are not down. */
-export function* activeNodes(client: Client): Fiber<ReadonlySet<string>> {
+export function* activeNodes(client: ApiClient): Fiber<ReadonlySet<string>> {
   return yield* pollActiveNodes(client)();
 }
 
 /** `activeNodes` for repeated calls. A response is parsed only if it differs from the previous one. */
-export function pollActiveNodes(client: Client): () => Fiber<ReadonlySet<string>> {
+export function pollActiveNodes(client: ApiClient): () => Fiber<ReadonlySet<string>> {
   let last: { readonly text: string; readonly active: ReadonlySet<string> } | undefined;
   return function* () {
     const text = yield* fetchText(client, '/nodes');
@@ -45,7 +45,7 @@ export function pollActiveNodes(client: Client): () => Fiber<ReadonlySet<string>
  * @param onUpdated called with the reference of each updated node
  */
 export function* updateNodes(
-  client: Client,
+  client: ApiClient,
   references: readonly string[],
   change: (node: Node) => NodeSpec | undefined,
   onUpdated: (reference: string) => void,

@@ -3,7 +3,7 @@
 import type { ExternalCa, SwarmSpec } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { Integer } from '../../model/encoding/integer.ts';
-import { type Client, send } from '../client.ts';
+import { type ApiClient, send } from '../client.ts';
 import type { Flags } from '../command-line/flags.ts';
 import type { DockerHost } from '../process.ts';
 import { readExternalCa } from './flags.ts';
@@ -70,7 +70,7 @@ export interface Rotation {
 
 /** @param version the version of the swarm object that the spec was made from */
 export function* updateSwarm(
-  client: Client,
+  client: ApiClient,
   version: Integer | undefined,
   spec: SwarmSpec,
   { workerToken = false, managerToken = false, unlockKey = false }: Rotation = {},

@@ -1,6 +1,6 @@
 // Simulated clients that send requests to a service, and count the failures.
 
-import { type Batch, Client, publishedRoute, type Route } from '../../../lab/observe/client.ts';
+import { type Batch, publishedRoute, RequestClient, type Route } from '../../../lab/observe/client.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -19,7 +19,7 @@ export class Clients {
   readonly #service: StackService;
   readonly #probe: Probe;
   readonly #neighbours: readonly StackService[];
-  readonly #client: Client;
+  readonly #client: RequestClient;
   #turn = 0;
   #sent = 0;
   #lost = 0;
@@ -36,7 +36,7 @@ export class Clients {
     this.#probe = probe;
     this.#neighbours = neighbours;
     this.#disturbedAt = swarm.world.now;
-    this.#client = new Client(swarm, (batch) => this.#count(batch));
+    this.#client = new RequestClient(swarm, (batch) => this.#count(batch));
   }
 
   /**

@@ -3,7 +3,7 @@
 import {
   hasQuorum,
   type MachineViewModel,
-  type Outage,
+  type OutageView,
   outagesOf,
   type ServiceViewModel,
   type Share,
@@ -32,7 +32,7 @@ export interface Members {
   /** How many have no outage, and how many of those are managers. */
   readonly machines: number;
   readonly managers: number;
-  readonly outages: readonly Outage[];
+  readonly outages: readonly OutageView[];
   /** The hostnames of node records that belong to no machine any more. */
   readonly oldNodes: readonly string[];
 }
@@ -50,7 +50,7 @@ export type Headline =
   /** It has won, and leads once an entry of its term is committed. */
   | { readonly what: 'elected'; readonly machine: string }
   /** The leader cannot act, and the other managers have not replaced it yet. */
-  | { readonly what: 'leader lost'; readonly outage: Outage }
+  | { readonly what: 'leader lost'; readonly outage: OutageView }
   | ({
       readonly what: 'paused';
       readonly service: string;

@@ -1,7 +1,7 @@
 // The headline in English.
 
 import { entryRange, votesText } from '../../../../../lab/observe/raft/text.ts';
-import type { Outage, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
+import type { OutageView, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { Headline, Members } from '../../diagram/headline.ts';
 import { capital, few, list, many, seconds } from './format.ts';
 
@@ -17,7 +17,7 @@ function runningCount({ running, wanted }: { readonly running: number; readonly 
   return `${running} of ${wanted} ${wanted === 1 ? 'task' : 'tasks'} ${running === 1 || wanted === 1 ? 'runs' : 'run'}.`;
 }
 
-function outageText({ state, machines }: Outage): string {
+function outageText({ state, machines }: OutageView): string {
   const names = list(machines);
   const [is, has] = machines.length === 1 ? ['is', 'has'] : ['are', 'have'];
   const texts = {
@@ -31,7 +31,7 @@ function outageText({ state, machines }: Outage): string {
   return texts[state];
 }
 
-function outagesText(outages: readonly Outage[]): string {
+function outagesText(outages: readonly OutageView[]): string {
   return outages.map(outageText).join(', and ');
 }
 

@@ -2,9 +2,9 @@
 
 import type {
   TaskBar,
+  TaskVerdict,
   Transition,
   UpdateViewModel,
-  Verdict,
 } from '../../../../../lab/observe/view-model/update-view.ts';
 import { moment } from '../../timeline/format-time.ts';
 import { list, many, seconds } from './format.ts';
@@ -16,7 +16,7 @@ export function ratio(share: number): number {
   return Number(share.toFixed(3));
 }
 
-const verdicts: Readonly<Record<Verdict, string>> = {
+const verdicts: Readonly<Record<TaskVerdict, string>> = {
   counted: 'counts',
   late: 'too late',
   queued: 'not evaluated yet',

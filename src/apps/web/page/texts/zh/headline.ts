@@ -1,6 +1,6 @@
 // The headline in Chinese.
 
-import type { Outage, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
+import type { OutageView, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { Members } from '../../diagram/headline.ts';
 import type { headlineTexts as english } from '../en/headline.ts';
 import { list, seconds } from './format.ts';
@@ -23,7 +23,7 @@ const outageWords = {
   down: '被标记为已下线',
 };
 
-function outagesText(outages: readonly Outage[]): string {
+function outagesText(outages: readonly OutageView[]): string {
   return `${outages.map(({ state, machines }) => `${list(machines)} ${outageWords[state]}`).join('，')}。`;
 }
 
