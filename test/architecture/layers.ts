@@ -24,6 +24,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   tools: [
     'io',
     'run',
+    'project',
     'sweep',
     'jobs',
     'self-test',

@@ -1,7 +1,7 @@
 // The keys of a campaign's summary line from which `merge` makes its report.
 
 import { isRecord } from '../../lab/base/validate.ts';
-import type { StackOptions } from '../stack-check/load/files.ts';
+import type { StackOptions } from '../project/load/files.ts';
 import { isShardRecord, type ShardRecord } from '../sweep/shard.ts';
 import type { Inventory } from './gaps.ts';
 

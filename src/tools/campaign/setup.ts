@@ -3,11 +3,11 @@
 import { createHash } from 'node:crypto';
 import { inFile } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
+import type { StackOptions } from '../project/load/files.ts';
+import { openSource, readSource, type SourceSpec } from '../project/source.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import type { StackOptions } from '../stack-check/load/files.ts';
 import { runBaseline } from './baseline.ts';
 import type { Inventory } from './gaps.ts';
-import { openSource, readSource, type SourceSpec } from './source.ts';
 import type { CampaignOptions, CampaignSpec } from './spec.ts';
 
 export interface PreparedCampaign {

@@ -6,6 +6,7 @@ import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { withProperties } from '../../lab/session/plan/with-properties.ts';
 import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
+import { openSource, type SourceSpec } from '../project/source.ts';
 import { checkSubject, type Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { generatePlan } from '../self-test/generate.ts';
@@ -16,7 +17,6 @@ import type { FaultOptions } from './fault-options.ts';
 import { readOutcomes } from './json-lines.ts';
 import { outcomeOfGenerated, type SeedOutcome, seedOutcome } from './outcome.ts';
 import { runUnderFaults } from './random-run.ts';
-import { openSource, type SourceSpec } from './source.ts';
 
 export interface CampaignOptions {
   readonly properties: readonly string[];

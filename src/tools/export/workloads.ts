@@ -4,9 +4,9 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { parseBash, type WordNode } from '../../lab/bash/syntax.ts';
-import { externalsOf } from '../stack-check/cluster/externals.ts';
-import { folder, openStack, sourcesOf } from '../stack-check/load/stack-file.ts';
-import type { StackSpec } from '../stack-check/workload.ts';
+import { externalsOf } from '../project/cluster/externals.ts';
+import { folder, openStack, sourcesOf } from '../project/load/stack-file.ts';
+import type { StackSpec } from '../project/workload.ts';
 import { declaration } from './words.ts';
 
 /** What can be exported. */

@@ -1,14 +1,14 @@
 // Applies the entries under `accept:` to the findings, and writes new entries.
 
 import { isMap, parseDocument } from 'yaml';
+import type { Acceptance } from '../project/load/settings.ts';
+import type { StackService } from '../project/services/services.ts';
 import { mountOf } from './causes.ts';
 import { type Finding, occurrences } from './finding.ts';
 import type { Change } from './fixes/change.ts';
 import { applyChanges } from './fixes/edit-file.ts';
 import { changeLines } from './fixes/yaml-fragment.ts';
-import type { Acceptance } from './load/settings.ts';
 import { type Cell, missingCells, type StackResult } from './result.ts';
-import type { StackService } from './services/services.ts';
 
 /** `weaknesses` has one finding for each service. */
 export function withAcceptances(

@@ -1,8 +1,8 @@
 // Joins the findings that have one cause: a volume, a host path, a network, or a value that an anchor shares.
 
+import type { KeyPath, Location } from '../project/load/locate.ts';
+import type { StackService } from '../project/services/services.ts';
 import type { Finding, FindingName } from './finding.ts';
-import type { KeyPath, Location } from './load/locate.ts';
-import type { StackService } from './services/services.ts';
 
 export type Locate = (path: KeyPath) => Location | undefined;
 

@@ -3,16 +3,21 @@
 import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
-import { withAcceptances } from './acceptance.ts';
 import {
   imageAssumptions,
   labelAssumptions,
   serviceAssumptions,
   variableAssumptions,
-} from './assumptions.ts';
+} from '../project/assumptions.ts';
+import { generateSetup, setupInSwarm } from '../project/cluster/cluster.ts';
+import { deploy } from '../project/deploy/deploy.ts';
+import { importSwarm } from '../project/deploy/running-services.ts';
+import { locator } from '../project/load/locate.ts';
+import { withRepository } from '../project/load/repository.ts';
+import { noSettings, type Settings } from '../project/load/settings.ts';
+import { openStack, type StackFile, sourcesOf, withTexts } from '../project/load/stack-file.ts';
+import { withAcceptances } from './acceptance.ts';
 import { byCause, type Locate } from './causes.ts';
-import { generateSetup, setupInSwarm } from './cluster/cluster.ts';
-import { deploy } from './deploy.ts';
 import { type Finding, findingNames, type Severity } from './finding.ts';
 import {
   fixedSwarm,
@@ -22,10 +27,6 @@ import {
   stackCandidates,
   swarmCandidates,
 } from './fixes/apply.ts';
-import { locator } from './load/locate.ts';
-import { withRepository } from './load/repository.ts';
-import { noSettings, type Settings } from './load/settings.ts';
-import { openStack, type StackFile, sourcesOf, withTexts } from './load/stack-file.ts';
 import {
   blockingFindings,
   largerSwarm,
@@ -34,7 +35,6 @@ import {
   withRepaired,
 } from './repairs.ts';
 import type { Fact, StackResult } from './result.ts';
-import { importSwarm } from './running-services.ts';
 import { runTrials, type TrialOptions, type Trials } from './trials/run-trials.ts';
 
 export interface CheckSettings extends Partial<Settings>, TrialOptions {

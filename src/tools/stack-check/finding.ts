@@ -1,8 +1,8 @@
 // What the stack check finds. Field names are keys of the `--json` output, and must not change.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import type { Place } from '../project/load/locate.ts';
 import type { Change } from './fixes/change.ts';
-import type { Place } from './load/locate.ts';
 import type { RequestStats, StackProperty } from './result.ts';
 
 /** Worst first. Each name identifies one cause. Users write them under `accept:`, so they must not change. */

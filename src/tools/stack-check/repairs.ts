@@ -1,14 +1,14 @@
 // A warning or an accepted finding must not hide others. If it prevents trials, they run again as if its cause
 // were repaired. A repair only has to let them run: unlike a fix, it is neither verified nor proposed.
 
+import type { Settings } from '../project/load/settings.ts';
+import type { StackService } from '../project/services/services.ts';
 import type { Finding, FindingName } from './finding.ts';
 import { cellOf } from './judge/cells.ts';
 import { isOnManagers, labelsOf, largeIngress } from './judge/guesses.ts';
 import type { Evaluation } from './judge/judge.ts';
 import { blocked } from './judge/violation.ts';
-import type { Settings } from './load/settings.ts';
 import type { Cell } from './result.ts';
-import type { StackService } from './services/services.ts';
 
 /** The findings that can prevent a trial. */
 export const blockingFindings: readonly FindingName[] = [

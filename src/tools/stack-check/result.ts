@@ -1,9 +1,9 @@
 // The result of a stack check. The headline, the table, the exit code, JSON and JUnit all derive from its
 // cells. Field names are keys of the `--json` output, and must not change. Times are in virtual seconds.
 
+import type { Acceptance } from '../project/load/settings.ts';
+import type { StackService } from '../project/services/services.ts';
 import type { Finding, FindingName, Severity } from './finding.ts';
-import type { Acceptance } from './load/settings.ts';
-import type { StackService } from './services/services.ts';
 
 /**
  * The built-in properties of every stack: services respond, updates succeed, data survives, all replicas run

@@ -5,8 +5,8 @@ import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/sessi
 import type { Session } from '../../lab/session/session.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
-import { openSource, type SourceSpec } from '../campaign/source.ts';
 import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
+import { openSource, type SourceSpec } from '../project/source.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { type Failure, isOutcome, outcomeOf, type RunOutcome } from '../sweep/outcome.ts';

@@ -6,11 +6,11 @@ import process from 'node:process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
 import type { Change } from '../../../src/tools/stack-check/fixes/change.ts';
 import { changeLines } from '../../../src/tools/stack-check/fixes/yaml-fragment.ts';
-import { readSettings } from '../../../src/tools/stack-check/load/settings.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
 import { isFullRun } from '../../full-run.ts';
 

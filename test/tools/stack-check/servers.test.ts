@@ -1,11 +1,11 @@
 // Where servers keep their data, which of them may lose it, and why they lose requests.
 
 import { describe, expect, test } from 'vitest';
+import { openStack } from '../../../src/tools/project/load/stack-file.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
 import { fixesFor } from '../../../src/tools/stack-check/fixes/candidates.ts';
 import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
-import { openStack } from '../../../src/tools/stack-check/load/stack-file.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { found } from './checks.ts';
 

@@ -1,15 +1,15 @@
 // Errors and warnings, the one standard for outages, and the general rules for servers with several replicas.
 
 import { describe, expect, test } from 'vitest';
+import { readDockerfile } from '../../../src/tools/project/load/dockerfile.ts';
+import { readSettings } from '../../../src/tools/project/load/settings.ts';
+import { profileOf } from '../../../src/tools/project/services/images.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
 import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { changeLines } from '../../../src/tools/stack-check/fixes/yaml-fragment.ts';
-import { readDockerfile } from '../../../src/tools/stack-check/load/dockerfile.ts';
-import { readSettings } from '../../../src/tools/stack-check/load/settings.ts';
 import { headline } from '../../../src/tools/stack-check/report/content.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
-import { profileOf } from '../../../src/tools/stack-check/services/images.ts';
 import { check, fileOf, found, graded, postgres } from './checks.ts';
 
 const updates: readonly TrialGroup[] = ['new image', 'bad image'];

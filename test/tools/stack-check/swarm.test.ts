@@ -1,8 +1,8 @@
 // Checking a stack file on an existing swarm, and the services that already run there.
 
 import { expect, test } from 'vitest';
+import { inSwarm } from '../../../src/tools/project/load/existing-swarm.ts';
 import { checkStack, checkSwarm } from '../../../src/tools/stack-check/check.ts';
-import { inSwarm } from '../../../src/tools/stack-check/existing-swarm.ts';
 import { fixSwarm } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 
 const service = (Name: string, Image: string, more = {}) => ({

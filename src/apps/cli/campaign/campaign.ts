@@ -12,7 +12,7 @@ import { hasSource, seedResults, seedRunner, subjectOf } from '../../../tools/ca
 import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
-import type { StackOptions } from '../../../tools/stack-check/load/files.ts';
+import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
 import { Sweep } from '../../../tools/sweep/sweep.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';

@@ -1,6 +1,6 @@
 // `swarmlab check`: picks the stack check, a campaign or the self-test by the type of the file.
 
-import { isStackFile } from '../../../tools/stack-check/load/files.ts';
+import { isStackFile } from '../../../tools/project/load/files.ts';
 import { type CampaignFlags, campaignCommand } from '../campaign/campaign.ts';
 import { type StackFlags, stackCommand, swarmCommand } from './stack.ts';
 

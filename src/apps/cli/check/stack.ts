@@ -12,22 +12,23 @@ import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/byt
 import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../../tools/io/swarm-file.ts';
-import { baselineChanges, withEntries } from '../../../tools/stack-check/acceptance.ts';
-import { type CheckSettings, checkStack, checkSwarm } from '../../../tools/stack-check/check.ts';
-import { inSwarm } from '../../../tools/stack-check/existing-swarm.ts';
-import type { Severity } from '../../../tools/stack-check/finding.ts';
-import { fixStack, fixSwarm } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
-import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
+import { inSwarm } from '../../../tools/project/load/existing-swarm.ts';
 import {
   existingSettings,
   readBytes,
   settingsBeside,
   settingsPath,
   stackFileOf,
-} from '../../../tools/stack-check/load/files.ts';
-import { locator } from '../../../tools/stack-check/load/locate.ts';
-import { StackRejection } from '../../../tools/stack-check/load/rejection.ts';
-import { readSettings, type Settings, UnfitSetting } from '../../../tools/stack-check/load/settings.ts';
+} from '../../../tools/project/load/files.ts';
+import { locator } from '../../../tools/project/load/locate.ts';
+import { StackRejection } from '../../../tools/project/load/rejection.ts';
+import { readSettings, type Settings, UnfitSetting } from '../../../tools/project/load/settings.ts';
+import { untagged } from '../../../tools/project/services/images.ts';
+import { baselineChanges, withEntries } from '../../../tools/stack-check/acceptance.ts';
+import { type CheckSettings, checkStack, checkSwarm } from '../../../tools/stack-check/check.ts';
+import type { Severity } from '../../../tools/stack-check/finding.ts';
+import { fixStack, fixSwarm } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
+import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
 import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
 import { fenced, printable } from '../../../tools/stack-check/report/format.ts';
@@ -35,7 +36,6 @@ import { errorJson, reportJson } from '../../../tools/stack-check/report/json.ts
 import { reportMarkdown } from '../../../tools/stack-check/report/markdown.ts';
 import { findingsSummary, reportText, type TextOptions } from '../../../tools/stack-check/report/text.ts';
 import { type StackResult, verdictOf } from '../../../tools/stack-check/result.ts';
-import { untagged } from '../../../tools/stack-check/services/images.ts';
 import { showFinding } from '../../../tools/stack-check/show.ts';
 import { HtmlFile, type HtmlFlags } from '../html-file.ts';
 import { type CiFlags, CiReports } from './ci.ts';

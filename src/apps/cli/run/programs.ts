@@ -41,11 +41,11 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
   const mayBeStack = kind === 'scenario' && !/\.[cm]?[jt]sx?$/.test(name);
   if (file === undefined || mayBeStack || (swarm ?? stackName ?? envFile) !== undefined) {
     const { isStackFile, readStackSpec, rejectStackOptions } = await import(
-      '../../../tools/stack-check/load/files.ts'
+      '../../../tools/project/load/files.ts'
     );
     if (file === undefined || isStackFile(file)) {
       if (cluster !== undefined) throw new UsageError(onlyScripts);
-      const { Deployments } = await import('../../../tools/stack-check/workload.ts');
+      const { Deployments } = await import('../../../tools/project/workload.ts');
       const spec = readStackSpec(file, flags);
       const workload = new Deployments(spec).workload(properties);
       return [

@@ -2,9 +2,7 @@
 // that only the operator has.
 
 import { listOf } from '../../../lab/base/wording.ts';
-import type { Finding } from '../finding.ts';
-import { allStoppedFirst } from '../judge/update.ts';
-import { rowOf } from '../services/images.ts';
+import { rowOf } from '../../project/services/images.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -12,8 +10,10 @@ import {
   type StackService,
   startsFirst,
   volumeSharers,
-} from '../services/services.ts';
-import { isSettingsFile } from '../services/storage.ts';
+} from '../../project/services/services.ts';
+import { isSettingsFile } from '../../project/services/storage.ts';
+import type { Finding } from '../finding.ts';
+import { allStoppedFirst } from '../judge/update.ts';
 import { healthTest } from './health-tests.ts';
 
 /** A sentence without a full stop; undefined if there is nothing to add to the finding. */

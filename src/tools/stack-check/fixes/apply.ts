@@ -1,9 +1,9 @@
 // Chooses the candidate fixes for a stack file or a running swarm, and applies them to it.
 
 import { type ClusterRequest, namesOf } from '../../../lab/api/cluster.ts';
+import { locator } from '../../project/load/locate.ts';
+import { type OpenStack, type StackFile, sourcesOf } from '../../project/load/stack-file.ts';
 import type { Finding } from '../finding.ts';
-import { locator } from '../load/locate.ts';
-import { type OpenStack, type StackFile, sourcesOf } from '../load/stack-file.ts';
 import type { StackResult } from '../result.ts';
 import { fixesFor, moreManagers } from './candidates.ts';
 import type { Change } from './change.ts';

@@ -5,11 +5,10 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
-import type { Finding } from '../finding.ts';
-import type { OpenStack } from '../load/stack-file.ts';
-import { replicasVariable } from '../load/written.ts';
-import { settingsFileOf } from '../services/data-directory.ts';
-import { rowOf } from '../services/images.ts';
+import type { OpenStack } from '../../project/load/stack-file.ts';
+import { replicasVariable } from '../../project/load/written.ts';
+import { settingsFileOf } from '../../project/services/data-directory.ts';
+import { rowOf } from '../../project/services/images.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -18,9 +17,10 @@ import {
   type StackService,
   startsFirst,
   volumeSharers,
-} from '../services/services.ts';
-import { isIn, isSettingsFile } from '../services/storage.ts';
-import { isReadyWhenRunning } from '../services/timing.ts';
+} from '../../project/services/services.ts';
+import { isIn, isSettingsFile } from '../../project/services/storage.ts';
+import { isReadyWhenRunning } from '../../project/services/timing.ts';
+import type { Finding } from '../finding.ts';
 import type { Content } from './change.ts';
 import { combined, type Fix } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';

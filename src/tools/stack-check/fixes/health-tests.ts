@@ -3,8 +3,8 @@
 
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { type Build, buildOf } from '../../../simulation/model/images/known-images.ts';
-import { tagOf } from '../services/images.ts';
-import type { StackService } from '../services/services.ts';
+import { tagOf } from '../../project/services/images.ts';
+import type { StackService } from '../../project/services/services.ts';
 
 const netcat = (port: number): string => `nc -z 127.0.0.1 ${port}`;
 const bash = (port: number): string => `bash -c ': </dev/tcp/127.0.0.1/${port}'`;

@@ -1,9 +1,9 @@
 // Compares the outages of a service with and without its fixes.
 
 import { listOf } from '../../../lab/base/wording.ts';
+import { hasHealthCheck, type StackService } from '../../project/services/services.ts';
 import { seconds } from '../report/format.ts';
 import { type Cell, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
-import { hasHealthCheck, type StackService } from '../services/services.ts';
 
 export interface LongerOutage {
   readonly group: TrialGroup;

@@ -3,7 +3,11 @@
 
 import { second } from '../../../simulation/model/duration.ts';
 import type { Mount, ServiceSpec } from '../../../simulation/model/spec.ts';
-import { needsExclusiveAccess, type StackService, toleratesOverlap } from '../services/services.ts';
+import {
+  needsExclusiveAccess,
+  type StackService,
+  toleratesOverlap,
+} from '../../project/services/services.ts';
 
 /** @returns the rule that the change from `before` to `after` breaks; undefined if it is safe */
 export function brokenRule(before: StackService, after: StackService | undefined): string | undefined {

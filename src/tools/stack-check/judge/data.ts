@@ -2,10 +2,8 @@
 
 import { listOf } from '../../../lab/base/wording.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
-import type { Guess } from '../finding.ts';
-import { seconds } from '../report/format.ts';
-import { settingsFileOf } from '../services/data-directory.ts';
-import { rowOf } from '../services/images.ts';
+import { settingsFileOf } from '../../project/services/data-directory.ts';
+import { rowOf } from '../../project/services/images.ts';
 import {
   areRivals,
   clusterOf,
@@ -16,8 +14,10 @@ import {
   type StackService,
   startsFirst,
   volumeSharers,
-} from '../services/services.ts';
-import { isDataTarget, isIn, type Storage } from '../services/storage.ts';
+} from '../../project/services/services.ts';
+import { isDataTarget, isIn, type Storage } from '../../project/services/storage.ts';
+import type { Guess } from '../finding.ts';
+import { seconds } from '../report/format.ts';
 import {
   acceptedGuess,
   dataGuess,

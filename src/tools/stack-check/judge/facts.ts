@@ -1,9 +1,9 @@
 // Notes on deliberate choices, such as a single replica, and what they cost. They are not findings.
 
 import { listOf } from '../../../lab/base/wording.ts';
+import { canOverlap, type StackService } from '../../project/services/services.ts';
 import { seconds } from '../report/format.ts';
 import type { Cell, Fact, TrialGroup } from '../result.ts';
-import { canOverlap, type StackService } from '../services/services.ts';
 import type { TrialResult } from '../trials/run-trial.ts';
 import { asksForContinuity } from './outage.ts';
 import type { Surroundings } from './violation.ts';

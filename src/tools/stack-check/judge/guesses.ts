@@ -3,17 +3,17 @@
 
 import { listOf } from '../../../lab/base/wording.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
-import type { FindingName, Guess } from '../finding.ts';
-import type { Content } from '../fixes/change.ts';
-import { untagged } from '../services/images.ts';
+import { untagged } from '../../project/services/images.ts';
 import {
   hasHealthCheck,
   hasHostPort,
   isPinned,
   type StackService,
   startsFirst,
-} from '../services/services.ts';
-import type { Storage } from '../services/storage.ts';
+} from '../../project/services/services.ts';
+import type { Storage } from '../../project/services/storage.ts';
+import type { FindingName, Guess } from '../finding.ts';
+import type { Content } from '../fixes/change.ts';
 import type { Subject } from './violation.ts';
 
 type Placed = Pick<Subject, 'service' | 'swarm'>;

@@ -2,10 +2,10 @@
 // judgements: by trial group, and by cause.
 
 import { majority } from '../../../simulation/raft/quorum.ts';
+import type { SettledSwarm } from '../../project/deploy/settle.ts';
+import type { StackService } from '../../project/services/services.ts';
 import { type Finding, findingNames } from '../finding.ts';
 import type { Cell, TrialGroup } from '../result.ts';
-import type { StackService } from '../services/services.ts';
-import type { SettledSwarm } from '../settle.ts';
 import type { TrialResult } from '../trials/run-trial.ts';
 import { cellOf } from './cells.ts';
 import { dataLost, twoWriters } from './data.ts';

@@ -2,9 +2,14 @@
 // outage of an update is a finding or a note.
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
-import { badImageLifetime } from '../deploy-lines.ts';
-import { hasHostPort, needsExclusiveAccess, type StackService, startsFirst } from '../services/services.ts';
-import { restartTime } from '../services/timing.ts';
+import { badImageLifetime } from '../../project/deploy/lines.ts';
+import {
+  hasHostPort,
+  needsExclusiveAccess,
+  type StackService,
+  startsFirst,
+} from '../../project/services/services.ts';
+import { restartTime } from '../../project/services/timing.ts';
 import type { Subject } from './violation.ts';
 
 /** What any update may lose, in seconds of requests. */

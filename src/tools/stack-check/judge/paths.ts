@@ -1,8 +1,8 @@
 // Violations that a bind mount causes: swarm neither creates nor copies its source.
 
 import { listOf } from '../../../lab/base/wording.ts';
-import { isPinned } from '../services/services.ts';
-import { isSettingsFile, type Storage } from '../services/storage.ts';
+import { isPinned } from '../../project/services/services.ts';
+import { isSettingsFile, type Storage } from '../../project/services/storage.ts';
 import { scopeGuess, severalMachinesGuesses } from './guesses.ts';
 import type { Subject, Violation } from './violation.ts';
 

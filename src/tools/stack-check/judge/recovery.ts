@@ -1,10 +1,10 @@
 // Violations of recovery: whether a service runs and responds again after machines fail.
 
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
+import { isOutOfAddresses } from '../../project/deploy/task-error.ts';
+import { shareNetwork } from '../../project/services/dependencies.ts';
 import { seconds } from '../report/format.ts';
 import type { TrialGroup } from '../result.ts';
-import { shareNetwork } from '../services/dependencies.ts';
-import { isOutOfAddresses } from '../task-error.ts';
 import { storesNeededBy } from '../trials/trials.ts';
 import { acceptedGuess, earlyExitGuess, roomGuess } from './guesses.ts';
 import { outageLimit, outageOf, replacementTime } from './outage.ts';

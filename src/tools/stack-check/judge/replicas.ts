@@ -1,10 +1,10 @@
 // Violations of servers with several replicas. Protocols are not simulated, so they follow from the deployment.
 
 import { peerOptions } from '../../../simulation/model/images/known-images.ts';
+import { settingsFileOf, settingsOf } from '../../project/services/data-directory.ts';
+import { isReadReplica } from '../../project/services/roles.ts';
+import { clusterOf, hasOneAddress } from '../../project/services/services.ts';
 import type { Guess } from '../finding.ts';
-import { settingsFileOf, settingsOf } from '../services/data-directory.ts';
-import { isReadReplica } from '../services/roles.ts';
-import { clusterOf, hasOneAddress } from '../services/services.ts';
 import {
   dataGuess,
   noClusterGuess,

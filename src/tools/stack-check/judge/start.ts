@@ -1,12 +1,12 @@
 // Violations that show without any failure: a service does not come up, or cannot reach what it needs.
 
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
-import { settingsOf } from '../services/data-directory.ts';
-import { shareNetwork } from '../services/dependencies.ts';
-import { rowOf } from '../services/images.ts';
-import { definesHealthCheck, type StackService } from '../services/services.ts';
-import { healthTimeout } from '../services/timing.ts';
-import { isIngressFull, isOutOfAddresses } from '../task-error.ts';
+import { isIngressFull, isOutOfAddresses } from '../../project/deploy/task-error.ts';
+import { settingsOf } from '../../project/services/data-directory.ts';
+import { shareNetwork } from '../../project/services/dependencies.ts';
+import { rowOf } from '../../project/services/images.ts';
+import { definesHealthCheck, type StackService } from '../../project/services/services.ts';
+import { healthTimeout } from '../../project/services/timing.ts';
 import { acceptedGuess, ingressGuess, roomGuess, workersGuess } from './guesses.ts';
 import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
 

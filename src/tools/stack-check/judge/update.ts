@@ -1,9 +1,9 @@
 // Violations during updates: whether a good image is rolled out without an outage, and a bad one is contained.
 
+import { isOutOfAddresses } from '../../project/deploy/task-error.ts';
+import { hasHealthCheck, type StackService, startsFirst } from '../../project/services/services.ts';
+import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { seconds } from '../report/format.ts';
-import { hasHealthCheck, type StackService, startsFirst } from '../services/services.ts';
-import { isReadyWhenRunning } from '../services/timing.ts';
-import { isOutOfAddresses } from '../task-error.ts';
 import { badTag } from '../trials/trials.ts';
 import { badReleaseGuess, healthCheckGuess, roomGuess, startupGuess } from './guesses.ts';
 import { asksForContinuity, mayRestart, outageLimit, outageOf } from './outage.ts';

@@ -1,8 +1,8 @@
 // What the judges take and return. A judge looks at one service in one trial.
 
+import type { Settings } from '../../project/load/settings.ts';
+import type { StackService } from '../../project/services/services.ts';
 import type { Finding } from '../finding.ts';
-import type { Settings } from '../load/settings.ts';
-import type { StackService } from '../services/services.ts';
 import type { ServiceObservation } from '../trials/service-observer.ts';
 import type { Trial } from '../trials/trials.ts';
 

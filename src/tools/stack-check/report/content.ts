@@ -1,8 +1,9 @@
 // The content of a report, which each format lays out in its own way.
 
 import { count, listOf } from '../../../lab/base/wording.ts';
+import type { Acceptance } from '../../project/load/settings.ts';
+import type { StackService } from '../../project/services/services.ts';
 import { occurrences } from '../finding.ts';
-import type { Acceptance } from '../load/settings.ts';
 import {
   type Cell,
   missingCells,
@@ -11,7 +12,6 @@ import {
   verdictOf,
   wasJudged,
 } from '../result.ts';
-import type { StackService } from '../services/services.ts';
 
 /** The verdict in one sentence, and what was simulated in another. */
 export function headline(result: StackResult): readonly [string, string] {

@@ -1,12 +1,12 @@
 // One finding with its fix as labelled rows, which each format lays out in its own way.
 
 import { count, listOf } from '../../../lab/base/wording.ts';
+import { placeText } from '../../project/load/locate.ts';
 import { acceptChanges } from '../acceptance.ts';
 import { type Finding, occurrences, servicesIn } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
 import type { FindingWithFix, Fix, ResultWithFixes } from '../fixes/fixed-result.ts';
 import { changeLines } from '../fixes/yaml-fragment.ts';
-import { placeText } from '../load/locate.ts';
 import type { StackResult } from '../result.ts';
 
 export interface Row {

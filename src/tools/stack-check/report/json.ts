@@ -1,8 +1,8 @@
 // The report of a stack check as JSON.
 
+import type { Place } from '../../project/load/locate.ts';
 import { servicesIn } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
-import type { Place } from '../load/locate.ts';
 import { verdictOf } from '../result.ts';
 import { unjudged } from './content.ts';
 

@@ -3,8 +3,8 @@
 // is an error.
 
 import { suiteText, type TestCase } from '../../io/junit.ts';
+import { placeText } from '../../project/load/locate.ts';
 import { type Finding, servicesIn } from '../finding.ts';
-import { placeText } from '../load/locate.ts';
 import { failsCheck, type StackResult, verdictOf, wasJudged } from '../result.ts';
 import { columnName, headline } from './content.ts';
 

@@ -4,8 +4,8 @@ import { type Batch, publishedRoute, RequestClient, type Route } from '../../../
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import type { Probe, StackService } from '../../project/services/services.ts';
 import type { RequestStats } from '../result.ts';
-import type { Probe, StackService } from '../services/services.ts';
 
 /** The time between two requests, in microseconds. */
 export const requestInterval = second / 2;

@@ -5,7 +5,7 @@ import { Quiescence } from '../../../lab/observe/quiescence.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import type { StackService } from '../services/services.ts';
+import type { StackService } from '../../project/services/services.ts';
 import { requestInterval } from './clients.ts';
 import { type ServiceObservation, ServiceObserver } from './service-observer.ts';
 

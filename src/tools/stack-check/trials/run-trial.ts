@@ -8,8 +8,8 @@ import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { Session } from '../../../lab/session/session.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import type { StackService } from '../services/services.ts';
-import { startupTime, updateTime } from '../services/timing.ts';
+import type { StackService } from '../../project/services/services.ts';
+import { startupTime, updateTime } from '../../project/services/timing.ts';
 import { type Observation, Observer } from './observer.ts';
 import type { Trial } from './trials.ts';
 

@@ -2,17 +2,17 @@
 
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import { layoutOf } from '../../../lab/session/faults/layout.ts';
+import type { SettledSwarm } from '../../project/deploy/settle.ts';
+import { eachSetting, type Settings } from '../../project/load/settings.ts';
+import { baselineTrial, checkBaseline, unmetProperties, userProperties } from '../../project/properties.ts';
+import { isLongRunning } from '../../project/services/services.ts';
 import { supplyPaths } from '../host-paths.ts';
 import { factsOf, sizeFacts } from '../judge/facts.ts';
 import { type Evaluation, judge } from '../judge/judge.ts';
-import { eachSetting, type Settings } from '../load/settings.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
-import { isLongRunning } from '../services/services.ts';
-import type { SettledSwarm } from '../settle.ts';
 import { runTrial, type TrialBase, type TrialResult } from './run-trial.ts';
 import { survivalTrials } from './survive.ts';
 import { lostAfterwards, rebooted, type Topology, trialsOf } from './trials.ts';
-import { baselineTrial, checkBaseline, unmetProperties, userProperties } from './user-properties.ts';
 
 export interface TrialOptions {
   /** Runs only the trials of these groups, and the deployment. Default: all. */

@@ -6,17 +6,17 @@ import { second } from '../../../simulation/model/duration.ts';
 import { TaskState, type UpdateState } from '../../../simulation/model/state.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
-import type { RequestStats } from '../result.ts';
-import { shareNetwork } from '../services/dependencies.ts';
+import { taskError } from '../../project/deploy/task-error.ts';
+import { shareNetwork } from '../../project/services/dependencies.ts';
 import {
   localData,
   needsExclusiveAccess,
   type StackService,
   startsFirst,
   volumeSharers,
-} from '../services/services.ts';
-import type { Storage } from '../services/storage.ts';
-import { taskError } from '../task-error.ts';
+} from '../../project/services/services.ts';
+import type { Storage } from '../../project/services/storage.ts';
+import type { RequestStats } from '../result.ts';
 import { Clients, requestInterval } from './clients.ts';
 
 /** Times are in seconds. */

@@ -2,10 +2,10 @@
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
-import { badImageLifetime, badImageLine, imageLine } from '../deploy-lines.ts';
+import { badImageLifetime, badImageLine, imageLine } from '../../project/deploy/lines.ts';
+import { tagOf, untagged } from '../../project/services/images.ts';
+import type { StackService } from '../../project/services/services.ts';
 import type { TrialGroup } from '../result.ts';
-import { tagOf, untagged } from '../services/images.ts';
-import type { StackService } from '../services/services.ts';
 
 export interface Trial {
   /** The description in the report, such as `worker3 is drained`. */

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readSettings } from '../../../../src/tools/stack-check/load/settings.ts';
+import { readSettings } from '../../../../src/tools/project/load/settings.ts';
 
 const read = (text: string) => readSettings(text, 'swarmlab.yml');
 

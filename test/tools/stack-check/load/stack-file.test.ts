@@ -1,12 +1,12 @@
 // Reading a stack file: its variables, its name, its lines, and the swarm that it needs.
 
 import { describe, expect, test } from 'vitest';
-import { generateSetup } from '../../../../src/tools/stack-check/cluster/cluster.ts';
-import { readEnvFile } from '../../../../src/tools/stack-check/load/env-file.ts';
-import { locator } from '../../../../src/tools/stack-check/load/locate.ts';
-import { noSettings } from '../../../../src/tools/stack-check/load/settings.ts';
-import { openStack } from '../../../../src/tools/stack-check/load/stack-file.ts';
-import { defaultStackName } from '../../../../src/tools/stack-check/load/stack-name.ts';
+import { generateSetup } from '../../../../src/tools/project/cluster/cluster.ts';
+import { readEnvFile } from '../../../../src/tools/project/load/env-file.ts';
+import { locator } from '../../../../src/tools/project/load/locate.ts';
+import { noSettings } from '../../../../src/tools/project/load/settings.ts';
+import { openStack } from '../../../../src/tools/project/load/stack-file.ts';
+import { defaultStackName } from '../../../../src/tools/project/load/stack-name.ts';
 
 /** In these files, `%` stands for the dollar sign. */
 const open = (text: string, env: Record<string, string> = {}) =>

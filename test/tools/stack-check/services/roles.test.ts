@@ -1,11 +1,11 @@
 // Inferring roles and dependencies from what a stack file says.
 
 import { expect, test } from 'vitest';
-import { generateSetup } from '../../../../src/tools/stack-check/cluster/cluster.ts';
-import { deploy } from '../../../../src/tools/stack-check/deploy.ts';
-import { noSettings } from '../../../../src/tools/stack-check/load/settings.ts';
-import { openStack } from '../../../../src/tools/stack-check/load/stack-file.ts';
-import { hostsIn } from '../../../../src/tools/stack-check/services/dependencies.ts';
+import { generateSetup } from '../../../../src/tools/project/cluster/cluster.ts';
+import { deploy } from '../../../../src/tools/project/deploy/deploy.ts';
+import { noSettings } from '../../../../src/tools/project/load/settings.ts';
+import { openStack } from '../../../../src/tools/project/load/stack-file.ts';
+import { hostsIn } from '../../../../src/tools/project/services/dependencies.ts';
 
 const examples = [
   ['stateless', "image: example/api, ports: ['80:80']"],

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { initialLayout } from '../../../../src/lab/session/faults/layout.ts';
-import { generateSetup } from '../../../../src/tools/stack-check/cluster/cluster.ts';
-import { readSettings } from '../../../../src/tools/stack-check/load/settings.ts';
-import { openStack } from '../../../../src/tools/stack-check/load/stack-file.ts';
+import { generateSetup } from '../../../../src/tools/project/cluster/cluster.ts';
+import { readSettings } from '../../../../src/tools/project/load/settings.ts';
+import { openStack } from '../../../../src/tools/project/load/stack-file.ts';
 import { survivalTrials } from '../../../../src/tools/stack-check/trials/survive.ts';
 
 const managers = ['manager1', 'manager2', 'manager3'];

@@ -1,9 +1,9 @@
 // Why a task does not run.
 
-import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { exhaustedSubnets } from '../../simulation/manager/allocator/networks.ts';
-import { needsIngress } from '../../simulation/manager/allocator/services.ts';
-import type { Task } from '../../simulation/model/objects.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
+import { needsIngress } from '../../../simulation/manager/allocator/services.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
 
 const noAddress = 'no IP address is free';
 

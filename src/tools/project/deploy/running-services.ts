@@ -1,12 +1,12 @@
 // Starts a simulated copy of an existing swarm, with its services.
 
-import type { ClusterRequest } from '../../lab/api/cluster.ts';
-import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { Session } from '../../lab/session/session.ts';
-import { Terminals } from '../../lab/shell/terminals.ts';
-import { imageLine } from './deploy-lines.ts';
-import type { Settings } from './load/settings.ts';
-import { servicesOf } from './services/services.ts';
+import type { ClusterRequest } from '../../../lab/api/cluster.ts';
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { Session } from '../../../lab/session/session.ts';
+import { Terminals } from '../../../lab/shell/terminals.ts';
+import type { Settings } from '../load/settings.ts';
+import { servicesOf } from '../services/services.ts';
+import { imageLine } from './lines.ts';
 import { type SettledSwarm, settle } from './settle.ts';
 
 /**

@@ -1,19 +1,19 @@
 // Deploys a stack with docker commands, and waits until it has settled.
 
-import type { PlanLine } from '../../lab/session/plan/plan.ts';
-import { Session } from '../../lab/session/session.ts';
-import { Terminals } from '../../lab/shell/terminals.ts';
-import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
-import { mappingsAt, pairsAt, stringAt } from '../../simulation/docker/compose/read.ts';
-import { emitYaml } from '../../simulation/docker/compose/yaml/emit.ts';
-import type { ClusterSetup } from './cluster/cluster.ts';
-import { type Directories, deployLine, setUpLines } from './deploy-lines.ts';
-import { StackRejection, searchCause } from './load/rejection.ts';
-import type { Settings } from './load/settings.ts';
-import { type OpenStack, sourcesOf, withTexts } from './load/stack-file.ts';
-import { namesIn } from './load/written.ts';
-import { type StackService, servicesOf } from './services/services.ts';
-import { boundDevice, type Storage } from './services/storage.ts';
+import type { PlanLine } from '../../../lab/session/plan/plan.ts';
+import { Session } from '../../../lab/session/session.ts';
+import { Terminals } from '../../../lab/shell/terminals.ts';
+import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
+import { mappingsAt, pairsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import { emitYaml } from '../../../simulation/docker/compose/yaml/emit.ts';
+import type { ClusterSetup } from '../cluster/cluster.ts';
+import { StackRejection, searchCause } from '../load/rejection.ts';
+import type { Settings } from '../load/settings.ts';
+import { type OpenStack, sourcesOf, withTexts } from '../load/stack-file.ts';
+import { namesIn } from '../load/written.ts';
+import { type StackService, servicesOf } from '../services/services.ts';
+import { boundDevice, type Storage } from '../services/storage.ts';
+import { type Directories, deployLine, setUpLines } from './lines.ts';
 import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
 
 /**

@@ -1,13 +1,13 @@
 // The user's own properties of a stack, from `--property` and `swarmlab.yml`.
 
-import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { nearestWord } from '../../../lab/base/validate.ts';
-import { type Property, serviceOf } from '../../../lab/properties/conditions/condition.ts';
-import { parseProperty } from '../../../lab/properties/conditions/parse.ts';
-import { type PropertyFailure, verdictText } from '../../../lab/properties/failure.ts';
-import type { StackService } from '../services/services.ts';
-import type { TrialResult } from './run-trial.ts';
-import type { Trial } from './trials.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { nearestWord } from '../../lab/base/validate.ts';
+import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
+import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { type PropertyFailure, verdictText } from '../../lab/properties/failure.ts';
+import type { TrialResult } from '../stack-check/trials/run-trial.ts';
+import type { Trial } from '../stack-check/trials/trials.ts';
+import type { StackService } from './services/services.ts';
 
 /** The trial without faults. */
 export const baselineTrial: Trial = { name: 'nothing happens', group: 'asked for', steps: [[]], touched: [] };

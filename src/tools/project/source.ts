@@ -7,13 +7,8 @@ import { TaskState } from '../../simulation/model/state.ts';
 import type { Subject } from '../run/check-test.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import {
-  isStackFile,
-  readStackSpec,
-  rejectStackOptions,
-  type StackOptions,
-} from '../stack-check/load/files.ts';
-import { Deployments, type StackSpec } from '../stack-check/workload.ts';
+import { isStackFile, readStackSpec, rejectStackOptions, type StackOptions } from './load/files.ts';
+import { Deployments, type StackSpec } from './workload.ts';
 
 /** Plain data, which a job can carry. */
 export type SourceSpec =

@@ -16,7 +16,7 @@ import {
   time,
 } from '../../../lab/base/validate.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
-import { type FindingName, findingNames, type Severity } from '../finding.ts';
+import { type FindingName, findingNames, type Severity } from '../../stack-check/finding.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import type { PathScope, StorageSettings } from '../services/storage.ts';

@@ -1,15 +1,15 @@
 // Waits until the services of a swarm have settled, or until it is clear that some never will.
 
-import type { Session } from '../../lab/session/session.ts';
-import type { Terminals } from '../../lab/shell/terminals.ts';
-import { second } from '../../simulation/model/duration.ts';
-import type { Task } from '../../simulation/model/objects.ts';
-import { TaskState } from '../../simulation/model/state.ts';
-import { isLongRunning, type StackService } from './services/services.ts';
+import type { Session } from '../../../lab/session/session.ts';
+import type { Terminals } from '../../../lab/shell/terminals.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { Observer } from '../../stack-check/trials/observer.ts';
+import { settleTime, type TrialResult } from '../../stack-check/trials/run-trial.ts';
+import { deployTrial } from '../../stack-check/trials/trials.ts';
+import { isLongRunning, type StackService } from '../services/services.ts';
 import { isIngressFull, taskError } from './task-error.ts';
-import { Observer } from './trials/observer.ts';
-import { settleTime, type TrialResult } from './trials/run-trial.ts';
-import { deployTrial } from './trials/trials.ts';
 
 export interface SettledSwarm {
   readonly session: Session;

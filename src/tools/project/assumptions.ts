@@ -3,10 +3,10 @@
 import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
-import { imageLine } from './deploy-lines.ts';
+import type { Assumption, ImageAssumption } from '../stack-check/result.ts';
+import { imageLine } from './deploy/lines.ts';
 import type { Settings } from './load/settings.ts';
 import type { UnsetVariable } from './load/variables.ts';
-import type { Assumption, ImageAssumption } from './result.ts';
 import { rowOf, untagged } from './services/images.ts';
 import { localData, type StackService } from './services/services.ts';
 import { configuredScope } from './services/storage.ts';

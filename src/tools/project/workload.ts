@@ -3,15 +3,15 @@
 import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import type { Workload } from '../run/workload.ts';
 import { generateSetup, setupInSwarm } from './cluster/cluster.ts';
-import { deploy } from './deploy.ts';
+import { deploy } from './deploy/deploy.ts';
+import { importSwarm } from './deploy/running-services.ts';
+import type { SettledSwarm } from './deploy/settle.ts';
 import type { StackOptions } from './load/files.ts';
 import { withRepository } from './load/repository.ts';
 import { readSettings } from './load/settings.ts';
 import { openStack, type StackFile } from './load/stack-file.ts';
-import { importSwarm } from './running-services.ts';
+import { userProperties } from './properties.ts';
 import { isLongRunning } from './services/services.ts';
-import type { SettledSwarm } from './settle.ts';
-import { userProperties } from './trials/user-properties.ts';
 
 /** Plain data, which a job can carry. */
 export type StackSpec = {

@@ -1,12 +1,12 @@
 // The commands that prepare and deploy a stack. They are complete, so that a user can replay them.
 
-import { quoted } from '../../lab/base/shell-words.ts';
-import type { PlanLine } from '../../lab/session/plan/plan.ts';
-import { stringAt } from '../../simulation/docker/compose/read.ts';
-import type { ClusterSetup } from './cluster/cluster.ts';
-import type { Settings } from './load/settings.ts';
-import { folder, type OpenStack, sourcesOf } from './load/stack-file.ts';
-import { type ImageProfile, profileOf, settingsOfImage } from './services/images.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import type { PlanLine } from '../../../lab/session/plan/plan.ts';
+import { stringAt } from '../../../simulation/docker/compose/read.ts';
+import type { ClusterSetup } from '../cluster/cluster.ts';
+import type { Settings } from '../load/settings.ts';
+import { folder, type OpenStack, sourcesOf } from '../load/stack-file.ts';
+import { type ImageProfile, profileOf, settingsOfImage } from '../services/images.ts';
 
 /** Directory paths by machine. */
 export type Directories = ReadonlyMap<string, readonly string[]>;
