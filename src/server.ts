@@ -4,7 +4,6 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
 import { SwarmServer } from './apps/serve/swarm-server.ts';
-import { giveVerdicts, type Verdict } from './apps/serve/verdicts.ts';
 import type { ClusterRequest } from './lab/api/cluster.ts';
 import { ScenarioFailure } from './lab/base/failure.ts';
 import {
@@ -22,8 +21,8 @@ import { openSession } from './lab/session/saved-session.ts';
 import { Session } from './lab/session/session.ts';
 import type { ServedSwarm } from './tools/run/client.ts';
 import { checkSpeed } from './tools/run/client.ts';
+import { judgeSession, type PropertyVerdict as Verdict } from './tools/sweep/judge-session.ts';
 
-export type { Verdict } from './apps/serve/verdicts.ts';
 export type {
   ClientRequest,
   EngineAddress,
@@ -31,6 +30,7 @@ export type {
   LineResult,
   ServedSwarm,
 } from './tools/run/client.ts';
+export type { PropertyVerdict as Verdict } from './tools/sweep/judge-session.ts';
 
 interface Settings {
   /** Default: `1`. */
@@ -137,10 +137,10 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
 
 /** Gives the verdicts now. The returned function returns them, or throws if a property did not hold. */
 function judge(session: Session): () => readonly Verdict[] {
-  const verdicts = giveVerdicts(session);
+  const verdicts = judgeSession(session);
   const problems = session.properties.failures.map(propertyFailureText);
   return () => {
-    if (problems.length > 0) throw new ScenarioFailure(problems.join('\n'));
+    if (verdicts.some(({ verdict }) => verdict !== 'held')) throw new ScenarioFailure(problems.join('\n'));
     return verdicts;
   };
 }

@@ -11,9 +11,9 @@ import { print, printError } from '../../tools/io/output.ts';
 import { checkWritable, loadSession, messageOf, saveSession } from '../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../tools/io/swarm-file.ts';
 import type { EngineAddress } from '../../tools/run/client.ts';
+import { judgeSession } from '../../tools/sweep/judge-session.ts';
 import type { Speed } from '../serve/pacer.ts';
 import { dockerHost, SwarmServer } from '../serve/swarm-server.ts';
-import { giveVerdicts } from '../serve/verdicts.ts';
 import { createStopControl } from './stop.ts';
 
 export interface ServeFlags {
@@ -94,8 +94,8 @@ function printBug(error: unknown, session: Session): void {
 /** @returns whether every property held */
 function reportVerdicts(session: Session, json: boolean): boolean {
   const { digest } = session.swarm.world;
-  const verdicts = giveVerdicts(session);
-  const passed = !session.properties.hasFailed;
+  const verdicts = judgeSession(session);
+  const passed = verdicts.every(({ verdict }) => verdict === 'held');
   for (const failure of session.properties.failures) printError(propertyFailureText(failure));
   if (json) print(JSON.stringify({ passed, verdicts, digest }));
   else

@@ -70,13 +70,11 @@ export function hasFailed({ properties, workload }: RunOutcome): boolean {
 
 export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
   const { run, faults, failed, broken } = checked;
-  const { results } = run.session.properties;
   const commands = [...new Set(failed.map(({ location, line }) => location ?? line))];
-  const firsts = results.filter(({ text }, i) => results.findIndex((other) => other.text === text) === i);
   return {
     run: name,
     faults,
-    properties: firsts.map((first) => propertyOutcome(first, checked)),
+    properties: propertyOutcomes(checked),
     workload: workloadVerdict(checked),
     ...(broken === undefined && commands.length > 0 && { failedCommands: commands }),
     ...run.session.notSimulated.member,
@@ -92,8 +90,18 @@ function workloadVerdict({ workloadFailure, run }: CheckedRun): RunVerdict {
 
 const exposuresByWeight: readonly Exposure[] = ['exposed', 'missed', 'out of reach'];
 
-/** A property may have been stated several times. */
-function propertyOutcome({ text, operator, within }: PropertyResult, checked: CheckedRun): PropertyOutcome {
+interface EndedRun extends Pick<CheckedRun, 'broken' | 'causeOf'> {
+  readonly run: Pick<CheckedRun['run'], 'session'>;
+}
+
+/** One for each property, which may have been stated several times. */
+export function propertyOutcomes(checked: EndedRun): readonly PropertyOutcome[] {
+  const { results } = checked.run.session.properties;
+  const firsts = results.filter(({ text }, i) => results.findIndex((other) => other.text === text) === i);
+  return firsts.map((first) => propertyOutcome(first, checked));
+}
+
+function propertyOutcome({ text, operator, within }: PropertyResult, checked: EndedRun): PropertyOutcome {
   const results = checked.run.session.properties.results.filter((each) => each.text === text);
   const exposure = exposuresByWeight.find((one) => results.some((each) => each.exposure === one));
   const assumes = results.find((each) => each.assumes !== undefined)?.assumes;
@@ -110,7 +118,7 @@ function propertyOutcome({ text, operator, within }: PropertyResult, checked: Ch
   };
 }
 
-function propertyVerdict(text: string, results: readonly PropertyResult[], checked: CheckedRun): RunVerdict {
+function propertyVerdict(text: string, results: readonly PropertyResult[], checked: EndedRun): RunVerdict {
   const { properties, faults } = checked.run.session;
   const failure = properties.failures.find(({ promise }) => promise === text);
   if (failure !== undefined)

@@ -1,0 +1,36 @@
+// A session that its clients have driven, such as a served swarm, judged as a sweep of one run.
+
+import type { Session } from '../../lab/session/session.ts';
+import { judge, type Verdict } from './judge.ts';
+import { held, propertyOutcomes } from './outcome.ts';
+
+/** What `startSwarm` returns and `swarmlab serve --json` prints, so the keys are fixed. */
+export interface PropertyVerdict {
+  /** As it was stated. */
+  readonly property: string;
+  readonly verdict: Verdict;
+  /** Unless it held: what was observed, or why it was not tested. */
+  readonly found?: string;
+  /** Unless it held: when, in microseconds of virtual time. */
+  readonly at?: number;
+}
+
+/**
+ * Ends the run, which lets virtual time pass and may repair faults.
+ * @returns the failures first, earliest first
+ */
+export function judgeSession(session: Session): readonly PropertyVerdict[] {
+  session.properties.keepsGoing = true;
+  session.properties.finish();
+  const { failures, results } = session.properties;
+  const properties = [...failures.map(({ promise }) => promise), ...results.map(({ text }) => text)];
+  const observed = propertyOutcomes({ run: { session }, broken: failures[0], causeOf: ({ found }) => found });
+  const outcome = { run: 'the session', properties: observed, workload: held };
+  const judgement = judge({ runs: [outcome.run], properties, isUnderFaults: false }, [outcome]);
+  return judgement.properties.map(({ property, verdict }) => {
+    if (verdict === 'held') return { property, verdict };
+    const { found = 'the run ended without evidence for it', at = session.swarm.world.now } =
+      failures.find(({ promise }) => promise === property) ?? {};
+    return { property, verdict, found, at };
+  });
+}
