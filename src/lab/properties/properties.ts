@@ -89,7 +89,7 @@ export class Properties {
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /** Called at the moment of each failure. */
-  onFailure: (failure: PropertyFailure) => void = () => {};
+  onFailure: (failure: PropertyFailure, condition: Condition | undefined) => void = () => {};
 
   constructor(host: PropertyHost) {
     this.#host = host;
@@ -192,12 +192,11 @@ export class Properties {
       'condition' in property
         ? createProbe(property.condition, host, property.operator, saved?.probe)
         : property.createProbe(host);
-    const subject = subjectOf(condition);
     const monitor = new Monitor(
       result,
       probe,
       swarm.world,
-      (failure) => this.#fail({ ...failure, subject }),
+      (failure) => this.#fail({ ...failure, subject: probe.subject?.() ?? subjectOf(condition) }, condition),
       saved?.monitor,
     );
     this.#abandoned.delete(property.text);
@@ -331,10 +330,10 @@ export class Properties {
     }
   }
 
-  #fail(failure: PropertyFailure): void {
+  #fail(failure: PropertyFailure, condition?: Condition): void {
     this.#failures.push(failure);
     this.#failures.sort((a, b) => a.at - b.at || (a.promise < b.promise ? -1 : 1));
-    this.onFailure(failure);
+    this.onFailure(failure, condition);
     this.#host.addStoryLine('trouble', '', verdictText(failure));
   }
 

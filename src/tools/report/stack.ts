@@ -59,9 +59,15 @@ function resultGrid(result: ResultWithFixes): Content {
   ];
 }
 
-function gridCell({ verdict, severity }: Cell, text: string | undefined): Html {
+function gridCell(
+  { verdict, severity, staysSilent, waitsForMachine, update }: Cell,
+  text: string | undefined,
+): Html {
   if (verdict === 'not applicable') return html`<td>${text}</td>`;
   if (verdict === 'not tested') return html`<td class="unknown">${text}</td>`;
+  // No finding, because the file asks for it, but the service is not well either.
+  if (verdict === 'held' && (staysSilent || waitsForMachine || update === 'paused'))
+    return html`<td class="partial">! ${text}</td>`;
   const tone = tones[verdict];
   return html`<td class="${tone === 'bad' && severity !== 'error' ? 'partial' : tone}">${signs[tone]} ${text}</td>`;
 }

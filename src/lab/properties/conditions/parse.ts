@@ -241,12 +241,18 @@ function parsePlain(words: readonly string[]): Condition {
   }
   const condition = phrases.get(text) ?? parseQuantity(text) ?? parseForm(first, args);
   if (condition !== undefined) return condition;
+  const address = /^\S*\w:?\/\S*?(?=\.success|\.running|\s|$)/.exec(text)?.[0];
+  if (address !== undefined)
+    throw new ScenarioFailure(
+      `${JSON.stringify(text)} is not a condition: in place of the address ${address}, name the service behind it, as in "web responds" or "web:8080 responds"`,
+    );
   const meant = nearestWord(text, [
     ...phrases.keys(),
     ...[...forms.keys()].map((keyword) => [keyword, ...args].join(' ')),
     ...(args.length === 0 ? [] : [`${first} responds`, `${first} keeps its data`]),
   ]);
-  const remedy = meant === undefined ? `write one such as ${examples}` : `did you mean "${meant}"?`;
+  const remedy =
+    meant === undefined || meant === text ? `write one such as ${examples}` : `did you mean "${meant}"?`;
   throw new ScenarioFailure(`${JSON.stringify(text)} is not a condition: ${remedy}`);
 }
 

@@ -1,6 +1,7 @@
 // Creates the probe of each kind of condition.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { listOf } from '../../base/wording.ts';
 import {
   areRolesChanging,
   blockingTaskError,
@@ -63,12 +64,19 @@ export function createProbe(
 function convergedProbe(service: string | undefined, host: PropertyHost): Probe {
   const { lab, swarm } = host;
   const holds = () => lab.converged(service);
+  const waiting = (): readonly string[] =>
+    (swarm.state()?.list('service') ?? [])
+      .map(({ spec }) => spec.name)
+      .filter((name) => !lab.converged(name));
   const probe: Probe = {
     holds,
     found: () => {
       if (service !== undefined) return `${service} has ${holds() ? '' : 'not '}converged`;
-      return `${holds() ? 'every' : 'not every'} service has converged`;
+      const names = waiting();
+      if (names.length === 0) return holds() ? 'every service has converged' : 'no manager runs';
+      return `${listOf(names)} ${names.length === 1 ? 'has' : 'have'} not converged`;
     },
+    subject: () => service ?? (swarm.leader() === undefined ? 'leader' : waiting()[0]),
     stuck: () => convergenceBlocker(swarm, service),
     blocker: () => blockingTaskError(swarm, service, (name) => lab.converged(name)),
   };
