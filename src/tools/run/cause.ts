@@ -1,22 +1,65 @@
-// The cause of a violation, in one sentence.
+// The cause of a violation: one sentence for people, and its kind, by which reports group failures.
 
+import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
 import { blockingTaskError, convergenceBlocker } from '../../lab/observe/blockers.ts';
+import { shouldRun } from '../../lab/observe/converged.ts';
+import type { Condition } from '../../lab/properties/conditions/condition.ts';
 import { quorumProbe } from '../../lab/properties/conditions/quorum.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { TaskState } from '../../simulation/model/state.ts';
+
+/** The keys are part of the JSON of sweeps. */
+export const causeKinds = {
+  'data lost': 'data is lost',
+  'no quorum': 'the managers have no quorum',
+  'no node': 'a task waits for a machine',
+  'not restarted': 'a task is not restarted',
+  'task error': 'a task has failed',
+  'too slow': 'the outage outlasts its limit',
+  interrupted: 'no outage is allowed',
+} as const;
+
+export interface Cause {
+  /** One sentence, without a full stop. */
+  readonly cause: string;
+  /** Absent if nothing is known beyond the sentence, and in the results of earlier releases. */
+  readonly causeKind?: keyof typeof causeKinds;
+  /** For `no node`: the machines that the constraints of the service allow. */
+  readonly waitsFor?: readonly string[];
+}
 
 /** What was observed, and for a service what keeps Swarm from restoring it. */
 export function causeOf(
   { promise, found, verdict }: PropertyFailure,
+  condition: Condition | undefined,
   { swarm, properties, lab }: Session,
-): string {
+): Cause {
   const { service, within = 0 } = properties.results.find(({ text }) => text === promise) ?? {};
-  if (service === undefined || within === 0 || verdict === 'not tested') return found;
   const quorum = quorumProbe(swarm);
-  if (!quorum.holds()) return `${found}, and without a quorum no task is replaced: ${quorum.found()}`;
-  const blocker =
-    convergenceBlocker(swarm, service) ?? blockingTaskError(swarm, service, (name) => lab.converged(name));
-  if (blocker !== undefined) return found.includes(blocker) ? found : `${found}: ${blocker}`;
-  return `${found}, and the limit of ${timeText(within)} is over`;
+  if (verdict === 'not tested') return { cause: found };
+  if (condition?.kind === 'keeps its data') return { cause: found, causeKind: 'data lost' };
+  if (condition?.kind === 'has quorum' && !quorum.holds()) return { cause: found, causeKind: 'no quorum' };
+  if (service === undefined) return { cause: found };
+  if (within === 0) return { cause: found, causeKind: 'interrupted' };
+  if (!quorum.holds()) {
+    const cause = `${found}, and without a quorum no task is replaced: ${quorum.found()}`;
+    return { cause, causeKind: 'no quorum' };
+  }
+  const abandoned = convergenceBlocker(swarm, service);
+  const blocker = abandoned ?? blockingTaskError(swarm, service, (name) => lab.converged(name));
+  if (blocker === undefined)
+    return { cause: `${found}, and the limit of ${timeText(within)} is over`, causeKind: 'too slow' };
+  const cause = found.includes(blocker) ? found : `${found}: ${blocker}`;
+  if (abandoned !== undefined) return { cause, causeKind: 'not restarted' };
+  if (!hasPendingTask(swarm, service)) return { cause, causeKind: 'task error' };
+  return { cause, causeKind: 'no node', waitsFor: allowedMachinesOf(swarm, service) };
+}
+
+function hasPendingTask(swarm: Swarm, service: string): boolean {
+  const state = swarm.state();
+  const tasks = state?.tasksOfService(state.findByName('service', service)?.id ?? '') ?? [];
+  return tasks.some((task) => shouldRun(task) && task.status.state === TaskState.Pending);
 }

@@ -6,7 +6,7 @@ import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { Check } from '../../lab/session/checks.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
-import { causeOf } from './cause.ts';
+import { type Cause, causeOf } from './cause.ts';
 import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
 import type { CommandError } from './workload.ts';
@@ -35,7 +35,7 @@ export interface CheckedRun extends RunResult {
   /** The commands that failed without the workload handling it. */
   readonly failed: readonly FailedCommand[];
   /** What was observed when a property failed, and for a service what kept Swarm from restoring it. */
-  causeOf(failure: PropertyFailure): string;
+  causeOf(failure: PropertyFailure): Cause;
 }
 
 /** A test without its seed and its faults: what the runs of a sweep have in common. */
@@ -61,7 +61,7 @@ export async function checkTest(
   { maxEvents, ...options }: CheckOptions = {},
 ): Promise<CheckedRun> {
   const failed: FailedCommand[] = [];
-  const causes = new Map<PropertyFailure, string>();
+  const causes = new Map<PropertyFailure, Cause>();
   const counter = new FaultCounter();
   const run = await runTest(test, {
     ...options,
@@ -70,7 +70,8 @@ export async function checkTest(
       session.onWorldReplaced(() => counter.watch(session.swarm));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);
       // The swarm goes on changing after a violation, so the cause is read at once.
-      session.properties.onFailure = (failure) => causes.set(failure, causeOf(failure, session));
+      session.properties.onFailure = (failure, condition) =>
+        causes.set(failure, causeOf(failure, condition, session));
       options.onSession?.(session);
     },
     onFailure: (failure) => failed.push({ ...failure, faults: counter.counts }),
@@ -85,7 +86,7 @@ export async function checkTest(
     workloadFailure: own ?? failures.find(({ promise }) => !results.some(({ text }) => text === promise)),
     ...endOfRun,
     faults: withRequestFaults(counter.counts, run.session.faults.requests.injected),
-    causeOf: (failure) => causes.get(failure) ?? failure.found,
+    causeOf: (failure) => causes.get(failure) ?? { cause: failure.found },
   };
 }
 

@@ -24,7 +24,11 @@ export function judgeSession(session: Session): readonly PropertyVerdict[] {
   session.properties.finish();
   const { failures, results } = session.properties;
   const properties = [...failures.map(({ promise }) => promise), ...results.map(({ text }) => text)];
-  const observed = propertyOutcomes({ run: { session }, broken: failures[0], causeOf: ({ found }) => found });
+  const observed = propertyOutcomes({
+    run: { session },
+    broken: failures[0],
+    causeOf: ({ found }) => ({ cause: found }),
+  });
   const outcome = { run: 'the session', properties: observed, workload: held };
   const judgement = judge({ runs: [outcome.run], properties, isUnderFaults: false }, [outcome]);
   return judgement.properties.map(({ property, verdict }) => {

@@ -4,15 +4,14 @@ import { isRecord } from '../../lab/base/validate.ts';
 import type { Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Exposure, Outage, PropertyResult } from '../../lab/properties/result.ts';
+import type { Cause } from '../run/cause.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
 
-export interface Failure {
+export interface Failure extends Cause {
   readonly verdict: FailedVerdict;
   readonly at: number;
-  /** One sentence, without a full stop. */
-  readonly cause: string;
   /** The script's own machine, if the workload failed while a fault made it unreachable. */
   readonly ownMachine?: string;
 }
@@ -122,7 +121,7 @@ function propertyVerdict(text: string, results: readonly PropertyResult[], check
   const { properties, faults } = checked.run.session;
   const failure = properties.failures.find(({ promise }) => promise === text);
   if (failure !== undefined)
-    return { verdict: failure.verdict ?? 'violated', at: failure.at, cause: checked.causeOf(failure) };
+    return { verdict: failure.verdict ?? 'violated', at: failure.at, ...checked.causeOf(failure) };
   if (!results.every(({ isJudged }) => isJudged))
     return { verdict: 'not judged', cause: `the run ended first: ${checked.broken?.found}` };
   const faultAt = (faults.beganAt ?? 0) + (faults.schedule.faults[0]?.start ?? Number.POSITIVE_INFINITY);

@@ -31,6 +31,7 @@ import type {
   FileTolerance,
   PropertyTolerance,
   SetResult,
+  SlowestRecovery,
   ToleranceReport,
 } from './result.ts';
 
@@ -80,6 +81,7 @@ export function answerOf(
   const runs = [...needed.flatMap((each) => each.runs), ...closer.flatMap((each) => each.closer)];
   const made = judgeRuns(runs, [], true).outcomes;
   const leaders = seeds[0]?.settled?.leaders ?? [];
+  const placementSeeds = plan.furtherPlacements?.map(({ seed }) => seed) ?? [];
   const momentSeeds = seeds.flatMap(({ seed, moments }) => (moments === undefined ? [] : seed));
   return {
     file: name,
@@ -99,6 +101,7 @@ export function answerOf(
       },
       ...(momentSeeds.length > 0 && { moments: { count: countMoments(plan), seeds: momentSeeds } }),
       runs: made.length,
+      ...(placementSeeds.length > 0 && { placementSeeds }),
       ...(closer.length > 0 && {
         closerLook: {
           sets: new Set(closer.map(({ set }) => set)).size,
@@ -167,11 +170,12 @@ function propertyAnswer(
   const replayOf = ({ seed, faults }: RunIdentity): string =>
     runCommandLine(plan.file, { ...flags, seed, faults });
   const exampleOf = (set: FailureSet, run: Failure & RunIdentity) => {
-    const { verdict, cause, seed, faults, at, ownMachine } = run;
+    const { verdict, cause, causeKind, seed, faults, at, ownMachine } = run;
     return {
       set,
       verdict,
       cause,
+      ...(causeKind && { causeKind }),
       seed,
       faults,
       at,
@@ -190,6 +194,7 @@ function propertyAnswer(
   const minimalFailures = counterexamples.map(({ set }) => set);
   const sets: SetResult[] = [];
   const moments: FailingMoment[] = [];
+  let slowestRecovery: SlowestRecovery | undefined;
   let tolerates = baseline === undefined ? plan.upTo : -1;
   let complete = baseline?.verdict !== 'not tested';
   const counted: SetRuns['runs'][number][] = [];
@@ -198,7 +203,8 @@ function propertyAnswer(
     const { set } = each;
     if (isSkipped(set, minimalFailures)) continue;
     if (each.closer.length > 0) closer.push(each);
-    const runs = [...each.runs, ...each.closer];
+    // A closer look may have the seed of a further placement.
+    const runs = [...new Map([...each.runs, ...each.closer].map((run) => [run.name, run])).values()];
     counted.push(...runs);
     const judged = runs.flatMap(({ outcome, ...run }) =>
       outcome ? { ...run, faults: outcome.schedule ?? run.faults, ...verdictFor(outcome, text) } : [],
@@ -213,6 +219,9 @@ function propertyAnswer(
     if (judged.length < runs.length || verdict === 'not tested') complete = false;
     if (judged.length > 0)
       sets.push({ set, verdict, recoveries: held.map(({ recovery }) => recovery), failingSeeds });
+    for (const { recovery: time, seed, faults } of verdict === 'held' ? held : [])
+      if (time > (slowestRecovery?.time ?? 0))
+        slowestRecovery = { set, time, runs: held.length, seed, faults, replay: replayOf({ seed, faults }) };
     if (first === undefined) continue;
     const dependsOnMoment = first.moment !== undefined;
     const dependsOnLeader =
@@ -234,7 +243,6 @@ function propertyAnswer(
   const { exposed, assumes } = whole.properties[0] ?? {};
   const lacks = whole.problems.filter(({ subject }) => subject === text);
   if (lacks.length > 0) [tolerates, complete] = [Math.min(tolerates, 0), false];
-  const slowestRecovery = slowestOf(sets);
   const answer = {
     file: plan.name,
     property: text,
@@ -262,14 +270,6 @@ function propertyAnswer(
     closer,
     notes: [...[...lacks, ...whole.notes].map(({ message }) => message), ...untested],
   };
-}
-
-function slowestOf(sets: readonly SetResult[]): PropertyTolerance['slowestRecovery'] {
-  let slowest: PropertyTolerance['slowestRecovery'];
-  for (const { set, recoveries } of sets.filter(({ verdict }) => verdict === 'held'))
-    for (const time of recoveries)
-      if (time > (slowest?.time ?? 0)) slowest = { set, time, runs: recoveries.length };
-  return slowest;
 }
 
 function failedCommandNotes(plan: SearchPlan, outcomes: readonly RunOutcome[]): readonly string[] {

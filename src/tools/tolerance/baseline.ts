@@ -1,6 +1,8 @@
 // The run of a seed without faults. It shows when faults can begin, what can fail, and which properties apply.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
+import { ContainerTracker } from '../../lab/observe/running.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import { type Layout, layoutOf } from '../../lab/session/faults/layout.ts';
@@ -30,6 +32,7 @@ export interface Sight {
   /** Microseconds since faults began. */
   readonly start: number;
   readonly layout: Layout;
+  readonly placements: readonly Placement[];
   /** The properties that have ended by then. */
   readonly ended: readonly PropertyResult[];
 }
@@ -58,11 +61,32 @@ export async function runBaseline(subject: Subject, seed: string): Promise<Basel
   return { first: first ?? settled, settled, fork, moments, checked, outcome: outcomeOf(seed, checked) };
 }
 
-function observe({ swarm, faults, properties }: Session): Sight {
+function observe(session: Session): Sight {
+  const { swarm, faults, properties } = session;
   const inForce = new Set(properties.inForce.map(({ monitor }) => monitor.result));
   return {
     start: faults.elapsed,
     layout: layoutOf(swarm),
+    placements: placementsIn(session),
     ended: properties.results.filter((result) => !inForce.has(result)),
   };
+}
+
+export interface Placement {
+  /** A property of the service. */
+  readonly property: string;
+  /** The machine of each running task. */
+  readonly tasks: readonly string[];
+  readonly allowed: readonly string[];
+}
+
+function placementsIn({ swarm, properties }: Session): readonly Placement[] {
+  return properties.inForce.flatMap(({ monitor }) => {
+    const { text: property, service } = monitor.result;
+    if (service === undefined) return [];
+    const tasks = ContainerTracker.of(swarm)
+      .list(service)
+      .map(({ machine }) => machine);
+    return { property, tasks, allowed: allowedMachinesOf(swarm, service) };
+  });
 }

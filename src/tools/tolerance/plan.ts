@@ -21,6 +21,8 @@ export interface SearchPlan
   readonly seeds: readonly SeedPlan[];
   /** The further seeds of a set that comes near a limit. */
   readonly closerSeeds?: readonly string[];
+  /** Absent in the plans of earlier shards. */
+  readonly furtherPlacements?: readonly FurtherPlacement[];
   readonly properties: readonly PropertyPlan[];
   readonly notes: readonly string[];
 }
@@ -33,6 +35,11 @@ export interface SeedPlan extends Machines {
   readonly moments?: readonly Moment[];
   /** The swarm once it is quiet. Absent in the plans of earlier shards, whose sets all fail at `start`. */
   readonly settled?: Settled;
+}
+
+/** A seed with which only some sets are tried, because it puts more tasks of a service on them. */
+export interface FurtherPlacement extends SeedPlan {
+  readonly sets: readonly FailureSet[];
 }
 
 interface Machines {
@@ -92,18 +99,23 @@ export function* setsIn({ candidates, upTo, inTurn }: SearchPlan): Generator<Fai
 
 /** For each seed: when faults begin, alone at each moment, and in the quiet swarm with each of its leaders. */
 export function runsOf(plan: SearchPlan, set: FailureSet): readonly PlannedRun[] {
-  const { seeds, inTurn } = plan;
+  const { seeds, inTurn, furtherPlacements = [] } = plan;
+  const further = furtherPlacements.filter(({ sets }) => sets.some((other) => other.join() === set.join()));
   const timed = seeds.filter(({ settled }) => !inTurn && (settled?.isAfterWindow ?? true));
   return [
     ...timed.map((each) => timedRun(plan, set, each)),
     ...(set.length > 1 ? [] : timed).flatMap((each) =>
       (each.moments ?? []).map((moment) => ({ ...timedRun(plan, set, each, moment), moment })),
     ),
-    ...seeds.flatMap((each, i) => settledRuns(plan, set, each, i)),
+    ...[...seeds, ...further].flatMap((each, i) => settledRuns(plan, set, each, i)),
   ];
 }
 
-function machinesOf({ candidates }: SearchPlan, member: string, { machines }: Machines): readonly string[] {
+export function machinesOf(
+  { candidates }: SearchPlan,
+  member: string,
+  { machines }: Machines,
+): readonly string[] {
   return machines[candidates.indexOf(member)] ?? [];
 }
 

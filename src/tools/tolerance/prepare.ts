@@ -22,10 +22,12 @@ import {
   failureIn,
   type PropertyPlan,
   type SearchPlan,
+  type SeedPlan,
   workloadProperty,
 } from './plan.ts';
 import { type ToleranceFault, toleranceFaults } from './result.ts';
 import { Runner, type SearchSpec } from './runs.ts';
+import { withWorstPlacements } from './worst-placement.ts';
 
 export interface ToleranceOptions extends StackOptions {
   /** Default: the file's own; without those, the quorum and one running task of each service. */
@@ -139,6 +141,21 @@ async function planSearch(
     const candidates = candidatesIn(layout, options);
     return scope.candidates.map((name) => candidates.get(name) ?? []);
   };
+  const seedPlanOf = (
+    seed: string,
+    { first, settled, moments }: Baseline,
+    triesMoments = false,
+  ): SeedPlan => ({
+    seed,
+    start: first.start,
+    machines: machinesIn(first.layout),
+    ...(moments !== undefined && triesMoments && { moments }),
+    settled: {
+      machines: machinesIn(settled.layout),
+      leaders: pinned === undefined ? leadersOf(settled.layout) : [],
+      isAfterWindow: moments !== undefined,
+    },
+  });
   const numbers = Array.from({ length: seeds.length + closerSeeds }, (_, i) => String(i + 1));
   const plan: SearchPlan = {
     name: '',
@@ -146,17 +163,7 @@ async function planSearch(
     ...(by !== undefined && { by }),
     ...scope,
     hasDefaultProperties,
-    seeds: baselines.map(({ seed, first: { start, layout }, settled, moments }, i) => ({
-      seed,
-      start,
-      machines: machinesIn(layout),
-      ...(moments !== undefined && hasMoments && i < momentSeeds && { moments }),
-      settled: {
-        machines: machinesIn(settled.layout),
-        leaders: pinned === undefined ? leadersOf(settled.layout) : [],
-        isAfterWindow: moments !== undefined,
-      },
-    })),
+    seeds: baselines.map((each, i) => seedPlanOf(each.seed, each, hasMoments && i < momentSeeds)),
     closerSeeds: isRecording ? [] : numbers.filter((seed) => !seeds.includes(seed)).slice(0, closerSeeds),
     properties: judged.map((text) => propertyPlan(text, baselines, added, spec, scope)),
     notes: [
@@ -183,7 +190,14 @@ async function planSearch(
     ],
   };
   requireFewRuns(countRuns(plan), options, hasMoments);
-  return { plan, added, runner, hasMoments };
+  // The tasks of a real swarm are where they are.
+  const isPlaced = options.swarm !== undefined && spec.stack?.file === undefined;
+  return {
+    plan: isPlaced ? plan : await withWorstPlacements(plan, runner, seedPlanOf),
+    added,
+    runner,
+    hasMoments,
+  };
 }
 
 /** The first property that holds without faults, but not if another manager takes over. */

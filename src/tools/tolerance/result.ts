@@ -2,6 +2,7 @@
 // All times are microseconds of virtual time.
 
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import type { Cause } from '../run/cause.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
 
 /** The faults that a search can try: those that several machines can have at the same moment. */
@@ -61,6 +62,8 @@ export interface SearchScope {
   /** Only for a workload with `lab faults begin`: each candidate also fails alone at each of these moments. */
   readonly moments?: { readonly count: number; readonly seeds: readonly string[] };
   readonly runs: number;
+  /** The further seeds with which some sets were tried, because more tasks ran on them. Absent if there were none. */
+  readonly placementSeeds?: readonly string[];
   /** The sets that came near a limit, and the most further seeds that one got. Absent if none did. */
   readonly closerLook?: { readonly sets: number; readonly seeds: number };
   /** Whether the properties are the default ones, because neither the user nor the file has any. */
@@ -74,8 +77,8 @@ export interface PropertyTolerance extends Answer {
   readonly within: number;
   /** One for each of `minimalFailures`. That of the empty set is a failure without any fault. */
   readonly counterexamples: readonly Counterexample[];
-  /** Among the sets that are survived. Absent if none of them causes an outage. `runs` are those of that set. */
-  readonly slowestRecovery?: { readonly set: FailureSet; readonly time: number; readonly runs: number };
+  /** Among the sets that are survived. Absent if none of them causes an outage. */
+  readonly slowestRecovery?: SlowestRecovery;
   /** The runs of the sets that count for it. */
   readonly runs: number;
   /** In how many of them a fault hit a machine that it depends on. Absent if that was not recorded. */
@@ -88,6 +91,12 @@ export interface PropertyTolerance extends Answer {
   readonly moments?: readonly FailingMoment[];
 }
 
+export interface SlowestRecovery extends Pick<Counterexample, 'set' | 'seed' | 'faults' | 'replay'> {
+  readonly time: number;
+  /** How many runs its set had. */
+  readonly runs: number;
+}
+
 export interface SetResult {
   readonly set: FailureSet;
   /** `violated` with any seed; else `not tested` if a run is missing or says nothing; else `held`. */
@@ -98,12 +107,10 @@ export interface SetResult {
   readonly failingSeeds: readonly string[];
 }
 
-export interface Counterexample {
+export interface Counterexample extends Omit<Cause, 'waitsFor'> {
   readonly set: FailureSet;
   /** `not tested` only for the empty set. */
   readonly verdict: FailedVerdict;
-  /** One sentence, without a full stop. */
-  readonly cause: string;
   /** With some of the seeds, the same set is survived. */
   readonly dependsOnPlacement: boolean;
   /** It breaks the property only if one of its machines leads, or only if none does. */
