@@ -258,6 +258,7 @@ const tolerance = program
     wholeNumber(0, maxSeeds),
   )
   .option('--require <number>', 'exit with 1 unless this many failures are tolerated', wholeNumber(0, 100))
+  .option('--verbose', 'also print the sets, the slowest run and the evidence of each property')
   .option('--json', 'print the answer as one line of JSON')
   .option('--html <file>', 'write a self-contained HTML report')
   .option(
@@ -271,7 +272,7 @@ const tolerance = program
     await judged(() => toleranceCommand(files, flags));
   });
 addSweepOptions(addStackOptions(tolerance.addOption(strictOption())));
-addMerge(tolerance, ['--require', '--strict', '--json', '--html'], async (paths, merge) => {
+addMerge(tolerance, ['--require', '--strict', '--verbose', '--json', '--html'], async (paths, merge) => {
   const { toleranceMergeCommand } = await import('./apps/cli/tolerance.ts');
   await judged(() => toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>()));
 });

@@ -24,11 +24,11 @@ export type { Lab } from './lab/api/lab.ts';
 export type { Plan, PlanLine } from './lab/session/plan/plan.ts';
 export type { FaultKind, FaultName } from './simulation/faults/kinds.ts';
 export type { FaultOptions } from './tools/campaign/fault-options.ts';
+export { toleranceText } from './tools/report/tolerance-content.ts';
 export type { Client, ClientOptions, ClientRequest, Program, ServedSwarm } from './tools/run/client.ts';
 export type { FaultCounts } from './tools/run/fault-counts.ts';
 export type { ToleranceOptions } from './tools/tolerance/prepare.ts';
 export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tools/tolerance/result.ts';
-export { reportText as toleranceText } from './tools/tolerance/text.ts';
 export { tolerance } from './tools/tolerance/tolerance.ts';
 
 /** @deprecated Use {@link LabProperty}. */

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
-import { exportHint } from '../../tools/run/command-line.ts';
+import { toleranceHint, toleranceText } from '../../tools/report/tolerance-content.ts';
 import { notSimulatedIn, strictProblem } from '../../tools/run/not-simulated.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
@@ -20,7 +20,7 @@ import type { ToleranceReport } from '../../tools/tolerance/result.ts';
 import { searchResults } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
 import { type ShardJson, searchFormat, searchId, shardJson } from '../../tools/tolerance/shards.ts';
-import { announcement, brokenFiles, reportText } from '../../tools/tolerance/text.ts';
+import { announcement } from '../../tools/tolerance/text.ts';
 import { type HtmlFlags, withHtmlFile } from './html-file.ts';
 import { runSweep, type SweepFlags } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';
@@ -31,6 +31,7 @@ export interface ToleranceFlags extends Omit<ToleranceOptions, 'properties'>, Ht
   /** The exit code is 1 unless this many failures are tolerated. */
   readonly require?: number;
   readonly json?: boolean;
+  readonly verbose?: boolean;
   readonly strict?: boolean;
 }
 
@@ -130,10 +131,21 @@ async function runSearch(
   return { plan, outcomes, problems };
 }
 
-function printReport(report: ToleranceReport, { json }: ToleranceFlags, shard?: ShardJson): void {
-  print(json === true ? JSON.stringify({ ...report, ...(shard && { shard }) }) : reportText(report));
-  const hint = exportHint(...brokenFiles(report));
-  if (json !== true && hint !== undefined) print(hint);
+function printReport(
+  report: ToleranceReport,
+  { json, verbose = false }: ToleranceFlags,
+  shard?: ShardJson,
+): void {
+  if (json === true) print(JSON.stringify({ ...report, ...(shard && { shard }) }));
+  else {
+    const more = verbose ? [] : ['--verbose and --html have the details of each property.'];
+    print(
+      [toleranceText(report, { verbose }), '', ...more]
+        .concat(toleranceHint(report) ?? [])
+        .join('\n')
+        .trimEnd(),
+    );
+  }
 }
 
 function exitCodeOf(report: ToleranceReport, { require: required, strict }: ToleranceFlags): number {

@@ -30,6 +30,11 @@ export interface CustomProperty extends Omit<Property, 'condition'> {
   readonly createProbe: (host: PropertyHost) => Probe;
 }
 
+export interface ProbedCondition {
+  readonly condition: Condition;
+  readonly probe: Probe;
+}
+
 export interface StatedProperty {
   readonly property: Property | CustomProperty;
   readonly monitor: Monitor;
@@ -89,7 +94,7 @@ export class Properties {
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /** Called at the moment of each failure. */
-  onFailure: (failure: PropertyFailure, condition: Condition | undefined) => void = () => {};
+  onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
 
   constructor(host: PropertyHost) {
     this.#host = host;
@@ -196,7 +201,11 @@ export class Properties {
       result,
       probe,
       swarm.world,
-      (failure) => this.#fail({ ...failure, subject: probe.subject?.() ?? subjectOf(condition) }, condition),
+      (failure) =>
+        this.#fail(
+          { ...failure, subject: probe.subject?.() ?? subjectOf(condition) },
+          condition && { condition, probe },
+        ),
       saved?.monitor,
     );
     this.#abandoned.delete(property.text);
@@ -330,10 +339,10 @@ export class Properties {
     }
   }
 
-  #fail(failure: PropertyFailure, condition?: Condition): void {
+  #fail(failure: PropertyFailure, probed?: ProbedCondition): void {
     this.#failures.push(failure);
     this.#failures.sort((a, b) => a.at - b.at || (a.promise < b.promise ? -1 : 1));
-    this.onFailure(failure, condition);
+    this.onFailure(failure, probed);
     this.#host.addStoryLine('trouble', '', verdictText(failure));
   }
 

@@ -1,12 +1,20 @@
 // The outcome of one seed of a campaign. It is a line of the `--json` output, so the keys are fixed.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { CoveragePoint } from '../self-test/coverage.ts';
 import type { Result } from '../self-test/result.ts';
-import { held, outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
+import {
+  type Failure,
+  held,
+  type Observation,
+  outcomeOf,
+  type RunOutcome,
+  type RunVerdict,
+} from '../sweep/outcome.ts';
 
 export interface SeedOutcome extends RunOutcome {
   readonly seed: string;
@@ -63,13 +71,23 @@ export function verdictOfFailure(failure: PropertyFailure | undefined): RunVerdi
  * @param outcomes in the order of their seeds
  */
 export function firstFailures(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
-  const firsts = new Map<string, SeedOutcome>();
-  for (const outcome of outcomes) {
-    if (outcome.broken === undefined) continue;
-    const { promise, location, ownMachine } = outcome.broken;
-    const key = ownMachine ?? `${promise}\n${location}`;
-    if (!firsts.has(key)) firsts.set(key, outcome);
-  }
+  const firsts = groupsOf(
+    outcomes.filter(({ broken }) => broken !== undefined),
+    ({ broken }) => broken?.ownMachine ?? [broken?.promise, broken?.location],
+  ).map(([first]) => first);
   const rank = ({ broken }: SeedOutcome): number => Number(broken?.ownMachine !== undefined);
-  return [...firsts.values()].sort((one, other) => rank(one) - rank(other));
+  return firsts.sort((one, other) => rank(one) - rank(other));
+}
+
+/** As `firstFailures`, with one seed for all properties that lack the quorum, or wait for the same machines. */
+export function firstOfEachCause(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
+  return groupsOf(firstFailures(outcomes), (outcome) => {
+    const { causeKind, waitsFor } =
+      violationsOf(outcome).find(({ property }) => property === outcome.broken?.promise) ?? {};
+    return causeKind === 'no quorum' || causeKind === 'no node' ? [causeKind, waitsFor] : outcome.run;
+  }).map(([first]) => first);
+}
+
+export function violationsOf({ properties }: SeedOutcome): readonly (Observation & Failure)[] {
+  return properties.flatMap((each) => (each.verdict === 'violated' ? each : []));
 }

@@ -3,10 +3,9 @@
 
 import { count } from '../../lab/base/wording.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
-import { faultCountsText } from '../run/fault-counts.ts';
-import { notSimulatedIn, notSimulatedText } from '../run/not-simulated.ts';
 import { coveragePoints, coveragePointText } from '../self-test/coverage.ts';
 import { exemptionCountsText } from '../self-test/self-test.ts';
+import { injectedText } from '../sweep/evidence-text.ts';
 import { type Gap, type Judgement, judge } from '../sweep/judge.ts';
 import { readRunName } from '../sweep/run-name.ts';
 import { compareSeeds, seedsText } from '../sweep/shard.ts';
@@ -78,7 +77,7 @@ function faultLines({ outcomes, faults }: Judgement<SeedOutcome>): readonly stri
   const unrecorded = outcomes.filter((outcome) => outcome.faults === undefined).length;
   const faultless = outcomes.filter((outcome) => outcome.faults?.total === 0).length;
   const injected = [
-    ...(unrecorded < outcomes.length ? [faultCountsText(faults)] : []),
+    ...(unrecorded < outcomes.length ? [injectedText({ outcomes, faults })] : []),
     ...(faults.total > 0 && faultless > 0 ? [`none in ${count(faultless, 'seed')}`] : []),
     ...(unrecorded > 0 ? [`not recorded for ${count(unrecorded, 'seed')}`] : []),
   ];
@@ -111,61 +110,4 @@ function coverageLines(outcomes: readonly SeedOutcome[]): readonly string[] {
       ? [exemptionCountsText(outcomes.flatMap(({ exemptions = [] }) => exemptions))]
       : []),
   ];
-}
-
-/** A list may be empty. */
-export type TitledList = readonly [heading: string, lines: readonly string[]];
-
-/**
- * The failures other than those of properties, and what was not simulated.
- * @param replayOf the command that repeats a seed
- */
-export function failureLists(
-  { outcomes, failed, properties }: CampaignSummary,
-  replayOf: (outcome: SeedOutcome) => string | undefined,
-): readonly TitledList[] {
-  const others = failed.filter(
-    ({ broken }) => properties.length > 0 && !properties.some(({ property }) => property === broken?.promise),
-  );
-  const own = others.filter(({ broken }) => broken?.ownMachine !== undefined);
-  const machine = own[0]?.broken?.ownMachine;
-  const placeOf = ({ broken }: SeedOutcome) => (broken ? [broken.location ?? broken.promise] : []);
-  return [
-    [
-      'Other failures',
-      tally(
-        others.filter((each) => !own.includes(each)),
-        placeOf,
-      ),
-    ],
-    [
-      `Failures while the script's own machine was unreachable (--spare ${machine} leaves it out)`,
-      tally(own, placeOf),
-    ],
-    [
-      'Commands that failed without stopping the workload',
-      tally(outcomes, ({ failedCommands = [] }) => failedCommands, replayOf),
-    ],
-    ['Not simulated', notSimulatedIn(outcomes).notSimulated?.map(notSimulatedText) ?? []],
-  ];
-}
-
-/** Each text once, with the number of seeds that have it, and the first of them. */
-function tally(
-  outcomes: readonly SeedOutcome[],
-  textsOf: (outcome: SeedOutcome) => readonly string[],
-  replayOf: (outcome: SeedOutcome) => string | undefined = () => undefined,
-): readonly string[] {
-  const counts = new Map<string, { readonly first: SeedOutcome; readonly seeds: number }>();
-  for (const outcome of outcomes) {
-    for (const text of textsOf(outcome)) {
-      const { first = outcome, seeds = 0 } = counts.get(text) ?? {};
-      counts.set(text, { first, seeds: seeds + 1 });
-    }
-  }
-  return Array.from(counts, ([text, { first, seeds }]) => {
-    const replay = replayOf(first);
-    const which = seeds === 1 ? `seed ${first.seed}` : `${seeds} seeds, first seed ${first.seed}`;
-    return `${text} (${which})${replay === undefined ? '' : `: ${replay}`}`;
-  });
 }

@@ -4,22 +4,20 @@ import { count } from '../../lab/base/wording.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
-import { type CoverageTable, coverageCells } from '../campaign/coverage-table.ts';
 import { hitTogether } from '../campaign/gaps.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
-import type { CampaignSummary, TitledList } from '../campaign/summary.ts';
+import type { CampaignSummary } from '../campaign/summary.ts';
 import { checkTest, type Subject } from '../run/check-test.ts';
-import { exportHint } from '../run/command-line.ts';
 import { planWorkload } from '../run/plan-workload.ts';
-import { observedText, rounded } from '../sweep/evidence-text.ts';
+import { rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
+import type { CampaignContent } from './campaign-content.ts';
 import { histogram } from './histogram.ts';
 import { type Content, type Html, html } from './html.ts';
 import {
   badge,
   command,
   folded,
-  list,
   listSection,
   note,
   notMeasured,
@@ -27,12 +25,11 @@ import {
   plate,
   preformatted,
   rows,
-  scrolling,
   section,
-  table,
 } from './page.ts';
 import { type PairCell, pairGrid, pairKey } from './pair-grid.ts';
 import { type Run, rerun, underSchedule } from './rerun.ts';
+import { sectionHtml } from './sections.ts';
 
 /** The first seed that failed in one way. */
 export interface Finding {
@@ -50,22 +47,20 @@ export interface Finding {
   readonly text: string | undefined;
 }
 
-export interface CampaignReport extends CampaignSummary {
+export interface CampaignReport extends CampaignSummary, CampaignContent {
   /** The user's workload, if it is at hand. */
   readonly subject: Subject | undefined;
-  readonly lists: readonly TitledList[];
   readonly findings: readonly Finding[];
 }
 
 const maxCounterexamples = 20;
 
 export async function campaignHtml(summary: CampaignReport): Promise<string> {
-  const { run, verdict, counts, facts, outcomes, problems, properties, findings } = summary;
+  const { run, verdict, counts, facts, outcomes, problems, sections, hint, findings } = summary;
   const counterexamples: Html[] = [];
   for (const finding of findings.slice(0, maxCounterexamples))
     counterexamples.push(await counterexample(finding, summary));
   const shard = run !== undefined && 'shard' in run && run.shard.of > 1 ? run.shard : undefined;
-  const hint = verdict === 'violated' ? exportHint(run?.file) : undefined;
   const title = [
     run?.file === undefined ? 'swarmlab self-test' : `swarmlab campaign ${run.file}`,
     shard && `--shard ${shard.number}/${shard.of}`,
@@ -82,9 +77,10 @@ export async function campaignHtml(summary: CampaignReport): Promise<string> {
         'Why this campaign cannot pass',
         problems.map(({ message }) => message),
       ),
-      properties.length > 0 && section('Properties', plate(propertyTable(summary))),
-      summary.lists.map(([heading, lines]) => listSection(heading, lines)),
-      section('Not tested', plate(list(notTested(summary)))),
+      sections.map((each) => sectionHtml(each)),
+      note(
+        `A campaign is a sample: other faults, times and placements than those of these seeds are not tested. ${summary.gaps ? 'A long loss is a crash that outlasts every limit.' : 'What its faults have left out is not recorded.'}`,
+      ),
       findings.length > 0 &&
         section(
           'Counterexamples',
@@ -92,26 +88,11 @@ export async function campaignHtml(summary: CampaignReport): Promise<string> {
             `The first seed that failed in each way${findings.length > maxCounterexamples ? `; ${maxCounterexamples} of ${findings.length} are shown` : ''}.`,
           ),
           counterexamples,
-          hint !== undefined && note(hint),
         ),
-      summary.gaps && coverageSection(summary.gaps.table),
+      hint !== undefined && note(hint),
       pairSection(summary),
       recoverySection(summary),
     ],
-  );
-}
-
-function notTested({ notTested: gaps }: CampaignReport): readonly string[] {
-  return [
-    ...(gaps ?? ['which machines and limits the faults have left out is not recorded for this campaign']),
-    'other faults, times and placements than those of these seeds: a campaign is a sample',
-  ];
-}
-
-function propertyTable({ properties }: CampaignReport): Html {
-  return table(
-    ['Property', 'Verdict', 'Observed'],
-    properties.map((each) => [html`<code>${each.property}</code>`, badge(each.verdict), observedText(each)]),
   );
 }
 
@@ -140,24 +121,6 @@ function runOf({ seed, schedule, plan, failure }: Finding, { subject }: Campaign
   const invariants = failure.invariant !== undefined;
   return (options) =>
     checkTest({ workload: planWorkload(plan), seed: plan.seed }, { ...options, invariants });
-}
-
-function coverageSection(coverage: CoverageTable): Html {
-  const [[, ...headings] = [], ...body] = coverageCells(coverage);
-  const cell = (text: string): Html =>
-    text === '-' ? html`<td class="unknown">none</td>` : html`<td class="good">${text}</td>`;
-  const head = headings.map((name) => html`<th scope="col">${name}</th>`);
-  const lines = body.map(([name, ...row]) => html`<tr><th scope="row">${name}</th>${row.map(cell)}</tr>`);
-  return section(
-    'Faults by machine and kind',
-    note('How many faults hit each machine. A long loss is a crash that outlasts every limit.'),
-    plate(
-      scrolling(
-        'The number of faults of each kind on each machine',
-        html`<table class="grid wide"><thead><tr><td></td>${head}</tr></thead><tbody>${lines}</tbody></table>`,
-      ),
-    ),
-  );
 }
 
 interface PairCount {

@@ -4,11 +4,8 @@ import { count } from '../../lab/base/wording.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Subject } from '../run/check-test.ts';
-import { exportHint } from '../run/command-line.ts';
-import { notSimulatedText } from '../run/not-simulated.ts';
 import { verdictOf } from '../tolerance/answer.ts';
 import type {
-  Counterexample,
   FailureSet,
   FileTolerance,
   PropertyTolerance,
@@ -16,36 +13,15 @@ import type {
   SetResult,
   ToleranceReport,
 } from '../tolerance/result.ts';
-import {
-  brokenFiles,
-  certaintyText,
-  comparisonRows,
-  conditionText,
-  evidenceText,
-  type FailureGroup,
-  failureGroups,
-  scopeText,
-  slowestText,
-  toleratesText,
-  unitOf,
-} from '../tolerance/text.ts';
+import { toleratesText, unitOf } from '../tolerance/text.ts';
+import type { RunEntry } from './content.ts';
 import { histogram } from './histogram.ts';
-import { type Content, type Html, html } from './html.ts';
-import {
-  badge,
-  command,
-  folded,
-  list,
-  note,
-  notMeasured,
-  page,
-  plate,
-  rows,
-  section,
-  table,
-} from './page.ts';
+import { type Content, html } from './html.ts';
+import { folded, list, note, notMeasured, page, plate, section } from './page.ts';
 import { type PairCell, pairGrid } from './pair-grid.ts';
 import { rerun, underSchedule } from './rerun.ts';
+import { entryHtml, sectionHtml } from './sections.ts';
+import { comparison, detailsOf, fileContent, toleranceHint } from './tolerance-content.ts';
 
 export interface ToleranceContext {
   /** The test of each file; none after a merge. */
@@ -54,10 +30,8 @@ export interface ToleranceContext {
   readonly required: number | undefined;
 }
 
-/** For each property. */
-const maxTimelines = 6;
-/** For each file, though each property that breaks gets one. */
-const maxTimelinesOfFile = 24;
+/** For each file. */
+const maxTimelines = 24;
 
 export async function toleranceHtml(
   report: ToleranceReport,
@@ -65,14 +39,10 @@ export async function toleranceHtml(
 ): Promise<string> {
   const { files } = report;
   const [only] = files.length === 1 ? files : [];
-  const body: Content[] = [];
-  if (only === undefined) {
-    const [headings = [], ...answers] = comparisonRows(files);
-    body.push(section('Comparison', plate(table(headings, answers))));
-  }
+  const body: Content[] = [only === undefined && sectionHtml(comparison(files))];
   for (const [i, file] of files.entries())
     body.push(await fileSections(file, subjects[i], only === undefined));
-  const hint = exportHint(...brokenFiles(report));
+  const hint = toleranceHint(report);
   if (hint !== undefined) body.push(note(hint));
   const answer =
     only === undefined
@@ -88,15 +58,11 @@ export async function toleranceHtml(
       headline: `${answer}${report.complete ? '' : '; the search is incomplete'}`,
       facts: [
         ...(required === undefined ? [] : [`Required: a tolerance of ${required}.`]),
-        ...(only === undefined ? [] : scopeLines(only)),
+        ...(only === undefined ? [] : fileContent(only).facts),
       ],
     },
     body,
   );
-}
-
-function scopeLines({ search }: FileTolerance): readonly string[] {
-  return [scopeText(search), certaintyText(search)];
 }
 
 async function fileSections(
@@ -106,50 +72,39 @@ async function fileSections(
 ): Promise<Content> {
   const { search, properties } = file;
   const heading = (text: string) => (isOneOfSeveral ? `${file.file}: ${text}` : text);
-  const breaking = properties.filter(({ counterexamples }) => counterexamples.length > 0).length;
-  const timelines = Math.max(1, Math.min(maxTimelines, Math.floor(maxTimelinesOfFile / breaking)));
-  const details: Html[] = [];
-  for (const property of properties.toSorted((one, other) => one.tolerates - other.tolerates)) {
-    const groups = groupsOf(property, search);
-    const plates: Html[] = [];
-    for (const group of groups.slice(0, timelines))
-      plates.push(await counterexample(property, group, subject));
-    const drawn = groups.slice(0, timelines).map(({ example }) => example);
-    const others = property.counterexamples.filter((each) => !drawn.includes(each));
-    details.push(
-      section(
-        heading(property.property),
-        property.tolerates >= 0 &&
-          plate(
-            html`<div class="columns"><div>${pairs(property, search)}</div><div>${recoveries(property)}</div></div>`,
-          ),
-        plates,
-        others.length > 0 &&
-          plate(
-            folded(
-              `${count(others.length, 'more set')} that ${others.length === 1 ? 'breaks' : 'break'} it`,
-              list(others.map(otherSet)),
-            ),
-          ),
-      ),
+  const { facts, sections, causes } = fileContent(file);
+  const charts = new Map<RunEntry, Content>();
+  for (const cause of causes.slice(0, maxTimelines)) {
+    const { answer, example } = cause.shown;
+    const { chart } = await rerun(
+      subject && underSchedule(subject, example.seed, example.faults),
+      ({ promise, at }) => promise === answer.property && at === example.at,
     );
+    charts.set(cause, causes.length > 1 ? folded('Timeline', chart) : chart);
   }
+  const sorted = properties.toSorted((one, other) => one.tolerates - other.tolerates);
   return [
-    section(
-      heading('Properties'),
-      isOneOfSeveral && note(scopeLines(file).join(' ')),
-      search.hasDefaultProperties && note('No property was given, so these are the default ones.'),
-      plate(
-        table(
-          ['Property', 'Answer', 'Breaks with', 'Slowest recovery', 'Evidence'],
-          properties.map((each) => propertyRow(each, search)),
+    isOneOfSeveral && section(file.file, note(facts.join(' '))),
+    sections.map((each) => sectionHtml({ ...each, heading: heading(each.heading) }, charts)),
+    section(heading('Not tested'), plate(list(limitsOf(search)))),
+    section(heading('Details'), plate(sorted.map((each) => folded(each.property, details(each, search))))),
+  ];
+}
+
+function details(property: PropertyTolerance, search: SearchScope): Content {
+  const { tolerates, moments = [] } = property;
+  return [
+    detailsOf(property, search).map((entry) => entryHtml(entry)),
+    tolerates >= 0 &&
+      html`<div class="columns"><div>${pairs(property, search)}</div><div>${recoveries(property)}</div></div>`,
+    moments.length > 0 && [
+      html`<h3>The moments that break it, counted from lab faults begin</h3>`,
+      list(
+        moments.map(
+          ({ set, start, seed, after }) => `${set} at ${timeText(start)} with seed ${seed}: ${after}`,
         ),
       ),
-    ),
-    section(heading('Not tested'), plate(list([...file.notes, ...limitsOf(search)]))),
-    file.notSimulated &&
-      section(heading('Not simulated'), plate(list(file.notSimulated.map(notSimulatedText)))),
-    details,
+    ],
   ];
 }
 
@@ -164,28 +119,6 @@ function limitsOf(search: SearchScope): readonly string[] {
     moments === undefined
       ? 'failures at other moments, such as during an update (`lab faults begin`)'
       : `more than one ${unitOf(search)} at a later moment than \`lab faults begin\``,
-  ];
-}
-
-function groupsOf(property: PropertyTolerance, search: SearchScope): readonly FailureGroup[] {
-  const [example] = property.counterexamples;
-  return example?.set.length === 0
-    ? [{ text: 'no fault at all', sets: [[]], example }]
-    : failureGroups(property, search);
-}
-
-function propertyRow(property: PropertyTolerance, search: SearchScope): readonly Content[] {
-  const { slowestRecovery: slowest, complete, sets } = property;
-  const groups = groupsOf(property, search).map(({ text, example }) =>
-    example.verdict === 'violated' ? text + conditionText(example) : `not tested: ${example.cause}`,
-  );
-  const noRecovery = sets.some(({ verdict }) => verdict === 'held') ? 'no outage' : 'not measured';
-  return [
-    html`<code>${property.property}</code>`,
-    [toleratesText(property, search), !complete && ' (incomplete)'],
-    groups.length > 1 ? list(groups, maxTimelines) : (groups[0] ?? 'no set that was tried'),
-    slowest === undefined ? noRecovery : slowestText(slowest),
-    evidenceText(property),
   ];
 }
 
@@ -252,32 +185,4 @@ function recoveries({ sets, within }: PropertyTolerance): Content {
       `The longest outage of each run. Of the ${runs}, ${survived.length - times.length} had none. The limit is ${timeText(within)}.`,
     ),
   ];
-}
-
-async function counterexample(
-  tolerance: PropertyTolerance,
-  { text, sets, example }: FailureGroup,
-  subject: Subject | undefined,
-): Promise<Html> {
-  const { set, verdict, cause, seed, faults, at, replay } = example;
-  const { chart } = await rerun(
-    subject && underSchedule(subject, seed, faults),
-    (failure) => failure.promise === tolerance.property && failure.at === at,
-  );
-  const moments = (tolerance.moments ?? []).filter((moment) => keyOf(moment.set) === keyOf(set));
-  return plate(
-    html`<h3>${badge(verdict)} with ${text}${conditionText(example)}</h3>
-      <p>${sets.length > 1 ? `For example ${set.join(', ')} with seed` : 'Seed'} ${seed}: ${cause}</p>`,
-    chart,
-    moments.length > 0 &&
-      folded(
-        `The ${count(moments.length, 'moment')} at which ${set.join(', ')} breaks it, counted from lab faults begin`,
-        list(moments.map((moment) => `${timeText(moment.start)} with seed ${moment.seed}: ${moment.after}`)),
-      ),
-    rows([['Run it again', command(replay)]]),
-  );
-}
-
-function otherSet(example: Counterexample): Html {
-  return html`<p><b>${example.set.join(', ')}</b>${conditionText(example)}: ${example.cause}</p>${command(example.replay)}`;
 }

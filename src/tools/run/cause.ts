@@ -3,9 +3,9 @@
 import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
 import { blockingTaskError, convergenceBlocker } from '../../lab/observe/blockers.ts';
 import { shouldRun } from '../../lab/observe/converged.ts';
-import type { Condition } from '../../lab/properties/conditions/condition.ts';
 import { quorumProbe } from '../../lab/properties/conditions/quorum.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import type { ProbedCondition } from '../../lab/properties/properties.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -33,23 +33,27 @@ export interface Cause {
 
 /** What was observed, and for a service what keeps Swarm from restoring it. */
 export function causeOf(
-  { promise, found, verdict }: PropertyFailure,
-  condition: Condition | undefined,
+  { promise, found, verdict, never }: PropertyFailure,
+  probed: ProbedCondition | undefined,
   { swarm, properties, lab }: Session,
 ): Cause {
   const { service, within = 0 } = properties.results.find(({ text }) => text === promise) ?? {};
   const quorum = quorumProbe(swarm);
   if (verdict === 'not tested') return { cause: found };
-  if (condition?.kind === 'keeps its data') return { cause: found, causeKind: 'data lost' };
-  if (condition?.kind === 'has quorum' && !quorum.holds()) return { cause: found, causeKind: 'no quorum' };
+  const isAboutData = probed?.condition.kind === 'keeps its data';
+  // Data that cannot be read while its task waits is not lost.
+  if (isAboutData && !never && !probed.probe.holds()) return { cause: found, causeKind: 'data lost' };
+  if (probed?.condition.kind === 'has quorum' && !quorum.holds())
+    return { cause: found, causeKind: 'no quorum' };
   if (service === undefined) return { cause: found };
-  if (within === 0) return { cause: found, causeKind: 'interrupted' };
+  if (within === 0 && !isAboutData) return { cause: found, causeKind: 'interrupted' };
   if (!quorum.holds()) {
     const cause = `${found}, and without a quorum no task is replaced: ${quorum.found()}`;
     return { cause, causeKind: 'no quorum' };
   }
   const abandoned = convergenceBlocker(swarm, service);
   const blocker = abandoned ?? blockingTaskError(swarm, service, (name) => lab.converged(name));
+  if (blocker === undefined && isAboutData) return { cause: found };
   if (blocker === undefined)
     return { cause: `${found}, and the limit of ${timeText(within)} is over`, causeKind: 'too slow' };
   const cause = found.includes(blocker) ? found : `${found}: ${blocker}`;

@@ -70,8 +70,8 @@ export async function checkTest(
       session.onWorldReplaced(() => counter.watch(session.swarm));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);
       // The swarm goes on changing after a violation, so the cause is read at once.
-      session.properties.onFailure = (failure, condition) =>
-        causes.set(failure, causeOf(failure, condition, session));
+      session.properties.onFailure = (failure, probed) =>
+        causes.set(failure, causeOf(failure, probed, session));
       options.onSession?.(session);
     },
     onFailure: (failure) => failed.push({ ...failure, faults: counter.counts }),

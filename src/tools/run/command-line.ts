@@ -41,9 +41,9 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
     .join(' ');
 }
 
-/** For a report with counterexamples of these files; undefined unless one is named like a script or a stack file. */
+/** For a report with runs of these files; undefined unless one is named like a script or a stack file. */
 export function exportHint(...files: readonly (string | undefined)[]): string | undefined {
   return files.some((file) => /\.(?:sh|bash|ya?ml)$/.test(file ?? ''))
-    ? 'To confirm a counterexample on a real swarm, add --export confirm.sh to the command that repeats it.'
+    ? 'To confirm a run on a real swarm, add --export confirm.sh to the command that repeats it.'
     : undefined;
 }

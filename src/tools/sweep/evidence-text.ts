@@ -1,9 +1,12 @@
-// What the runs of a sweep have shown about a property, in words.
+// What the runs of a sweep have shown, in words.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
-import { timeText } from '../../lab/session/faults/schedule.ts';
+import { parseSchedule, timeText } from '../../lab/session/faults/schedule.ts';
+import { usualName } from '../../simulation/faults/kinds.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
-import type { PropertyEvidence } from './judge.ts';
+import { faultCountsText } from '../run/fault-counts.ts';
+import type { Judgement, PropertyEvidence } from './judge.ts';
 
 /**
  * Such as `has quorum: held in 20 seeds; exposed in 9; 5 outages ended (median 14.2s, 90% within 18s, longest
@@ -53,4 +56,19 @@ function outageTexts(
 export function rounded(time: number): string {
   const unit = time < second ? millisecond : 100 * millisecond;
   return timeText(Math.max(1, Math.round(time / unit)) * unit);
+}
+
+/** The faults by the names of `--fault-kinds`. Runs without a schedule have only the counts of their effects. */
+export function injectedText({ outcomes, faults }: Pick<Judgement, 'outcomes' | 'faults'>): string {
+  if (faults.total === 0 || outcomes.some(({ schedule }) => schedule === undefined))
+    return faultCountsText(faults);
+  const names = outcomes
+    .map(({ schedule = 'none' }) => parseSchedule('schedule', schedule))
+    .flatMap((each) => [
+      ...each.faults.map(({ kind }) => usualName(kind)),
+      ...(each.requestFaults ?? []).map(({ kind }) => kind),
+    ]);
+  if (names.length === 0) return "none besides the workload's own";
+  const kinds = groupsOf(names, String).map((alike) => `${alike.length} ${alike[0]}`);
+  return `${names.length} (${kinds.join(', ')}); the leader was hit ${count(faults.leader, 'time')}`;
 }

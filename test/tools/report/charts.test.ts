@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { subjectOf } from '../../../src/tools/campaign/spec.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
 import { campaignHtml, countPairs } from '../../../src/tools/report/campaign.ts';
+import { campaignContent } from '../../../src/tools/report/campaign-content.ts';
 import { binsOf } from '../../../src/tools/report/histogram.ts';
 import { html } from '../../../src/tools/report/html.ts';
 import { pairKey } from '../../../src/tools/report/pair-grid.ts';
@@ -175,7 +176,12 @@ test('10,000 seeds on 100 machines give a small file, whose grid has the machine
   const inventory = { machines, managers: [], domains: [] };
   const run = { file: 'large.sh', test: { properties: [], invariants: false, inventory } };
   const summary = summaryOf({ outcomes, problems: [], run });
-  const markup = await campaignHtml({ ...summary, subject: undefined, lists: [], findings: [] });
+  const markup = await campaignHtml({
+    ...summary,
+    subject: undefined,
+    ...campaignContent(summary, () => undefined),
+    findings: [],
+  });
   expect(markup.length).toBeLessThan(50_000);
   expect(gridsOf(markup)[1]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);
   expect(textOf(markup)).toMatch(

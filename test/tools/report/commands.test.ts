@@ -71,8 +71,10 @@ describe('a tolerance search', () => {
       ['manager1 ✓', 'manager2 ✓ ✓', 'manager3 ✓ ✓ ✓', 'worker1 ↳ ↳ ↳ ✕'],
       ['manager1 ✓', 'manager2 ✕ ✓', 'manager3 ✕ ✕ ✓', 'worker1 ✓ ✓ ✓ ✓'],
     ]);
-    expect(text).toMatch(/with any 2 of manager1, manager2, manager3 .* leader none with a quorum for 1m /);
-    expect(text.match(/swarmlab run /g)).toHaveLength(4);
+    expect(text).toMatch(
+      /with 2: any 2 of manager1, manager2, manager3 .* leader none with a quorum for 1m /,
+    );
+    expect(text.match(/swarmlab run /g)).toHaveLength(6);
     expect(text).not.toContain('no timeline');
   });
 
@@ -108,6 +110,7 @@ describe('a stack check', () => {
     expect(code).toBe(1);
     expect(text).toContain('violated shop: failed with 1 finding');
     expect(gridsOf(markup)[0]?.[0]).toMatch(/^db ✓ ok .*✕ FAIL 1/);
+    expect(markup).toContain('<td class="partial">! down</td>');
     expect(text).toMatch(/\(data-left-behind\).*merge into the file.*constraints:.*shop.yml --show 1/);
   });
 

@@ -71,6 +71,24 @@ test.each([
   }
 });
 
+test.each(['tolerance --up-to 1 --seeds 1', 'campaign --seeds 1..3 --fault-kinds crash'])(
+  'the command of the slowest run of %s repeats its outage, and can be exported',
+  (command) => {
+    write('web.sh', 'lab cluster --managers 3 --workers 0', 'docker service create -q --name web nginx');
+    const { stdout } = shell(
+      `swarmlab ${command} web.sh --workers 1 --property 'web.running >= 1 within 3m'`,
+    );
+    const [, seconds, replay = ''] =
+      /recovery (?:in )?([\d.]+) ?s .*\n +(swarmlab run .*)/.exec(stdout) ?? [];
+    const { status, stderr } = shell(replay);
+    expect(status).toBe(0);
+    expect(Math.abs(Number(/longest outage ([\d.]+)s/.exec(stderr)?.[1]) - Number(seconds))).toBeLessThan(
+      0.11,
+    );
+    expect(shell(`${replay} --export confirm-${command[0]}.sh`).status).toBe(0);
+  },
+);
+
 test('a real swarm is searched and replayed without a file', () => {
   const inspect = 'docker node inspect $(docker node ls -q); docker service inspect db';
   write(
@@ -93,7 +111,7 @@ test('a real swarm is searched and replayed without a file', () => {
 
 test('files are compared, and --require decides the exit code', () => {
   const both = shell('swarmlab tolerance three.sh db.sh --seeds 1 --up-to 2 --require 1');
-  expect(both.stdout).toMatch(/^has quorum within 1m +1 +0$/m);
+  expect(both.stdout).toMatch(/^ +has quorum within 1m +1 +0$/m);
   expect(both.stderr).toMatch(/^three\.sh: up to 16 runs.*--require 1 is not met/s);
   expect(both.status).toBe(1);
   expect(shell('swarmlab tolerance three.sh --seeds 1 --up-to 1 --require 1').status).toBe(0);

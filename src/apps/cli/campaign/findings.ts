@@ -1,4 +1,4 @@
-// Prints a shrunk counterexample for each property that a campaign has found violated.
+// Prints a shrunk counterexample for each way in which a campaign has failed.
 
 import process from 'node:process';
 import { quoted } from '../../../lab/base/shell-words.ts';
@@ -6,7 +6,12 @@ import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { shrinkingSteps } from '../../../tools/campaign/counterexample.ts';
-import { firstFailures, isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
+import {
+  firstFailures,
+  firstOfEachCause,
+  isSaved,
+  type SeedOutcome,
+} from '../../../tools/campaign/outcome.ts';
 import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { reportOf } from '../../../tools/campaign/report.ts';
@@ -73,7 +78,7 @@ export class Findings {
 
   /** The counterexamples as data. They are shrunk only if they have been printed. */
   list(outcomes: readonly SeedOutcome[]): readonly Finding[] {
-    return firstFailures(outcomes).flatMap((outcome) => {
+    return firstOfEachCause(outcomes).flatMap((outcome) => {
       const { run, seed, broken: failure } = outcome;
       if (failure === undefined) return [];
       return {
@@ -100,7 +105,7 @@ export class Findings {
       isInterrupted = true;
     };
     process.once('SIGINT', interrupt);
-    for (const outcome of firstFailures(outcomes)) {
+    for (const outcome of firstOfEachCause(outcomes)) {
       const { run, seed, broken } = outcome;
       if (broken === undefined) continue;
       const start = performance.now();

@@ -4,16 +4,15 @@ import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { formatTime } from '../../../lab/base/time.ts';
-import { aligned, count } from '../../../lab/base/wording.ts';
-import { coverageCells } from '../../../tools/campaign/coverage-table.ts';
+import { count } from '../../../lab/base/wording.ts';
 import { junitText } from '../../../tools/campaign/junit.ts';
 import { isSaved } from '../../../tools/campaign/outcome.ts';
-import { type CampaignSummary, failureLists, type TitledList } from '../../../tools/campaign/summary.ts';
+import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { painter, print, printError } from '../../../tools/io/output.ts';
+import { type CampaignContent, campaignContent } from '../../../tools/report/campaign-content.ts';
+import { sectionLines } from '../../../tools/report/text.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
-import { exportHint } from '../../../tools/run/command-line.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
-import { evidenceText } from '../../../tools/sweep/evidence-text.ts';
 import { strictly } from '../../../tools/sweep/strict.ts';
 import type { HtmlFile } from '../html-file.ts';
 import { Findings } from './findings.ts';
@@ -50,21 +49,20 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
   };
   // Shrinking takes a while, and the process may be killed meanwhile.
   writeJunit();
-  const lists = failureLists(summary, findings.replayOf);
+  // Shrinking can change the cause, so these commands have all the faults of their seeds.
+  const content = campaignContent(summary, findings.replayOf);
   if (json === true) {
     print(summaryJson(summary, wall));
     for (const { message } of notes) printError(`note: ${message}`);
   } else if (outcomes.length > 0) {
     await findings.print(outcomes, skipsShrinking);
     writeJunit();
-    printSummary(summary, lists, wall);
-    const hint = verdict === 'violated' ? exportHint(run?.file) : undefined;
-    if (hint !== undefined) print(hint);
+    printSummary(summary, content, wall);
   }
   const added = options.savesTo?.add(findings.unsaved(outcomes)) ?? 0;
   if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
   for (const { message } of problems) printError(message);
-  await html?.writeCampaign({ ...summary, subject, lists, findings: findings.list(outcomes) });
+  await html?.writeCampaign({ ...summary, ...content, subject, findings: findings.list(outcomes) });
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 
@@ -93,10 +91,10 @@ function totalsOf({ outcomes }: CampaignSummary): { readonly events: number; rea
 
 function printSummary(
   summary: CampaignSummary,
-  lists: readonly TitledList[],
+  { sections, hint }: CampaignContent,
   wall: number | undefined,
 ): void {
-  const { verdict, counts, outcomes, facts, properties, gaps, notTested = [] } = summary;
+  const { verdict, counts, outcomes, facts } = summary;
   const { events, time } = totalsOf(summary);
   const painted = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts);
   const speed =
@@ -107,16 +105,5 @@ function printSummary(
   const saved = outcomes.filter(isSaved).length;
   const others = saved > 0 ? ` and ${count(saved, 'saved counterexample')}` : '';
   print(`${count(outcomes.length - saved, 'seed')}${others}: ${painted} (${figures})`);
-  for (const line of facts) print(line);
-  printList(['Properties', properties.map((each) => evidenceText(each))]);
-  for (const list of lists) printList(list);
-  if (gaps !== undefined) printList(['Faults by machine and kind', aligned(coverageCells(gaps.table), 2)]);
-  printList(['Not tested', notTested]);
-}
-
-const maxListed = 20;
-
-function printList([heading, lines]: TitledList): void {
-  const more = lines.length > maxListed ? [`and ${lines.length - maxListed} more`] : [];
-  if (lines.length > 0) print([`${heading}:`, ...lines.slice(0, maxListed), ...more].join('\n  '));
+  print([...facts, ...sections.flatMap(sectionLines)].concat(hint ?? []).join('\n'));
 }

@@ -8,6 +8,7 @@ import { WorldError } from '../../../simulation/sim/world.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
 import { failureText } from '../../../tools/run/scenario.ts';
 import { problemLines, type ScriptOutcome, scriptOutcome, stopText } from '../../../tools/run/session-run.ts';
+import { rounded } from '../../../tools/sweep/evidence-text.ts';
 import { type Judgement, judge } from '../../../tools/sweep/judge.ts';
 import { outcomeOf, type RunOutcome } from '../../../tools/sweep/outcome.ts';
 import type { RunFlags } from './flags.ts';
@@ -97,6 +98,15 @@ export function remarksOn({ problems, notes, properties }: Judgement): readonly 
       assumes === undefined || failed > 0 ? [] : `note: ${property}: assumes ${assumes}`,
     ),
   ];
+}
+
+/** What the faults of `--faults` have cost the properties that held. */
+export function outageNotes({ properties }: RunOutcome): readonly string[] {
+  return properties.flatMap((each) =>
+    each.verdict === 'held' && each.recovery > 0
+      ? `note: ${each.property}: longest outage ${rounded(each.recovery)}`
+      : [],
+  );
 }
 
 /** The keys of a run in the JSON. */

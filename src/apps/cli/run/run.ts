@@ -23,7 +23,7 @@ import type { CheckOptions } from '../../../tools/run/check-test.ts';
 import { notSimulatedLines } from '../../../tools/run/not-simulated.ts';
 import { reportingFailure } from '../report-failure.ts';
 import type { RunFlags } from './flags.ts';
-import { judgeRuns, type RunRequest, remarksOn, resultJson, runProgram } from './program.ts';
+import { judgeRuns, outageNotes, type RunRequest, remarksOn, resultJson, runProgram } from './program.ts';
 import { type Program, programsIn } from './programs.ts';
 import { runSeeds } from './seeds.ts';
 
@@ -108,7 +108,8 @@ async function runOnce(request: RunRequest, flags: RunFlags, options: CheckOptio
   const printRemarks = (): void => {
     for (const line of outcome.problems)
       printError(painter(process.stderr)(isScenario ? 'red' : undefined, line));
-    if (outcome.result.passed) for (const line of remarksOn(judgement)) printError(line);
+    if (outcome.result.passed)
+      for (const line of [...outageNotes(outcome), ...remarksOn(judgement)]) printError(line);
     for (const line of notSimulatedLines(result)) printError(line);
     if (flags.seed !== undefined && flags.seed !== result.seed)
       printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);

@@ -1,0 +1,15 @@
+// `Map.groupBy`, which Node.js 20 lacks.
+
+export type Group<T> = readonly [T, ...T[]];
+
+/** Groups the items whose keys have the same JSON, in the order of their first members. */
+export function groupsOf<T>(items: readonly T[], keyOf: (item: T) => unknown): readonly Group<T>[] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const key = JSON.stringify([keyOf(item)]);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
+}

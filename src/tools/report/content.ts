@@ -1,0 +1,36 @@
+// What the report of a sweep says, as data. `text.ts` prints it, and `sections.ts` draws it.
+
+import { notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
+import type { Verdict } from '../sweep/judge.ts';
+
+/** One without items is left out. */
+export type Section = { readonly heading: string } & (
+  | { readonly kind: 'list'; readonly items: readonly string[] }
+  | { readonly kind: 'runs'; readonly items: readonly RunEntry[] }
+  | { readonly kind: 'verdicts'; readonly items: readonly VerdictRow[] }
+  /** The cells of `counts` are numbers, or `-` for none. */
+  | { readonly kind: 'table' | 'counts'; readonly columns: Row; readonly items: readonly Row[] }
+);
+
+export type Row = readonly string[];
+
+/** Something that runs have shown, with the command that repeats one of them. */
+export interface RunEntry {
+  readonly title: string;
+  readonly lines: readonly string[];
+  readonly command: string | undefined;
+}
+
+export interface VerdictRow {
+  readonly property: string;
+  readonly verdict: Verdict;
+  readonly observed: string;
+}
+
+export function listed(heading: string, items: readonly string[]): Section {
+  return { heading, kind: 'list', items };
+}
+
+export function notSimulatedSection({ notSimulated = [] }: WithNotSimulated): Section {
+  return listed('Not simulated', notSimulated.map(notSimulatedText));
+}
