@@ -13,7 +13,7 @@ export type Instruction =
   /** Continues at `first`, and at `second` if that fails. `id` counts the forks. */
   | { readonly op: 'fork'; readonly id: number; first: number; second: number }
   | { readonly op: 'jump'; to: number }
-  | { readonly op: 'mark' | 'clear'; readonly register: number }
+  | { readonly op: 'mark'; readonly register: number }
   /** Fails unless the position has moved since the register was marked. */
   | { readonly op: 'moved'; readonly register: number }
   /** Its own instructions follow, up to `end`. */
@@ -98,13 +98,9 @@ export function compileExpression({ root, names }: ParsedExpression): Program {
     }
   };
 
-  const emitRepeat = ({ min, max, isLazy, body, groups: [from, to] }: Repeat, isBackward: boolean): void => {
-    const round = (): void => {
-      for (let register = 2 * from; register < 2 * to; register++) add({ op: 'clear', register });
-      emit(body, isBackward);
-    };
+  const emitRepeat = ({ min, max, isLazy, body }: Repeat, isBackward: boolean): void => {
     if (min > maxSize) throw new RegexTooComplex('regular expression too big');
-    for (let count = 0; count < min; count++, size++) round();
+    for (let count = 0; count < min; count++, size++) emit(body, isBackward);
     const register = canBeEmpty(body) ? registers++ : undefined;
     const isEndless = max === Number.POSITIVE_INFINITY;
     const branches = [];
@@ -112,7 +108,7 @@ export function compileExpression({ root, names }: ParsedExpression): Program {
       const start = instructions.length;
       branches.push(fork());
       if (register !== undefined) add({ op: 'mark', register });
-      round();
+      emit(body, isBackward);
       if (register !== undefined) add({ op: 'moved', register });
       if (isEndless) add({ op: 'jump', to: start });
     }

@@ -1,5 +1,6 @@
 // A regular expression that a user wrote, in JavaScript's syntax. JavaScript's own engine can take exponential time and
 // cannot be interrupted, so it gets only the texts for which it is certain to be quick. `run.ts` matches the others.
+// It also matches groups inside loops: JavaScript clears them in each round, and the tools that we imitate do not.
 
 import { compileExpression, type Program } from './compile.ts';
 import { costOf, type ParsedExpression, parseExpression } from './parse.ts';
@@ -48,7 +49,7 @@ export class Matcher {
   }
 
   test(text: string): boolean {
-    if (!this.#isQuick(text)) return this.#runOn(text).search(0, this.#native.unicode, false) !== undefined;
+    if (!this.#suitsNative(text)) return this.#runOn(text).search(0, this.#native.unicode, false) !== undefined;
     this.#native.lastIndex = 0;
     return this.#native.test(text);
   }
@@ -84,7 +85,7 @@ export class Matcher {
 
   #finderIn(text: string): (from: number) => Match | undefined {
     const native = this.#native;
-    if (!this.#wantsLongest && this.#isQuick(text)) {
+    if (!this.#wantsLongest && this.#suitsNative(text)) {
       return (from) => {
         native.lastIndex = from;
         return native.exec(text) ?? undefined;
@@ -97,7 +98,8 @@ export class Matcher {
     };
   }
 
-  #isQuick({ length }: string): boolean {
+  #suitsNative({ length }: string): boolean {
+    if (this.#parsed.hasGroupInLoop) return false;
     if (length <= this.#quickLength) return true;
     const { steps } = costOf(this.#parsed.root, length);
     if (!(steps <= quickSteps.each || steps * (length + 1) <= quickSteps.all)) return false;

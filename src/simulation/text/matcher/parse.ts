@@ -23,14 +23,14 @@ export interface Repeat {
   readonly max: number;
   readonly isLazy: boolean;
   readonly body: Expression;
-  /** The capturing groups inside it, from the first to after the last. */
-  readonly groups: readonly [from: number, to: number];
 }
 
 export interface ParsedExpression {
   readonly root: Expression;
   /** The name of each capturing group, from group 1. */
   readonly names: readonly (string | undefined)[];
+  /** Whether a round of a loop might pass by a group that an earlier round has captured, as in `((a)|b)*`. */
+  readonly hasGroupInLoop: boolean;
 }
 
 const characterClass = /\[(?:\\.|[^\]\\])*\]/sy;
@@ -47,6 +47,7 @@ const bounds: ReadonlyMap<string, string> = new Map([
 export function parseExpression(source: string, flags: string): ParsedExpression {
   const scanner = new Scanner(source);
   const names: (string | undefined)[] = [];
+  let hasGroupInLoop = false;
   const openings: readonly string[] =
     source.replace(/\\.|\[(?:\\.|[^\]\\])*\]/gs, '_').match(/\((?!\?)|\(\?<(?![=!])/g) ?? [];
 
@@ -59,10 +60,13 @@ export function parseExpression(source: string, flags: string): ParsedExpression
   const sequence = (active: string): Expression => {
     const items: Expression[] = [];
     while (!scanner.isAtEnd && !scanner.peek(/[|)]/y)) {
-      const from = names.length + 1;
+      const groupsBefore = names.length;
       const body = term(active);
       const repetition = scanner.take(quantifier);
-      items.push(repetition === undefined ? body : repeat(repetition, body, [from, names.length + 1]));
+      const item = repetition === undefined ? body : repeat(repetition, body);
+      const innerGroups = names.length - groupsBefore - Number(body.kind === 'group');
+      hasGroupInLoop ||= item.kind === 'repeat' && item.max > 1 && innerGroups > 0;
+      items.push(item);
     }
     return { kind: 'sequence', items };
   };
@@ -91,10 +95,11 @@ export function parseExpression(source: string, flags: string): ParsedExpression
     return { kind: 'look', isBehind: opening.includes('<'), isNegated: opening.endsWith('!'), body };
   };
 
-  return { root: choice(flags.replace(/[^imsu]/g, '')), names };
+  const root = choice(flags.replace(/[^imsu]/g, ''));
+  return { root, names, hasGroupInLoop };
 }
 
-function repeat(text: string, body: Expression, groups: Repeat['groups']): Repeat {
+function repeat(text: string, body: Expression): Repeat {
   const [, min = '', comma, max] = /(\d+)(,?)(\d*)/.exec(bounds.get(text.charAt(0)) ?? text) ?? [];
   const most = comma === '' ? Number(min) : max === '' ? Number.POSITIVE_INFINITY : Number(max);
   return {
@@ -103,7 +108,6 @@ function repeat(text: string, body: Expression, groups: Repeat['groups']): Repea
     max: most,
     isLazy: text.length > 1 && text.endsWith('?'),
     body,
-    groups,
   };
 }
 

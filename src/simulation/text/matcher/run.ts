@@ -115,8 +115,7 @@ export class Run {
         return passed === undefined ? unset : position - passed.length;
       }
       case 'mark':
-      case 'clear':
-        this.#set(instruction.register, instruction.op === 'mark' ? position : unset);
+        this.#set(instruction.register, position);
         return position;
       case 'moved':
         return this.#registers[instruction.register] === position ? unset : position;
