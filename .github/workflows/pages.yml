@@ -23,7 +23,7 @@ jobs:
       - run: npm run site
         env:
           SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}.git
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site/dist
 
@@ -39,4 +39,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
