@@ -12,6 +12,13 @@ function systemDate(): number {
   return Math.min(Math.max(precise, coarse), (Date.now() + 1) * millisecond - 1);
 }
 
+interface Reading {
+  readonly time: number;
+  readonly date: number;
+  readonly value: number;
+  readonly rescaled: number;
+}
+
 /** The calendar of one world. It interpolates between marks, which are only ever appended. */
 export class WallCalendar implements Calendar {
   readonly #world: { readonly now: number };
@@ -22,6 +29,8 @@ export class WallCalendar implements Calendar {
   readonly #dates: number[];
   /** The dates given to times in the future, which a machine with a fast clock stores. */
   readonly #forecasts = new Map<number, number>();
+  /** The latest reading of each counter. */
+  readonly #readings = new Map<string, Reading>();
 
   /** @param speed virtual seconds per real second */
   constructor(world: { readonly now: number }, speed: number, wallDate = systemDate) {
@@ -62,6 +71,15 @@ export class WallCalendar implements Calendar {
     const present = this.mark();
     if (date > present) return this.#world.now + Math.ceil((date - present) * this.#speed);
     return Math.ceil(interpolate(this.#dates, this.#times, date));
+  }
+
+  rescale(counter: string, value: number): number {
+    const [time, date] = [this.#world.now, this.mark()];
+    const last = this.#readings.get(counter) ?? { time, date, value, rescaled: value };
+    const scale = time === last.time ? 0 : (date - last.date) / (time - last.time);
+    const rescaled = last.rescaled + Math.round((value - last.value) * scale);
+    this.#readings.set(counter, { time, date, value, rescaled });
+    return rescaled;
   }
 }
 

@@ -8,6 +8,11 @@ export interface Calendar {
   dateOf(time: number): number;
   /** The earliest time with this or a later date. For a date in the future it may be an estimate. */
   timeOf(date: number): number;
+  /**
+   * For a calendar whose dates do not follow virtual time: converts the present value of a counter of time, such as
+   * CPU time, so that it grows between two dates at the rate at which it grows between their times.
+   */
+  rescale?(counter: string, value: number): number;
 }
 
 export interface View {

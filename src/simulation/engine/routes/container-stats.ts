@@ -112,7 +112,10 @@ function sample(engine: Engine, local: LocalContainer): ContainerStats {
   const { nanoCpus, memoryBytes } = description.resources;
   const cpus = Math.max(1, Math.floor(nanoCpus / 1e9));
   const capacity = cpuCapacity(volatileStateOf(engine).daemon, container, description);
-  const used = integerOf(BigInt(readCpuMeter(container, capacity, now).used));
+  const shown = (counter: string, value: number): bigint =>
+    BigInt(engine.view.calendar.rescale?.(counter, value) ?? value);
+  const meter = readCpuMeter(container, capacity, now);
+  const used = integerOf(shown(`${container.id} since ${container.startedAt}`, meter.used));
   const { Memory, PidsLimit, NetworkMode } = hostConfigOf(engine, local);
   const limit = Math.min(Number(Memory) || memoryBytes, memoryBytes);
   const usage = Math.min(behaviour.usage?.memoryBytes ?? defaultMemoryBytes, limit);
@@ -131,7 +134,7 @@ function sample(engine: Engine, local: LocalContainer): ContainerStats {
     cpu_stats: {
       ...zero.cpu_stats,
       cpu_usage: { total_usage: used, usage_in_kernelmode: 0, usage_in_usermode: used },
-      system_cpu_usage: integerOf(BigInt(Math.max(now, 1)) * BigInt(cpus * 1_000)),
+      system_cpu_usage: integerOf(shown(engine.host, Math.max(now, 1)) * BigInt(cpus * 1_000)),
       online_cpus: cpus,
     },
     memory_stats: {
