@@ -31,8 +31,8 @@ export class JobProcess<Outcome> {
     const reply = await new Promise<JobReply<Outcome>>((settle) => {
       this.#child ??= this.#start();
       this.#waiting.push({ runs: job.runs.join(), settle });
-      // A send error means that the process has exited, which `exit` reports.
-      this.#child.send(job, () => {});
+      // If it cannot be sent, the process has exited or never started, which `exit` or `error` reports.
+      if (this.#child.connected) this.#child.send(job, () => {});
     });
     if ('error' in reply) throw new ScenarioFailure(reply.error);
     return reply.outcomes;
@@ -47,12 +47,14 @@ export class JobProcess<Outcome> {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
     child.on('message', (reply: JobReply<Outcome>) => this.#waiting.shift()?.settle(reply));
-    child.once('exit', (code, signal) => {
+    const onEnd = (how: string): void => {
       if (this.#child !== child) return;
       this.#child = undefined;
       for (const { runs, settle } of this.#waiting.splice(0))
-        settle({ error: `the process of run ${runs} exited with ${signal ?? code}` });
-    });
+        settle({ error: `the process of run ${runs} ${how}` });
+    };
+    child.once('exit', (code, signal) => onEnd(`exited with ${signal ?? code}`));
+    child.on('error', ({ message }) => onEnd(`cannot be started (${message}): use fewer --workers`));
     return child;
   }
 

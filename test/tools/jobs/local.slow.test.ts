@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
 import { runJob } from '../../../src/tools/campaign/spec.ts';
 import { runLocally } from '../../../src/tools/jobs/local.ts';
@@ -34,6 +34,19 @@ test('the seeds whose processes are killed are named, and the others have their 
   await expect(running).rejects.toThrow(/^the process of run \d exited with SIGKILL \(and 1 more\)$/);
   expect(heard).toHaveLength(3);
   await vi.waitUntil(() => children().length === 0, { timeout: 60_000 });
+});
+
+test('a process that cannot be started is reported', async () => {
+  const { execPath } = process;
+  onTestFinished(() => {
+    process.execPath = execPath;
+  });
+  process.execPath = `${execPath}-missing`;
+  const running = runLocally(
+    { ...work, onOutcome: () => {} },
+    { run: notHere, workers: 2, timeLeft: () => 0 },
+  );
+  await expect(running).rejects.toThrow(/^the process of run 1 cannot be started .*ENOENT.* \(and 4 more\)$/);
 });
 
 test.each([
