@@ -41,6 +41,7 @@ step_programs() {
   command -v script >/dev/null || missing+=(bsdutils)
   command -v column >/dev/null || missing+=(bsdextrautils)
   command -v envsubst >/dev/null || missing+=(gettext-base)
+  command -v bwrap >/dev/null || missing+=(bubblewrap)
   [ -x "$CHROMIUM" ] || missing+=(chromium-headless-shell)
   for program in redis-server jq gawk shellcheck; do
     command -v "$program" >/dev/null || missing+=("$program")

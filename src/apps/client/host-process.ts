@@ -4,6 +4,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
+import crossSpawn from 'cross-spawn';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 
 /** An exit code, or the name of a signal. */
@@ -15,16 +16,24 @@ const isWindows = process.platform === 'win32';
  * Kills the processes of a session and their descendants as soon as its input closes, which the system also does when
  * swarmlab is killed. Tools such as `timeout` leave the process group, and `setsid` leaves the session. A process is
  * stopped first, so that its children are still known as its own. The pgrep of macOS has no -s.
+ * Input that closes without a line means that swarmlab is gone, so the reaper also removes the program's folder.
  */
 const reaper = `
   end() { kill -s STOP "$1" || return; for child in $(pgrep -P "$1"); do end "$child"; done; kill -s KILL "$1"; }
-  read -r _
+  read -r line
   kill -s STOP -- "-$1"
   for pid in $(pgrep -s "$1" || pgrep -g "$1"); do end "$pid"; done
-  kill -s KILL -- "-$1"`;
+  kill -s KILL -- "-$1"
+  [ -n "$line" ] || rm -rf -- "$2"`;
 
 /** How long output is still read after the end, in milliseconds. A process that has left the session may keep the pipes open. */
 const drainTime = 500;
+
+export interface Surroundings {
+  readonly env: NodeJS.ProcessEnv;
+  /** A temporary folder, which is removed if swarmlab is killed while the process runs. */
+  readonly folder: string;
+}
 
 export class HostProcess {
   /** Resolves once its other processes are ended too. Rejects with a ScenarioFailure if it cannot be started. */
@@ -37,17 +46,20 @@ export class HostProcess {
   /** @param onOutput gets standard output and standard error */
   constructor(
     [file = '', ...args]: readonly string[],
-    env: NodeJS.ProcessEnv,
+    { env, folder }: Surroundings,
     onOutput: (text: string) => void,
   ) {
-    const child = spawn(file, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: !isWindows });
+    // On Windows, `spawn` cannot start a batch file such as npm.
+    const child = crossSpawn(file, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: !isWindows });
     this.#child = child;
     if (!isWindows && child.pid !== undefined)
-      this.#reaper = spawn('/bin/sh', ['-c', reaper, 'swarmlab', String(child.pid)], {
+      this.#reaper = spawn('/bin/sh', ['-c', reaper, 'swarmlab', String(child.pid), folder], {
         stdio: ['pipe', 'ignore', 'ignore'],
         detached: true,
       });
-    for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', onOutput);
+    // A reaper that has gone is noticed by its exit.
+    this.#reaper?.stdin?.on('error', () => {});
+    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', onOutput);
     this.exited = new Promise((resolve) => child.on('exit', resolve).on('error', resolve));
     this.ended = this.#watch(file);
   }
@@ -60,8 +72,13 @@ export class HostProcess {
 
   kill(): void {
     const { pid, exitCode } = this.#child;
-    if (!isWindows) this.#reaper?.stdin?.destroy();
+    if (!isWindows) this.#reap();
     else if (exitCode === null) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
+  }
+
+  #reap(): void {
+    const input = this.#reaper?.stdin;
+    if (input?.writable) input.end('now\n');
   }
 
   async #watch(file: string): Promise<ExitStatus> {
@@ -73,7 +90,7 @@ export class HostProcess {
     await once(child, 'exit').catch((error: NodeJS.ErrnoException) => {
       throw new ScenarioFailure(`${file} cannot be started: ${startProblem(file, error)}`);
     });
-    this.#reaper?.stdin?.destroy();
+    this.#reap();
     await reaped;
     await Promise.race([closed, setTimeout(drainTime, undefined, { ref: false })]);
     for (const stream of [child.stdout, child.stderr]) stream?.destroy();

@@ -39,6 +39,11 @@ export class SuccessCondition {
     return seen.slice(seen.findLastIndex(isWrite) + 1, this.#trueAfter).some((request) => !isPing(request));
   }
 
+  /** The faults before a second run excuse nothing in it. */
+  onRerun(): void {
+    this.#trueAfter = undefined;
+  }
+
   /** Time goes on while the program's other processes are ended, and the condition might come true meanwhile. */
   onExit(): void {
     if (!this.#isMeasured) this.#atExit = this.#whyFalse();

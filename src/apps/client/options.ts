@@ -9,7 +9,7 @@ import { type ClientOptions, type Program, realTime } from '../../tools/run/clie
  * @throws ScenarioFailure if a value is malformed, or two options contradict each other
  */
 export function checkProgram(
-  { command, onSuccess = [], verify = [], duration, restart }: Program,
+  { command, onSuccess = [], verify = [], duration, restart, rerun }: Program,
   { speed, timeout, backToBack }: ClientOptions,
   nameOf: (key: keyof Program | keyof ClientOptions) => string,
 ): void {
@@ -37,6 +37,10 @@ export function checkProgram(
     return;
   }
   realTime(nameOf('duration'), duration);
+  if (rerun === true)
+    reject(
+      `${nameOf('rerun')} is for a program that ends: with ${nameOf('duration')}, use ${nameOf('restart')}`,
+    );
   if (onSuccess.length === 0 && timeout === undefined) return;
   const name = nameOf(timeout === undefined ? 'onSuccess' : 'timeout');
   reject(

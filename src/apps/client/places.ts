@@ -2,7 +2,12 @@
 
 import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
 import type { Layout } from '../../lab/session/faults/layout.ts';
-import { isVersioned, type RequestName, type RequestPlace } from '../../lab/session/faults/request-place.ts';
+import {
+  isVersioned,
+  type RequestFault,
+  type RequestName,
+  type RequestPlace,
+} from '../../lab/session/faults/request-place.ts';
 import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
 import { type FaultKind, kindOf } from '../../simulation/faults/kinds.ts';
@@ -62,12 +67,16 @@ export interface PlacedFault {
   readonly request: SeenRequest;
 }
 
-/** One schedule for each fault at each chosen request. The writes come first. */
+/**
+ * One schedule for each fault at each chosen request. The writes come first.
+ * @param isRestartable as in `Workload`
+ */
 export function faultsAt(
   seen: readonly SeenRequest[],
   layout: Layout,
   options: FaultOptions,
   isPaced: boolean,
+  isRestartable = false,
 ): readonly PlacedFault[] {
   const { chosen } = placesAmong(seen);
   const kinds = [...new Set(options.kinds?.map(kindOf) ?? defaultKinds)];
@@ -87,14 +96,17 @@ export function faultsAt(
           lasts(fault.kind) ? durations.map((duration) => ({ ...fault, duration })) : fault,
         )
         .map((fault) => ({ faults: [fault] }));
+    const own = (kind: RequestFault['kind']): FaultSchedule => ({
+      faults: [],
+      requestFaults: [{ kind, request: name }],
+    });
     const hasOwnAfter = isWrite(request) || next === undefined || next.at - request.at >= shortestGap;
     return [
       ...losses('before', [machine, leader]),
-      { faults: [], requestFaults: [{ kind: 'lost-response', request: name }] },
+      own('lost-response'),
       ...(hasOwnAfter ? losses('after', [leader]) : []),
-      ...(isVersioned(route)
-        ? [{ faults: [], requestFaults: [{ kind: 'conflict', request: name } as const] }]
-        : []),
+      ...(isVersioned(route) ? [own('conflict')] : []),
+      ...(isRestartable ? [own('killed-program')] : []),
     ];
   };
   const all = chosen.flatMap((request, i) =>

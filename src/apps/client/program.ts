@@ -1,21 +1,22 @@
 // A program of the host as a workload: it runs against the served swarm, and is judged by how it ends.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
-import { stripVTControlCharacters } from 'node:util';
 import { formatTime } from '../../lab/base/time.ts';
 import { layoutOf } from '../../lab/session/faults/layout.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
-import { type ClientOptions, type Program, realTime, type ServedSwarm } from '../../tools/run/client.ts';
+import { type ClientOptions, type Program, realTime } from '../../tools/run/client.ts';
 import type { Workload, WorkloadFailure } from '../../tools/run/workload.ts';
 import { type ClientRun, servedWorkload } from '../serve/client-workload.ts';
+import type { SwarmServer } from '../serve/swarm-server.ts';
+import { type Engines, ProgramEnvironment } from './environment.ts';
 import { type ExitStatus, HostProcess } from './host-process.ts';
+import { type Namespaces, openNamespaces } from './namespaces.ts';
 import { SuccessCondition } from './on-success.ts';
+import { lastLines } from './output.ts';
+import { untilRepaired } from './repair.ts';
+import { noRequest, UntestableClient } from './untestable.ts';
 import { firstFailing } from './verify.ts';
 
 const defaultTimeout = '2m';
@@ -30,8 +31,9 @@ const maxElectionTime = 3 * minute;
 const tick = 10;
 /** A program that keeps running is stopped in a pause of this many real milliseconds, if one comes soon enough. */
 const pause = { length: 250, within: 2_000 };
-const maxOutputLines = 20;
-const maxLineLength = 300;
+
+/** How one start of a program has ended: by itself, or by the fault that kills it. */
+type End = ExitStatus | 'killed';
 
 /** @param signal ends the program at once, and with it the run, whose outcome then means nothing */
 export function programWorkload(
@@ -40,7 +42,10 @@ export function programWorkload(
   { speed = 1, timeout = defaultTimeout }: ClientOptions,
   signal?: AbortSignal,
 ): Workload {
-  return servedWorkload(setup, { speed }, (session) => new ProgramRun(program, timeout, session, signal));
+  return {
+    ...servedWorkload(setup, { speed }, (session) => new ProgramRun(program, timeout, session, signal)),
+    isRestartable: program.rerun === true || program.restart === true,
+  };
 }
 
 class ProgramRun implements ClientRun {
@@ -55,7 +60,9 @@ class ProgramRun implements ClientRun {
   /** A program that is restarted prints on. */
   #outputAtFailure: string | undefined;
   #running: Promise<unknown> = Promise.resolve();
+  #namespaces: Namespaces | undefined;
   #isStopped = false;
+  #isRerun = false;
   #hasSucceeded = false;
   /** The number of steps that the injector had made when it was last busy, and the virtual time. */
   #injector = { steps: 0, busyAt: Number.NEGATIVE_INFINITY };
@@ -70,19 +77,13 @@ class ProgramRun implements ClientRun {
     this.#conditions = (program.onSuccess ?? []).map((text) => new SuccessCondition(text, session));
   }
 
-  run(swarm: ServedSwarm): Promise<WorkloadFailure | undefined> {
-    const { machine, duration } = this.#program;
-    const managers = layoutOf(this.#session.swarm).machines.filter(({ role }) => role === 'manager');
-    const hosts = {
-      DOCKER_HOST: swarm.host(machine),
-      SWARMLAB_MANAGERS: managers.map(({ name }) => swarm.host(name)).join(' '),
-    };
-    // The user's own configuration has contexts, which name real engines.
-    const config = mkdtempSync(join(tmpdir(), 'swarmlab-docker-config-'));
-    const env = { ...withoutDocker(process.env), ...hosts, DOCKER_CONFIG: config };
-    const running = (duration === undefined ? this.#runToEnd(env) : this.#keepRunning(env, duration)).finally(
-      () => rmSync(config, { recursive: true, force: true }),
-    );
+  async open(server: SwarmServer): Promise<void> {
+    const { confine, machine } = this.#program;
+    if (confine === true) this.#namespaces = await openNamespaces(server, machine);
+  }
+
+  run(server: SwarmServer): Promise<WorkloadFailure | undefined> {
+    const running = this.#run(server).finally(() => this.#namespaces?.close());
     this.#running = running;
     return running;
   }
@@ -98,11 +99,7 @@ class ProgramRun implements ClientRun {
       if (found === undefined) continue;
       const text = JSON.stringify(condition.text);
       if (!condition.wasUndoneByFault)
-        return {
-          exitCode: 1,
-          location: this.name,
-          message: `it reports success, but ${text} is false: ${found}`,
-        };
+        return this.#failure(`it reports success, but ${text} is false: ${found}`);
       this.#remarks.add(`${text} was true until a fault came after the program's work, which is accepted`);
     }
     return undefined;
@@ -110,40 +107,70 @@ class ProgramRun implements ClientRun {
 
   async verify(): Promise<WorkloadFailure | undefined> {
     const { verify = [], duration } = this.#program;
-    if (duration === undefined && !this.#hasSucceeded) return undefined;
+    if (duration === undefined && !this.#hasSucceeded) {
+      if (verify.length > 0)
+        this.#remarks.add('what it left behind after a failure is not verified, which needs a rerun');
+      return undefined;
+    }
     const found = await firstFailing(verify, this.#session);
     if (found === undefined) return undefined;
     const claim = duration === undefined ? 'it reports success' : 'it has run for its duration';
-    return { exitCode: 1, location: this.name, message: `${claim}, but ${found}` };
+    return this.#failure(`${claim}, but ${found}`);
   }
 
   output(): readonly string[] {
-    const text = (this.#session.properties.hasFailed ? undefined : this.#outputAtFailure) ?? this.#output;
-    // A progress display writes its line again after a carriage return.
-    const lines = stripVTControlCharacters(text)
-      .split(/\r*\n/)
-      .map((line) => line.replace(/^.*\r(?=.)/s, '').replace(/[^\P{Cc}\t]/gu, ''))
-      .filter((line) => line.trim() !== '');
-    return lines
-      .slice(-maxOutputLines)
-      .map((line) => (line.length > maxLineLength ? `${line.slice(0, maxLineLength)}...` : line));
+    return lastLines(
+      (this.#session.properties.hasFailed ? undefined : this.#outputAtFailure) ?? this.#output,
+    );
   }
 
   remarks(): readonly string[] {
     return [...this.#remarks];
   }
 
-  async #runToEnd(env: NodeJS.ProcessEnv): Promise<WorkloadFailure | undefined> {
-    const limit = realTime('timeout', this.#timeout);
-    const status = await this.#runOnce(env, () => this.#calmFor() >= limit);
-    this.#hasSucceeded = status === 0;
-    if (status !== undefined) return status === 0 ? undefined : this.#failureOf(status);
-    const since = this.#session.faults.hasInjected ? 'the last fault' : 'its start';
-    const message = `it is still running ${this.#timeout} after ${since}. Raise the timeout, or give a duration if it is meant to keep running`;
-    return { exitCode: 1, location: this.name, message, wasStopped: true, hasTimedOut: true };
+  async #run(server: SwarmServer): Promise<WorkloadFailure | undefined> {
+    const { machine, duration } = this.#program;
+    const { swarm, faults } = this.#session;
+    const { host } = server.swarm;
+    const managers = layoutOf(swarm).machines.filter(({ role }) => role === 'manager');
+    const engines = {
+      all: [...Object.values(await server.hosts()), ...(this.#namespaces?.hosts ?? [])],
+      own: host(machine),
+      managers: managers.map(({ name }) => host(name)),
+    };
+    this.#calmSince = performance.now();
+    const failure = await (duration === undefined
+      ? this.#runToEnd(engines, server)
+      : this.#keepRunning(engines, duration));
+    if (failure === undefined && !this.#mustStop && faults.requests.seen.length === 0) throw noRequest();
+    return failure;
   }
 
-  async #keepRunning(env: NodeJS.ProcessEnv, duration: string): Promise<WorkloadFailure | undefined> {
+  async #runToEnd(engines: Engines, server: SwarmServer): Promise<WorkloadFailure | undefined> {
+    const { swarm, faults } = this.#session;
+    const limit = realTime('timeout', this.#timeout);
+    // A schedule may have another fault for the second run.
+    for (let repairedSteps = 0; ; repairedSteps = faults.steps.length) {
+      const end = await this.#runOnce(engines, () => this.#calmFor() >= limit);
+      if (end === undefined) break;
+      this.#hasSucceeded = end === 0;
+      if (end === 0) return undefined;
+      const failure = this.#failureOf(end, faults.hasInjected && faults.steps.length > repairedSteps);
+      if (failure !== undefined || this.#program.rerun !== true || faults.requests.seen.length === 0)
+        return failure;
+      this.#output += `\n[${formatTime(swarm.world.now)}: ${endText(end)}, and is run again after the repair]\n`;
+      await server.skip(untilRepaired(this.#session));
+      if (this.#mustStop) return undefined;
+      for (const condition of this.#conditions) condition.onRerun();
+      this.#isRerun = true;
+      this.#calmSince = performance.now();
+    }
+    const since = faults.hasInjected ? 'the last fault' : 'its start';
+    const message = `it is still running ${this.#timeout} after ${since}. Raise the timeout, or give a duration if it is meant to keep running`;
+    return { ...this.#failure(message), wasStopped: true, hasTimedOut: true };
+  }
+
+  async #keepRunning(engines: Engines, duration: string): Promise<WorkloadFailure | undefined> {
     const { swarm, faults } = this.#session;
     const length = realTime('duration', duration);
     let last = { requests: 0, at: 0 };
@@ -155,12 +182,12 @@ class ProgramRun implements ClientRun {
     };
     let failure: WorkloadFailure | undefined;
     for (let lateRestarts = 0; ; ) {
-      const status = await this.#runOnce(env, isOver, stopGracePeriod);
-      if (status === undefined) break;
-      failure ??= this.#failureOf(status);
+      const end = await this.#runOnce(engines, isOver, stopGracePeriod);
+      if (end === undefined) break;
+      failure ??= this.#failureOf(end, faults.hasInjected);
       // Without a fault to explain it, it would only fail again.
       if (this.#program.restart !== true || !faults.hasInjected) return failure;
-      this.#output += `\n[${formatTime(swarm.world.now)}: ${exitText(status)}, and is restarted]\n`;
+      this.#output += `\n[${formatTime(swarm.world.now)}: ${endText(end)}, and is restarted]\n`;
       if (failure !== undefined) this.#outputAtFailure ??= this.#output;
       const due = swarm.world.now + restartDelay;
       if (!this.#isUnderFault()) lateRestarts += 1;
@@ -173,26 +200,42 @@ class ProgramRun implements ClientRun {
 
   /**
    * @param grace how long it has between SIGTERM and SIGKILL once it is overdue, in real milliseconds
-   * @returns undefined if it has not ended by itself
+   * @returns undefined if it was overdue, or the run has ended
+   * @throws UntestableClient if it names another engine
    */
-  async #runOnce(
-    env: NodeJS.ProcessEnv,
-    isOverdue: () => boolean,
-    grace = 0,
-  ): Promise<ExitStatus | undefined> {
-    const child = new HostProcess(this.#program.command, env, (text) => {
-      this.#output = (this.#output + text).slice(-64 * 1024);
-    });
-    const hasEnded = await this.#waitUntil(isOverdue, child.exited);
-    if (hasEnded) for (const condition of this.#conditions) condition.onExit();
-    else {
-      const deadline = performance.now() + grace;
-      if (grace > 0) child.terminate();
-      await this.#waitUntil(() => performance.now() >= deadline, child.exited);
-      child.kill();
+  async #runOnce(engines: Engines, isOverdue: () => boolean, grace = 0): Promise<End | undefined> {
+    const { requests } = this.#session.faults;
+    const environment = new ProgramEnvironment(engines);
+    const isRefused = (): boolean => environment.otherEngine !== undefined;
+    try {
+      const command = [...(this.#namespaces?.prefix ?? []), ...this.#program.command];
+      const child = new HostProcess(command, environment, (text) => {
+        this.#output = (this.#output + text).slice(-64 * 1024);
+      });
+      let wasKilled = false;
+      requests.killProgram = () => {
+        wasKilled = true;
+        child.kill();
+      };
+      const hasEnded = await this.#waitUntil(() => isRefused() || isOverdue(), child.exited);
+      if (hasEnded) for (const condition of this.#conditions) condition.onExit();
+      else {
+        const deadline = performance.now() + grace;
+        if (grace > 0 && !isRefused()) child.terminate();
+        await this.#waitUntil(() => isRefused() || performance.now() >= deadline, child.exited);
+        child.kill();
+      }
+      const status = await child.ended;
+      if (isRefused())
+        throw new UntestableClient(
+          `stopped: the program calls docker with ${environment.otherEngine}, which is not the simulated swarm. The call was not sent. Make the program keep the DOCKER_HOST that it is given`,
+        );
+      if (wasKilled) return 'killed';
+      return hasEnded ? status : undefined;
+    } finally {
+      requests.killProgram = undefined;
+      environment.remove();
     }
-    const status = await child.ended;
-    return hasEnded ? status : undefined;
   }
 
   /** @returns whether `ended` has come first */
@@ -226,27 +269,24 @@ class ProgramRun implements ClientRun {
   }
 
   /** @returns undefined if the user allows that end */
-  #failureOf(status: ExitStatus): WorkloadFailure | undefined {
-    const { allowExit = [], duration } = this.#program;
-    const { faults, swarm } = this.#session;
-    const isAllowed = typeof status === 'number' && (allowExit === 'any' || allowExit.includes(status));
-    if (isAllowed && faults.hasInjected) {
-      this.#remarks.add(`${exitText(status)}, which is allowed`);
+  #failureOf(end: End, isAfterFault: boolean): WorkloadFailure | undefined {
+    const { rerun = false, allowExit = rerun ? 'any' : [], duration } = this.#program;
+    const isAllowed = typeof end === 'number' && (allowExit === 'any' || allowExit.includes(end));
+    if (end === 'killed' || (isAllowed && isAfterFault)) {
+      this.#remarks.add(`${endText(end)}, ${rerun ? 'and is run again' : 'which is allowed'}`);
       return undefined;
     }
-    const message = exitText(status) + (duration === undefined ? '' : ' although it should keep running');
-    return { exitCode: Number(status) || 1, location: this.name, message, at: swarm.world.now };
+    const message = endText(end) + (duration === undefined ? '' : ' although it should keep running');
+    return { ...this.#failure(message), exitCode: Number(end) || 1, at: this.#session.swarm.world.now };
+  }
+
+  #failure(text: string): WorkloadFailure {
+    const message = this.#isRerun ? `run again after the repair, ${text}` : text;
+    return { exitCode: 1, location: this.name, message };
   }
 }
 
-function exitText(status: ExitStatus): string {
-  return typeof status === 'number' ? `it exits with ${status}` : `it is killed by ${status}`;
-}
-
-/** An environment without the variables that could send a Docker client to another engine, or through a proxy. */
-function withoutDocker(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  const isDockers = /^(?:DOCKER_|BUILDX_|BUILDKIT_|CONTAINER_(?:HOST|CONNECTION)$)/i;
-  const direct = [env.NO_PROXY ?? env.no_proxy, '127.0.0.1'].filter(Boolean).join();
-  const kept = Object.entries(env).filter(([name]) => !isDockers.test(name));
-  return { ...Object.fromEntries(kept), NO_PROXY: direct, no_proxy: direct };
+function endText(end: End): string {
+  if (end === 'killed') return 'it is killed at a request';
+  return typeof end === 'number' ? `it exits with ${end}` : `it is killed by ${end}`;
 }

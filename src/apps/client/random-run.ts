@@ -10,6 +10,7 @@ import { fromRounds } from '../../tools/campaign/fault-source.ts';
 import { runUnderFaults } from '../../tools/campaign/random-run.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../../tools/run/check-test.ts';
 import { isWrite, nameOf, placesAmong } from './places.ts';
+import { requireTestable } from './untestable.ts';
 
 export interface ClientTest {
   readonly subject: Subject;
@@ -19,8 +20,15 @@ export interface ClientTest {
   readonly isPaced: boolean;
 }
 
-/** @param given the rounds of faults. Default: those of the seed */
-export async function runClientUnderFaults(
+/**
+ * @param given the rounds of faults. Default: those of the seed
+ * @throws UntestableClient
+ */
+export async function runClientUnderFaults(test: ClientTest, given?: readonly Round[]): Promise<CheckedRun> {
+  return requireTestable(await runRounds(test, given));
+}
+
+async function runRounds(
   { subject, seed, faults: options, isPaced }: ClientTest,
   given?: readonly Round[],
 ): Promise<CheckedRun> {

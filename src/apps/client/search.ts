@@ -17,6 +17,7 @@ import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Strategy } from '../../tools/sweep/sweep.ts';
 import { faultsAt, isPing, isWrite, placesAmong } from './places.ts';
 import { type ClientTest, runClientUnderFaults } from './random-run.ts';
+import { noRequest, requireTestable } from './untestable.ts';
 
 /** A line of the `--json` output, so the keys are fixed. */
 export interface ClientOutcome extends RunOutcome {
@@ -64,7 +65,8 @@ export class ClientSearch implements Strategy<ClientOutcome> {
   readonly #findings = new Map<string, Omit<Finding, 'others'>>();
   /** The way in which each run has failed. */
   readonly #ways = new Map<string, string>();
-  #baseline: CheckedRun | undefined;
+  /** The first run is made alone, because it shows whether the client talks to the simulator at all. */
+  #first: { readonly name: string; readonly checked: CheckedRun } | undefined;
 
   private constructor(test: ClientTest) {
     this.#test = test;
@@ -76,30 +78,45 @@ export class ClientSearch implements Strategy<ClientOutcome> {
    * @throws ScenarioFailure if the setup fails, or the client sends no request
    */
   static async atEveryRequest(test: ClientTest, randomSeeds: readonly string[] = []): Promise<ClientSearch> {
-    const { seed, faults, isPaced } = test;
+    const { subject, seed, faults, isPaced } = test;
     const search = new ClientSearch(test);
     const baseline = await search.#check({ seed, schedule: emptySchedule });
     const { run, broken } = baseline;
-    search.#baseline = baseline;
+    search.#first = { name: baselineName, checked: baseline };
     search.#planned.set(baselineName, { seed, schedule: emptySchedule });
     if (broken !== undefined) return search;
     const { seen } = run.session.faults.requests;
-    if (seen.every(isPing))
-      throw new ScenarioFailure(
-        'not tested: the client sent no request to the simulated swarm. A program has to use the engine that DOCKER_HOST names',
-      );
+    if (seen.every(isPing)) throw noRequest();
     const layout = layoutOf(run.session.swarm);
     asUsageError(() => checkTargets(layout, faults));
-    for (const { schedule, request } of faultsAt(seen, layout, faults, isPaced))
+    for (const { schedule, request } of faultsAt(
+      seen,
+      layout,
+      faults,
+      isPaced,
+      subject.workload.isRestartable,
+    ))
       search.#planned.set(scheduleText(schedule, usualName), { seed, schedule, request });
     for (const each of randomSeeds) search.#planned.set(`random faults of seed ${each}`, { seed: each });
     return search;
   }
 
-  /** Only runs a schedule, once for each seed. */
-  static underSchedule(test: ClientTest, schedule: FaultSchedule, seeds: readonly string[]): ClientSearch {
+  /**
+   * Only runs a schedule, once for each seed. If the first run fails before any request, it is the only one.
+   * @throws as `atEveryRequest`
+   */
+  static async underSchedule(
+    test: ClientTest,
+    schedule: FaultSchedule,
+    seeds: readonly string[],
+  ): Promise<ClientSearch> {
     const search = new ClientSearch(test);
-    for (const seed of seeds) search.#planned.set(`seed ${seed}`, { seed, schedule });
+    for (const seed of seeds) {
+      const name = `seed ${seed}`;
+      search.#planned.set(name, { seed, schedule });
+      search.#first ??= { name, checked: await search.#check({ seed, schedule }) };
+      if (search.#first.checked.run.session.faults.requests.seen.length === 0) break;
+    }
     return search;
   }
 
@@ -109,7 +126,7 @@ export class ClientSearch implements Strategy<ClientOutcome> {
 
   async run(name: string): Promise<ClientOutcome> {
     const planned = this.#planned.get(name) ?? { seed: name };
-    const checked = (name === baselineName && this.#baseline) || (await this.#check(planned));
+    const checked = name === this.#first?.name ? this.#first.checked : await this.#check(planned);
     const { broken, run } = checked;
     const outcome = {
       ...{ seed: planned.seed, passed: broken === undefined, remarks: run.remarks },
@@ -157,7 +174,8 @@ export class ClientSearch implements Strategy<ClientOutcome> {
       { runs: this.runs(), isUnderFaults, problems: [...problems, ...holes] },
       outcomes,
     );
-    const seen = this.#baseline?.run.session.faults.requests.seen;
+    const seen =
+      this.#first?.name === baselineName ? this.#first.checked.run.session.faults.requests.seen : undefined;
     const tried = new Set(planned.flatMap(({ request }) => request ?? []));
     const notes = [
       ...judgement.notes,
@@ -184,7 +202,7 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     if (schedule === undefined) return await runClientUnderFaults({ ...this.#test, seed });
     const { subject } = this.#test;
     const faults = fromSchedule(schedule, { mayMiss: request !== undefined });
-    const checked = await checkSubject(subject, { seed, faults });
+    const checked = requireTestable(await checkSubject(subject, { seed, faults }));
     if (request !== undefined) return checked;
     const command = await firstUnexplained({ workload: subject.workload, seed, faults }, checked.failed);
     if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));

@@ -2,11 +2,10 @@
 
 import type { Session } from '../../lab/session/session.ts';
 import { clearFaults } from '../../simulation/faults/repair.ts';
-import { minute, second } from '../../simulation/model/duration.ts';
+import { hour } from '../../simulation/model/duration.ts';
 import { scriptWorkload } from '../../tools/run/script-workload.ts';
-
-/** A manager that comes back may force an election, during which every docker command fails. */
-const steady = { for: 30 * second, within: 15 * minute };
+import type { WorkloadFailure, WorkloadIo } from '../../tools/run/workload.ts';
+import { untilSteadyLeader } from './repair.ts';
 
 /**
  * Repairs all faults, and runs the lines once the swarm has a steady leader.
@@ -15,21 +14,33 @@ const steady = { for: 30 * second, within: 15 * minute };
 export async function firstFailing(lines: readonly string[], session: Session): Promise<string | undefined> {
   if (lines.length === 0) return undefined;
   clearFaults(session.swarm);
-  awaitSteadyLeader(session);
+  const waiting = session.fibers.start(untilSteadyLeader(session.swarm));
+  session.fibers.runUntil(() => waiting.end !== undefined, hour);
   for (const text of lines) {
-    const { start } = scriptWorkload({ file: 'verify', text }, () => {});
-    const failure = await start(session, {}).run();
-    if (failure !== undefined)
-      return `${JSON.stringify(text)} fails: ${failure.message.replace(`${text}: `, '')}`;
+    const failure = await runLine(text, session);
+    if (failure === undefined) continue;
+    const values = /[$`]/.test(text) && !failure.wasStopped ? await traceOf(text, session) : '';
+    return `${JSON.stringify(text)} fails: ${failure.message.replace(`${text}: `, '')}${values}`;
   }
   return undefined;
 }
 
-function awaitSteadyLeader({ swarm, fibers }: Session): void {
-  const deadline = swarm.world.now + steady.within;
-  const term = (): number | undefined => swarm.leadership()?.term;
-  for (let hasChanged = true; hasChanged && swarm.world.now < deadline; ) {
-    const before = term();
-    hasChanged = fibers.runUntil(() => term() !== before, steady.for) || before === undefined;
-  }
+async function runLine(
+  text: string,
+  session: Session,
+  io: WorkloadIo = {},
+): Promise<WorkloadFailure | undefined> {
+  return await scriptWorkload({ file: 'verify', text }, () => {})
+    .start(session, io)
+    .run();
+}
+
+const maxTraceLength = 200;
+
+/** The last command of a line, with its values. The line is run again for it, because `set -x` can change its result. */
+async function traceOf(text: string, session: Session): Promise<string> {
+  const printed: string[] = [];
+  const failure = await runLine(`set -x; ${text}`, session, { err: (each) => printed.push(each) });
+  const last = failure && printed.findLast((each) => each.startsWith('+ '));
+  return last === undefined ? '' : ` (${last.trim().replaceAll('\n', '\\n').slice(0, maxTraceLength)})`;
 }

@@ -5,6 +5,7 @@ import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { LimitExceeded } from '../../lab/bash/errors.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { hour } from '../../simulation/model/duration.ts';
 import {
@@ -30,6 +31,8 @@ const timeLimit = 6 * hour;
 const defaultTimeout = '1m';
 /** How long a client may take to return once its run has ended, in wall-clock milliseconds. */
 const gracePeriod = 1_000;
+const unfinishedJob =
+  'a background job of the setup had not ended by the end of the client, and ran no further command';
 
 /** What the pending and later calls of a client reject with, when the run ends before it. */
 class RunEnded extends ScenarioFailure {
@@ -46,8 +49,10 @@ class RunEnded extends ScenarioFailure {
 export interface ClientRun extends Pick<Execution, 'output' | 'remarks' | 'verify'> {
   /** Such as `the client`. */
   readonly name: string;
+  /** Called when the ports are open, before faults begin. */
+  open?(server: SwarmServer): Promise<void>;
   /** Resolves when the client has ended. */
-  run(swarm: ServedSwarm): Promise<WorkloadFailure | undefined>;
+  run(server: SwarmServer): Promise<WorkloadFailure | undefined>;
   /** Called on every way out, while the ports are open. Another swarm might get them, and with them the client's retries. */
   stop(): Promise<void>;
   /** Called when `run` has found no failure, and the ports are closed. */
@@ -63,21 +68,27 @@ export function servedWorkload(
     ...setup,
     start: (session, io) => {
       const execution = setup.start(session, io);
+      const { jobs } = execution;
       let requests: readonly ClientRequest[] = [];
       let client: ClientRun | undefined;
       return {
         location: () => execution.location(),
         requests: () => requestLines(requests, session.faults),
         output: () => client?.output?.(),
-        remarks: () => client?.remarks?.() ?? [],
+        remarks: () => [...(client?.remarks?.() ?? []), ...(jobs?.areRunning() ? [unfinishedJob] : [])],
         verify: () => client?.verify?.(),
         run: async () => {
           let failure = await execution.run();
           if (failure !== undefined || mustStop(session, io)) return failure;
           client = prepare(session);
-          const server = new SwarmServer(session, { ...options, onStep: limitsOf(client, session, io) });
+          const server = new SwarmServer(session, {
+            ...options,
+            jobs,
+            onStep: limitsOf(client, session, io),
+          });
           try {
             await server.openMachinePorts();
+            await client.open?.(server);
             session.faults.begin();
             failure = await runClient(client, server);
           } finally {
@@ -103,9 +114,16 @@ function limitsOf({ name }: ClientRun, session: Session, io: WorkloadIo): () => 
 
 /** @throws what the simulation has thrown */
 async function runClient(client: ClientRun, server: SwarmServer): Promise<WorkloadFailure | undefined> {
-  const first = await Promise.race([server.failure, client.run(server.swarm)]).finally(() => client.stop());
+  const first = await Promise.race([server.failure, client.run(server)]).finally(() => client.stop());
   if (first === undefined || !('error' in first)) return first;
   if (first.error instanceof RunEnded) return first.error.failure;
+  if (first.error instanceof LimitExceeded)
+    return {
+      exitCode: 1,
+      message: first.error.message,
+      location: 'a background job of the setup',
+      wasStopped: true,
+    };
   throw first.error;
 }
 
@@ -121,7 +139,7 @@ export function clientWorkload(setup: Workload, client: Client, options: ClientO
     const late = { exitCode: 1, message, location: name, wasStopped: true, hasTimedOut: true } as const;
     return {
       name,
-      run: (swarm) => {
+      run: ({ swarm }) => {
         ended = call(client, swarm);
         return Promise.race([ended, setTimeout(realTime('timeout', timeout), late, { signal })]);
       },

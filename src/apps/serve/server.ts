@@ -16,7 +16,7 @@ import {
 } from '../../simulation/engine/http.ts';
 import type { View } from '../../simulation/engine/view.ts';
 import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
-import { rejectionReason } from './guard.ts';
+import { rejectionOf } from './guard.ts';
 import { createOutput, readUpgradeBody, respond, withoutUpgrade } from './hijack.ts';
 import { LabRoutes } from './lab-routes.ts';
 import { writeOrCutOff } from './output.ts';
@@ -85,7 +85,7 @@ export function createEngineServer(
   const server = new EngineServer(options);
   server.maxConnections = maxConnections;
   server.on('request', (request: IncomingMessage, response: ServerResponse) => {
-    const rejection = rejectionReason(request.headers.host, request.headers.origin);
+    const rejection = rejectionOf(request);
     if (rejection !== undefined) {
       refuse(response, 403, rejection);
       return;
@@ -135,12 +135,10 @@ export function createEngineServer(
 }
 
 /** Other protocols are declined, and the ordinary handler rejects what is not allowed. */
-function isUpgradeAccepted({ headers }: IncomingMessage): boolean {
-  const { host, origin, upgrade, 'content-length': length = '0' } = headers;
+function isUpgradeAccepted(request: IncomingMessage): boolean {
+  const { upgrade, 'content-length': length = '0' } = request.headers;
   return (
-    upgrade?.toLowerCase() === 'tcp' &&
-    rejectionReason(host, origin) === undefined &&
-    Number(length) <= maxBodyBytes
+    upgrade?.toLowerCase() === 'tcp' && rejectionOf(request) === undefined && Number(length) <= maxBodyBytes
   );
 }
 

@@ -1,6 +1,7 @@
 // Runs lines of the simulated shell for a server. Each line has a shell of its own on the first machine. They share
 // the machines' files, which are in memory: no line can read or write a file of the host.
 
+import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import { LimitExceeded } from '../../lab/bash/errors.ts';
 import { runShellToExit } from '../../lab/bash/lifecycle.ts';
 import { createShell, runText } from '../../lab/bash/programs.ts';
@@ -31,6 +32,7 @@ export interface RunningLine {
 
 export class ShellLines {
   readonly #session: Session;
+  readonly #jobs: BackgroundJobs | undefined;
   readonly #tools = new Tools();
   /** Created for the first line. */
   #system: LabSystem | undefined;
@@ -40,7 +42,9 @@ export class ShellLines {
   #moment: { readonly at: number; readonly commands: number } | undefined;
   #isAdvancing = false;
 
-  constructor(session: Session) {
+  /** @param jobs those of another shell, which run beside the lines */
+  constructor(session: Session, jobs?: BackgroundJobs) {
+    this.#jobs = jobs;
     this.#session = session;
   }
 
@@ -124,8 +128,14 @@ export class ShellLines {
     const { fibers, swarm } = this.#session;
     // A command may complete a request, whose response then asks for time.
     if (this.#isAdvancing) return false;
-    if (this.#system === undefined || this.#system.processes.isEmpty) return fibers.step(limit);
-    if (this.#advance(this.#system)) return true;
+    const system = this.#system?.processes.isEmpty === false ? this.#system : undefined;
+    if (system === undefined && !this.#jobs?.areRunning()) return fibers.step(limit);
+    this.#isAdvancing = true;
+    try {
+      if (this.#jobs?.advance() || (system !== undefined && this.#advance(system))) return true;
+    } finally {
+      this.#isAdvancing = false;
+    }
     if (this.#tools.isWaiting) this.#tools.runNext();
     // A step must not skip past the current microsecond, whose end `lab wait to` may be waiting for.
     else if ((swarm.world.nextAt ?? Number.POSITIVE_INFINITY) <= swarm.world.now)
@@ -144,7 +154,6 @@ export class ShellLines {
   #advance({ processes, commands }: LabSystem): boolean {
     const { now } = this.#session.swarm.world;
     if (now !== this.#moment?.at) this.#moment = { at: now, commands };
-    this.#isAdvancing = true;
     try {
       if (commands - this.#moment.commands <= maxCommandsPerInstant) return processes.advance();
       throw new LimitExceeded('stopped: a busy loop; a loop that waits needs `sleep 1` or `lab wait`');
@@ -152,8 +161,6 @@ export class ShellLines {
       if (!(error instanceof LimitExceeded || error instanceof RangeError)) throw error;
       this.stopAll(error.message);
       return true;
-    } finally {
-      this.#isAdvancing = false;
     }
   }
 }

@@ -3,17 +3,20 @@
 
 import { once } from 'node:events';
 import type { Server } from 'node:http';
+import type { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { duration, options, text } from '../../lab/base/validate.ts';
+import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import { recordedEngine } from '../../lab/session/plan/request-line.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { sleepUntil } from '../../simulation/engine/fiber.ts';
+import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../simulation/engine/http.ts';
 import { millisecond } from '../../simulation/model/duration.ts';
 import { printError } from '../../tools/io/output.ts';
 import type { EngineAddress, LineOptions, LineResult, ServedSwarm } from '../../tools/run/client.ts';
 import { afterFollowUps } from './follow-ups.ts';
+import { trustedConnections } from './guard.ts';
 import { HeldTime } from './held-time.ts';
 import { LabRoutes } from './lab-routes.ts';
 import { Pacer, realWall, type Speed, type WallClock } from './pacer.ts';
@@ -35,6 +38,8 @@ export interface ServerOptions {
   readonly host?: string;
   /** Whether each machine has a port of its own. Default: true. */
   readonly hasMachinePorts?: boolean;
+  /** Those of a setup, which keep running while the swarm is served. */
+  readonly jobs?: BackgroundJobs | undefined;
   /** Called after every step of the simulation. What it throws is a failure of the server. */
   readonly onStep?: () => void;
 }
@@ -56,7 +61,8 @@ export class SwarmServer {
   readonly #stalls: StallWatch | undefined;
   readonly #labRoutes: LabRoutes;
   readonly #log: RequestLog;
-  readonly #servers: Server[] = [];
+  /** By port. */
+  readonly #servers = new Map<number, Server>();
   readonly #machinePorts = new Map<string, number>();
   /** The latest call of `openMachinePorts`. */
   #opening: Promise<unknown> = Promise.resolve();
@@ -72,13 +78,14 @@ export class SwarmServer {
       wall = realWall,
       host = '127.0.0.1',
       hasMachinePorts = true,
+      jobs,
       onStep,
     }: ServerOptions = {},
   ) {
     this.#session = session;
     this.#host = host;
     this.#hasMachinePorts = hasMachinePorts;
-    this.#shell = new ShellLines(session);
+    this.#shell = new ShellLines(session, jobs);
     this.#log = new RequestLog(session);
     this.failure = new Promise((resolve) => {
       this.#onFailure = resolve;
@@ -145,9 +152,25 @@ export class SwarmServer {
         this.#timed(this.#log.watching(name, recordedEngine(this.#session, name, view))),
     });
     await once(server.listen(port, this.#host), 'listening');
-    this.#servers.push(server);
     const address = server.address();
-    return this.#addressAt(typeof address === 'object' && address !== null ? address.port : port);
+    const opened = typeof address === 'object' && address !== null ? address.port : port;
+    this.#servers.set(opened, server);
+    return this.#addressAt(opened);
+  }
+
+  /** Serves a connection from the namespaces of a confined program, as if it had come to one of the ports. */
+  accept(port: number, socket: Socket): void {
+    trustedConnections.add(socket);
+    // An exec goes on after the end of its input.
+    socket.allowHalfOpen = true;
+    if (!this.#servers.get(port)?.emit('connection', socket)) socket.destroy();
+  }
+
+  /** Skips virtual time until the fiber has ended. */
+  async skip(fiber: Fiber<void>): Promise<void> {
+    const running = this.#session.fibers.start(fiber);
+    await this.#held.passUntil(() => running.end !== undefined).finally(() => running.cancel());
+    this.#pacer?.calendar.mark();
   }
 
   /** Gives a free port to each machine that has none yet. A machine keeps its port when the world is replaced. */
@@ -181,10 +204,11 @@ export class SwarmServer {
     this.#stop(new ScenarioFailure('the swarm is closed'));
     this.#shell.stopAll('the swarm is closed');
     await Promise.allSettled([this.#opening]);
-    const closing = this.#servers.splice(0).map((server) => {
+    const closing = [...this.#servers.values()].map((server) => {
       server.close().closeAllConnections();
       return once(server, 'close');
     });
+    this.#servers.clear();
     await Promise.all(closing);
     // A stream tells its engine that it has ended only after its socket has closed.
     await setImmediate();
@@ -223,10 +247,7 @@ export class SwarmServer {
       throw new ScenarioFailure(`sleep: give 0 or more milliseconds, or a duration like 1m30s, not ${time}`);
     this.#pacer?.meetWallClock();
     this.#stalls?.noteProgress();
-    const { fibers, swarm } = this.#session;
-    const timer = fibers.start(sleepUntil(swarm.world.now + length));
-    await this.#held.passUntil(() => timer.end !== undefined).finally(() => timer.cancel());
-    this.#pacer?.calendar.mark();
+    await this.skip(sleepUntil(this.#session.swarm.world.now + length));
   }
 
   #addressOf(machine = this.#session.swarm.machines[0]?.name ?? ''): EngineAddress {

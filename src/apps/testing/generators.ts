@@ -332,6 +332,8 @@ const checkPlanOptions = options<PlanOptions>({
     allowExit: (what, value) => void (value === 'any' || list(wholeNumber(0))(what, value)),
     duration: text,
     restart: boolean,
+    rerun: boolean,
+    confine: boolean,
   }),
   speed: checkSpeed,
   timeout: realTime,

@@ -44,7 +44,9 @@ export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boole
         yield* trace(shell, `[[ ${left} ${operator} ${pattern} ]]`);
         return matchesShellPattern(left, pattern, shell.options.has('nocasematch')) !== (operator === '!=');
       }
-      return binaryTest(shell, left, operator, yield* textOf(shell, condition.right), true);
+      const right = yield* textOf(shell, condition.right);
+      yield* trace(shell, `[[ ${left} ${operator} ${right} ]]`);
+      return binaryTest(shell, left, operator, right, true);
     }
   }
 }

@@ -144,6 +144,10 @@ export class Processes {
     return this.#running.get(pid);
   }
 
+  get size(): number {
+    return this.#running.size;
+  }
+
   get isEmpty(): boolean {
     return this.#running.size === 0;
   }

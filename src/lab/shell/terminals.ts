@@ -6,6 +6,7 @@ import { second } from '../../simulation/model/duration.ts';
 import type { FiberHandle } from '../base/fibers.ts';
 import type { Screen } from '../base/screen.ts';
 import { formatTime } from '../base/time.ts';
+import type { BackgroundJobs } from '../bash/background-jobs.ts';
 import type { FileTree } from '../bash/files.ts';
 import { interact, Keyboard } from '../bash/interact.ts';
 import { runShellToExit } from '../bash/lifecycle.ts';
@@ -136,9 +137,8 @@ export class Terminals {
   async advance(limit: number, mayContinue: () => boolean): Promise<boolean> {
     while (mayContinue()) {
       const { swarm, fibers } = this.#session;
-      if (this.#system.processes.advance()) this.#stopLoops();
-      else if (this.#tools.isWaiting) this.#tools.runNext();
-      else if ((swarm.world.nextAt ?? Number.POSITIVE_INFINITY) <= swarm.world.now) {
+      if (this.#runReady()) continue;
+      if ((swarm.world.nextAt ?? Number.POSITIVE_INFINITY) <= swarm.world.now) {
         fibers.step(swarm.world.now);
       } else if (!this.#read()) {
         if (this.#asyncPrograms.isWaiting) await this.#asyncPrograms.runNext();
@@ -147,6 +147,20 @@ export class Terminals {
       }
     }
     return false;
+  }
+
+  /** For a caller that advances time itself, once every terminal is at its prompt. */
+  get jobs(): BackgroundJobs {
+    const logins = (): number => [...this.#terminals.values()].filter(({ isOpen }) => isOpen).length;
+    return { areRunning: () => this.#system.processes.size > logins(), advance: () => this.#runReady() };
+  }
+
+  /** @returns whether a command was ready */
+  #runReady(): boolean {
+    if (this.#system.processes.advance()) this.#stopLoops();
+    else if (this.#tools.isWaiting) this.#tools.runNext();
+    else return false;
+    return true;
   }
 
   /**

@@ -17,12 +17,16 @@ export interface Program {
   readonly onSuccess?: readonly string[];
   /** Lines of the simulated shell that must succeed at the end of the run, unless it has reported a failure. */
   readonly verify?: readonly string[];
-  /** The exit codes with which it may report a failure after a fault. Default: none. */
+  /** The exit codes with which it may report a failure after a fault. Default: none, or any with `rerun`. */
   readonly allowExit?: readonly number[] | 'any';
   /** For a program that keeps running: for how long in real time, such as `20s`, and again after the last fault. */
   readonly duration?: string;
   /** With `duration`: starts it again 5 virtual seconds after each exit, as Swarm would. Default: false. */
   readonly restart?: boolean;
+  /** Runs it again after the repair, if a fault has made it fail or has killed it. It must then succeed. Default: false. */
+  readonly rerun?: boolean;
+  /** On Linux: runs it in namespaces in which the simulator is the only engine, also at `/var/run/docker.sock`. Default: false. */
+  readonly confine?: boolean;
 }
 
 /** How a client or a program is served. */

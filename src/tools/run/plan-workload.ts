@@ -46,6 +46,7 @@ function typing(plan: Lines, session: Session, io: WorkloadIo, fill: Fill | unde
   const terminals = new Terminals({ session, ...hooksOf(io), skipsLab: io.skipsLab, ...(fill && { fill }) });
   return {
     location: () => undefined,
+    jobs: terminals.jobs,
     run: async () => {
       try {
         await typeLines(plan, session, terminals, io);

@@ -4,6 +4,7 @@ import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { LimitReached } from '../../lab/base/fibers.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { formatTime } from '../../lab/base/time.ts';
+import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import { LimitExceeded } from '../../lab/bash/errors.ts';
 import { runShellToExit } from '../../lab/bash/lifecycle.ts';
 import type { Process } from '../../lab/bash/processes.ts';
@@ -63,6 +64,7 @@ export function scriptWorkload(script: Script, fill: Fill): Workload {
 
 class ScriptExecution implements Execution {
   readonly system: LabSystem;
+  readonly jobs: BackgroundJobs;
   readonly #script: Script;
   readonly #session: Session;
   readonly #io: WorkloadIo;
@@ -94,6 +96,7 @@ class ScriptExecution implements Execution {
       skipsLab,
       withRealFiles: withNoticeOfWrites,
     });
+    this.jobs = jobsOf(session, this.system, this.#tools);
   }
 
   /** The file and line of the last command that ran, which may be in a script that this one calls. */
@@ -129,7 +132,7 @@ class ScriptExecution implements Execution {
       return runShellToExit(shell, () => runMainScript(shell, text, session));
     });
     try {
-      drive(session, system, this.#tools, main, this.#io);
+      drive(session, system, this.jobs, main, this.#io);
     } catch (error) {
       return { exitCode: 1, message: limitText(error, session), wasStopped: true };
     }
@@ -213,19 +216,41 @@ function nameOf(file: string): string {
   return file.split(/[/\\]/).at(-1) ?? file;
 }
 
-/** Advances virtual time as fast as possible, until `main` has ended and no other process is runnable. */
-function drive(session: Session, system: LabSystem, tools: Tools, main: Process, io: WorkloadIo): void {
+/** All processes of a script. After its end, those are its background jobs. */
+function jobsOf(session: Session, system: LabSystem, tools: Tools): BackgroundJobs {
   let lastActiveAt = 0;
   let commandsAtPause = 0;
+  return {
+    areRunning: () => !system.processes.isEmpty,
+    advance: () => {
+      const { now } = session.swarm.world;
+      if (now - lastActiveAt >= minPause) commandsAtPause = system.commands;
+      if (system.commands - commandsAtPause > maxCommandsWithoutPause) {
+        throw new LimitExceeded(
+          'stopped: the script is in a busy loop; a loop that waits needs `sleep 1` or `lab wait`',
+        );
+      }
+      if (!system.processes.advance()) {
+        if (!tools.isWaiting) return false;
+        tools.runNext();
+      }
+      lastActiveAt = now;
+      return true;
+    },
+  };
+}
+
+/** Advances virtual time as fast as possible, until `main` has ended and no other process is runnable. */
+function drive(
+  session: Session,
+  system: LabSystem,
+  jobs: BackgroundJobs,
+  main: Process,
+  io: WorkloadIo,
+): void {
   let lastChange = { version: 0, at: 0, commands: 0 };
   for (;;) {
     const { now } = session.swarm.world;
-    if (now - lastActiveAt >= minPause) commandsAtPause = system.commands;
-    if (system.commands - commandsAtPause > maxCommandsWithoutPause) {
-      throw new LimitExceeded(
-        'stopped: the script is in a busy loop; a loop that waits needs `sleep 1` or `lab wait`',
-      );
-    }
     if (system.commands - lastChange.commands > pollingLimit.commands) {
       const version = versionOf(session);
       if (version === lastChange.version && now - lastChange.at > pollingLimit.time) {
@@ -235,12 +260,7 @@ function drive(session: Session, system: LabSystem, tools: Tools, main: Process,
       }
       if (version !== lastChange.version) lastChange = { version, at: now, commands: system.commands };
     }
-    const hasAdvanced = system.processes.advance();
-    if (hasAdvanced || tools.isWaiting) {
-      if (!hasAdvanced) tools.runNext();
-      lastActiveAt = now;
-      continue;
-    }
+    if (jobs.advance()) continue;
     if (main.status !== undefined || mustStop(session, io)) return;
     // A step skips cancelled events. It must not skip past the current microsecond, whose end `lab wait to`
     // may be waiting for.

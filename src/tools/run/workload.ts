@@ -1,6 +1,7 @@
 // A workload: the user's program, which every run of a test executes.
 
 import type { WorldSetup } from '../../lab/api/world-setup.ts';
+import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import type { FileTree } from '../../lab/bash/files.ts';
 import type { Session } from '../../lab/session/session.ts';
 
@@ -11,6 +12,8 @@ export interface Workload {
   readonly replacesWorld?: boolean;
   /** Set for a recording, which fits only the seed that it was made with. */
   readonly seed?: string;
+  /** Whether it is a program that is started again if it is killed, so that a search can try that. */
+  readonly isRestartable?: boolean;
   start(session: Session, io: WorkloadIo): Execution;
 }
 
@@ -53,6 +56,8 @@ export interface Execution {
   run(): Promise<WorkloadFailure | undefined> | WorkloadFailure | undefined;
   /** Checks what the workload has left behind. Called after the properties have their verdicts, if nothing has failed. */
   verify?(): Promise<WorkloadFailure | undefined> | undefined;
+  /** What its shells have left running at the end of `run`. */
+  readonly jobs?: BackgroundJobs | undefined;
   /** Where the workload is now, such as `shop.sh: line 3`; undefined for a plan. */
   location(): string | undefined;
   /** The requests that a client has sent, as lines of a report. */

@@ -2,7 +2,7 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -41,12 +41,14 @@ test("the program gets the simulated swarm, and none of Docker's other variables
   for (const name of ['DOCKER_CONTEXT', 'DOCKER_TLS_VERIFY', 'DOCKER_CONFIG', 'BUILDX_BUILDER'])
     vi.stubEnv(name, 'mine');
   const show = `const { env } = process; await get('/info');
-    console.log(Object.keys(env).filter((name) => /^(DOCKER|BUILDX)_/.test(name)).sort().join(), require('fs').readdirSync(env.DOCKER_CONFIG));
+    console.log(Object.keys(env).filter((name) => /^(DOCKER|BUILDX)_/.test(name)).sort().join(), require('fs').readdirSync(env.DOCKER_CONFIG).join());
     console.log('second:', env.SWARMLAB_MANAGERS.split(' ')[1] === env.DOCKER_HOST, '\\x1b[2Jend'); process.exit(9)`;
   const { code, out } = await campaign(node(show), { machine: 'manager2', allowExit: 'any' });
   expect(out).toMatch(/^run 1: .* the program fails without an injected fault: it exits with 9\n/);
   expect(out).toContain('manager2  GET /info  200');
-  expect(out).toContain('its output:\n\n    DOCKER_CONFIG,DOCKER_HOST []\n    second: true end\n');
+  expect(out).toContain(
+    'its output:\n\n    DOCKER_CONFIG,DOCKER_HOST config.json,contexts\n    second: true end\n',
+  );
   expect(code).toBe(1);
 });
 
@@ -94,7 +96,9 @@ test.each<[Partial<ProgramFlags>, number, string]>([
     1,
     'it reports success, but "docker secret inspect pw" fails: Error',
   ],
-  [{ verify: ['false'], faults: 'lose response to request 2', allowExit: [3] }, 0, 'which is allowed'],
+  [{ verify: ['false'], faults: 'lose response to request 2', allowExit: [3] }, 0, 'is not verified'],
+  [{ verify: [scaled.replace('= 3', '= 4')] }, 1, ' 3 = 4 '],
+  [{ verify: ['[[ $(docker node ls -q | wc -l) -eq 4 ]]'] }, 1, '(+ [[ 3 -eq 4 ]])'],
   [{ verify: ['if'] }, 1, 'syntax error'],
 ])('a check of the final state with %j', async (flags, code, text) => {
   const result = await campaign(twoReads, { faults: 'none', ...flags });
@@ -103,8 +107,8 @@ test.each<[Partial<ProgramFlags>, number, string]>([
 });
 
 test('the final state is checked after a program that keeps running, too', async () => {
-  const flags = { faults: 'none', duration: '1ms', verify: ['false'] };
-  const { out } = await campaign(node('setInterval(() => {}, 1000)'), flags);
+  const flags = { faults: 'none', duration: '2s', verify: ['false'] };
+  const { out } = await campaign(daemon, flags);
   expect(out).toContain('it has run for its duration, but "false" fails: exit status 1');
   expect(out).toContain('--verify false');
 });
@@ -158,6 +162,7 @@ test.each<[Partial<ProgramFlags>, number, RegExp]>([
     /it exits with 3 although.*no response\n.*\n.*GET \/services {2}200.*\[00:.*: it exits with 3, and is restarted/s,
   ],
   [{ restart: true, allowExit: [3] }, 0, /1 passed/],
+  [{ restart: true, faults: 'kill program at request 1' }, 0, /1 passed.*it is killed at a request/s],
 ])(
   'a program that keeps running crashes, with %j',
   async (flags, code, text) => {
@@ -193,9 +198,9 @@ async function withChild(rest: string, detached = false) {
 }
 
 test.each<[string, string, Partial<ProgramFlags>, string]>([
-  ['it exits', 'process.exit(0)', {}, '1 passed'],
+  ['it exits', "await get('/info'); process.exit(0)", {}, '1 passed'],
   ['it times out', '', { timeout: '3s' }, 'it is still running 3s after its start'],
-  ['its duration is over', '', { duration: '3s' }, '1 passed'],
+  ['its duration is over', "await get('/info')", { duration: '3s' }, '1 passed'],
   [
     'a property is violated',
     "await get('/info')",
@@ -226,7 +231,7 @@ test.skipIf(!hasPgrep)(
 test.skipIf(!hasPgrep)(
   'a process in a group of its own is ended after its parent',
   async () => {
-    const { command, ended } = await withChild("require('fs').writeSync(1, '\\n')");
+    const { command, ended } = await withChild("await get('/info'); require('fs').writeSync(1, '\\n')");
     const script = 'read -r _ < <(set -m; "$@" &)';
     expect((await campaign(['bash', '-c', script, 'bash', ...command], { faults: 'none' })).out).toContain(
       '1 passed',
@@ -237,17 +242,24 @@ test.skipIf(!hasPgrep)(
 );
 
 test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
-  'its processes are ended when swarmlab gets %s',
+  'its processes are ended, and its folder is removed, when swarmlab gets %s',
   async (signal) => {
     needs('posix');
     const { command, started, ended } = await withChild('', hasPgrep);
-    const child = spawn(process.execPath, [cli, 'campaign', setup, '--', ...command], { stdio: 'ignore' });
+    const env = { ...process.env, TMPDIR: mkdtempSync(join(folder, 'tmp-')) };
+    const left = () => readdirSync(env.TMPDIR).filter((name) => name.startsWith('swarmlab-docker-config-'));
+    const child = spawn(process.execPath, [cli, 'campaign', setup, '--', ...command], {
+      stdio: 'ignore',
+      env,
+    });
     await started;
+    expect(left()).toHaveLength(1);
     child.kill(signal);
     expect(await once(child, 'exit')).toEqual(
       ['SIGINT', 'SIGTERM'].includes(signal) ? [1, null] : [null, signal],
     );
     await ended;
+    await vi.waitUntil(() => left().length === 0, { timeout: 20_000 });
   },
   30_000,
 );
@@ -256,6 +268,8 @@ test.each<[readonly string[], Partial<ProgramFlags>, number, string]>([
   [['no-such-program'], {}, 1, 'no-such-program cannot be started: it is not on the PATH'],
   [[setup], {}, 1, 'it is not executable'],
   [node(''), {}, 1, 'sent no request'],
+  [node(''), { faults: 'crash manager1 at 0s for 5s', seeds: ['1', '2'] }, 1, 'sent no request'],
+  [twoReads, { duration: '5s', rerun: true }, 2, 'with --duration, use --restart'],
   [twoReads, { machine: 'manager9' }, 1, 'there is no machine manager9'],
   [twoReads, { queue: 'redis://localhost' }, 2, 'the workers of a queue never start a program'],
   [twoReads, { verify: [''] }, 2, '--verify is empty'],

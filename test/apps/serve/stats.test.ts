@@ -75,16 +75,19 @@ test('the route compares two samples, unless it is one-shot or the container has
   expect([read, memory_stats]).toEqual(['0001-01-01T00:00:00Z', {}]);
 });
 
-test.each([10, 'max'] as const)('at speed %s, CPU time agrees with the dates of the samples', async (speed) => {
-  const { run, get } = await serve(speed);
-  await run('lab image app --cpu-percent 20; docker run -d --name box app');
-  const stats = await get('/containers/box/stats?stream=false');
-  const nanoseconds = (date: string): bigint =>
-    BigInt(Date.parse(`${date.slice(0, 19)}Z`)) * 1_000_000n + BigInt(date.slice(20, -1).padEnd(9, '0'));
-  const used = stats.cpu_stats.cpu_usage.total_usage - stats.precpu_stats.cpu_usage.total_usage;
-  expect((100 * used) / Number(nanoseconds(stats.read) - nanoseconds(stats.preread))).toBeCloseTo(20);
-  expect(cpuPercent(stats)).toBeCloseTo(20);
-});
+test.each([10, 'max'] as const)(
+  'at speed %s, CPU time agrees with the dates of the samples',
+  async (speed) => {
+    const { run, get } = await serve(speed);
+    await run('lab image app --cpu-percent 20; docker run -d --name box app');
+    const stats = await get('/containers/box/stats?stream=false');
+    const nanoseconds = (date: string): bigint =>
+      BigInt(Date.parse(`${date.slice(0, 19)}Z`)) * 1_000_000n + BigInt(date.slice(20, -1).padEnd(9, '0'));
+    const used = stats.cpu_stats.cpu_usage.total_usage - stats.precpu_stats.cpu_usage.total_usage;
+    expect((100 * used) / Number(nanoseconds(stats.read) - nanoseconds(stats.preread))).toBeCloseTo(20);
+    expect(cpuPercent(stats)).toBeCloseTo(20);
+  },
+);
 
 test('a stream has a sample each second, lets no time pass, and ends with its container', async () => {
   const { swarm, run } = await serve();

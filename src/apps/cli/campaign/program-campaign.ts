@@ -32,7 +32,7 @@ export interface ProgramFlags
     ClientOptions {
   /** Absent unless the user has given them. */
   readonly seeds: readonly string[] | undefined;
-  readonly faults?: string;
+  readonly faults?: string | undefined;
 }
 
 /**
@@ -102,7 +102,7 @@ async function prepare(
     faults,
     isPaced: true,
   };
-  if (schedule !== undefined) return ClientSearch.underSchedule(test, schedule, seeds ?? ['1']);
+  if (schedule !== undefined) return await ClientSearch.underSchedule(test, schedule, seeds ?? ['1']);
   return await ClientSearch.atEveryRequest(test, seeds);
 }
 
@@ -121,7 +121,7 @@ function withDefaultProperty(setup: Workload): Workload {
         if (session.properties.results.length === 0) session.properties.add(parseProperty(defaultProperty));
         return failure;
       };
-      return { location: () => execution.location(), run };
+      return { location: () => execution.location(), jobs: execution.jobs, run };
     },
   };
 }
@@ -129,14 +129,14 @@ function withDefaultProperty(setup: Workload): Workload {
 /** The runs mostly wait for the wall clock, so `--workers` makes several at once in this process. */
 async function runAll(
   search: ClientSearch,
-  { workers = 1, json }: ProgramFlags,
+  { workers = 1, json, faults }: ProgramFlags,
   { signal, received }: StopControl,
 ): Promise<SearchResult> {
   const sweep = new Sweep(search);
   const { outcomes } = sweep;
   const { length: total } = search.runs();
   const progress = new Progress();
-  if (total > 1 && json !== true)
+  if (total > 1 && faults === undefined && json !== true)
     printError(
       `The run without faults has passed. ${count(total - 1, 'run')} to go, ${workers} at a time (--workers).`,
     );
@@ -182,7 +182,9 @@ function replayLine(
       (flags[key] ?? []).flatMap((value) => [flagOf(key === 'envFile' ? 'dotenv' : key), value]),
     ),
     ...single.flatMap((key) => (flags[key] === undefined ? [] : [flagOf(key), String(flags[key])])),
-    ...(['restart', 'invariants', 'strict'] as const).filter((key) => flags[key] === true).map(flagOf),
+    ...(['restart', 'rerun', 'confine', 'invariants', 'strict'] as const)
+      .filter((key) => flags[key] === true)
+      .map(flagOf),
     ...(seed === '1' ? [] : ['--seeds', seed]),
     ...['--faults', schedule, '--', ...command],
   ]

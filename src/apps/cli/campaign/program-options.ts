@@ -27,6 +27,10 @@ export function addProgramOptions(command: Command): void {
       exitCodeList,
     )
     .option(
+      '--rerun',
+      'if a fault makes it fail or kills it, run it again after the repair: it must then succeed',
+    )
+    .option(
       '--duration <time>',
       'it keeps running: stop it after this real time, counted from the last fault',
     )
@@ -34,6 +38,10 @@ export function addProgramOptions(command: Command): void {
     .option('--timeout <time>', 'the real time that it may take after the last fault (default: 2m)')
     .option('--speed <rate>', 'virtual seconds per real second while it runs, or max (default: 1)', speed)
     .option('--machine <name>', 'the machine that DOCKER_HOST names (default: the first one)')
+    .option(
+      '--confine',
+      'on Linux, make the simulator the only engine that it can reach, also at /var/run/docker.sock',
+    )
     .option('--faults <schedule>', 'run only this schedule, such as "crash leader after request 4 for 30s"');
 }
 

@@ -44,6 +44,8 @@ export class ClientRequests {
   readonly injected: RequestFault[] = [];
   /** While the injector acts at a place that it has waited for: that place. */
   place: RequestPlace | undefined;
+  /** Kills the client. Undefined unless it is a program that is running. */
+  killProgram: (() => void) | undefined;
   readonly #session: Session;
   readonly #hooks: RequestHooks;
   readonly #countsByRoute = new Map<string, number>();
@@ -81,9 +83,16 @@ export class ClientRequests {
     const response = yield* attemptFiber(ConnectionLost, engine.request(request));
     const loss = response && this.#plannedFor('lost-response', own);
     if (loss !== undefined) this.#record(loss, own, `the response to request ${number} is lost`);
+    const kill = this.killProgram && this.#plannedFor('killed-program', own);
+    if (kill !== undefined) {
+      this.#record(kill, own, `the program is killed before it has the response to request ${number}`);
+      this.killProgram?.();
+    }
     this.#reach('after', own);
-    if (response !== undefined && loss === undefined) return response;
+    if (response !== undefined && (loss ?? kill) === undefined) return response;
     if (typeof response?.body === 'object') response.body.close();
+    // Killing takes a moment, in which the program must not react to a closed connection.
+    if (kill !== undefined) yield* sleepUntil(Number.POSITIVE_INFINITY, () => this.killProgram === undefined);
     throw new ConnectionLost();
   }
 

@@ -12,7 +12,7 @@ export interface RequestPlace extends RequestName {
   readonly when: 'before' | 'after';
 }
 
-export const requestFaultKinds = ['lost-response', 'conflict'] as const;
+export const requestFaultKinds = ['lost-response', 'conflict', 'killed-program'] as const;
 
 /** A fault of one request, which hits no machine. */
 export interface RequestFault {
@@ -23,6 +23,7 @@ export interface RequestFault {
 const phrases: Readonly<Record<RequestFault['kind'], string>> = {
   'lost-response': 'lose response to',
   conflict: 'conflict with',
+  'killed-program': 'kill program at',
 };
 
 /** Such as `request 4`, or `request 2 of GET /tasks`. */

@@ -130,7 +130,7 @@ function parseFault(what: string, text: string): ScheduledFault {
   const request = parseRequestName(place);
   if (name === undefined || targets === undefined || (when !== undefined && request === undefined)) {
     const examples = /\brequest/.test(text)
-      ? '"crash leader after request 4 for 30s", "lose response to request 4" or "conflict with request 4"'
+      ? '"crash leader after request 4 for 30s", "lose response to request 4", "kill program at request 4" or "conflict with request 4"'
       : '"crash worker1,worker2 at 10s for 2m"';
     throw new ScenarioFailure(`${what}: ${JSON.stringify(text)} is not a fault: write it like ${examples}`);
   }

@@ -49,7 +49,8 @@ export class Matcher {
   }
 
   test(text: string): boolean {
-    if (!this.#suitsNative(text)) return this.#runOn(text).search(0, this.#native.unicode, false) !== undefined;
+    if (!this.#suitsNative(text))
+      return this.#runOn(text).search(0, this.#native.unicode, false) !== undefined;
     this.#native.lastIndex = 0;
     return this.#native.test(text);
   }

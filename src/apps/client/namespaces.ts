@@ -1,0 +1,113 @@
+// Linux namespaces in which the simulator is the only engine. bubblewrap creates them for a small listener, which hands
+// each connection to this process. The program joins them with nsenter, which leaves its signals and exit status alone.
+
+import { spawn } from 'node:child_process';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import process from 'node:process';
+import type { SwarmServer } from '../serve/swarm-server.ts';
+import { findProgram, pathFolders } from './environment.ts';
+import { UntestableClient } from './untestable.ts';
+
+export interface Namespaces {
+  /** The words before a command that is to run in them. */
+  readonly prefix: readonly string[];
+  /** The values of `DOCKER_HOST` that name the simulator only in there. */
+  readonly hosts: readonly string[];
+  close(): void;
+}
+
+const defaultSocket = '/var/run/docker.sock';
+
+/** Gets pairs of an address and the server's port for it. Sends its process ID, and then each connection with its port. */
+const listener = `
+  process.on('disconnect', () => process.exit());
+  const listen = ([address, port]) => new Promise((resolve) =>
+    require('node:net').createServer({ pauseOnConnect: true }, (socket) => process.send(port, socket)).listen(address, resolve));
+  Promise.all(JSON.parse(process.argv[1]).map(listen)).then(() => process.send(process.pid));`;
+
+/**
+ * @param machine the one behind Docker's default socket. Default: the first one
+ * @throws UntestableClient if this computer cannot create them
+ */
+export async function openNamespaces(server: SwarmServer, machine: string | undefined): Promise<Namespaces> {
+  if (process.platform !== 'linux') throw refusal('that needs Linux. Use a Linux machine or container');
+  const [bwrap, nsenter] = [requireProgram('bwrap', 'bubblewrap'), requireProgram('nsenter', 'util-linux')];
+  const { machines, address } = server.swarm;
+  const addresses = [
+    ...machines.map((name) => address(name)).map(({ host, port }) => [{ host, port }, port]),
+    [{ path: defaultSocket }, address(machine).port],
+  ];
+  const command = [process.execPath, '-e', listener, JSON.stringify(addresses)];
+  const child = spawn(bwrap, ['--unshare-user', '--unshare-net', ...mounts(), '--', ...command], {
+    env: { ...process.env, NODE_OPTIONS: '' },
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    detached: true,
+  });
+  let errors = '';
+  child.stderr?.on('data', (text) => {
+    errors += text;
+  });
+  const pid = await new Promise<string>((resolve, reject) => {
+    child.on('message', (number, socket) => {
+      if (socket instanceof Socket) server.accept(Number(number), socket);
+      else resolve(String(number));
+    });
+    child.on('error', ({ message }) => reject(refusal(message)));
+    child.on('close', () =>
+      reject(refusal(`${errors.trim().replace(/\.$/, '')}. Use a machine that allows user namespaces`)),
+    );
+  });
+  return {
+    prefix: [nsenter, '--target', pid, '--user', '--mount', '--net', '--preserve-credentials', '--wd', '--'],
+    hosts: [`unix://${defaultSocket}`, `unix://${realpathSync('/var/run')}/docker.sock`],
+    close: () => {
+      if (child.connected) child.disconnect();
+    },
+  };
+}
+
+function refusal(reason: string): UntestableClient {
+  return new UntestableClient(`the program was not started, because it cannot be confined: ${reason}`);
+}
+
+function requireProgram(name: string, packageName: string): string {
+  const path = findProgram(name);
+  if (path === undefined) throw refusal(`${name} is not on the PATH. Install ${packageName}`);
+  return path;
+}
+
+/** The computer's files, with an empty `/run`, and with the Unix sockets elsewhere covered. */
+function mounts(): readonly string[] {
+  const isIn = (folders: readonly string[], path: string): boolean =>
+    folders.some((folder) => path.startsWith(`${folder}/`));
+  const emptied = [...new Set(['/run', realpathSync('/var/run')])];
+  // NixOS and some version managers keep programs there.
+  const kept = [process.cwd(), tmpdir(), ...pathFolders()].filter((path) => isIn(emptied, path));
+  const covered = knownSockets().filter((path) => !isIn(emptied, path) || isIn(kept, path));
+  return [
+    ...['--dev-bind', '/', '/'],
+    ...emptied.flatMap((path) => ['--tmpfs', path]),
+    ...kept.flatMap((path) => ['--bind-try', path, path]),
+    ...covered.flatMap((path) => ['--ro-bind', '/dev/null', path]),
+    ...['--chdir', process.cwd()],
+  ];
+}
+
+/** Those that processes of this network have bound, those that are mounted into this container, and that of `DOCKER_HOST`. */
+function knownSockets(): readonly string[] {
+  const paths = [
+    ...readFileSync('/proc/net/unix', 'utf8').matchAll(/ (\/.*)/g),
+    ...readFileSync('/proc/self/mountinfo', 'utf8').matchAll(/^(?:\S+ ){3}\/\S+ (\S+)/gm),
+    ...(process.env.DOCKER_HOST ?? '').matchAll(/^unix:\/\/(.+)/g),
+  ].flatMap(([, path = '']) => {
+    try {
+      return statSync(path).isSocket() ? realpathSync(path) : [];
+    } catch {
+      // It is gone, or out of the program's reach too.
+      return [];
+    }
+  });
+  return [...new Set(paths)];
+}
