@@ -1,12 +1,16 @@
-// Makes the runs of a sweep where the flags say: on this computer, or on the workers of a queue.
+// The driver of every command that sweeps. It makes the runs where the flags say, shows their progress, and says
+// why some are missing.
 
+import process from 'node:process';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
-import { Progress, printError } from '../../tools/io/output.ts';
+import { Progress, painter, printError } from '../../tools/io/output.ts';
 import type { Job, QueueResults } from '../../tools/jobs/job.ts';
 import { runLocally } from '../../tools/jobs/local.ts';
-import type { RunOutcome } from '../../tools/sweep/outcome.ts';
+import type { Verdict } from '../../tools/sweep/judge.ts';
+import { hasFailed, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Shard } from '../../tools/sweep/shard.ts';
-import type { Sweep } from '../../tools/sweep/sweep.ts';
+import { type Strategy, Sweep } from '../../tools/sweep/sweep.ts';
+import type { StopControl } from './stop.ts';
 
 export interface SweepFlags {
   readonly workers?: number;
@@ -15,58 +19,104 @@ export interface SweepFlags {
   readonly queue?: string;
 }
 
-export interface SweepOptions<O> extends QueueResults<O>, SweepFlags {
-  readonly jobOf: (runs: readonly string[]) => Job;
-  readonly stop: AbortSignal;
-  /**
-   * Called after each outcome.
-   * @param wall wall-clock time so far, milliseconds
-   * @returns the share of the work that is done, from 0 to 1, and the text beside the progress bar, if one is wanted
-   */
-  readonly onOutcome: (outcome: O, wall: number) => { readonly share: number; readonly text?: string };
+export interface SweepOptions<O> extends SweepFlags {
+  /** How other processes make runs. Without it, `workers` runs are made at once in this one. */
+  readonly jobs?: QueueResults<O> & { readonly jobOf: (runs: readonly string[]) => Job };
+  /** Without it, a signal ends the process. */
+  readonly stop?: StopControl;
+  /** How many runs there are at most; or for how long they go on, in wall-clock milliseconds. */
+  readonly size: (() => number) | { readonly time: number };
+  /** What a run is called. Default: `run`. */
+  readonly noun?: string;
+  /** @param wall wall-clock time so far, milliseconds */
+  readonly onOutcome?: (outcome: O, done: number, wall: number) => Display;
+}
+
+interface Display {
+  /** The text beside the progress bar, or false for no bar. Default: the counts of the runs. */
+  readonly progress?: string | false;
+  /** A line that stays. */
+  readonly message?: string;
+}
+
+export interface SweepRuns<O> {
+  readonly outcomes: readonly O[];
+  /** Why runs are missing. */
+  readonly problems: readonly string[];
+  /** Wall-clock time, milliseconds. */
+  readonly wall: number;
 }
 
 /** The first runs are slow, so there is no estimate of the time left before this, in milliseconds. */
 const firstEstimate = 1_000;
 
-/** @returns why runs were lost, if any were */
 export async function runSweep<O extends RunOutcome>(
-  sweep: Sweep<O>,
-  { queue, workers, jobOf, stop, onOutcome, read, remedy }: SweepOptions<O>,
-): Promise<string | undefined> {
-  const progress = new Progress();
+  strategy: Strategy<O>,
+  { jobs, queue, workers, stop, size, noun = 'run', onOutcome }: SweepOptions<O>,
+): Promise<SweepRuns<O>> {
+  const sweep = new Sweep(strategy);
+  const { outcomes } = sweep;
+  const { signal } = stop ?? new AbortController();
+  const bar = new Progress();
   const start = performance.now();
-  let done = 0;
-  sweep.onOutcome = (outcome) => {
-    const { share, text } = onOutcome(outcome, performance.now() - start);
-    done = share;
-    if (text !== undefined) progress.draw(share, text);
-  };
-  const timeLeft = (): number => {
-    const wall = performance.now() - start;
-    return wall < firstEstimate || done === 0 ? 0 : (wall / done) * (1 - done);
-  };
+  const wall = (): number => performance.now() - start;
+  const share = (): number => ('time' in size ? wall() / size.time : outcomes.length / size());
+  const timeLeft = (): number => (wall() < firstEstimate || share() === 0 ? 0 : wall() / share() - wall());
+  const done = (): string => `${outcomes.length}${'time' in size ? '' : ` of ${size()}`} ${noun}s`;
   const onMessage = (text: string): void => {
-    progress.end();
+    bar.end();
     printError(text);
   };
+  let failed = 0;
+  sweep.onOutcome = (outcome) => {
+    failed += Number(hasFailed(outcome));
+    const { progress = `${done()}, ${failed} failed`, message } =
+      onOutcome?.(outcome, outcomes.length, wall()) ?? {};
+    if (message !== undefined) onMessage(message);
+    if (progress !== false) bar.draw(share(), progress);
+  };
+  const problems: string[] = [];
   try {
-    do {
-      const work = { runs: sweep.handOut(), jobOf, onOutcome: sweep.add, stop };
-      if (queue === undefined)
-        await runLocally(work, { run: (name) => sweep.strategy.run(name), workers, timeLeft });
-      else {
-        const { runOnQueue } = await import('../../tools/jobs/queue/dispatch.ts');
-        await runOnQueue(queue, { ...work, read, remedy, onMessage });
-      }
+    while (sweep.hasMore && !signal.aborted) {
+      const work = jobs && { ...jobs, runs: sweep.handOut(), onOutcome: sweep.add, stop: signal };
+      if (work === undefined) await runHere(sweep, workers ?? 1, signal);
+      else if (queue === undefined)
+        await runLocally(work, { run: (name) => strategy.run(name), workers, timeLeft });
+      else
+        await (await import('../../tools/jobs/queue/dispatch.ts')).runOnQueue(queue, { ...work, onMessage });
       await sweep.end();
-    } while (sweep.hasMore && !stop.aborted);
-    return undefined;
+    }
   } catch (error) {
-    if (!(error instanceof ScenarioFailure) || error instanceof UsageError) throw error;
-    return error.message;
+    if (jobs === undefined || !(error instanceof ScenarioFailure) || error instanceof UsageError) throw error;
+    problems.push(error.message);
   } finally {
     await sweep.end();
-    progress.end();
+    bar.end();
   }
+  if (stop?.received() !== undefined && !sweep.isFinished)
+    problems.push(`interrupted by ${stop.received()} after ${done()}: the rest is not tested`);
+  return { outcomes, problems, wall: wall() };
+}
+
+/** A run that the signal has cut short has no outcome. */
+async function runHere<O extends RunOutcome>(
+  sweep: Sweep<O>,
+  concurrent: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const names = sweep.handOut();
+  const working = Array.from({ length: concurrent }, async () => {
+    // Leaving the loop closes the generator, so an error in one run starts no others.
+    for (const name of names) {
+      const outcome = await sweep.strategy.run(name);
+      if (signal.aborted) return;
+      sweep.add(outcome);
+    }
+  });
+  await Promise.all(working).finally(() => Promise.allSettled(working));
+}
+
+/** The counts of a sweep, in the colour of its verdict. */
+export function painted(verdict: Verdict, counts: string): string {
+  return painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts);
 }

@@ -7,7 +7,6 @@ import { print, printError } from '../../tools/io/output.ts';
 import { toleranceHint, toleranceText } from '../../tools/report/tolerance-content.ts';
 import { notSimulatedIn, strictProblem } from '../../tools/run/not-simulated.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
-import { Sweep } from '../../tools/sweep/sweep.ts';
 import { answerOf, reportOf, verdictOf } from '../../tools/tolerance/answer.ts';
 import { countRuns } from '../../tools/tolerance/plan.ts';
 import {
@@ -22,7 +21,7 @@ import { EverySet } from '../../tools/tolerance/search.ts';
 import { type ShardJson, searchFormat, searchId, shardJson } from '../../tools/tolerance/shards.ts';
 import { announcement } from '../../tools/tolerance/text.ts';
 import { type HtmlFlags, withHtmlFile } from './html-file.ts';
-import { runSweep, type SweepFlags } from './run-sweep.ts';
+import { runSweep, type SweepFlags, type SweepRuns } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';
 import { createStopControl, type StopControl } from './stop.ts';
 
@@ -90,11 +89,7 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
   });
 }
 
-interface SearchRuns extends Pick<PreparedSearch, 'plan'> {
-  readonly outcomes: readonly RunOutcome[];
-  /** Why runs are missing. */
-  readonly problems: readonly string[];
-}
+type SearchRuns = SweepRuns<RunOutcome> & Pick<PreparedSearch, 'plan'>;
 
 /** The least time between two lines of progress in a log, in milliseconds. */
 const progressInterval = 10_000;
@@ -106,29 +101,17 @@ async function runSearch(
 ): Promise<SearchRuns> {
   const { plan, spec, files } = prepared;
   const strategy = new EverySet(prepared, flags.shard);
-  const sweep = new Sweep(strategy);
-  const { outcomes } = sweep;
   const total = Math.ceil(countRuns(plan) / (flags.shard?.of ?? 1));
+  const size = (): number => total + strategy.added - strategy.skipped;
   let printedAt = 0;
-  const onOutcome = (_: RunOutcome, wall: number) => {
-    const left = Math.max(0, total + strategy.added - strategy.skipped - outcomes.length);
-    const text = `${plan.name}: ${outcomes.length} runs done, at most ${left} left`;
-    if (!process.stderr.isTTY && wall - printedAt >= progressInterval) {
-      printedAt = wall;
-      printError(text);
-    }
-    return { share: outcomes.length / (outcomes.length + left), text };
+  const onOutcome = (_: RunOutcome, done: number, wall: number) => {
+    const progress = `${plan.name}: ${done} runs done, at most ${Math.max(0, size() - done)} left`;
+    if (process.stderr.isTTY || wall - printedAt < progressInterval) return { progress };
+    printedAt = wall;
+    return { message: progress };
   };
-  const jobOf = (runs: readonly string[]) => ({ spec, files: files.data, runs });
-  const lost = stop.signal.aborted
-    ? undefined
-    : await runSweep(sweep, { ...flags, ...searchResults, jobOf, onOutcome, stop: stop.signal });
-  const signal = sweep.isFinished ? undefined : stop.received();
-  const problems = [
-    ...(lost === undefined ? [] : [`Runs are missing: ${lost}`]),
-    ...(signal === undefined ? [] : [`Interrupted by ${signal}: the rest is not tested`]),
-  ];
-  return { plan, outcomes, problems };
+  const jobs = { ...searchResults, jobOf: (runs: readonly string[]) => ({ spec, files: files.data, runs }) };
+  return { plan, ...(await runSweep(strategy, { ...flags, jobs, stop, size, onOutcome })) };
 }
 
 function printReport(

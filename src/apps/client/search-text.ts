@@ -1,10 +1,13 @@
 // The result of a client's sweep, in words.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
 import { scheduleReport } from '../../tools/campaign/report-text.ts';
-import { faultCountsText } from '../../tools/run/fault-counts.ts';
-import { notSimulatedIn, notSimulatedLines } from '../../tools/run/not-simulated.ts';
-import { evidenceText } from '../../tools/sweep/evidence-text.ts';
+import { propertySection } from '../../tools/report/campaign-content.ts';
+import { listed, notSimulatedSection } from '../../tools/report/content.ts';
+import { sectionLines } from '../../tools/report/text.ts';
+import { notSimulatedIn } from '../../tools/run/not-simulated.ts';
+import { injectedText } from '../../tools/sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../../tools/sweep/judge.ts';
 import type { Finding, SearchResult } from './search.ts';
 
@@ -34,30 +37,22 @@ export function summaryLines({
   notes,
 }: SearchResult): readonly string[] {
   const remarks = outcomes.flatMap((outcome) => outcome.remarks);
-  const list = (heading: string, lines: readonly string[]): readonly string[] =>
-    lines.length === 0 ? [] : [`${heading}:`, ...lines.map((line) => `  ${line}`)];
+  const accepted = groupsOf(remarks, String).map((same) => `${same[0]} (${count(same.length, 'run')})`);
+  const evidence = properties.map((each) => numbered(each, outcomes));
+  const gaps = notes.map(({ message }) => message);
   return [
     ...(requests === undefined
       ? []
       : [
           `Requests without faults: ${requests.sent} (${count(requests.writes, 'write')}), with faults at ${requests.tried}`,
         ]),
-    `Faults injected: ${faultCountsText(faults)}`,
-    ...list(
-      'Properties',
-      properties.map((each) => evidenceText(numbered(each, outcomes), 'run')),
-    ),
-    ...list(
-      'Accepted',
-      [...new Set(remarks)].map(
-        (text) => `${text} (${count(remarks.filter((each) => each === text).length, 'run')})`,
-      ),
-    ),
-    ...list(
-      'Not tested',
-      notes.map(({ message }) => message),
-    ),
-    ...notSimulatedLines(notSimulatedIn(outcomes)),
+    `Faults injected: ${injectedText({ outcomes, faults })}`,
+    ...[
+      propertySection(evidence, 'run'),
+      listed('Accepted', accepted),
+      listed('Not tested', gaps),
+      notSimulatedSection(notSimulatedIn(outcomes)),
+    ].flatMap(sectionLines),
   ];
 }
 

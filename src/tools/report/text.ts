@@ -4,7 +4,7 @@ import { aligned } from '../../lab/base/wording.ts';
 import { printable } from '../stack-check/report/format.ts';
 import type { Section } from './content.ts';
 
-const maxListed = 20;
+const maxProperties = 20;
 
 export function sectionLines(section: Section): readonly string[] {
   if (section.items.length === 0) return [];
@@ -14,7 +14,7 @@ export function sectionLines(section: Section): readonly string[] {
 function bodyLines(section: Section): readonly string[] {
   switch (section.kind) {
     case 'list':
-      return shortened(section.items);
+      return section.items;
     case 'verdicts':
       return shortened(section.items.map(({ property, observed }) => `${property}: ${observed}`));
     case 'runs':
@@ -29,8 +29,8 @@ function bodyLines(section: Section): readonly string[] {
 }
 
 function shortened(lines: readonly string[]): readonly string[] {
-  return lines.length > maxListed
-    ? [...lines.slice(0, maxListed), `and ${lines.length - maxListed} more`]
+  return lines.length > maxProperties
+    ? [...lines.slice(0, maxProperties), `and ${lines.length - maxProperties} more`]
     : lines;
 }
 

@@ -72,7 +72,7 @@ describe('a tolerance search', () => {
       ['manager1 ✓', 'manager2 ✕ ✓', 'manager3 ✕ ✕ ✓', 'worker1 ✓ ✓ ✓ ✓'],
     ]);
     expect(text).toMatch(
-      /with 2: any 2 of manager1, manager2, manager3 .* leader none with a quorum for 1m /,
+      /with 2: any 2 of manager1, manager2, manager3: .* leader none with a quorum for 1m /,
     );
     expect(text.match(/swarmlab run /g)).toHaveLength(6);
     expect(text).not.toContain('no timeline');
@@ -110,8 +110,12 @@ describe('a stack check', () => {
     expect(code).toBe(1);
     expect(text).toContain('violated shop: failed with 1 finding');
     expect(gridsOf(markup)[0]?.[0]).toMatch(/^db ✓ ok .*✕ FAIL 1/);
-    expect(markup).toContain('<td class="partial">! down</td>');
     expect(text).toMatch(/\(data-left-behind\).*merge into the file.*constraints:.*shop.yml --show 1/);
+  });
+
+  test('gives no tick to a service that stays down', async () => {
+    const { markup } = await check(file('one.yml', 'services: {web: {image: nginx}}\n'));
+    expect(markup.match(/<td class="\w+">\S+ down</g)).toEqual(['<td class="partial">! down<']);
   });
 
   test('warns that --show writes no report', async () => {

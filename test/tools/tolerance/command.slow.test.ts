@@ -150,5 +150,7 @@ test('Ctrl-C ends the search with what it has', async () => {
   const [chunks, [code]] = await Promise.all([child.stdout.toArray(), once(child, 'close')]);
   const report = JSON.parse(chunks.join(''));
   expect([code, report.complete, report.minimalFailures]).toEqual([1, false, []]);
-  expect(report.files[0].notes).toEqual(['Interrupted by SIGINT: the rest is not tested.']);
+  expect(report.files[0].notes).toEqual([
+    expect.stringMatching(/^interrupted by SIGINT after \d+ of \d+ runs: the rest/),
+  ]);
 });

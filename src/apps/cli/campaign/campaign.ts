@@ -14,7 +14,6 @@ import { print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
-import { Sweep } from '../../../tools/sweep/sweep.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
 import { runSweep, type SweepFlags } from '../run-sweep.ts';
 import { createStopControl } from '../stop.ts';
@@ -92,32 +91,25 @@ async function runCampaign(
   const saved = shard.number === 1 ? (spec.saved ?? []) : [];
   const requested = [...new Set(flags.seeds)];
   const seeds = [...saved, ...seedsOfShard(requested, shard)];
-  const sweep = new Sweep({
+  const strategy = {
     runs: () => (time === undefined ? seeds : endlessSeeds(saved, shard)),
     run: seedRunner(spec, files),
-  });
-  const { outcomes } = sweep;
+  };
   const tally = new Tally();
-  const start = performance.now();
   const stop = createStopControl(time);
-  const lost = await runSweep(sweep, {
+  const { outcomes, wall, ...missing } = await runSweep(strategy, {
     ...flags,
-    ...seedResults,
-    jobOf: (runs) => ({ spec, files: files.data, runs }),
-    stop: stop.signal,
-    onOutcome: (outcome, wall) => {
-      const share = time === undefined ? outcomes.length / seeds.length : wall / time;
+    jobs: { ...seedResults, jobOf: (runs) => ({ spec, files: files.data, runs }) },
+    stop,
+    size: time === undefined ? () => seeds.length : { time },
+    noun: 'seed',
+    onOutcome: (outcome, _, elapsed) => {
       if (json === true) print(JSON.stringify({ ...outcome, campaign }));
       tally.add(outcome);
-      return { share, ...(json !== true && { text: tally.text(wall) }) };
+      return { progress: json !== true && tally.text(elapsed) };
     },
   }).finally(stop.end);
-  const problems = lost === undefined ? [] : [lost];
-  const signal = stop.received();
-  if (signal !== undefined && (time !== undefined || outcomes.length < seeds.length)) {
-    const total = time === undefined ? ` of ${seeds.length}` : '';
-    problems.push(`interrupted by ${signal} after ${outcomes.length}${total} seeds: the rest is not tested`);
-  }
+  const problems = [...missing.problems];
   const name = shardName(shard);
   if (time === undefined && seeds.length === 0)
     problems.push(`${name} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
@@ -144,8 +136,8 @@ async function runCampaign(
     ...flags,
     ...outputs,
     subject: hasSource(spec) ? subjectOf(spec, files) : undefined,
-    wall: performance.now() - start,
-    skipsShrinking: signal === 'SIGTERM',
+    wall,
+    skipsShrinking: stop.received() === 'SIGTERM',
   });
 }
 

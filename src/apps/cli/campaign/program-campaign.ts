@@ -1,7 +1,6 @@
 // `swarmlab campaign SETUP -- COMMAND`: runs a program of the host once for each fault at each of its requests.
 
 import { writeFileSync } from 'node:fs';
-import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
@@ -10,18 +9,18 @@ import { checkProperty, parseProperty } from '../../../lab/properties/conditions
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { defaultProperty } from '../../../tools/campaign/baseline.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
-import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
+import { print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
 import type { ClientOptions, Program } from '../../../tools/run/client.ts';
 import type { Workload } from '../../../tools/run/workload.ts';
-import { Sweep } from '../../../tools/sweep/sweep.ts';
 import { checkProgram } from '../../client/options.ts';
 import { programWorkload } from '../../client/program.ts';
 import { type ClientOutcome, ClientSearch, type SearchResult } from '../../client/search.ts';
 import { countsText, findingText, summaryLines } from '../../client/search-text.ts';
 import { reportingFailure } from '../report-failure.ts';
+import { painted, runSweep } from '../run-sweep.ts';
 import { createStopControl, type StopControl } from '../stop.ts';
 import { type CampaignFlags, faultOptionsOf } from './campaign.ts';
 
@@ -130,42 +129,28 @@ function withDefaultProperty(setup: Workload): Workload {
 async function runAll(
   search: ClientSearch,
   { workers = 1, json, faults }: ProgramFlags,
-  { signal, received }: StopControl,
+  stop: StopControl,
 ): Promise<SearchResult> {
-  const sweep = new Sweep(search);
-  const { outcomes } = sweep;
   const { length: total } = search.runs();
-  const progress = new Progress();
   if (total > 1 && faults === undefined && json !== true)
     printError(
       `The run without faults has passed. ${count(total - 1, 'run')} to go, ${workers} at a time (--workers).`,
     );
-  sweep.onOutcome = (outcome) => {
-    const failed = outcomes.filter(({ passed }) => !passed).length;
-    if (json === true) return print(JSON.stringify(outcome));
+  const onOutcome = (outcome: ClientOutcome, done: number) => {
+    const { broken } = outcome;
+    if (json === true) {
+      print(JSON.stringify(outcome));
+      return { progress: false } as const;
+    }
     // A search takes minutes, and its first failures come in seconds.
-    if (outcome.broken !== undefined && outcomes.length < total && search.isNewFailure(outcome)) {
-      const { promise, found } = outcome.broken;
-      progress.end();
-      printError(`Run ${outcomes.length} has failed (Ctrl-C for the report): ${promise}: ${found}`);
-    }
-    progress.draw(outcomes.length / total, `${outcomes.length} of ${total} runs, ${failed} failed`);
+    if (broken === undefined || done === total || !search.isNewFailure(outcome)) return {};
+    return { message: `Run ${done} has failed (Ctrl-C for the report): ${broken.promise}: ${broken.found}` };
   };
-  const names = sweep.handOut();
-  const work = async (): Promise<void> => {
-    // Leaving the loop closes the generator, so an error in one run starts no others.
-    for (const name of names) {
-      if (signal.aborted) return;
-      const outcome = await search.run(name);
-      if (!signal.aborted) sweep.add(outcome);
-    }
-  };
-  const working = Array.from({ length: workers }, work);
-  await Promise.all(working).finally(() => Promise.allSettled(working));
-  await sweep.end();
-  progress.end();
-  const message = `interrupted by ${received()} after ${outcomes.length} of ${count(total, 'run')}: the rest is not tested`;
-  return search.result(outcomes, signal.aborted ? [{ subject: 'the runs', message }] : []);
+  const { outcomes, problems } = await runSweep(search, { workers, stop, size: () => total, onOutcome });
+  return search.result(
+    outcomes,
+    problems.map((message) => ({ subject: 'the runs', message })),
+  );
 }
 
 function replayLine(
@@ -229,7 +214,7 @@ function printSummary(result: SearchResult, { json }: ProgramFlags, wall: number
       }),
     );
   } else {
-    const counts = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', countsText(result));
+    const counts = painted(verdict, countsText(result));
     print(`${count(outcomes.length, 'run')}: ${counts} (${(wall / 1000).toFixed(1)} s)`);
     for (const line of summaryLines(result)) print(line);
   }

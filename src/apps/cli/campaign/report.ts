@@ -1,20 +1,20 @@
 // Prints the report at the end of a campaign, and writes its JUnit and HTML files.
 
 import { writeFileSync } from 'node:fs';
-import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { formatTime } from '../../../lab/base/time.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { junitText } from '../../../tools/campaign/junit.ts';
 import { isSaved } from '../../../tools/campaign/outcome.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
-import { painter, print, printError } from '../../../tools/io/output.ts';
+import { print, printError } from '../../../tools/io/output.ts';
 import { type CampaignContent, campaignContent } from '../../../tools/report/campaign-content.ts';
 import { sectionLines } from '../../../tools/report/text.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { strictly } from '../../../tools/sweep/strict.ts';
 import type { HtmlFile } from '../html-file.ts';
+import { painted } from '../run-sweep.ts';
 import { Findings } from './findings.ts';
 import type { Regressions } from './regressions.ts';
 
@@ -96,7 +96,6 @@ function printSummary(
 ): void {
   const { verdict, counts, outcomes, facts } = summary;
   const { events, time } = totalsOf(summary);
-  const painted = painter(process.stdout)(verdict === 'held' ? 'green' : 'red', counts);
   const speed =
     wall === undefined
       ? []
@@ -104,6 +103,6 @@ function printSummary(
   const figures = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
   const saved = outcomes.filter(isSaved).length;
   const others = saved > 0 ? ` and ${count(saved, 'saved counterexample')}` : '';
-  print(`${count(outcomes.length - saved, 'seed')}${others}: ${painted} (${figures})`);
+  print(`${count(outcomes.length - saved, 'seed')}${others}: ${painted(verdict, counts)} (${figures})`);
   print([...facts, ...sections.flatMap(sectionLines)].concat(hint ?? []).join('\n'));
 }

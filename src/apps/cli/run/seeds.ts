@@ -1,15 +1,14 @@
 // `swarmlab run --seeds`: a sweep over seeds alone. It prints each failure with the command that replays it.
 
 import { basename } from 'node:path';
-import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
-import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
+import { print, printError } from '../../../tools/io/output.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { notSimulatedIn, notSimulatedLines } from '../../../tools/run/not-simulated.ts';
 import { hasFailed } from '../../../tools/sweep/outcome.ts';
-import { Sweep } from '../../../tools/sweep/sweep.ts';
+import { painted, runSweep } from '../run-sweep.ts';
 import type { RunFlags } from './flags.ts';
 import {
   judgeRuns,
@@ -49,20 +48,11 @@ export async function runSeeds(
       }),
     ),
   );
-  const sweep = new Sweep({ runs: () => requests.keys(), run: (name) => runSeed(requests.get(name), flags) });
-  const progress = new Progress();
-  let failures = 0;
-  sweep.onOutcome = (outcome) => {
-    const done = sweep.outcomes.length;
-    failures += Number(hasFailed(outcome));
-    progress.draw(
-      done / requests.size,
-      `${done}/${requests.size}${failures > 0 ? `, ${failures} failed` : ''}`,
-    );
-  };
-  const start = performance.now();
-  const outcomes = await sweep.runAll().finally(() => progress.end());
-  const wallMilliseconds = Math.round(performance.now() - start);
+  const { outcomes, wall } = await runSweep(
+    { runs: () => requests.keys(), run: (name) => runSeed(requests.get(name), flags) },
+    { size: () => requests.size },
+  );
+  const wallMilliseconds = Math.round(wall);
   const judgement = judgeRuns([...requests.keys()], outcomes, flags);
   // A file can set its own seed, so these are the seeds that ran, not the requested ones.
   const ran = [...new Set(outcomes.map(({ result }) => result.seed))];
@@ -91,15 +81,11 @@ export async function runSeeds(
     verdict: judgement.verdict,
     ...notSimulated,
   };
-  const hasPassed = judgement.verdict === 'held';
-  const verdict = painter(process.stdout)(
-    hasPassed ? 'green' : 'red',
-    `${summary.passed} passed, ${failed.length} failed`,
-  );
+  const verdict = painted(judgement.verdict, `${summary.passed} passed, ${failed.length} failed`);
   const counts = `${count(ran.length, 'seed')}${runs === ran.length ? '' : `, ${runs} runs`}`;
   const cost = `${(wallMilliseconds / 1000).toFixed(2)} s wall, ${summary.events} events`;
   print(flags.json ? JSON.stringify(summary) : `${basename(file)}: ${counts}: ${verdict} (${cost})`);
-  return hasPassed ? exitCodes.passed : exitCodes.failed;
+  return judgement.verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 
 async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promise<SeedsOutcome> {
