@@ -28,7 +28,7 @@ describe.runIf(hasDocker)('a second run', { timeout: 60_000 }, () => {
       `kill program at ${first}; lose response to request 2 of POST /configs/create`,
       sound,
       0,
-      '1 lost-response, 1 killed-program',
+      'Faults injected: 2 ',
     ],
     ['none', 'docker config inspect a', 1, 'without an injected fault: it exits with 1'],
   ])('after "%s"', async (faults, script, code, text) => {
