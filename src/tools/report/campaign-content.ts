@@ -79,7 +79,7 @@ function causes(failed: readonly SeedOutcome[], replayOf: ReplayOf): readonly Ru
           ? `a task waits, and may only run on ${listOf(waitsFor)}`
           : causeKind && causeKinds[causeKind];
       return {
-        title: `${what ?? cause} (${whichSeeds(alike)})`,
+        title: `${what ?? (alike.length > 1 ? `for example, ${cause}` : cause)} (${whichSeeds(alike)})`,
         lines: namedTogether(alike).map(({ name }) => name),
         command: replayOf(outcome),
       };

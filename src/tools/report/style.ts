@@ -57,7 +57,8 @@ li .command { margin: 4px 0 8px; }
 .columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 420px), 1fr)); column-gap: 12px; }
 dl { display: grid; grid-template-columns: 180px minmax(0, 1fr); gap: 8px 12px; margin-top: 12px; align-items: baseline; }
 dt, summary { font-size: 13px; }
-details { margin-top: 8px; }
+details, * + .command { margin-top: 8px; }
+.command + * { margin-top: 16px; }
 summary { padding: 4px 0; cursor: pointer; }
 .scrolling { overflow-x: auto; }
 .good { background: var(--h1); color: var(--ink); }

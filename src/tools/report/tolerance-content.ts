@@ -16,7 +16,7 @@ import type {
   SearchScope,
   ToleranceReport,
 } from '../tolerance/result.ts';
-import { certaintyText, nounOf, scopeText, toleratesText, unitOf } from '../tolerance/text.ts';
+import { certaintyText, scopeText, toleratesText, unitOf } from '../tolerance/text.ts';
 import { listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 import { sectionLines } from './text.ts';
@@ -82,7 +82,7 @@ export function fileContent(file: FileTolerance): FileContent {
     sections: [
       { heading: 'Without any fault', kind: 'runs', items: faultless },
       { heading: 'Single points of failure', kind: 'runs', items: single },
-      { heading: `Larger ${nounOf(search)}s${omitted}`, kind: 'runs', items: larger },
+      { heading: `Failures of several ${unitOf(search)}s${omitted}`, kind: 'runs', items: larger },
       answers(file),
       { heading: 'The slowest run that was survived', kind: 'runs', items: slowestRun(properties) },
       listed('Notes', [...file.notes, ...remarks(file)]),

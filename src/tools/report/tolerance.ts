@@ -80,7 +80,7 @@ async function fileSections(
       subject && underSchedule(subject, example.seed, example.faults),
       ({ promise, at }) => promise === answer.property && at === example.at,
     );
-    charts.set(cause, causes.length > 1 ? folded('Timeline', chart) : chart);
+    charts.set(cause, charts.size > 0 ? folded('Timeline', chart) : chart);
   }
   const sorted = properties.toSorted((one, other) => one.tolerates - other.tolerates);
   return [
@@ -109,13 +109,13 @@ function details(property: PropertyTolerance, search: SearchScope): Content {
 }
 
 function limitsOf(search: SearchScope): readonly string[] {
-  const { upTo, candidates, fault, inTurn, seeds, moments } = search;
+  const { upTo, candidates, fault, inTurn, seeds, placementSeeds = [], moments } = search;
   return [
     ...(upTo < candidates.length
       ? [`more than ${count(upTo, unitOf(search))} ${inTurn ? 'in turn' : 'at once'} (--up-to)`]
       : []),
     `other faults than "${fault}" (--fault), and ${inTurn ? 'several at once (without --in-turn)' : 'one after the other (--in-turn)'}`,
-    `other placements and message timings than those of ${count(seeds.length, 'seed')} (--seeds)`,
+    `other placements and message timings than those of ${count(seeds.length + placementSeeds.length, 'seed')} (--seeds)`,
     moments === undefined
       ? 'failures at other moments, such as during an update (`lab faults begin`)'
       : `more than one ${unitOf(search)} at a later moment than \`lab faults begin\``,

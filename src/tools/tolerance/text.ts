@@ -29,7 +29,7 @@ const faultTexts: Record<ToleranceFault, string> = {
   'slow-disk': 'a slow disk',
 };
 
-export function nounOf({ inTurn }: Pick<SearchScope, 'inTurn'>): string {
+function nounOf({ inTurn }: Pick<SearchScope, 'inTurn'>): string {
   return inTurn ? 'sequence' : 'set';
 }
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readOutcomes } from '../../../src/tools/campaign/json-lines.ts';
 import { junitText } from '../../../src/tools/campaign/junit.ts';
 import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
-import { firstFailures } from '../../../src/tools/campaign/outcome.ts';
+import { firstFailures, firstOfEachCause } from '../../../src/tools/campaign/outcome.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
 import { held } from '../../../src/tools/sweep/outcome.ts';
 
@@ -82,4 +82,28 @@ test('JUnit XML has only characters that XML allows', () => {
   expect(junitText({ outcomes: [], problems: [{ subject: 's', message }] }, () => undefined)).toContain(
     'message="a b c d e \t网😀"',
   );
+});
+
+test('properties that wait for the same machine share a counterexample', () => {
+  const outcomes = ['worker1', 'worker1', 'worker2'].map((machine, i) => {
+    const property = `db${i}.running >= 1`;
+    const observed = {
+      property,
+      operator: 'always',
+      within: 0,
+      wasTrue: true,
+      sawFault: true,
+      outages: [],
+    } as const;
+    const failure = {
+      verdict: 'violated',
+      at: 0,
+      cause: '',
+      causeKind: 'no node',
+      waitsFor: [machine],
+    } as const;
+    const broken = { promise: property, at: 0, found: '', subject: '' };
+    return { ...bad, run: String(i), broken, properties: [{ ...observed, ...failure }] };
+  });
+  expect(firstOfEachCause(outcomes).map(({ run }) => run)).toEqual(['0', '2']);
 });
