@@ -4,7 +4,6 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
 import { SwarmServer } from './apps/serve/swarm-server.ts';
-import type { ClusterRequest } from './lab/api/cluster.ts';
 import { ScenarioFailure } from './lab/base/failure.ts';
 import {
   boolean,
@@ -19,6 +18,7 @@ import { parseProperty } from './lab/properties/conditions/parse.ts';
 import { propertyFailureText } from './lab/properties/failure.ts';
 import { openSession } from './lab/session/saved-session.ts';
 import { Session } from './lab/session/session.ts';
+import type { ClusterRequest } from './lab/setup/cluster.ts';
 import type { ServedSwarm } from './tools/run/client.ts';
 import { checkSpeed } from './tools/run/client.ts';
 import { judgeSession, type PropertyVerdict as Verdict } from './tools/sweep/judge-session.ts';

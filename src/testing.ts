@@ -1,27 +1,21 @@
-// `swarmlab/testing`: fast-check generators of swarms and faults, and the predicate that checks properties
-// (docs/guides/testing.md).
-
-import fc from 'fast-check';
-import { countsText, summaryLines } from './apps/client/search-text.ts';
-import { customProperty, type LabProperty } from './apps/testing/custom-property.ts';
-import { hasGeneratedFaults, type TestPlan } from './apps/testing/generators.ts';
-import { testEveryRequest, testPlan } from './apps/testing/plan-test.ts';
-import { boolean, isRecord, options } from './lab/base/validate.ts';
-import { count } from './lab/base/wording.ts';
-import { parseProperty } from './lab/properties/conditions/parse.ts';
+import type { LabProperty } from './lab/api/custom-property.ts';
 import type { FaultKind } from './simulation/faults/kinds.ts';
 import type { FaultOptions } from './tools/campaign/fault-options.ts';
-import { type FaultCounts, faultCountsText, noFaults } from './tools/run/fault-counts.ts';
-import { evidenceText } from './tools/sweep/evidence-text.ts';
-import { type Gap, type Judgement, judge, type Verdict } from './tools/sweep/judge.ts';
-import { outcomeOf, type RunOutcome } from './tools/sweep/outcome.ts';
 
-export type { LabProperty } from './apps/testing/custom-property.ts';
-export type { ClusterOptions, PlanOptions, Replay, TestPlan } from './apps/testing/generators.ts';
+export { assertScenario, type ScenarioOptions } from './apps/testing/assert-scenario.ts';
 export { clusters, faults, planOf, plans, services } from './apps/testing/generators.ts';
-export type { ClusterRequest } from './lab/api/cluster.ts';
+export { type HoldsOptions, holds, keeps, type PlanPredicate } from './apps/testing/holds.ts';
+export { type CommandKind, type CommandOptions, swarmCommands } from './apps/testing/model/commands.ts';
+export { modelOf, type NodeModel, type ServiceModel, type SwarmModel } from './apps/testing/model/model.ts';
+export type { SwarmCommand } from './apps/testing/model/steps.ts';
+export type { ClusterOptions, PlanOptions, TestPlan } from './apps/testing/plan-options.ts';
+export type { LinesReplay, Replay } from './apps/testing/replay.ts';
+export type { FaultEntry, Schedule } from './apps/testing/schedule.ts';
+export type { LabProperty } from './lab/api/custom-property.ts';
 export type { Lab } from './lab/api/lab.ts';
+export type { Scenario } from './lab/api/scenario.ts';
 export type { Plan, PlanLine } from './lab/session/plan/plan.ts';
+export type { ClusterRequest } from './lab/setup/cluster.ts';
 export type { FaultKind, FaultName } from './simulation/faults/kinds.ts';
 export type { FaultOptions } from './tools/campaign/fault-options.ts';
 export { toleranceText } from './tools/report/tolerance-content.ts';
@@ -39,132 +33,3 @@ export type TroubleKind = FaultKind;
 
 /** @deprecated Use {@link FaultOptions}. */
 export type TroubleOptions = FaultOptions;
-
-/**
- * The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report
- * otherwise.
- */
-export interface PlanPredicate {
-  (plan: TestPlan): Promise<void>;
-  /**
-   * The faults that were injected in all plans run so far, including those that fast-check ran to shrink a
-   * failure.
-   */
-  readonly faults: FaultCounts;
-  /** How many plans have run. */
-  readonly runs: number;
-  /** The verdict of those runs together: `not tested` while no fault has exposed a property. */
-  readonly verdict: Verdict;
-  /** For people: the faults of those runs, and each property's exposure and outages. */
-  readonly summary: string;
-  /**
-   * Runs `fc.assert` with this predicate as one campaign. It also rejects if no fault has exposed a property, and a
-   * `sometimes` property needs only one plan that satisfies it. Called directly, the predicate sees one plan at a time.
-   */
-  assert(plans: fc.Arbitrary<TestPlan>, parameters?: fc.Parameters<[TestPlan]>): Promise<void>;
-  /**
-   * Takes one plan with a client or a program, and runs it once for each fault at each of its requests. It rejects
-   * with a report of each way in which a run has failed.
-   * @param parameters `seed` picks the plan. Default: 1
-   */
-  assertEveryRequest(plans: fc.Arbitrary<TestPlan>, parameters?: { readonly seed?: number }): Promise<void>;
-}
-
-export interface HoldsOptions {
-  /** Also checks the invariants of the simulator itself. Default: false. */
-  readonly invariants?: boolean;
-}
-
-const checkOptions = options<HoldsOptions>({ invariants: boolean });
-
-/**
- * Checks properties while a plan runs. The predicate rejects if a property or assertion is violated or not tested,
- * or if a command fails and no injected fault explains it.
- * @param given strings such as `web.running >= 1 within 30s` or `eventually all converged`, conditions in
- * TypeScript, and options
- * @throws Error at once if a property is malformed
- */
-export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]): PlanPredicate {
-  const lines = given.filter((each) => typeof each === 'string');
-  for (const line of lines) parseProperty(line);
-  const objects = given.filter((each) => typeof each !== 'string');
-  const settings = objects.filter(isOptions);
-  for (const each of settings) checkOptions('holds', each);
-  const custom = objects.flatMap((each) => (isOptions(each) ? [] : customProperty(each)));
-  const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
-  const outcomes: RunOutcome[] = [];
-  let isUnderFaults = false;
-  const run = async (plan: TestPlan): Promise<RunOutcome> => {
-    const { checked, report, cause } = await testPlan(plan, expectations);
-    const outcome = outcomeOf(String(outcomes.length + 1), checked);
-    outcomes.push(outcome);
-    isUnderFaults ||= hasGeneratedFaults(plan);
-    if (report !== undefined) throw new Error(report, cause === undefined ? {} : { cause });
-    return outcome;
-  };
-  const judgeAll = () => judgeRuns(outcomes, isUnderFaults);
-  const predicate = async (plan: TestPlan): Promise<void> =>
-    requireEvidence(
-      judgeRuns([await run(plan)], false),
-      '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).',
-    );
-  const assert: PlanPredicate['assert'] = async (plans, parameters) => {
-    const own: RunOutcome[] = [];
-    let hasFaults = false;
-    const property = fc.asyncProperty(plans, async (plan) => {
-      hasFaults ||= hasGeneratedFaults(plan);
-      own.push(await run(plan));
-    });
-    await fc.assert(property, parameters);
-    requireEvidence(judgeRuns(own, hasFaults));
-  };
-  /** What the latest search has left out. */
-  let notTested: readonly Gap[] = [];
-  const assertEveryRequest: PlanPredicate['assertEveryRequest'] = async (plans, { seed = 1 } = {}) => {
-    for (const plan of fc.sample(plans, { seed, numRuns: 1 })) {
-      const { result, findings } = await testEveryRequest(plan, expectations);
-      for (const outcome of result.outcomes) outcomes.push({ ...outcome, run: String(outcomes.length + 1) });
-      isUnderFaults = true;
-      notTested = [...result.problems, ...result.notes];
-      const [first] = findings;
-      if (first === undefined) return requireEvidence(result);
-      const summary = [
-        `${count(result.outcomes.length, 'run')}: ${countsText(result)}`,
-        ...summaryLines(result),
-      ];
-      const report = [...findings.map((each) => each.report), summary.join('\n')].join('\n\n');
-      throw new Error(report, first.cause === undefined ? {} : { cause: first.cause });
-    }
-  };
-  const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '' } as const;
-  return Object.defineProperties(Object.assign(predicate, figures, { assert, assertEveryRequest }), {
-    runs: { get: () => outcomes.length },
-    faults: { get: () => judgeAll().faults },
-    verdict: { get: () => judgeAll().verdict },
-    summary: { get: () => summaryText(judgeAll(), notTested) },
-  });
-}
-
-function judgeRuns(outcomes: readonly RunOutcome[], isUnderFaults: boolean): Judgement {
-  return judge({ runs: outcomes.map(({ run }) => run), isUnderFaults }, outcomes);
-}
-
-function summaryText({ faults, properties, problems, notes }: Judgement, more: readonly Gap[]): string {
-  return [
-    `Faults injected: ${faultCountsText(faults)}`,
-    ...properties.map((each) => evidenceText(each, 'run')),
-    ...new Set([...problems, ...notes, ...more].map(({ message }) => message)),
-  ].join('\n');
-}
-
-function isOptions(given: LabProperty | HoldsOptions): given is HoldsOptions {
-  return isRecord(given) && 'invariants' in given;
-}
-
-/** @throws Error if runs that have passed lack the evidence for a property */
-function requireEvidence({ problems }: Judgement, remedy = ''): void {
-  if (problems.length > 0) throw new Error(problems.map(({ message }) => `${message}.`).join('\n') + remedy);
-}
-
-/** @deprecated Use {@link holds}. */
-export const keeps = holds;

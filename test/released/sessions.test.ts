@@ -1,6 +1,7 @@
 // What users saved opens, whole: sessions that each format's release wrote, ten virtual minutes after they are loaded.
 
 import { describe, expect, test } from 'vitest';
+import { Lab } from '../../src/lab/api/lab.ts';
 import { ScenarioFailure } from '../../src/lab/base/failure.ts';
 import { formatVersion, type SessionContent, sessionText } from '../../src/lab/session/saved-session.ts';
 import { Session } from '../../src/lab/session/session.ts';
@@ -32,7 +33,7 @@ function sight(session: Session) {
     motd: ask('config inspect motd --format \'{{printf "%s" .Spec.Data}}\'').join(''),
     networks: ask("network ls --filter scope=swarm --format '{{.Name}}'").sort(),
     label: ask('node inspect worker1 --format \'{{index .Spec.Labels "zone"}}\'').join(''),
-    leader: session.lab.leader(),
+    leader: new Lab(session).leader(),
     down: ask("node ls --format '{{.Hostname}} {{.Status}}'").filter((line) => !line.endsWith(' Ready')),
     off: hosts.filter((host) => !world.isUp(host)),
     cutOff: hosts.filter((host) => world.isCut('manager3', host) && world.isCut(host, 'manager3')),

@@ -2,8 +2,10 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { LabAssertions } from '../../src/lab/api/assertions.ts';
 import { LabFaults } from '../../src/lab/api/faults.ts';
 import { Lab } from '../../src/lab/api/lab.ts';
+import { LabRaft } from '../../src/lab/api/raft.ts';
 import { Waiter } from '../../src/lab/api/waiter.ts';
 import { Inspector } from '../../src/lab/observe/inspector.ts';
 
@@ -17,9 +19,9 @@ const docs = [
   .join('\n');
 
 test('the docs mention every method of the lab object', () => {
-  const internal = ['constructor', 'check', 'checkLimits', 'waitUntil'];
+  const internal = ['constructor', 'check'];
   const deprecated = ['refusal', 'draw'];
-  const methods = [Lab, LabFaults, Waiter, Inspector]
+  const methods = [Lab, LabAssertions, LabRaft, LabFaults, Waiter, Inspector]
     .flatMap(({ prototype }) => Object.getOwnPropertyNames(prototype))
     .filter((name) => !internal.includes(name) && !deprecated.includes(name));
   expect(methods.filter((name) => !docs.includes(`lab.${name}`))).toEqual([]);

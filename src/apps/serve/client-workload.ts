@@ -1,13 +1,11 @@
 // A client as a workload: after the setup, the swarm is served, faults begin, and the user's function or program runs.
 
-import { dirname, relative, sep } from 'node:path';
-import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { LimitExceeded } from '../../lab/bash/errors.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { hour } from '../../simulation/model/duration.ts';
+import { userLocation } from '../../tools/io/source-location.ts';
 import {
   type Client,
   type ClientOptions,
@@ -161,16 +159,9 @@ async function call(client: Client, swarm: ServedSwarm): Promise<WorkloadFailure
   }
 }
 
-/** The folder of the package's code: this file is in `src/apps/serve` of a checkout, and in `dist` once it is built. */
-const ownFolder = dirname(fileURLToPath(import.meta.url)).replace(/[/\\]apps[/\\]serve$/, '') + sep;
-
-/** The innermost place of the stack in the user's code. The errors of HTTP clients often have none. */
+/** The errors of HTTP clients often have no place in the user's code. */
 function placeOf(error: unknown, last: ClientRequest | undefined): string {
-  const stack = error instanceof Error ? (error.stack ?? '') : '';
-  for (const [, file = '', line] of stack.matchAll(/^\s+at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)) {
-    const path = file.startsWith('file:') ? fileURLToPath(file) : file;
-    if (!/^node:|[/\\]node_modules[/\\]/.test(path) && !path.startsWith(ownFolder))
-      return `${relative(process.cwd(), path)}: line ${line}`;
-  }
+  const location = userLocation(error instanceof Error ? error.stack : undefined);
+  if (location !== undefined) return location;
   return last === undefined ? 'the client' : `the client, after ${last.method} ${last.path.split('?')[0]},`;
 }

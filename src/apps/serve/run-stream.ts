@@ -2,8 +2,8 @@
 // itself, so it has the whole history and the server renders nothing.
 
 import type { ServerResponse } from 'node:http';
-import type { WorldSetup } from '../../lab/api/world-setup.ts';
 import type { Session } from '../../lab/session/session.ts';
+import type { WorldSetup } from '../../lab/setup/world-setup.ts';
 import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';

@@ -1,6 +1,7 @@
 // Runs lines of the simulated shell for a server. Each line has a shell of its own on the first machine. They share
 // the machines' files, which are in memory: no line can read or write a file of the host.
 
+import { scriptFolder } from '../../lab/base/script-folder.ts';
 import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import { LimitExceeded } from '../../lab/bash/errors.ts';
 import { runShellToExit } from '../../lab/bash/lifecycle.ts';
@@ -9,7 +10,6 @@ import { Printer, TextInput } from '../../lab/bash/streams.ts';
 import { Tools } from '../../lab/bash/tools/tools.ts';
 import { BusyContainerWatch } from '../../lab/observe/busy-container.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { scriptFolder } from '../../lab/shell/machine-files.ts';
 import { Interrupt } from '../../lab/shell/program-context.ts';
 import { Recorder } from '../../lab/shell/recorder.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
@@ -51,6 +51,11 @@ export class ShellLines {
   /** Whether the next step runs commands. */
   get isReady(): boolean {
     return this.#system?.processes.isReady === true;
+  }
+
+  /** Whether no line or job runs. */
+  get isIdle(): boolean {
+    return this.#system?.processes.isEmpty !== false && !this.#jobs?.areRunning();
   }
 
   /** The line runs as `step` is called. */

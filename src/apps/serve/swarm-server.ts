@@ -5,15 +5,18 @@ import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
+import { Lab } from '../../lab/api/lab.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { duration, options, text } from '../../lab/base/validate.ts';
 import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import { recordedEngine } from '../../lab/session/plan/request-line.ts';
+import { ScenarioRecorder } from '../../lab/session/plan/scenario-recorder.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../simulation/engine/http.ts';
 import { millisecond } from '../../simulation/model/duration.ts';
 import { printError } from '../../tools/io/output.ts';
+import { readScenarioFile } from '../../tools/io/scenario-files.ts';
 import type { EngineAddress, LineOptions, LineResult, ServedSwarm } from '../../tools/run/client.ts';
 import { afterFollowUps } from './follow-ups.ts';
 import { trustedConnections } from './guard.ts';
@@ -60,6 +63,8 @@ export class SwarmServer {
   /** Only in held time. */
   readonly #stalls: StallWatch | undefined;
   readonly #labRoutes: LabRoutes;
+  readonly #lab: Lab;
+  #isInLabCall = false;
   readonly #log: RequestLog;
   /** By port. */
   readonly #servers = new Map<number, Server>();
@@ -87,6 +92,11 @@ export class SwarmServer {
     this.#hasMachinePorts = hasMachinePorts;
     this.#shell = new ShellLines(session, jobs);
     this.#log = new RequestLog(session);
+    this.#lab = new Lab(session, {
+      recorder: new ScenarioRecorder(session, { isActive: () => this.#isInLabCall }),
+      readFile: (path) => readScenarioFile(path),
+      around: (action, takesTime) => this.#callLab(action, takesTime),
+    });
     this.failure = new Promise((resolve) => {
       this.#onFailure = resolve;
     });
@@ -127,6 +137,7 @@ export class SwarmServer {
       get requests() {
         return log.entries;
       },
+      lab: this.#lab,
       host: (machine) => dockerHost(this.#addressOf(machine)),
       address: (machine) => this.#addressOf(machine),
       run: (line, given) => this.#run(line, given),
@@ -241,6 +252,25 @@ export class SwarmServer {
     return result;
   }
 
+  #callLab<R>(action: () => R, takesTime: boolean): R {
+    if (this.#isClosed) throw new ScenarioFailure('the swarm is closed');
+    if (takesTime && !this.#shell.isIdle)
+      throw new ScenarioFailure(
+        'a shell line or job still runs, and would stand still in this call: use swarm.sleep or swarm.run',
+      );
+    this.#pacer?.meetWallClock();
+    this.#stalls?.noteProgress();
+    this.#isInLabCall = true;
+    try {
+      return action();
+    } finally {
+      this.#isInLabCall = false;
+      // A fault ends the requests and streams of its machine.
+      this.#session.fibers.poll();
+      this.#pacer?.calendar.mark();
+    }
+  }
+
   async #sleep(time: number | string): Promise<void> {
     const length = typeof time === 'number' ? Math.round(time * millisecond) : duration('sleep', time);
     if (!(Number.isSafeInteger(length) && length >= 0))
@@ -248,12 +278,16 @@ export class SwarmServer {
     this.#pacer?.meetWallClock();
     this.#stalls?.noteProgress();
     await this.skip(sleepUntil(this.#session.swarm.world.now + length));
+    // The lab object may have added machines.
+    await this.openMachinePorts();
   }
 
   #addressOf(machine = this.#session.swarm.machines[0]?.name ?? ''): EngineAddress {
     const port = this.#machinePorts.get(this.#session.machine(machine));
     if (port !== undefined) return this.#addressAt(port);
-    throw new ScenarioFailure(`${machine} has no port yet: add machines with swarm.run, and await it`);
+    throw new ScenarioFailure(
+      `${machine} has no port yet: after adding a machine, await swarm.run or swarm.sleep`,
+    );
   }
 
   #addressAt(port: number): EngineAddress {

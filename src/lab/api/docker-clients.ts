@@ -14,14 +14,16 @@ import { createEngine, createReadOnlyEngine } from '../../simulation/engine/engi
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../simulation/engine/http.ts';
 import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
+import { hasDaemon } from '../../simulation/faults/actions.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
-import type { Fibers, Limits } from '../base/fibers.ts';
+import { scriptFolder } from '../base/script-folder.ts';
 import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { formatTime, standardEpoch } from '../base/time.ts';
-import { connect } from './connect.ts';
-import type { LabListener } from './listener.ts';
+import { list, text } from '../base/validate.ts';
+import { connect } from '../session/connect.ts';
+import type { Driver } from './driver.ts';
 
 /** The startup time of the docker client. It spaces a script's commands as a shell would. */
 const clientStartupTime = 50 * millisecond;
@@ -31,6 +33,7 @@ const frozenHostTimeout = 21 * second;
 export interface Input {
   /** The command's standard input, such as the content of a config or a stack file. */
   readonly stdin?: string;
+  readonly env?: Readonly<Record<string, string>>;
   /** Sends Ctrl-C after this many microseconds. */
   readonly interruptAfter?: number;
 }
@@ -45,23 +48,19 @@ export interface Output {
 }
 
 export class DockerClients {
-  readonly swarm: Swarm;
-  readonly #listener: LabListener;
-  readonly #fibers: Fibers;
-  readonly #limits: Limits;
-  readonly #checkLimits: () => void;
+  readonly #driver: Driver;
   readonly #engines = new Map<string, Endpoint>();
   /** The client configuration (`~/.docker`), shared by all machines. */
   readonly #config = emptyConfig();
   #isReadOnly = false;
 
-  /** @param checkLimits throws if the scenario has reached its time or event limit */
-  constructor(swarm: Swarm, fibers: Fibers, listener: LabListener, limits: Limits, checkLimits: () => void) {
-    this.swarm = swarm;
-    this.#fibers = fibers;
-    this.#listener = listener;
-    this.#limits = limits;
-    this.#checkLimits = checkLimits;
+  constructor(driver: Driver) {
+    this.#driver = driver;
+    driver.session.onWorldReplaced(() => this.#engines.clear());
+  }
+
+  get swarm(): Swarm {
+    return this.#driver.session.swarm;
   }
 
   /** Logs in to the registry of an image. */
@@ -73,11 +72,11 @@ export class DockerClients {
   }
 
   /** Runs a function during which docker commands are read-only. */
-  readOnly(wait: () => boolean): boolean {
+  readOnly<R>(read: () => R): R {
     const before = this.#isReadOnly;
     this.#isReadOnly = true;
     try {
-      return wait();
+      return read();
     } finally {
       this.#isReadOnly = before;
     }
@@ -89,11 +88,11 @@ export class DockerClients {
    * @throws Rejection with docker's error message if the command fails
    */
   run(host: string, line: string | readonly string[], input?: Input): string {
-    return this.#command(host, textOf(line), input?.stdin, () => {
+    return this.#command(host, textOf(line), input, () => {
       const { exitCode, stdout, stderr } = this.#output(host, wordsOf(line), input);
       const errorOutput = trimNewlines(stderr);
       if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
-      if (errorOutput !== '') this.#listener.onStderr(host, errorOutput);
+      if (errorOutput !== '') this.#onStderr(host, errorOutput);
       return trimNewlines(stdout);
     });
   }
@@ -137,22 +136,42 @@ export class DockerClients {
     return engine;
   }
 
-  /** Runs `act` as a command, and reports the command and any error to the listener. */
-  #command<R>(host: string, line: string, stdin: string | undefined, act: () => R): R {
+  /** Runs `act` as a command, and adds the command and any error to the story. */
+  #command<R>(host: string, line: string, input: Input | undefined, act: () => R): R {
     if (this.#isReadOnly) return this.#readOnlyCommand(host, line, act);
     const isFrozen = () => this.swarm.world.isPaused(host);
-    this.#listener.onCommand(host, line, stdin ?? '');
-    this.#fibers.runUntil(() => false, clientStartupTime);
+    const { session, context } = this.#driver;
+    session.addStoryLine('command', 'operator', `on ${host}: ${line}`);
+    context.recorder?.docker(host, line, input?.stdin ?? '', input?.env ?? {});
+    this.#driver.runUntil(() => false, clientStartupTime);
     try {
-      if (isFrozen() && !this.#fibers.runUntil(() => !isFrozen(), frozenHostTimeout))
+      if (isFrozen() && !this.#driver.runUntil(() => !isFrozen(), frozenHostTimeout))
         throw new Rejection(noDaemonMessage);
       return act();
     } catch (error) {
-      if (error instanceof Rejection) this.#listener.onStderr(host, error.message);
+      if (!(error instanceof Rejection)) throw error;
+      this.#onStderr(host, error.message);
+      if (!hasDaemon(this.swarm, host))
+        error.remedy = `The command ran on ${host}, which is down: run it with lab.atLeader() or lab.at(machine).`;
       throw error;
     } finally {
-      this.#checkLimits();
+      context.recorder?.endDocker();
+      this.#driver.checkLimits();
     }
+  }
+
+  #onStderr(host: string, message: string): void {
+    const { session } = this.#driver;
+    session.addStoryLine('trouble', host, message);
+    session.notSimulated.addMessage(message);
+  }
+
+  #readFile(path: string): string {
+    const { readFile, recorder } = this.#driver.context;
+    if (readFile === undefined) throw new FileError(`open ${path}: no such file or directory`);
+    const content = readFile(path);
+    recorder?.file(path, content);
+    return content;
   }
 
   /** @throws ScenarioFailure if the command is not read-only */
@@ -168,7 +187,11 @@ export class DockerClients {
     }
   }
 
-  #output(host: string, words: readonly string[], { stdin = '', interruptAfter }: Input = {}): Output {
+  #output(
+    host: string,
+    words: readonly string[],
+    { stdin = '', env = {}, interruptAfter }: Input = {},
+  ): Output {
     const { world } = this.swarm;
     const interruptAt = interruptAfter === undefined ? undefined : world.now + interruptAfter;
     let stdout = '';
@@ -182,11 +205,9 @@ export class DockerClients {
         sleep: (microseconds, until) => sleepUntil(world.now + microseconds, until),
         changes: () => this.swarm.changes,
         stdin: () => stdin,
-        readFile: (path) => {
-          throw new FileError(`open ${path}: no such file or directory`);
-        },
-        env: new Map(),
-        cwd: '/',
+        readFile: (path) => this.#readFile(path),
+        env: new Map(Object.entries(env)),
+        cwd: scriptFolder,
         out: (text) => {
           stdout += text;
           both += text;
@@ -205,7 +226,7 @@ export class DockerClients {
 
   /** @param wake virtual time at which the fiber's wait is polled even if no event is due */
   #drive<R>(fiber: Fiber<R>, wake?: number): R {
-    if (!this.#isReadOnly) return this.#fibers.drive(fiber, this.#limits, wake);
+    if (!this.#isReadOnly) return this.#driver.drive(fiber, wake);
     const { done, value } = fiber.next();
     if (done !== true) throw new ReadOnlyViolation('this takes time');
     return value;
@@ -220,6 +241,7 @@ function wordsOf(line: string | readonly string[]): readonly string[] {
 
 /** The command line as the story shows it. */
 function textOf(line: string | readonly string[]): string {
+  if (typeof line !== 'string') list(text)('the arguments of docker', line);
   return typeof line === 'string'
     ? `docker ${line.trim().replace(/^docker\s+/, '')}`
     : ['docker', ...line.map(quoted)].join(' ');

@@ -1,71 +1,69 @@
 // The lab object that a scenario's script receives. Every method is synchronous, and virtual time passes only
-// inside the calls that run a command or wait. It inherits its queries from `Inspector`, its waits from `Waiter`
-// and its faults from `LabFaults`.
+// inside the calls that run a command or wait. It inherits its queries from `Inspector`, and the
+// rest of its methods from `Waiter`, `LabFaults`, `LabRaft` and `LabAssertions`.
 
-import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { makeLabels } from '../../simulation/model/labels.ts';
-import { Streams } from '../../simulation/sim/random.ts';
+import { assert } from '../../simulation/sim/assert.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
-import type { Limits } from '../base/fibers.ts';
-import { oneOf, options, text } from '../base/validate.ts';
+import { callback, discardIfPromise, options, text } from '../base/validate.ts';
 import { explain } from '../explain/explain.ts';
 import type { Explanation } from '../explain/explanation.ts';
 import { explanationText } from '../explain/text.ts';
-import { type Background, emptyBackground } from './background.ts';
-import type { MachineRequest } from './cluster.ts';
-import { LabFaults } from './faults.ts';
-import { type ImageScript, imageBehaviour } from './image.ts';
-import { checkNewMachine } from './limits.ts';
-import type { LabListener } from './listener.ts';
-import { balancerConfig, LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
-import { type LineOptions, Operator } from './operator.ts';
-import { RaftHarness, type RaftHarnessOptions, type RaftNode } from './raft-harness.ts';
 import {
   type Reply,
   type RequestOptions,
   RequestSender,
   type Traffic,
   type TrafficOptions,
-} from './traffic.ts';
+} from '../observe/traffic.ts';
+import { type Status, statusOf, whyNotSubject } from '../operations/questions.ts';
+import type { NewMachineOptions } from '../operations/setup.ts';
+import { addLoadBalancer, addMachine, defineImage, removeMachine } from '../operations/setup.ts';
+import { fork, loadWorld } from '../operations/worlds.ts';
+import type { CustomProperty } from '../properties/properties.ts';
+import type { Plan } from '../session/plan/plan.ts';
+import { Session } from '../session/session.ts';
+import type { CheckedPull, ImageScript } from '../setup/image.ts';
+import type { LoadBalancer, LoadBalancerOptions } from '../setup/load-balancer.ts';
+import { LabAssertions } from './assertions.ts';
+import type { LabProperty } from './custom-property.ts';
+import { customProperty } from './custom-property.ts';
+import { type LineOptions, Operator } from './operator.ts';
 
 const checkOn = options<{ readonly on?: string }>({ on: text });
-const checkRegistry = oneOf('down', 'up');
 
 /** Runs commands, injects faults, advances virtual time and checks assertions in one simulated swarm. */
-export class Lab extends LabFaults {
-  readonly #swarm: Swarm;
-  readonly #listener: LabListener;
-  readonly #background: Background;
+export class Lab extends LabAssertions {
   readonly #operators = new Map<string, Operator>();
-  readonly #requests: RequestSender;
-  /** The script's random streams. They are outside the world, which records only what the script does. */
-  readonly #random: Streams;
-
-  constructor(swarm: Swarm, limits: Limits, listener: LabListener, background = emptyBackground(swarm)) {
-    super(swarm, limits, listener, background);
-    this.#background = background;
-    this.#swarm = swarm;
-    this.#listener = listener;
-    this.#random = new Streams(swarm.world.seed, () => {});
-    this.#requests = new RequestSender(swarm, listener, (what, condition, limit) =>
-      this.until(what, condition, limit),
-    );
-  }
 
   /**
-   * Evaluates a condition. Docker commands inside it are read-only and take no virtual time.
-   *
+   * A property that is stated from outside a workload. Its condition gets a lab object of its own.
    * @internal
    */
-  static readOnly(lab: Lab, condition: () => boolean): boolean {
-    return lab.clients.readOnly(condition);
+  static propertyOf(property: LabProperty): CustomProperty {
+    return customProperty(property, (session) => {
+      assert(session instanceof Session, 'properties are evaluated in a session');
+      const lab = new Lab(session);
+      return { lab, readOnly: (read) => lab.clients.readOnly(read) };
+    });
+  }
+
+  get #session(): Session {
+    return this.driver.session;
+  }
+
+  get #requests(): RequestSender {
+    return new RequestSender(
+      this.#session.swarm,
+      (who, line) => this.#session.addStoryLine('request', who, line),
+      (what, condition, limit) => this.until(what, condition, limit),
+    );
   }
 
   // Commands.
 
   /** The operator on the first machine: `manager1`, unless the cluster sets other names. */
   get #first(): Operator {
-    return this.at(this.#swarm.machines[0]?.name ?? '');
+    return this.at(this.#session.swarm.machines[0]?.name ?? '');
   }
 
   /** Runs commands on another machine: `lab.at('manager2').node.ls()`. */
@@ -77,6 +75,11 @@ export class Lab extends LabFaults {
       this.#operators.set(host, operator);
     }
     return operator;
+  }
+
+  /** Waits for a stable leader, and runs commands on it: `lab.atLeader().service.scale('web', 3)`. */
+  atLeader(): Operator {
+    return this.at(this.untilStableLeader());
   }
 
   /**
@@ -93,6 +96,11 @@ export class Lab extends LabFaults {
   /** `docker service` commands, run on the first manager. */
   get service(): Operator['service'] {
     return this.#first.service;
+  }
+
+  /** `docker stack` commands, run on the first manager. */
+  get stack(): Operator['stack'] {
+    return this.#first.stack;
   }
 
   /** `docker node` commands, run on the first manager. */
@@ -122,8 +130,10 @@ export class Lab extends LabFaults {
 
   /** Runs commands that may fail. Returns docker's error message, or undefined if they succeed. */
   rejection(act: () => unknown): string | undefined {
+    callback('the argument of lab.rejection', act);
     try {
-      act();
+      if (discardIfPromise(act()))
+        throw new ScenarioFailure('the argument of lab.rejection must not be async');
       return undefined;
     } catch (error) {
       if (error instanceof Rejection) return error.message;
@@ -139,18 +149,14 @@ export class Lab extends LabFaults {
   // Images.
 
   /** Defines how an image behaves, on every node or only `on` one. Existing containers are not affected. */
-  image(name: string, script: ImageScript, where: { readonly on?: string } = {}): void {
+  image<Pull extends string = string>(
+    name: string,
+    script: ImageScript & { readonly pull?: CheckedPull<Pull> },
+    where: { readonly on?: string } = {},
+  ): void {
     checkOn('image', where);
-    const { on } = where;
-    if (on !== undefined) this.check([on]);
-    this.#swarm.scriptImage(name, imageBehaviour(script), on);
-    this.#listener.onImage?.(name, script, on);
-  }
-
-  /** Takes the registry down, so that every pull fails, or brings it back up. */
-  registry(state: 'down' | 'up'): void {
-    checkRegistry('the state of the registry', state);
-    this.#swarm.setRegistryDown(state === 'down');
+    this.driver.call(defineImage, name, script, where.on);
+    this.driver.context.recorder?.image(name, script, where.on);
   }
 
   // Traffic.
@@ -179,24 +185,29 @@ export class Lab extends LabFaults {
 
   /** Adds an external load balancer on its own machine. Send requests to `NAME:PORT`. */
   loadBalancer(name: string, options: LoadBalancerOptions): LoadBalancer {
-    checkNewMachine(this.#swarm, name);
-    const config = balancerConfig(options);
-    this.check(config.backends.map(({ host }) => host));
-    this.#swarm.addLoadBalancer(name, config);
-    return new LoadBalancer(this.#swarm, name);
+    return this.driver.call(addLoadBalancer, name, options);
   }
 
   // Machines and randomness.
 
-  /** Adds a machine that is not in a swarm. Join it with `lab.at('worker9').swarm.join(...)`. */
-  addMachine(name: string, { engineLabels }: Pick<MachineRequest, 'engineLabels'> = {}): void {
-    checkNewMachine(this.#swarm, name);
-    this.#swarm.addMachine({
-      name,
-      role: 'worker',
-      ...(engineLabels && { engineLabels: makeLabels(Object.entries(engineLabels)) }),
-    });
-    this.#swarm.advance(0);
+  /** Adds a machine. With a `role`, it joins the swarm: `lab.addMachine('worker9', { role: 'worker' })`. */
+  addMachine(name: string, given: NewMachineOptions = {}): void {
+    const { driver } = this;
+    const { role = 'none', engineLabels = {} } = given;
+    const labels = Object.entries(engineLabels).flatMap((label) => ['--engine-label', label.join('=')]);
+    driver.recordAs(['node', 'add', '--role', role, ...labels, name], () =>
+      driver.run(addMachine, name, given, driver),
+    );
+  }
+
+  /** Powers a machine off and erases its disk. The swarm lists its node as down until `lab.node.remove`. */
+  removeMachine(name: string): void {
+    this.driver.call(removeMachine, name);
+  }
+
+  /** The seed of the run. */
+  get seed(): string {
+    return this.#session.beginning.seed;
   }
 
   /**
@@ -207,7 +218,7 @@ export class Lab extends LabFaults {
     if (!Number.isSafeInteger(bound) || bound < 1) {
       throw new ScenarioFailure(`the bound of lab.random must be a positive integer, not ${bound}`);
     }
-    return this.#random.stream(`lab/${purpose}`).draw(bound);
+    return this.#session.random(purpose, bound);
   }
 
   /** @deprecated Use {@link Lab.random}. */
@@ -215,23 +226,44 @@ export class Lab extends LabFaults {
     return this.random(purpose, bound);
   }
 
-  /**
-   * Creates Raft nodes, separate from the swarm, with the given logs and terms. The script delivers each
-   * message.
-   */
-  raft(nodes: readonly RaftNode[], options: RaftHarnessOptions = {}): RaftHarness {
-    return new RaftHarness(nodes, options, this.#listener);
+  // Worlds.
+
+  /** Keeps a copy of the world under a name. `loadWorld` goes back to it, any number of times. */
+  fork(name: string): void {
+    fork(this.#session, name);
   }
 
-  /**
-   * `lab.faults.begin()` starts the fault schedule of a campaign while the script continues. Without the call,
-   * faults begin when the script ends. In a run without a schedule it does nothing.
-   */
-  get faults(): { begin(): void } {
-    return { begin: () => this.#background.faults.begin() };
+  /** The whole world as the text of a saved session, which `loadWorld` and `swarmlab shell --load` open. */
+  save(): string {
+    return this.#session.save();
   }
 
-  // Output and assertions.
+  /** Continues in another world. @param world the name of a fork, or the text of a saved session */
+  loadWorld(world: string): void {
+    this.driver.call(loadWorld, world, () => {
+      if (world.trimStart().startsWith('{')) return world;
+      throw new ScenarioFailure(
+        `there is no fork ${world}: make one with lab.fork, or pass the text of a saved session`,
+      );
+    });
+  }
+
+  /** The commands and faults of this world so far, as a plan. */
+  plan(): Plan {
+    return this.#session.plan;
+  }
+
+  // Questions and output.
+
+  /** The leader, the machines and the services, as `lab status` shows them. */
+  status(): Status {
+    return statusOf(this.#session);
+  }
+
+  /** Explains why a task or service is not on a node, `lab.whyNot('worker2', 'web')`, or on any: `lab.whyNot('web')`. */
+  whyNot(nodeOrSubject: string, subject?: string): Explanation {
+    return this.explain(whyNotSubject(this.#session, nodeOrSubject, subject));
+  }
 
   /**
    * Explains the causes of a state in the story, and returns the explanation as data. The run is replayed for
@@ -241,35 +273,14 @@ export class Lab extends LabFaults {
    * @throws ScenarioFailure for any other subject
    */
   explain(subject: string): Explanation {
-    const explanation = explain(this.#swarm.world, subject);
-    this.#listener.onSay(explanationText(explanation));
+    text('the subject of lab.explain', subject);
+    const explanation = explain(this.#session.swarm.world, subject);
+    this.say(explanationText(explanation));
     return explanation;
   }
 
   /** Adds a line to the story. */
   say(text: string): void {
-    this.#listener.onSay(text);
-  }
-
-  /**
-   * Asserts that a condition is true.
-   * @throws ScenarioFailure if it is false
-   */
-  expect(description: string, holds: boolean): void {
-    if (!holds) throw new ScenarioFailure(`at ${this.time}: expected that ${description}`);
-    this.#listener.onAssertion(description);
-  }
-
-  /**
-   * Asserts that two values have the same JSON.
-   * @throws ScenarioFailure if they differ
-   */
-  expectEqual(what: string, found: unknown, expected: unknown): void {
-    const foundText = JSON.stringify(found);
-    const expectedText = JSON.stringify(expected);
-    if (foundText !== expectedText) {
-      throw new ScenarioFailure(`at ${this.time}: ${what}: expected ${expectedText}, found ${foundText}`);
-    }
-    this.#listener.onAssertion(`${what}: ${expectedText}`);
+    this.#session.addStoryLine('say', '', text);
   }
 }

@@ -11,8 +11,9 @@ import { createNameResolver, shortImage } from '../../simulation/docker/output/t
 import { listServices, modeText, replicasText } from '../../simulation/docker/service/list.ts';
 import type { Config, Network, Node, Secret, VolumeList } from '../../simulation/engine/api.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { taskStateNames } from '../../simulation/model/state.ts';
 import { availabilities, type NodeView, nodeStates, type TaskView } from '../observe/views.ts';
-import type { VolumeView } from './cluster-volume.ts';
+import type { VolumeView } from '../setup/cluster-volume.ts';
 
 /** A service as `docker service ls` shows it (R-O72). */
 export interface ServiceView {
@@ -50,8 +51,8 @@ export function* tasks(client: ApiClient, service: string): Fiber<readonly TaskV
       slot: Number(Slot),
       node: yield* names.node(NodeID),
       image: shortImage(Spec.ContainerSpec?.Image ?? ''),
-      desired: DesiredState,
-      state: Status.State ?? '',
+      desired: expectOneOf(taskStateNames, DesiredState),
+      state: expectOneOf(taskStateNames, Status.State),
       message: Status.Message ?? '',
       error: Status.Err ?? '',
     });

@@ -8,7 +8,7 @@ import type { Availability, NodeRole } from '../../simulation/model/state.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import { boolean, duration, list, mapOf, number, oneOf, options, text } from '../base/validate.ts';
 import { availabilities, containersOn, type NodeView, type TaskView } from '../observe/views.ts';
-import { type VolumeOptions, type VolumeView, volumeFlags } from './cluster-volume.ts';
+import { type VolumeOptions, type VolumeView, volumeFlags } from '../setup/cluster-volume.ts';
 import type { DockerClients, Input } from './docker-clients.ts';
 import * as listings from './listings.ts';
 import { type LogOptions, logFlags } from './logs.ts';
@@ -24,13 +24,23 @@ export interface NodeOptions {
 export interface LineOptions {
   /** The command's standard input, such as the content of a config or a stack file. */
   readonly stdin?: string;
+  /** Its environment, such as the variables of a stack file. Default: empty. */
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+export interface DeployOptions extends Pick<LineOptions, 'env'> {
+  /** Removes the services of the stack that its files no longer have. Default: false. */
+  readonly prune?: boolean;
+  /** Sends the credentials of an earlier `docker login` with the services. Default: false. */
+  readonly withRegistryAuth?: boolean;
 }
 
 interface Force {
   readonly force?: boolean;
 }
 
-const checkLine = options<LineOptions>({ stdin: text });
+const checkLine = options<LineOptions>({ stdin: text, env: mapOf(text) });
+const checkDeploy = options<DeployOptions>({ env: mapOf(text), prune: boolean, withRegistryAuth: boolean });
 const checkForce = options<Force>({ force: boolean });
 const checkSubnet = options<{ readonly subnet?: string }>({ subnet: text });
 const checkNode = options<NodeOptions>({
@@ -47,6 +57,7 @@ export class Operator {
   readonly host: string;
   readonly #clients: DockerClients;
 
+  /** @internal */
   constructor(host: string, clients: DockerClients) {
     this.host = host;
     this.#clients = clients;
@@ -78,7 +89,16 @@ export class Operator {
       const { image } = given;
       if (image === undefined) throw new ScenarioFailure(`service ${name} needs an image`);
       if (given.withRegistryAuth === true) this.#clients.logIn(image);
-      return this.#run(['service', 'create', '--detach', '--name', name, ...flags, image]);
+      return this.#run([
+        'service',
+        'create',
+        '--detach',
+        '--name',
+        name,
+        ...flags,
+        image,
+        ...(given.command ?? []),
+      ]);
     },
     /** `docker service update --detach NAME ...`. Omitted options keep their values. */
     update: (name: string, given: ServiceOptions): void => {
@@ -125,6 +145,32 @@ export class Operator {
     },
   };
 
+  readonly stack = {
+    /**
+     * `docker stack deploy --detach --compose-file FILE NAME`, with the files that the stack refers to.
+     * @param files a stack file, or one followed by its overrides
+     */
+    deploy: (name: string, files: string | readonly string[], given: DeployOptions = {}): void => {
+      const paths = [files].flat();
+      list(text)('the files of stack.deploy', paths);
+      checkDeploy('stack.deploy', given);
+      const { env = {}, prune, withRegistryAuth } = given;
+      const flags = [
+        // The simulated client runs on Linux, where `C:\shop` has to be `/C:/shop`.
+        ...paths.flatMap((path) => [
+          '--compose-file',
+          path.replaceAll('\\', '/').replace(/^[a-z]:\//i, '/$&'),
+        ]),
+        ...(prune === true ? ['--prune'] : []),
+        ...(withRegistryAuth === true ? ['--with-registry-auth'] : []),
+      ];
+      this.#run(['stack', 'deploy', '--detach', ...flags, name], { env });
+    },
+
+    /** `docker stack rm NAME`. */
+    remove: (name: string): void => void this.#run(['stack', 'rm', name]),
+  };
+
   readonly network = {
     /** `docker network create --driver overlay --subnet SUBNET NAME`. Returns the ID. */
     create: (name: string, given: { readonly subnet?: string } = {}): string => {
@@ -145,7 +191,7 @@ export class Operator {
     return {
       /** `docker config create NAME -`, with the content on its standard input. Returns the ID. */
       create: (name: string, content: string): string =>
-        this.#run([kind, 'create', name, '-'], { stdin: content }),
+        this.docker([kind, 'create', name, '-'], { stdin: content }),
       /** `docker config ls`: the names, sorted. */
       ls: (): readonly string[] => this.#read([kind, 'ls'], (client) => listings.fileNames(client, kind)),
       /** `docker config rm NAME`. */

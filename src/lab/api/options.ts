@@ -34,6 +34,8 @@ export interface HealthOptions {
 /** The options of `docker service create` and `update`. */
 export interface ServiceOptions {
   readonly image?: string;
+  /** The arguments after the image, such as `['sleep', '60']`. */
+  readonly command?: readonly string[];
   readonly mode?: ServiceMode['kind'];
   /** The number of replicas. For a replicated job, the number of tasks that must complete. */
   readonly replicas?: number;
@@ -59,6 +61,9 @@ export interface ServiceOptions {
   readonly reserveCpus?: number;
   /** Such as `512m`. */
   readonly reserveMemory?: string;
+  readonly limitCpus?: number;
+  /** Such as `512m`. */
+  readonly limitMemory?: string;
   /** Generic resources to reserve, such as `gpu=2`. */
   readonly genericResources?: readonly string[];
   /** Such as `8080:80` or `8080:80/udp`; ingress mode unless `host` is added, as in `8080:80/tcp/host`. */

@@ -23,7 +23,6 @@ import {
 import { assert } from '../../simulation/sim/assert.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, list, number, options, text } from '../base/validate.ts';
-import type { LabListener } from './listener.ts';
 
 /** The initial state of a node. */
 export interface RaftNode {
@@ -64,14 +63,18 @@ const environment: Environment<null> = { random: () => 0, sizeOf: () => 0 };
 export class RaftHarness {
   readonly #nodes = new Map<string, HarnessNode>();
   readonly #names = new Map<number, string>();
-  readonly #listener: LabListener;
+  readonly #onLine: (who: string, text: string) => void;
   readonly #oneByOne: boolean;
   #inFlight: Message<null, null>[] = [];
 
-  constructor(nodes: readonly RaftNode[], given: RaftHarnessOptions, listener: LabListener) {
+  constructor(
+    nodes: readonly RaftNode[],
+    given: RaftHarnessOptions,
+    onLine: (who: string, text: string) => void,
+  ) {
     checkNodes('raft', nodes);
     checkOptions('raft', given);
-    this.#listener = listener;
+    this.#onLine = onLine;
     this.#oneByOne = given.oneByOne ?? false;
     for (const { name, log, commit = 0, term = log.at(-1) ?? 0 } of nodes) {
       if (this.#nodes.has(name)) throw new ScenarioFailure(`there are two Raft nodes ${name}`);
@@ -247,7 +250,7 @@ export class RaftHarness {
   }
 
   #report(who: string, text: string): void {
-    this.#listener.onRaft(who, text);
+    this.#onLine(who, text);
   }
 }
 

@@ -2,7 +2,7 @@
 // them. They run in order, each in its own world.
 
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
-import type { ClusterRequest } from './cluster.ts';
+import type { ClusterRequest } from '../setup/cluster.ts';
 import type { Lab } from './lab.ts';
 
 export interface Scenario {

@@ -7,6 +7,7 @@ import { containerSpec, taskSpec } from '../../simulation/model/defaults.ts';
 import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import { noLabels } from '../../simulation/model/labels.ts';
 import type { FileReference, GenericResource, PortConfig, ServiceSpec } from '../../simulation/model/spec.ts';
+import { quoted } from '../base/shell-words.ts';
 import {
   boolean,
   type Check,
@@ -71,6 +72,11 @@ const healthOptions: Options<HealthOptions> = {
 /** In command-line order. */
 const serviceOptions: Options<ServiceOptions> = {
   image: { check: text, words: (image, before) => (before === undefined ? [] : ['--image', String(image)]) },
+  command: {
+    check: list(text),
+    words: (command, before) =>
+      before === undefined ? [] : ['--args', textsOf(command).map(quoted).join(' ')],
+  },
   mode: flag('--mode', oneOf('replicated', 'global', 'replicated-job', 'global-job')),
   replicas: flag('--replicas', number),
   maxConcurrent: flag('--max-concurrent', number),
@@ -91,6 +97,8 @@ const serviceOptions: Options<ServiceOptions> = {
   maxReplicasPerNode: flag('--replicas-max-per-node', number),
   reserveCpus: flag('--reserve-cpu', number),
   reserveMemory: flag('--reserve-memory', parsable(parseBytes)),
+  limitCpus: flag('--limit-cpu', number),
+  limitMemory: flag('--limit-memory', parsable(parseBytes)),
   genericResources: flags(
     '--generic-resource',
     ({ task }) => task.reservations.generic.map(resourceText),

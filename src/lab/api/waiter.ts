@@ -3,8 +3,7 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { NodeState, UpdateState } from '../../simulation/model/state.ts';
 import { ScenarioFailure, WaitFailure } from '../base/failure.ts';
-import type { Limits } from '../base/fibers.ts';
-import { duration, oneOf } from '../base/validate.ts';
+import { boolean, duration, oneOf, text } from '../base/validate.ts';
 import {
   blockingTaskError,
   cachedUntilChange,
@@ -15,10 +14,13 @@ import {
   pausedUpdateBlocker,
 } from '../observe/blockers.ts';
 import { Inspector } from '../observe/inspector.ts';
+import { stableLeader } from '../observe/stable-leader.ts';
 import { nodeStates, updateStates } from '../observe/views.ts';
-import type { Background } from './background.ts';
+import { waitForCondition } from '../operations/conditions.ts';
+import type { Session } from '../session/session.ts';
 import { DockerClients } from './docker-clients.ts';
-import type { LabListener } from './listener.ts';
+import type { LabContext } from './driver.ts';
+import { Driver } from './driver.ts';
 
 const checkNodeState = oneOf(...nodeStates);
 const checkUpdateState = oneOf(...updateStates);
@@ -32,35 +34,59 @@ interface WaitDiagnostics {
 }
 
 export class Waiter extends Inspector {
+  /** @internal */
+  protected readonly driver: Driver;
+  /** @internal */
   protected readonly clients: DockerClients;
-  readonly #swarm: Swarm;
-  readonly #limits: Limits;
-  readonly #listener: LabListener;
-  readonly #background: Background;
 
-  constructor(swarm: Swarm, limits: Limits, listener: LabListener, background: Background) {
-    super(swarm);
-    this.#swarm = swarm;
-    this.#limits = limits;
-    this.#listener = listener;
-    this.#background = background;
-    this.clients = new DockerClients(swarm, background.fibers, listener, limits, () => this.checkLimits());
+  /** @internal */
+  constructor(session: Session, context: LabContext = {}) {
+    super(session);
+    this.driver = new Driver(session, context);
+    this.clients = new DockerClients(this.driver);
+  }
+
+  get #swarm(): Swarm {
+    return this.driver.session.swarm;
   }
 
   /** Advances virtual time: `lab.wait('10s')`. */
   wait(time: string): void {
-    this.#run(() => false, duration('wait', time));
+    this.driver.runUntil(() => false, duration('wait', time));
   }
 
   /**
-   * Waits until a condition is true. It is evaluated after every event and must be read-only.
+   * Waits until a built-in condition is true: `lab.until('web responds')`.
+   * @param limit default: `5m`
+   * @throws ScenarioFailure after `limit`, or as soon as it can no longer become true
+   */
+  until(condition: string, limit?: string): void;
+  /**
+   * Waits until a function returns true. It is evaluated after every event and must be read-only.
+   * @param limit default: `2m`
    * @throws ScenarioFailure if it is still false after `limit`
    */
-  until(what: string, condition: () => boolean, limit = '2m'): void {
-    this.waitUntil(what, condition, limit);
+  until(what: string, condition: () => boolean, limit?: string): void;
+  until(what: string, second: string | (() => boolean) = '5m', limit = '2m'): void {
+    text('the first argument of lab.until', what);
+    if (typeof second === 'string') {
+      this.driver.run(waitForCondition, [what], { timeout: second, caller: this.driver });
+      return;
+    }
+    if (typeof second !== 'function')
+      throw new ScenarioFailure(
+        "the second argument of lab.until must be a function, or a timeout such as '2m'",
+      );
+    const name = `the result of the condition ${JSON.stringify(what)}`;
+    const condition = (): boolean => {
+      const result = second();
+      boolean(name, result);
+      return result;
+    };
+    this.#waitUntil(what, condition, limit);
   }
 
-  protected waitUntil(
+  #waitUntil(
     what: string,
     condition: () => boolean,
     limit: string,
@@ -68,9 +94,9 @@ export class Waiter extends Inspector {
   ): void {
     const cached = cachedUntilChange(this.#swarm, () => never?.());
     // A fault schedule repairs its faults by itself.
-    const blocker = () => (this.#background.faults.isRunning ? undefined : cached());
+    const blocker = () => (this.driver.session.faults.isRunning ? undefined : cached());
     const isOver = () => condition() || blocker() !== undefined;
-    this.clients.readOnly(() => this.#run(isOver, duration('until', limit)));
+    this.clients.readOnly(() => this.driver.runUntil(isOver, duration('until', limit)));
     if (this.clients.readOnly(condition)) return;
     const early = blocker();
     throw new WaitFailure(this.time, what, early === undefined ? limit : undefined, early ?? lacking?.());
@@ -82,18 +108,28 @@ export class Waiter extends Inspector {
    */
   untilLeader(limit = '2m'): string {
     const never = () => leaderBlocker(this.#swarm);
-    this.waitUntil('a leader', () => this.leader() !== undefined, limit, { never });
+    this.#waitUntil('a leader', () => this.leader() !== undefined, limit, { never });
+    return this.leader() ?? '';
+  }
+
+  /**
+   * Waits until a leader has a quorum, every manager in its reach follows it, and none is joining, leaving or
+   * restarting. Returns its name.
+   */
+  untilStableLeader(limit = '5m'): string {
+    const never = () => leaderBlocker(this.#swarm);
+    this.#waitUntil('a stable leader', () => stableLeader(this.#swarm) !== undefined, limit, { never });
     return this.leader() ?? '';
   }
 
   /** Waits until a service, or every service, has converged: see {@link Lab.converged}. */
   untilConverged(service?: string, limit = '5m'): void {
     const is = () => this.converged(service);
-    this.waitUntil(`${service ?? 'every service'} to converge`, is, limit, {
+    this.#waitUntil(`${service ?? 'every service'} to converge`, is, limit, {
       never: () => convergenceBlocker(this.#swarm, service),
       lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
     });
-    this.#listener.onConverged?.(service, limit);
+    this.driver.context.recorder?.converged(service, limit);
   }
 
   /** Waits until the managers report a node with this status. */
@@ -102,7 +138,7 @@ export class Waiter extends Inspector {
     checkNodeState('the state of a node', status);
     const is = () => this.nodes().find((node) => node.name === name)?.status === status;
     const never = () => nodeBlocker(this.#swarm, name, status);
-    this.waitUntil(`node ${name} to be ${status}`, is, limit, { never });
+    this.#waitUntil(`node ${name} to be ${status}`, is, limit, { never });
   }
 
   /** Waits until the update status of a service has this state. */
@@ -113,37 +149,6 @@ export class Waiter extends Inspector {
       leaderBlocker(this.#swarm) ??
       pausedUpdateBlocker(this.inspect(service), state) ??
       finishedUpdateBlocker(now(), state);
-    this.waitUntil(`the update of ${service} to be ${state}`, () => now() === state, limit, { never });
-  }
-
-  #run(condition: () => boolean, limit: number): boolean {
-    const { world } = this.#swarm;
-    if (limit < 0) throw new ScenarioFailure(`at ${this.time}: time does not go backwards`);
-    let held = false;
-    const left = this.#limits.time - world.now;
-    this.#background.fibers.runUntil(
-      () => {
-        held = condition();
-        return held || world.handled >= this.#limits.events;
-      },
-      Math.min(limit, Math.max(left, 0)),
-    );
-    // A condition that becomes true exactly at a limit still counts.
-    if (!held) this.checkLimits();
-    return held;
-  }
-
-  protected checkLimits(): void {
-    const { world } = this.#swarm;
-    if (world.now >= this.#limits.time) {
-      throw new ScenarioFailure(
-        `at ${this.time}: stopped at the virtual time limit; to run longer, raise limits.time`,
-      );
-    }
-    if (world.handled >= this.#limits.events) {
-      throw new ScenarioFailure(
-        `at ${this.time}: stopped at the limit of ${this.#limits.events} events; to run longer, raise limits.events`,
-      );
-    }
+    this.#waitUntil(`the update of ${service} to be ${state}`, () => now() === state, limit, { never });
   }
 }

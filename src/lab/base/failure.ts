@@ -8,6 +8,8 @@ export class ScenarioFailure extends Error {
 /** A docker command failed. The message is what docker prints. `name` is `'Refusal'`, as released. */
 export class Rejection extends Error {
   override readonly name = 'Refusal';
+  /** What to do, if docker's message does not tell why it failed. */
+  remedy: string | undefined;
 }
 
 /** @deprecated Use {@link Rejection}. */

@@ -57,6 +57,9 @@ export function list(check: Check): Check {
   };
 }
 
+/** For an option that the function which reads it checks. */
+export const checkedLater: Check = () => {};
+
 export const text: Check = kind('string', 'a string');
 export const number: Check = kind('number', 'a number');
 export const boolean: Check = kind('boolean', 'true or false');
@@ -101,6 +104,12 @@ export function invalidChoice(what: string, words: readonly string[], value: unk
 export function duration(what: string, value: unknown): number {
   if (typeof value !== 'string') throw invalid(what, 'a duration like 500ms, 10s or 1m30s', value);
   return parsed(what, value, parseDuration);
+}
+
+export function nonNegativeDuration(what: string, value: unknown): number {
+  const length = duration(what, value);
+  if (length < 0) throw new ScenarioFailure(`${what} must be at least 0s, not ${String(value)}`);
+  return length;
 }
 
 /** Parses a string. A `ParseFailure` becomes a `ScenarioFailure` that names the option. */
@@ -180,4 +189,11 @@ function distance(from: string, to: string): number {
 /** Whether a string is a non-negative integer that a number holds exactly. */
 export function isNonNegativeInteger(text: string): boolean {
   return /^(?:0|[1-9]\d{0,14})$/.test(text);
+}
+
+/** Whether a user's function was async. The caller reports that, so a later rejection must not end the process. */
+export function discardIfPromise(result: unknown): boolean {
+  if (!isRecord(result) || typeof result.then !== 'function') return false;
+  result.then(undefined, () => {});
+  return true;
 }

@@ -2,12 +2,9 @@
 
 import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
-import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { NotTested, ScenarioFailure } from '../base/failure.ts';
-import { formatTime } from '../base/time.ts';
-import { commandProbe } from '../properties/conditions/in-command.ts';
-import { conditionHelp, parseProperty } from '../properties/conditions/parse.ts';
-import type { LabCall, LabCommand } from './command.ts';
+import { endProperty, expectCondition, stateProperty } from '../operations/conditions.ts';
+import { conditionHelp } from '../properties/conditions/parse.ts';
+import type { LabCommand } from './command.ts';
 
 export const expect: LabCommand = {
   name: 'expect',
@@ -28,30 +25,13 @@ ${conditionHelp}`,
       usage: 'Describe the assertion in the story with this text',
     },
   ],
-  *run(call) {
-    const description = yield* assertCondition(call);
+  *run({ args, flags, session, terminal }) {
+    const expectation = { isNegated: flags.on('not'), description: flags.text('message') };
+    const description = yield* expectCondition(session, args, expectation, terminal);
     // Inside `lab wait until`, it is only the condition of the wait.
-    if (call.terminal.rejectWrite === undefined) call.session.addStoryLine('kept', '', description);
+    if (terminal.rejectWrite === undefined) session.addStoryLine('kept', '', description);
   },
 };
-
-/** @returns a description of the assertion */
-function* assertCondition({ args, flags, session, terminal }: LabCall): Fiber<string> {
-  const { world } = session.swarm;
-  const probe = commandProbe(args, session);
-  const { measurement } = probe;
-  try {
-    const until = () => measurement?.incomplete() === undefined || terminal.interrupted();
-    if (!until()) yield { until, deadline: Number.POSITIVE_INFINITY };
-  } finally {
-    measurement?.stop();
-  }
-  const description = flags.text('message') || `${flags.on('not') ? 'not ' : ''}${args.join(' ')}`;
-  const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
-  if (unavailable === undefined && probe.holds() !== flags.on('not')) return description;
-  const message = `at ${formatTime(world.now)}: expected ${description}, but ${unavailable ?? probe.found()}`;
-  throw unavailable === undefined ? new ScenarioFailure(message) : new NotTested(message);
-}
 
 export const property: LabCommand = {
   name: 'property',
@@ -78,18 +58,8 @@ ${conditionHelp}`,
         'Stop monitoring this property, or with `all` every one but `eventually`; waits for an outage to end',
     },
   ],
-  *run({ args, flags, session: { properties }, terminal }) {
-    try {
-      if (flags.on('end'))
-        yield* properties.end(
-          args.join() === 'all' ? undefined : parseProperty(...args),
-          terminal.interrupted,
-        );
-      else properties.add(parseProperty(...args), flags.on('persistent'));
-    } catch (error) {
-      if (error instanceof ScenarioFailure && !flags.on('end'))
-        properties.reject(args.join(' '), error.message);
-      throw error;
-    }
+  *run({ args, flags, session, terminal }) {
+    if (flags.on('end')) yield* endProperty(session, args, terminal);
+    else stateProperty(session, args, flags.on('persistent'));
   },
 };

@@ -6,6 +6,7 @@ import type { Flag } from '../../simulation/docker/command-line/flag.ts';
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import type { WaitLimit } from '../operations/wait.ts';
 import type { Session } from '../session/session.ts';
 import type { Attempt, Terminal } from '../session/terminal.ts';
 
@@ -51,26 +52,21 @@ export function argument({ args }: LabCall, index: number): string {
 
 /**
  * Parses a comma-separated list of machines, such as `worker1,worker2`.
- * @throws ScenarioFailure if a name is empty or unknown
+ * @throws ScenarioFailure if a name is empty
  */
-export function group(text: string, session: Session): readonly string[] {
+export function group(text: string): readonly string[] {
   const names = [...new Set(text.split(','))];
   if (names.includes('')) {
     throw new ScenarioFailure(
       `expected a comma-separated list of machines such as worker1,worker2, not ${JSON.stringify(text)}`,
     );
   }
-  return names.map((name) => session.host(name));
+  return names;
 }
 
-/**
- * @param text a string that ends in a port, such as `worker1:8080` or `4789/udp`
- * @throws ScenarioFailure if the port is out of range
- */
-export function checkPort(text: string): void {
-  const [, port] = /(?:^|:)(\d+)(?:\/\w+)?$/.exec(text) ?? [];
-  if (port !== undefined && (Number(port) < 1 || Number(port) > 65_535))
-    throw new ScenarioFailure(`a port must be a number from 1 to 65535, not ${port}`);
+/** The limit of a command with `--timeout`. */
+export function limitOf({ flags, terminal }: LabCall): WaitLimit {
+  return { timeout: flags.text('timeout'), caller: terminal };
 }
 
 /** Converts a command to the form that help and completion use. */

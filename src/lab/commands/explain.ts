@@ -2,14 +2,15 @@
 
 import { atLeast, between } from '../../simulation/docker/command-line/command.ts';
 import { bool, type Flag } from '../../simulation/docker/command-line/flag.ts';
-import { ScenarioFailure } from '../base/failure.ts';
 import { chinese } from '../explain/catalogue/chinese.ts';
 import { type Catalogue, english } from '../explain/catalogue/english.ts';
 import { explainIn } from '../explain/explain.ts';
 import { RunRecord } from '../explain/record.ts';
 import { localizedText } from '../explain/text.ts';
 import { typedCommands } from '../explain/typed-commands.ts';
+import { whyNotSubject } from '../operations/questions.ts';
 import type { LabCall, LabCommand } from './command.ts';
+import { argument } from './command.ts';
 import { oneOf } from './flag-types.ts';
 
 const flags: readonly Flag[] = [
@@ -50,14 +51,7 @@ export const whyNot: LabCommand = {
   long: 'The subject is a task (web.3) or a service. Without a node, the explanation covers all nodes.',
   arity: between(1, 2),
   flags,
-  run: (call) => {
-    const [first = '', subject] = call.args;
-    if (subject !== undefined)
-      printExplanation(call, `why-not ${call.session.machine(first)} for ${subject}`);
-    else if (call.session.swarm.machines.some(({ name }) => name === first)) {
-      throw new ScenarioFailure(`say what is not on ${first}: \`lab why-not ${first} web.1\``);
-    } else printExplanation(call, `placement ${first}`);
-  },
+  run: (call) => printExplanation(call, whyNotSubject(call.session, argument(call, 0), call.args[1])),
 };
 
 function printExplanation(call: LabCall, subject: string): void {

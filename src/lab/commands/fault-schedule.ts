@@ -1,6 +1,7 @@
 // `lab faults`: how a workload takes part in the fault schedule of a campaign.
 
 import { noArguments } from '../../simulation/docker/command-line/command.ts';
+import { outlast } from '../operations/wait.ts';
 import type { LabCommand } from './command.ts';
 
 export const faultSchedule: LabCommand = {
@@ -23,12 +24,7 @@ In a run without a fault schedule, it does nothing.`,
       short: 'Wait for longer than any property allows an outage to last',
       long: 'It waits 30s longer than the largest `within` of the `always` and `never` properties, and at least 1m.',
       arity: noArguments,
-      *run({ session, terminal }) {
-        yield {
-          until: terminal.interrupted,
-          deadline: session.swarm.world.now + session.faults.outlastingTime,
-        };
-      },
+      run: ({ session, terminal }) => outlast(session, terminal),
     },
   ],
 };

@@ -1,109 +1,77 @@
 // Commands that inject and clear machine, network and clock faults.
 
-import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { atLeast, atMost, exactly, noArguments } from '../../simulation/docker/command-line/command.ts';
-import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { clearFaults } from '../../simulation/faults/repair.ts';
-import type { LinkOptions } from '../api/link.ts';
-import { ScenarioFailure, WaitFailure } from '../base/failure.ts';
-import { duration } from '../base/validate.ts';
-import { argument, checkPort, group, type LabCall, type LabCommand } from './command.ts';
+import * as machine from '../operations/machine-faults.ts';
+import * as network from '../operations/network-faults.ts';
+import type { LinkOptions } from '../setup/link.ts';
+import { argument, group, type LabCall, type LabCommand, limitOf } from './command.ts';
 import { clockSpeed, integerRange, percent, signedDuration, time } from './flag-types.ts';
 
-type MachineAction = 'crash' | 'restart' | 'pause' | 'resume' | 'wipe' | 'isolate';
+const onMachines = { usage: 'NODE [NODE...]', arity: atLeast(1) };
 
-/** A command that applies one action to each named machine. If one is rejected, none is changed. */
-function machineCommand(
-  name: MachineAction,
-  short: string,
-  { long, validate }: MachineCommandOptions = {},
-): LabCommand {
-  return {
-    name,
-    usage: 'NODE [NODE...]',
-    short,
-    ...(long !== undefined && { long }),
-    arity: atLeast(1),
-    run: (call) => call.session.lab[name](...hostsOf(call, validate)),
-  };
-}
-
-/** @throws ScenarioFailure if a machine is unknown or in the wrong state for the action */
-function hostsOf(
-  { args, session }: LabCall,
-  validate?: MachineCommandOptions['validate'],
-): readonly string[] {
-  const hosts = args.map((host) => session.host(host));
-  for (const host of hosts) {
-    const why = validate?.(host, session.swarm);
-    if (why !== undefined) throw new ScenarioFailure(why);
-  }
-  return hosts;
-}
-
-interface MachineCommandOptions {
-  readonly long?: string;
-  /** Returns an error message if the action cannot be applied to the machine in its current state. */
-  readonly validate?: (host: string, swarm: Swarm) => string | undefined;
-}
-
-function rejectIfOff(host: string, { world }: Swarm): string | undefined {
-  return world.isUp(host) ? undefined : `${host} is off: \`lab restart ${host}\` turns it on`;
-}
-
-function rejectIfFrozen(host: string, { world }: Swarm): string | undefined {
-  return world.isPaused(host) ? `${host} is frozen: \`lab resume ${host}\` resumes it` : undefined;
-}
-
-function rejectIfOn(host: string, { world }: Swarm): string | undefined {
-  return world.isUp(host) ? `${host} is on: \`lab crash ${host}\` turns it off first` : undefined;
-}
-
-const restart: LabCommand = {
-  ...machineCommand('restart', 'Turn machines on'),
-  long: 'The command returns without waiting for the machines to boot.',
-  flags: [{ name: 'boot', kind: time, usage: 'Boot time before the engine starts (default 0s)' }],
-  run: (call) => {
-    const { flags, session } = call;
-    const hosts = hostsOf(call, rejectIfFrozen);
-    if (flags.changed('boot')) session.lab.boot(flags.text('boot'), ...hosts);
-    else session.lab.restart(...hosts);
-  },
-};
-
+// `restart` and `resume` tell a user who has picked the wrong repair. Their methods leave such a machine as it is,
+// because released scenarios call both on all machines to undo their faults.
 export const faults: readonly LabCommand[] = [
-  machineCommand('crash', 'Power off machines, losing memory and unsynced disk writes', {
+  {
+    name: 'crash',
+    ...onMachines,
+    short: 'Power off machines, losing memory and unsynced disk writes',
     long: 'Disks are preserved. Use `lab restart` to turn the machines on again, and `lab wipe` to erase their disks first.',
-  }),
-  restart,
-  machineCommand('pause', 'Freeze machines: they keep their state, but nothing runs', {
+    run: ({ args, session }) => machine.crash(session, args),
+  },
+  {
+    name: 'restart',
+    ...onMachines,
+    short: 'Turn machines on',
+    long: 'The command returns without waiting for the machines to boot.',
+    flags: [{ name: 'boot', kind: time, usage: 'Boot time before the engine starts (default 0s)' }],
+    run: ({ args, flags, session }) => {
+      machine.requireNotFrozen(session, args);
+      machine.restart(session, args, flags.ifGiven('boot', flags.text));
+    },
+  },
+  {
+    name: 'pause',
+    ...onMachines,
+    short: 'Freeze machines: they keep their state, but nothing runs',
     long: 'Incoming messages are queued until `lab resume`. To other machines, a frozen machine looks dead.',
-    validate: rejectIfOff,
-  }),
-  machineCommand('resume', 'Resume frozen machines', { validate: rejectIfOff }),
-  machineCommand('wipe', 'Erase the disks of machines that are off', { validate: rejectIfOn }),
-  machineCommand('isolate', 'Disconnect machines from all other machines'),
+    run: ({ args, session }) => machine.pause(session, args),
+  },
+  {
+    name: 'resume',
+    ...onMachines,
+    short: 'Resume frozen machines',
+    run: ({ args, session }) => {
+      machine.requireOn(session, args);
+      machine.resume(session, args);
+    },
+  },
+  {
+    name: 'wipe',
+    ...onMachines,
+    short: 'Erase the disks of machines that are off',
+    run: ({ args, session }) => machine.wipe(session, args),
+  },
+  {
+    name: 'isolate',
+    ...onMachines,
+    short: 'Disconnect machines from all other machines',
+    run: ({ args, session }) => network.isolate(session, args),
+  },
   {
     name: 'partition',
     usage: 'NODE[,NODE...] NODE[,NODE...] [NODE[,NODE...]...]',
     short: 'Partition the network between groups of machines, in both directions',
     long: 'Machines that are not in any group can still reach all others. `lab heal` removes all partitions.',
     arity: atLeast(2),
-    run: ({ args, session }) => {
-      const groups = args.map((text) => group(text, session));
-      const names = groups.flat();
-      const duplicate = names.find((name, i) => names.indexOf(name) < i);
-      if (duplicate !== undefined)
-        throw new ScenarioFailure(`${duplicate} is in two groups: list it in only one`);
-      session.lab.partition(...groups);
-    },
+    run: ({ args, session }) => network.partition(session, args.map(group)),
   },
   {
     name: 'cut',
     usage: 'NODE[,NODE...] NODE[,NODE...]',
     short: 'Drop all traffic from the first group of machines to the second (one-way)',
     arity: exactly(2),
-    run: (call) => call.session.lab.cut(...twoGroups(call)),
+    run: (call) => network.cut(call.session, ...twoGroups(call)),
   },
   {
     name: 'heal',
@@ -111,10 +79,7 @@ export const faults: readonly LabCommand[] = [
     short: 'Remove network partitions and cuts',
     long: 'With one group, only the links between it and all other machines are restored. With two, only the links between the two.',
     arity: atMost(2),
-    run: ({ args, session }) => {
-      const [between, and] = args.map((text) => group(text, session));
-      session.lab.heal(between, and);
-    },
+    run: ({ args, session }) => network.heal(session, ...args.map(group)),
   },
   {
     name: 'repair',
@@ -123,11 +88,7 @@ export const faults: readonly LabCommand[] = [
     short: 'Clear all faults: machines, network, clocks, disks, firewalls, registry',
     long: 'Changes made by an operator, such as draining a node, are not undone. Wiped disks stay empty.',
     arity: noArguments,
-    run: ({ session }) => {
-      if (session.isPastConcealed)
-        throw new ScenarioFailure('this swarm is an exercise: find the fault, and repair only that');
-      clearFaults(session.swarm);
-    },
+    run: ({ session }) => machine.repair(session),
   },
   {
     name: 'close-port',
@@ -135,14 +96,14 @@ export const faults: readonly LabCommand[] = [
     short: 'Drop incoming traffic on a port of a machine, as a firewall would',
     long: 'Managers accept agents, other managers and joining nodes on 2377/tcp. Overlay networks use 4789/udp, and gossip between nodes uses 7946.',
     arity: exactly(2),
-    run: (call) => call.session.lab.closePort(...portOfMachine(call)),
+    run: (call) => network.setPort(call.session, argument(call, 0), argument(call, 1), 'close'),
   },
   {
     name: 'open-port',
     usage: 'NODE PORT[/PROTOCOL]',
     short: 'Reopen a closed port',
     arity: exactly(2),
-    run: (call) => call.session.lab.openPort(...portOfMachine(call)),
+    run: (call) => network.setPort(call.session, argument(call, 0), argument(call, 1), 'open'),
   },
   {
     name: 'link',
@@ -161,19 +122,7 @@ export const faults: readonly LabCommand[] = [
         usage: 'Maximum packet size in bytes; with 1400, large responses are lost',
       },
     ],
-    run: (call) => {
-      const options = linkOptions(call);
-      if (Object.keys(options).length === 0) {
-        throw new ScenarioFailure(
-          'specify at least one of --latency, --jitter, --loss, --duplicate, --reorder or --mtu',
-        );
-      }
-      const [between, and] = twoGroups(call);
-      const itself = between.find((name) => and.includes(name));
-      if (itself !== undefined)
-        throw new ScenarioFailure(`${itself} has no link to itself: list it in only one group`);
-      call.session.lab.link(between, and, options);
-    },
+    run: (call) => network.link(call.session, ...twoGroups(call), linkOptions(call)),
   },
   {
     name: 'clock',
@@ -194,11 +143,8 @@ export const faults: readonly LabCommand[] = [
         defaultValue: '0s',
       },
     ],
-    run: (call) => {
-      const { flags, session } = call;
-      const host = session.machine(argument(call, 0));
-      session.lab.clock(host, { percent: flags.number('percent'), offset: flags.text('offset') });
-    },
+    run: ({ args: [host = ''], flags, session }) =>
+      machine.clock(session, host, { percent: flags.number('percent'), offset: flags.text('offset') }),
   },
   {
     name: 'slow-disk',
@@ -207,9 +153,7 @@ export const faults: readonly LabCommand[] = [
     long: 'A manager syncs each Raft entry before it acknowledges it. `--latency 1ms` restores the normal speed.',
     arity: atLeast(1),
     flags: [{ name: 'latency', kind: time, usage: 'Time that each sync takes', defaultValue: '500ms' }],
-    run: (call) => {
-      for (const host of hostsOf(call)) call.session.lab.slowDisk(host, call.flags.text('latency'));
-    },
+    run: ({ args, flags, session }) => machine.slowDisk(session, args, flags.text('latency')),
   },
   {
     name: 'tear-write',
@@ -218,23 +162,9 @@ export const faults: readonly LabCommand[] = [
     long: 'The command waits for that write. Some of the unsynced records reach the disk, and the last one is damaged. Use `lab restart` to turn the machine on again.',
     arity: exactly(1),
     flags: [{ name: 'timeout', kind: time, usage: 'Maximum virtual time to wait', defaultValue: '1m' }],
-    run: tearWrite,
+    run: (call) => machine.tearWrite(call.session, argument(call, 0), limitOf(call)),
   },
 ];
-
-function* tearWrite(call: LabCall): Fiber<void> {
-  const { flags, session, terminal } = call;
-  const [host = ''] = hostsOf(call, rejectIfOff);
-  const { world } = session.swarm;
-  const timeout = flags.text('timeout');
-  if (!world.isWriting(host)) {
-    const deadline = world.now + duration('--timeout', timeout);
-    yield { until: () => world.isWriting(host) || terminal.interrupted(), deadline };
-  }
-  if (world.isWriting(host)) session.lab.tearWrite(host);
-  else if (!terminal.interrupted())
-    throw new WaitFailure(session.lab.time, `${host} to write to its disk`, timeout, undefined);
-}
 
 function linkOptions({ flags }: LabCall): LinkOptions {
   const latency = flags.ifGiven('latency', flags.text);
@@ -250,11 +180,5 @@ function linkOptions({ flags }: LabCall): LinkOptions {
 }
 
 function twoGroups(call: LabCall): readonly [readonly string[], readonly string[]] {
-  return [group(argument(call, 0), call.session), group(argument(call, 1), call.session)];
-}
-
-function portOfMachine(call: LabCall): readonly [host: string, port: string] {
-  const port = argument(call, 1);
-  checkPort(port);
-  return [call.session.machine(argument(call, 0)), port];
+  return [group(argument(call, 0)), group(argument(call, 1))];
 }

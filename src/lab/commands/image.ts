@@ -3,10 +3,9 @@
 import { exactly } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
-import { ParseFailure } from '../../simulation/model/failure.ts';
-import { parseImage } from '../../simulation/model/images/image.ts';
-import { type ImageScript, listenAddresses } from '../api/image.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import { defineImage } from '../operations/setup.ts';
+import { type ImageScript, listenAddresses } from '../setup/image.ts';
 import { argument, type LabCall, type LabCommand } from './command.ts';
 import { cpuPercent, integerRange, oneOf, percent, stopTime, time } from './flag-types.ts';
 
@@ -78,19 +77,8 @@ export const image: LabCommand = {
   ],
   run: (call) => {
     const { flags, session } = call;
-    const on = flags.ifGiven('on', flags.text);
-    if (on !== undefined) session.machine(on);
     checkConflicts(flags);
-    const name = argument(call, 0);
-    try {
-      parseImage(name);
-    } catch (error) {
-      if (!(error instanceof ParseFailure)) throw error;
-      throw new ScenarioFailure(
-        `${JSON.stringify(name)} is not a valid image name, such as nginx:1.27: ${error.message}`,
-      );
-    }
-    session.lab.image(name, imageScript(call), on === undefined ? {} : { on });
+    defineImage(session, argument(call, 0), imageScript(call), flags.ifGiven('on', flags.text));
   },
 };
 

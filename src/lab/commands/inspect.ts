@@ -4,8 +4,8 @@ import { between, noArguments } from '../../simulation/docker/command-line/comma
 import { bool } from '../../simulation/docker/command-line/flag.ts';
 import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { runsOn } from '../observe/running.ts';
 import { storyFormatter, storyLines } from '../observe/story/story-text.ts';
+import { statusOf } from '../operations/questions.ts';
 import { expect } from './checks.ts';
 import type { LabCommand } from './command.ts';
 import { explainCommand, whyNot } from './explain.ts';
@@ -18,30 +18,29 @@ const status: LabCommand = {
   short: 'Show the time, the leader, the nodes and the services',
   arity: noArguments,
   run: ({ session, terminal }) => {
-    session.requireExplanations();
-    const { lab, swarm } = session;
-    const leader = lab.leader() ?? '(none) Nodes and services are shown as last recorded.';
-    terminal.out(`time    ${lab.time}\nseed    ${session.beginning.seed}\nleader  ${leader}\n\n`);
-    const machines = swarm.machines.map(({ name }) => {
-      const { world } = swarm;
-      const isStopped = world.hasExited(name);
-      const power = world.isPaused(name) ? 'frozen' : world.isUp(name) || isStopped ? 'on' : 'off';
-      const containers = world.isUp(name) ? lab.containers(name).join(', ') : '';
-      return [
-        name,
-        power,
-        ...nodeCells(session.swarm.state() === undefined ? [] : lab.nodes(), name),
-        isStopped ? '(Docker is stopped)' : containers,
-      ];
-    });
-    terminal.out(table([['MACHINE', 'POWER', 'NODE', 'AVAILABILITY', 'MANAGER', 'CONTAINERS'], ...machines]));
-    const services = swarm.state()?.list('service') ?? [];
-    if (services.length === 0) return;
-    const rows = services.map(({ spec: { name }, updateStatus }) => [
+    const {
+      leader = '(none) Nodes and services are shown as last recorded.',
+      machines,
+      services,
+    } = statusOf(session);
+    terminal.out(
+      `time    ${session.inspector.time}\nseed    ${session.beginning.seed}\nleader  ${leader}\n\n`,
+    );
+    const machineRows = machines.map(({ name, power, node, isEngineStopped, containers }) => [
       name,
-      String(lab.running(name).filter(({ id, node }) => runsOn(swarm.world, node, id)).length),
-      lab.converged(name) ? 'yes' : 'no',
-      updateStatus?.state ?? '',
+      power,
+      ...(node === undefined ? ['', '', ''] : [node.status, node.availability, node.manager]),
+      isEngineStopped ? '(Docker is stopped)' : containers.join(', '),
+    ]);
+    terminal.out(
+      table([['MACHINE', 'POWER', 'NODE', 'AVAILABILITY', 'MANAGER', 'CONTAINERS'], ...machineRows]),
+    );
+    if (services.length === 0) return;
+    const rows = services.map(({ name, running, converged, update = '' }) => [
+      name,
+      String(running),
+      converged ? 'yes' : 'no',
+      update,
     ]);
     terminal.out(`\n${table([['SERVICE', 'RUNNING', 'CONVERGED', 'UPDATE'], ...rows])}`);
   },
@@ -49,14 +48,6 @@ const status: LabCommand = {
 
 function table(rows: readonly (readonly string[])[]): string {
   return alignColumns(rows.map((cells) => `${cells.join('\t')}\n`).join(''), listStyle);
-}
-
-function nodeCells(
-  nodes: readonly { name: string; status: string; availability: string; manager: string }[],
-  machine: string,
-): readonly string[] {
-  const node = nodes.find(({ name }) => name === machine);
-  return node === undefined ? ['', '', ''] : [node.status, node.availability, node.manager];
 }
 
 const story: LabCommand = {
@@ -103,12 +94,12 @@ const log: LabCommand = {
   ],
   run: ({ args: [name], flags, session, terminal }) => {
     session.requireExplanations();
-    const { lab, swarm } = session;
-    const manager = name === undefined ? lab.leader() : session.machine(name);
+    const { inspector, swarm } = session;
+    const manager = name === undefined ? inspector.leader() : session.machine(name);
     if (manager === undefined)
       throw new ScenarioFailure('there is no leader: specify a manager, as in `lab log manager1`');
     const last = flags.number('last');
-    const entries = lab.log(manager, last);
+    const entries = inspector.log(manager, last);
     if (entries.length === 0 && last > 0 && swarm.managerOf(manager) === undefined)
       throw new ScenarioFailure(`${manager} is not a running manager, so it has no log to show`);
     const names = new Map(

@@ -3,10 +3,11 @@
 import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import type { Traffic } from '../api/traffic.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration } from '../base/validate.ts';
-import { checkPort, type LabCall, type LabCommand } from './command.ts';
+import type { Traffic } from '../observe/traffic.ts';
+import { checkPort } from '../operations/network-faults.ts';
+import type { LabCall, LabCommand } from './command.ts';
 import { integerRange, positiveDuration } from './flag-types.ts';
 
 export const load: LabCommand = {

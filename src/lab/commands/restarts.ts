@@ -1,8 +1,7 @@
 // Commands that end a machine, a daemon or a container, which then comes back by itself.
 
 import { atLeast, exactly } from '../../simulation/docker/command-line/command.ts';
-import { hasDaemon, killContainer, restartInOrder } from '../../simulation/faults/actions.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { kill, restartGracefully } from '../operations/machine-faults.ts';
 import { argument, type LabCommand } from './command.ts';
 
 function restartCommand(name: string, what: 'machine' | 'daemon', short: string): LabCommand {
@@ -12,13 +11,7 @@ function restartCommand(name: string, what: 'machine' | 'daemon', short: string)
     short,
     long: 'Containers get their stop signal first. The command returns without waiting.',
     arity: atLeast(1),
-    run: ({ args, session }) => {
-      const machines = args.map((each) => session.machine(each));
-      const silent = machines.find((machine) => !hasDaemon(session.swarm, machine));
-      if (silent !== undefined)
-        throw new ScenarioFailure(`the engine of ${silent} is not running: \`lab repair\` brings it back`);
-      for (const machine of machines) restartInOrder(session.swarm, machine, what);
-    },
+    run: ({ args, session }) => restartGracefully(session, args, what),
   };
 }
 
@@ -30,12 +23,6 @@ export const restartCommands: readonly LabCommand[] = [
     usage: 'SERVICE NODE',
     short: 'Kill one container of a service on a machine',
     arity: exactly(2),
-    run: (call) => {
-      const [service, machine] = [argument(call, 0), call.session.machine(argument(call, 1))];
-      if (!killContainer(call.session.swarm, machine, service))
-        throw new ScenarioFailure(
-          `no container of ${service} runs on ${machine}: \`docker service ps ${service}\` shows where they do`,
-        );
-    },
+    run: (call) => kill(call.session, argument(call, 0), argument(call, 1)),
   },
 ];

@@ -11,14 +11,15 @@ import {
 import { bool, string, strings } from '../../simulation/docker/command-line/flag.ts';
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import type { NodeRole } from '../../simulation/model/state.ts';
-import type { ClusterRequest, MachineRequest } from '../api/cluster.ts';
-import { type RealSwarm, readRealSwarm } from '../api/real-swarm/cluster.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { isNonNegativeInteger } from '../base/validate.ts';
+import { invalidChoice, isNonNegativeInteger } from '../base/validate.ts';
+import { registry as setRegistry } from '../operations/machine-faults.ts';
+import { addLoadBalancer, addMachine, joinRoles, removeMachine } from '../operations/setup.ts';
 import { flagLimits } from '../session/export/cluster-line.ts';
 import type { Terminal } from '../session/terminal.ts';
-import { argument, checkPort, type LabCall, type LabCommand } from './command.ts';
+import type { ClusterRequest, MachineRequest } from '../setup/cluster.ts';
+import { type RealSwarm, readRealSwarm } from '../setup/real-swarm/cluster.ts';
+import { argument, type LabCall, type LabCommand } from './command.ts';
 import { readFrom } from './files.ts';
 import { integerRange, oneOf, positiveDuration, seedText } from './flag-types.ts';
 
@@ -176,64 +177,20 @@ const node: LabCommand = {
       short: 'Power off a machine and erase its disk',
       long: 'The swarm lists the node as down until you remove it with `docker node rm`.',
       arity: exactly(1),
-      run: (call) => {
-        const { lab, swarm } = call.session;
-        const name = call.session.machine(argument(call, 0));
-        if (swarm.world.isUp(name) || swarm.world.hasExited(name)) lab.crash(name);
-        lab.wipe(name);
-      },
+      run: (call) => removeMachine(call.session, argument(call, 0)),
     },
   ],
 };
 
-function* addNode(call: LabCall): Fiber<void> {
-  const { session, flags } = call;
-  const name = argument(call, 0);
-  const role = flags.text('role');
-  if (role !== 'worker' && role !== 'manager' && role !== 'none') {
-    throw new ScenarioFailure(`--role must be worker, manager or none, not ${JSON.stringify(role)}`);
-  }
-  if (session.swarm.machines.some((machine) => machine.name === name)) {
-    throw new ScenarioFailure(
-      `machine ${name} already exists: \`lab restart ${name}\` turns it on if it is off`,
-    );
-  }
-  const manager = session.lab.leader();
-  if (role !== 'none' && manager === undefined) {
-    throw new ScenarioFailure(
-      `${name} cannot join because the swarm has no leader: \`lab node add --role none ${name}\` adds it without joining`,
-    );
-  }
+function addNode({ args: [name = ''], flags, session, terminal }: LabCall): Fiber<void> {
+  const role = joinRoles.find((each) => each === flags.text('role'));
+  if (role === undefined) throw invalidChoice('--role', joinRoles, flags.text('role'));
   const labels = flags.slice('engine-label').map((label) => {
     const [key = '', ...value] = label.split('=');
     return [key, value.join('=')] as const;
   });
-  session.lab.addMachine(name, labels.length === 0 ? {} : { engineLabels: Object.fromEntries(labels) });
-  session.machinesChanged();
-  if (role !== 'none' && manager !== undefined) yield* join(call, name, role, manager);
-}
-
-function* join({ session, terminal }: LabCall, name: string, role: NodeRole, manager: string): Fiber<void> {
-  const { swarm } = session;
-  const tokens = swarm.state()?.list('cluster')[0]?.joinTokens;
-  if (tokens === undefined) throw new Error('the leader has no cluster object');
-  const command = swarm.sendCommand(name, {
-    kind: 'node.join',
-    manager,
-    token: tokens[role],
-    availability: 'active',
-  });
-  let answer = swarm.answerTo(command);
-  yield {
-    until: () => {
-      answer ??= swarm.answerTo(command);
-      return answer !== undefined || terminal.interrupted();
-    },
-    deadline: Number.POSITIVE_INFINITY,
-  };
-  if (answer !== undefined && 'error' in answer) {
-    throw new ScenarioFailure(`${name} was started, but did not join the swarm: ${answer.error.message}`);
-  }
+  const settings = { role, ...(labels.length > 0 && { engineLabels: Object.fromEntries(labels) }) };
+  return addMachine(session, name, settings, terminal);
 }
 
 const registry: LabCommand = {
@@ -241,13 +198,7 @@ const registry: LabCommand = {
   usage: 'up | down',
   short: 'Bring the registry up, or take it down so that every pull fails',
   arity: exactly(1),
-  run: (call) => {
-    const state = argument(call, 0);
-    if (state !== 'up' && state !== 'down') {
-      throw new ScenarioFailure(`the registry state must be up or down, not ${JSON.stringify(state)}`);
-    }
-    call.session.lab.registry(state);
-  },
+  run: (call) => setRegistry(call.session, argument(call, 0)),
 };
 
 const volume: LabCommand = {
@@ -258,9 +209,8 @@ const volume: LabCommand = {
   arity: between(2, 4),
   run: (call) => {
     const [place = '', name = '', key, value] = call.args;
-    const { lab } = call.session;
     const host = call.session.machine(place);
-    const found = lab.volume(host, name);
+    const found = call.session.inspector.volume(host, name);
     if (key !== undefined && value !== undefined) {
       found.write(key, value);
       return;
@@ -337,9 +287,8 @@ const balancer: LabCommand = {
   ],
   run: ({ args, flags, session }) => {
     const [name = '', ...backends] = args;
-    for (const backend of backends) checkPort(backend);
     const connectTimeout = flags.ifGiven('connect-timeout', flags.text);
-    session.lab.loadBalancer(name, {
+    addLoadBalancer(session, name, {
       port: flags.number('port'),
       backends,
       healthEvery: flags.text('health-interval'),
@@ -362,7 +311,7 @@ const random: LabCommand = {
     const text = argument(call, 0);
     const bound = isNonNegativeInteger(text) ? Number(text) : 0;
     if (bound < 1) throw new ScenarioFailure(`BOUND must be a positive integer, not ${JSON.stringify(text)}`);
-    call.terminal.out(`${call.session.lab.random('script', bound)}\n`);
+    call.terminal.out(`${call.session.random('script', bound)}\n`);
   },
 };
 

@@ -5,11 +5,10 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { duration } from '../base/validate.ts';
-import { cachedUntilChange } from '../observe/blockers.ts';
-import { commandProbe } from '../properties/conditions/in-command.ts';
+import { waitForCondition } from '../operations/conditions.ts';
 import { conditionHelp, rejectExtra } from '../properties/conditions/parse.ts';
-import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
 import type { LabCall, LabCommand } from './command.ts';
+import { limitOf } from './command.ts';
 import { time } from './flag-types.ts';
 
 export const wait: LabCommand = {
@@ -42,7 +41,7 @@ function* waitFor(call: LabCall): Fiber<void> {
     yield { until: terminal.interrupted, deadline };
   } else if (what === 'to') yield* waitTo(call, rest);
   else if (what === 'until') yield* untilCommand(call, rest);
-  else yield* untilCondition(call);
+  else yield* waitForCondition(session, call.args, limitOf(call));
 }
 
 /** Returns after all events of that microsecond have run, which is also when a plan line would start. */
@@ -54,28 +53,6 @@ function* waitTo({ session, terminal }: LabCall, [time = '', ...more]: readonly 
   yield { until: terminal.interrupted, deadline: moment };
   const isOver = () => (world.nextAt ?? Number.POSITIVE_INFINITY) > moment || terminal.interrupted();
   yield { until: isOver, deadline: Number.POSITIVE_INFINITY };
-}
-
-function* untilCondition({ args, flags, session, terminal }: LabCall): Fiber<void> {
-  const { swarm, fibers, properties, lab } = session;
-  const probe = commandProbe(args, session);
-  const timeout = flags.text('timeout');
-  const impossible = cachedUntilChange(swarm, () => probe.impossible?.());
-  const stuck = cachedUntilChange(swarm, () => probe.stuck?.());
-  // Another terminal or a background job may still step in.
-  const isAlone = () => terminal.isShared !== true && fibers.size - properties.fiberCount === 1;
-  const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
-  try {
-    yield {
-      until: () => isTrue(probe) || terminal.interrupted() || isHopeless(),
-      deadline: swarm.world.now + duration('--timeout', timeout),
-    };
-  } finally {
-    probe.measurement?.stop();
-  }
-  if (isTrue(probe) || terminal.interrupted()) return;
-  const reason = impossible() ?? stuck() ?? whyFalse(probe);
-  throw new WaitFailure(lab.time, `"${args.join(' ')}"`, isHopeless() ? undefined : timeout, reason);
 }
 
 /** The polling interval when nothing in the swarm changes: a program can start responding without any event. */
@@ -102,7 +79,7 @@ function* untilCommand(
     yield { until: () => swarm.changes !== changes || terminal.interrupted(), deadline: next };
     if (swarm.world.now >= deadline)
       throw new WaitFailure(
-        session.lab.time,
+        session.inspector.time,
         `\`${line}\` to succeed`,
         timeout,
         errorText || `its exit code is ${status}`,

@@ -2,6 +2,7 @@
 
 import { atMost, exactly } from '../../simulation/docker/command-line/command.ts';
 import { bool } from '../../simulation/docker/command-line/flag.ts';
+import { fork, loadWorld } from '../operations/worlds.ts';
 import { textFor } from '../session/export/plan-file.ts';
 import { scriptText } from '../session/export/script-text.ts';
 import { planText } from '../session/plan/read.ts';
@@ -37,18 +38,13 @@ export const worlds: readonly LabCommand[] = [
     short: 'Load a world from a file, or a copy made by `lab fork`',
     long: 'The world continues exactly where it was saved. Running commands are cancelled.',
     arity: exactly(1),
-    run: (call) => {
-      const name = argument(call, 0);
-      call.session.load(call.session.forks.get(name) ?? readFrom(name, call.terminal));
-    },
+    run: (call) => loadWorld(call.session, argument(call, 0), (path) => readFrom(path, call.terminal)),
   },
   {
     name: 'fork',
     usage: 'NAME',
     short: 'Keep a copy of the world in memory, to restore with `lab load-world NAME`',
     arity: exactly(1),
-    run: (call) => {
-      call.session.forks.set(argument(call, 0), call.session.save());
-    },
+    run: (call) => fork(call.session, argument(call, 0)),
   },
 ];

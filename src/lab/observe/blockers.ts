@@ -3,6 +3,7 @@
 
 import { managersPort } from '../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { Member } from '../../simulation/model/calls.ts';
 import type { Service, Task } from '../../simulation/model/objects.ts';
 import { isTerminal, type NodeState, taskStateName, type UpdateState } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
@@ -35,10 +36,14 @@ export function reachesManager({ world }: Swarm, from: string, to: string): bool
 
 /** How many members of a manager's Raft group, itself included, run and can exchange messages with it. */
 export function countReachedMembers(swarm: Swarm, host: string): number {
+  return reachedMembers(swarm, host).length;
+}
+
+export function reachedMembers(swarm: Swarm, host: string): readonly Member[] {
   return [...(swarm.managerOf(host)?.members.values() ?? [])].filter(
     ({ host: peer }) =>
       isAbleToVote(swarm, peer) && reachesManager(swarm, host, peer) && reachesManager(swarm, peer, host),
-  ).length;
+  );
 }
 
 /**
@@ -72,8 +77,11 @@ function managerShortage(swarm: Swarm): string | undefined {
  * (R-R128, R-R134).
  */
 export function areRolesChanging(swarm: Swarm): boolean {
-  if (swarm.hasScheduledInputs) return true;
-  if (leaderBlocker(swarm) !== undefined) return false;
+  return swarm.hasScheduledInputs || (leaderBlocker(swarm) === undefined && hasPendingRole(swarm));
+}
+
+/** Whether a running machine is joining, or has yet to take the role that it was given. */
+export function hasPendingRole(swarm: Swarm): boolean {
   const state = swarm.state();
   return swarm.machines.some(({ name }) => {
     const memory = swarm.memoryOf(name);

@@ -2,7 +2,6 @@
 // any node can. They take no virtual time and change nothing.
 
 import { resolveName } from '../../simulation/agent/network/names.ts';
-import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Service, UpdateStatus } from '../../simulation/model/objects.ts';
@@ -10,10 +9,11 @@ import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
-import { text } from '../base/validate.ts';
+import { number, options, text } from '../base/validate.ts';
 import { areAllConverged, ConvergenceCache, isConverged } from './converged.ts';
 import { NodeViews } from './node-views.ts';
 import { type LogEntryView, raftLog } from './raft/log.ts';
+import type { SwarmSource } from './views.ts';
 import {
   type ContainerView,
   containersOn,
@@ -28,20 +28,20 @@ import { Volume } from './volume.ts';
 const maxQueries = 200_000;
 
 export class Inspector {
-  readonly #swarm: Swarm;
+  readonly #source: SwarmSource;
   readonly #blocking = new ConvergenceCache();
   readonly #nodes = new NodeViews();
   /** The number of queries since the world last advanced. */
   readonly #queries = { times: 0, handled: 0, now: 0 };
 
-  constructor(swarm: Swarm) {
-    this.#swarm = swarm;
+  constructor(source: SwarmSource) {
+    this.#source = source;
   }
 
   /** @throws ScenarioFailure if a machine does not exist */
   protected check(hosts: readonly string[]): void {
     this.#countQuery();
-    const known = this.#swarm.world.hostNames();
+    const known = this.#source.swarm.world.hostNames();
     for (const host of hosts) {
       if (known.includes(host)) continue;
       text('the name of a machine', host);
@@ -54,25 +54,25 @@ export class Inspector {
   /** Virtual time since the start, as the story shows it. */
   get time(): string {
     this.#countQuery();
-    return formatTime(this.#swarm.world.now);
+    return formatTime(this.#source.swarm.world.now);
   }
 
   /** Virtual seconds since the start, with a fraction. */
   get seconds(): number {
     this.#countQuery();
-    return this.#swarm.world.now / second;
+    return this.#source.swarm.world.now / second;
   }
 
   /** The name of the leader; undefined if there is none. */
   leader(): string | undefined {
     this.#countQuery();
-    return this.#swarm.leader();
+    return this.#source.swarm.leader();
   }
 
   /** The Raft term that a manager is in. */
   term(host: string): number {
     this.check([host]);
-    return this.#swarm.managerOf(host)?.raft.term ?? 0;
+    return this.#source.swarm.managerOf(host)?.raft.term ?? 0;
   }
 
   /**
@@ -80,18 +80,19 @@ export class Inspector {
    */
   log(host: string, last = 20): readonly LogEntryView[] {
     this.check([host]);
-    return raftLog(this.#swarm, host, last);
+    number('the number of log entries', last);
+    return raftLog(this.#source.swarm, host, last);
   }
 
   /** Managers that are up, in order. */
   managers(): readonly string[] {
     this.#countQuery();
-    return this.#swarm.managers().map(([host]) => host);
+    return this.#source.swarm.managers().map(([host]) => host);
   }
 
   /** All nodes, sorted by name, from the store of the most up-to-date manager. */
   nodes(): readonly NodeView[] {
-    return this.#nodes.of(this.#swarm, this.#state().list('node'));
+    return this.#nodes.of(this.#source.swarm, this.#state().list('node'));
   }
 
   /** All tasks of a service, old ones included, by slot or node, the newest first. */
@@ -126,12 +127,12 @@ export class Inspector {
   /** The names of the tasks whose containers run on a machine, regardless of what the managers know. */
   containers(host: string): readonly string[] {
     this.check([host]);
-    return containersOn(this.#swarm, host).map(({ name }) => name);
+    return containersOn(this.#source.swarm, host).map(({ name }) => name);
   }
 
   /** The running container of a task, by task name (`web.1`), with its environment, mounts and files. */
   container(task: string): ContainerView {
-    const view = runningContainer(this.#swarm, task);
+    const view = runningContainer(this.#source.swarm, task);
     if (view === undefined) throw new ScenarioFailure(`at ${this.time}: no container of ${task} runs`);
     return view;
   }
@@ -141,16 +142,19 @@ export class Inspector {
    */
   volume(host: string, name: string): Volume {
     this.check([host]);
-    return new Volume(this.#swarm, host, name);
+    text('the name of a volume', name);
+    return new Volume(this.#source, host, name);
   }
 
   /**
    * Resolves a name in the embedded DNS server of a container (`web.1`). Returns a service's virtual IP, or
    * its task addresses for `tasks.NAME` and in dnsrr mode, in ascending order. Empty if the name is unknown.
    */
-  resolve(name: string, { from }: { readonly from: string }): readonly string[] {
-    const { node, taskId } = this.container(from);
-    const agent = this.#swarm.memoryOf(node)?.agent;
+  resolve(name: string, given: { readonly from: string }): readonly string[] {
+    text('the name to resolve', name);
+    options({ from: text })('resolve', given);
+    const { node, taskId } = this.container(given.from);
+    const agent = this.#source.swarm.memoryOf(node)?.agent;
     const task = agent?.tasks.get(taskId)?.task;
     if (agent === undefined || task === undefined) return [];
     return resolveName(agent, task, name)?.addresses ?? [];
@@ -158,9 +162,9 @@ export class Inspector {
 
   /** Whether a service, or every service, runs the containers of all its tasks with no update in progress. */
   converged(service?: string): boolean {
-    const state = this.#swarm.state();
+    const state = this.#source.swarm.state();
     if (state === undefined) return false;
-    const { world } = this.#swarm;
+    const { world } = this.#source.swarm;
     if (service === undefined) return areAllConverged(world, state, this.#blocking);
     return isConverged(world, state, this.#service(service), this.#blocking);
   }
@@ -170,7 +174,7 @@ export class Inspector {
    * @throws ScenarioFailure for such a loop
    */
   #countQuery(): void {
-    const { handled, now } = this.#swarm.world;
+    const { handled, now } = this.#source.swarm.world;
     const queries = this.#queries;
     queries.times = queries.handled === handled && queries.now === now ? queries.times + 1 : 0;
     queries.handled = handled;
@@ -183,13 +187,14 @@ export class Inspector {
 
   #state(): Reader {
     this.#countQuery();
-    const state = this.#swarm.state();
+    const state = this.#source.swarm.state();
     if (state === undefined)
       throw new ScenarioFailure(`at ${this.time}: no manager runs, so there is no swarm state to read`);
     return state;
   }
 
   #service(name: string): Service {
+    text('the name of a service', name);
     const service = this.#state().findByName('service', name);
     if (service === undefined) throw new ScenarioFailure(`at ${this.time}: there is no service ${name}`);
     return service;

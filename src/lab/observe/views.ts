@@ -4,6 +4,7 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../simulation/cluster/types.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import type { Node, Task } from '../../simulation/model/objects.ts';
+import type { TaskStateName } from '../../simulation/model/state.ts';
 import {
   type Availability,
   type NodeState,
@@ -25,6 +26,11 @@ export const updateStates: readonly UpdateState[] = [
   'rollback_completed',
 ];
 
+/** Gives the current swarm, which another may replace. A session is one. */
+export interface SwarmSource {
+  readonly swarm: Swarm;
+}
+
 /** A task as `docker service ps` shows it. */
 export interface TaskView {
   /** `web.1`; for global services `web.<node ID>`. */
@@ -34,9 +40,8 @@ export interface TaskView {
   /** Host name of its node; empty while it has none. */
   readonly node: string;
   readonly image: string;
-  /** Lower case, such as `running`. */
-  readonly desired: string;
-  readonly state: string;
+  readonly desired: TaskStateName;
+  readonly state: TaskStateName;
   readonly message: string;
   readonly error: string;
 }

@@ -1,26 +1,29 @@
 // Lets a script read and write a named volume or a host directory, as a container's program would.
 
 import { entriesAt } from '../../simulation/cluster/daemon/volume-files.ts';
-import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../simulation/cluster/types.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
+import { text } from '../base/validate.ts';
+import type { SwarmSource } from './views.ts';
 
 export class Volume {
-  readonly #swarm: Swarm;
+  readonly #source: SwarmSource;
   readonly #host: string;
   readonly #name: string;
 
-  constructor(swarm: Swarm, host: string, name: string) {
-    this.#swarm = swarm;
+  constructor(source: SwarmSource, host: string, name: string) {
+    this.#source = source;
     this.#host = host;
     this.#name = name;
   }
 
   /** Writes a value, creating the volume if needed. A crash within a few milliseconds loses the write. */
   write(key: string, value: string): void {
+    text('the key to write', key);
+    text('the value to write', value);
     this.#memory();
-    this.#swarm.postCommand(this.#host, { kind: 'node.write', volume: this.#name, key, value });
+    this.#source.swarm.postCommand(this.#host, { kind: 'node.write', volume: this.#name, key, value });
   }
 
   /** The last value written under a key; undefined if there is none. */
@@ -34,13 +37,13 @@ export class Volume {
   }
 
   #entries(): ReadonlyMap<string, string> {
-    return entriesAt(this.#swarm.world, this.#memory(), this.#name);
+    return entriesAt(this.#source.swarm.world, this.#memory(), this.#name);
   }
 
   #memory(): NodeMemory {
-    const memory = this.#swarm.memoryOf(this.#host);
+    const memory = this.#source.swarm.memoryOf(this.#host);
     if (memory !== undefined) return memory;
-    const time = formatTime(this.#swarm.world.now);
+    const time = formatTime(this.#source.swarm.world.now);
     throw new ScenarioFailure(`at ${time}: ${this.#host} is down, so its volumes cannot be accessed`);
   }
 }

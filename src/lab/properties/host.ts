@@ -1,15 +1,15 @@
 // What conditions and properties need of the session in which they are evaluated.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import type { Lab } from '../api/lab.ts';
 import type { Fibers } from '../base/fibers.ts';
+import type { Inspector } from '../observe/inspector.ts';
 import type { StoryKind } from '../observe/story/story.ts';
 import type { Subjects } from './conditions/subjects.ts';
 import type { Properties } from './properties.ts';
 
 export interface PropertyHost {
   readonly swarm: Swarm;
-  readonly lab: Lab;
+  readonly inspector: Inspector;
   readonly fibers: Fibers;
   readonly subjects: Subjects;
   readonly properties: Properties;

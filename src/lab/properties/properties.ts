@@ -86,6 +86,7 @@ export class Properties {
   readonly #unmet: (() => void)[] = [];
   readonly #results = new Set<PropertyResult>();
   #isWatching = false;
+  #default: PropertyResult | undefined;
   /** Properties that were undecided when their world was replaced, by text. */
   readonly #abandoned = new Map<string, PropertyFailure>();
   readonly #failures: PropertyFailure[] = [];
@@ -143,8 +144,24 @@ export class Properties {
     return this.#end ?? positionOf(this.#host.swarm.world);
   }
 
+  /** Whether the property of `addDefault` is still the only one. */
+  get hasOnlyDefault(): boolean {
+    return this.#default !== undefined;
+  }
+
+  /** Adds an `eventually` property for every world. It is withdrawn as soon as another is stated. */
+  addDefault(property: Property): void {
+    this.add(property, true);
+    this.#default = this.#stated.at(-1)?.monitor.result;
+  }
+
   /** Starts to monitor a property. */
   add(property: Property | CustomProperty, isPersistent = false): void {
+    if (this.#default !== undefined) {
+      this.#stated = this.#stated.filter(({ monitor }) => monitor.result !== this.#default);
+      this.#results.delete(this.#default);
+      this.#default = undefined;
+    }
     const { text, operator } = property;
     const condition = conditionOf(property);
     const service = condition && serviceOf(condition);
@@ -230,7 +247,7 @@ export class Properties {
    * Stops monitoring a property, or all but the `eventually` ones. An outage is first followed to its end.
    * @throws ScenarioFailure if there is no such property, or it is an `eventually` property
    */
-  *end(property: Property | undefined, isInterrupted: () => boolean): Fiber<void> {
+  *end(property: Property | CustomProperty | undefined, isInterrupted: () => boolean): Fiber<void> {
     if (property?.operator === 'eventually')
       throw new ScenarioFailure(
         `"${property.text}" is about the end of the run, so it cannot be ended earlier`,
@@ -367,7 +384,8 @@ export class Properties {
     // The plan of the new world starts without the lines of the old one.
     const { history, swarm } = this.#host;
     const line = propertyLine(property.text, isPersistent);
-    if ('condition' in property) history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', line);
+    if ('condition' in property && !this.hasOnlyDefault)
+      history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', line);
   }
 
   /** Stating the property again withdraws this failure. */
@@ -388,7 +406,9 @@ function defaultWithinOf(operator: Operator, condition: Condition | undefined): 
 }
 
 /** The spelling may differ, and `within` may be left out. */
-function isSame(stated: Property | CustomProperty, { operator, condition, within }: Property): boolean {
+function isSame(stated: Property | CustomProperty, other: Property | CustomProperty): boolean {
+  if (!('condition' in other)) return stated.text === other.text;
+  const { operator, condition, within } = other;
   return (
     stated.operator === operator &&
     equalData(conditionOf(stated), condition) &&

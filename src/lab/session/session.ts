@@ -10,30 +10,31 @@ import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
 import { standardView, type View } from '../../simulation/engine/view.ts';
 import { watchInvariants, withUnchecked } from '../../simulation/invariants/harness/watch.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
+import { Streams } from '../../simulation/sim/random.ts';
 import { createTrace } from '../../simulation/sim/trace.ts';
 import type { Watcher } from '../../simulation/sim/world.ts';
-import { clusterShape } from '../api/cluster.ts';
-import { formSwarm } from '../api/form-swarm.ts';
-import { Lab } from '../api/lab.ts';
-import type { LabListener } from '../api/listener.ts';
-import { RequestSender } from '../api/traffic.ts';
-import type { WorldSetup } from '../api/world-setup.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { Fibers, noLimits } from '../base/fibers.ts';
+import { Fibers } from '../base/fibers.ts';
+import { text } from '../base/validate.ts';
 import { listOf } from '../base/wording.ts';
 import { watchFirstTasks } from '../observe/first-tasks.ts';
+import { Inspector } from '../observe/inspector.ts';
 import { NotSimulatedList } from '../observe/not-simulated.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story/story.ts';
+import { RequestSender } from '../observe/traffic.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
 import type { PropertyHost } from '../properties/host.ts';
 import { Properties } from '../properties/properties.ts';
+import { clusterShape } from '../setup/cluster.ts';
+import { formSwarm } from '../setup/form-swarm.ts';
+import type { WorldSetup } from '../setup/world-setup.ts';
 import type { Check } from './checks.ts';
 import { FaultInjector, type FaultSource } from './faults/injector.ts';
 import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
 import { openSession, sessionText } from './saved-session.ts';
 
-export type { WorldSetup as Beginning } from '../api/world-setup.ts';
+export type { WorldSetup as Beginning } from '../setup/world-setup.ts';
 
 export interface SessionOptions {
   /** Checks the invariants after every event. Default: false. */
@@ -65,7 +66,9 @@ export class Session implements PropertyHost {
   readonly #worldListeners: (() => void)[] = [];
   #beginning: WorldSetup;
   #swarm: Swarm;
-  #lab: Lab;
+  #inspector: Inspector;
+  /** The workload's random streams. They are outside the world, which records only what the workload does. */
+  #random: Streams;
   #outside: RequestSender;
   #fibers: Fibers;
   #subjects: Subjects;
@@ -105,7 +108,8 @@ export class Session implements PropertyHost {
     this.#onStart = onStart;
     this.#beginning = beginning;
     this.#swarm = this.#create(beginning);
-    this.#lab = this.#labOf(this.#swarm);
+    this.#inspector = new Inspector({ swarm: this.#swarm });
+    this.#random = new Streams(this.#swarm.world.seed, () => {});
     this.#outside = this.#outsideOf(this.#swarm);
     this.#fibers = new Fibers(this.#swarm);
     this.#subjects = new Subjects(this.#swarm);
@@ -116,8 +120,13 @@ export class Session implements PropertyHost {
     return this.#swarm;
   }
 
-  get lab(): Lab {
-    return this.#lab;
+  get inspector(): Inspector {
+    return this.#inspector;
+  }
+
+  /** An integer from 0 to `bound` - 1, from the random stream of a purpose. */
+  random(purpose: string, bound: number): number {
+    return this.#random.stream(`lab/${purpose}`).draw(bound);
   }
 
   /** Sends client requests to services. Its blocking methods must not be used in a session. */
@@ -192,6 +201,12 @@ export class Session implements PropertyHost {
    */
   host(name: string): string {
     return requireMachine(this.#swarm.world.hostNames(), name);
+  }
+
+  /** As `host`, for each name. */
+  hosts(names: readonly string[]): readonly string[] {
+    const known = this.#swarm.world.hostNames();
+    return names.map((name) => requireMachine(known, name));
   }
 
   /** Replaces the world with a new one. */
@@ -384,7 +399,8 @@ export class Session implements PropertyHost {
   #enter(swarm: Swarm): void {
     this.#fibers.abortAll();
     this.#swarm = swarm;
-    this.#lab = this.#labOf(swarm);
+    this.#inspector = new Inspector({ swarm });
+    this.#random = new Streams(swarm.world.seed, () => {});
     this.#outside = this.#outsideOf(swarm);
     this.#fibers = new Fibers(swarm);
     this.#subjects = new Subjects(swarm);
@@ -392,26 +408,11 @@ export class Session implements PropertyHost {
     for (const listener of this.#worldListeners) listener();
   }
 
-  #labOf(swarm: Swarm): Lab {
-    return new Lab(swarm, noLimits, this.#labListener());
-  }
-
   #outsideOf(swarm: Swarm): RequestSender {
-    return new RequestSender(swarm, this.#labListener(), () => {
+    const onLine = (who: string, line: string): void => this.addStoryLine('request', who, line);
+    return new RequestSender(swarm, onLine, () => {
       throw new Error('a session must wait in a fiber, not block');
     });
-  }
-
-  #labListener(): LabListener {
-    const tell = (kind: StoryKind) => (who: string, text: string) => this.addStoryLine(kind, who, text);
-    return {
-      onSay: (text) => this.addStoryLine('say', '', text),
-      onRaft: tell('raft'),
-      onRequest: tell('request'),
-      onAssertion: (promise) => this.addStoryLine('kept', '', promise),
-      onCommand: (host, command) => this.addStoryLine('command', 'operator', `on ${host}: ${command}`),
-      onStderr: tell('trouble'),
-    };
   }
 
   /** Gives each machine a docker context of the same name, as in `docker --context worker1 ps`. */
@@ -424,6 +425,7 @@ export class Session implements PropertyHost {
 
 function requireMachine(names: readonly string[], name: string): string {
   if (names.includes(name)) return name;
+  text('the name of a machine', name);
   throw new ScenarioFailure(`there is no machine ${name}; there are ${listOf(names, maxListed)}`);
 }
 

@@ -3,9 +3,9 @@
 
 import type { DockerHost, InputStream } from '../../simulation/docker/process.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
-import { connect } from '../api/connect.ts';
 import type { Screen } from '../base/screen.ts';
 import type { Place, StatusCause } from '../bash/status-causes.ts';
+import { connect } from './connect.ts';
 import type { Session } from './session.ts';
 
 export interface Terminal {

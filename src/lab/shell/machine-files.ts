@@ -3,15 +3,13 @@
 
 import { isSimulatedPath } from '../../simulation/agent/mounts.ts';
 import { cleanPath } from '../../simulation/model/volume-options.ts';
+import { scriptFolder } from '../base/script-folder.ts';
 import { DiskSpace } from '../bash/disk-space.ts';
 import { Device, FileNode, FileTree, Folder } from '../bash/files.ts';
 import type { Call, Program } from '../bash/shell.ts';
 import type { Session } from '../session/session.ts';
 import { BindSource } from './bind-source.ts';
 import { SwarmFolder } from './swarm-folder.ts';
-
-/** Where the script's folder is mounted on every machine. */
-export const scriptFolder = '/lab';
 
 /** Folders that exist on every Linux machine. */
 const usualFolders =
@@ -109,7 +107,7 @@ export class MachineFiles {
       'NAME="Debian GNU/Linux"\nID=debian\nVERSION_ID="12"\nVERSION_CODENAME=bookworm\n',
     );
     tree.write('/var/run/docker.sock', '');
-    const random = (bound: number): number => this.#session.lab.random('script', bound);
+    const random = (bound: number): number => this.#session.random('script', bound);
     for (const name of ['null', 'tty', 'zero', 'random', 'urandom'])
       tree.put(`/dev/${name}`, new Device(name, random, this.#session.date));
     tree.onFolder = (path) => this.#registerFolder(host, path);

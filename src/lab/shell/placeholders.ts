@@ -28,12 +28,12 @@ export function namesFor(usageWord: string, session: Session, files: Files, word
   });
 }
 
-function objectNames(placeholder: string, { swarm, lab, docker, forks }: Session): readonly string[] {
+function objectNames(placeholder: string, { swarm, inspector, docker, forks }: Session): readonly string[] {
   const state = swarm.state();
   const machines = swarm.machines.map(({ name }) => name);
   const specs = (kind: 'service' | 'network' | 'config' | 'secret' | 'volume'): readonly string[] =>
     (state?.list(kind) ?? []).map(({ spec }) => spec.name);
-  const tasks = () => specs('service').flatMap((service) => lab.tasks(service));
+  const tasks = () => specs('service').flatMap((service) => inspector.tasks(service));
   const taskNames = (): readonly string[] => tasks().map(({ name }) => name);
   switch (placeholder) {
     case 'NODE':

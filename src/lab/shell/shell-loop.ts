@@ -4,6 +4,7 @@
 import { millisecond, minute, second } from '../../simulation/model/duration.ts';
 import { type Language, languageOf } from '../base/language.ts';
 import { continuationPrompt, noColour } from '../base/screen.ts';
+import { scriptFolder } from '../base/script-folder.ts';
 import { wrapped } from '../base/wrap.ts';
 import type { FileTree } from '../bash/files.ts';
 import { type Answer, interact, Keyboard } from '../bash/interact.ts';
@@ -19,7 +20,6 @@ import { simulatorErrorText } from '../session/simulator-error.ts';
 import { complete } from './completion.ts';
 import type { Console } from './console.ts';
 import { Hints } from './hints.ts';
-import { scriptFolder } from './machine-files.ts';
 import { Interrupt, type ProgramContext, type Typing } from './program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from './system.ts';
 
@@ -167,7 +167,7 @@ export class InteractiveShell {
     this.#currentShell = shell;
     const { paint = noColour } = this.#console.screen ?? {};
     const [, host = '', rest = ''] = /^([^:]*)(.*)$/s.exec(promptAt(shell)) ?? [];
-    return `${paint('dim', this.#session.lab.time)} ${paint('cyan', host)}${rest}`;
+    return `${paint('dim', this.#session.inspector.time)} ${paint('cyan', host)}${rest}`;
   }
 
   async #drive(main: Process): Promise<void> {

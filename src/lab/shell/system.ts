@@ -1,6 +1,7 @@
 // Connects bash to a session: gives its shells the world, the machines' files and the programs.
 
 import { WorldReplaced } from '../base/fibers.ts';
+import { scriptFolder } from '../base/script-folder.ts';
 import type { FileTree } from '../bash/files.ts';
 import { evaluate } from '../bash/interpreter.ts';
 import { Processes } from '../bash/processes.ts';
@@ -9,7 +10,7 @@ import type { Place } from '../bash/status-causes.ts';
 import { launcherPrograms } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
 import type { Session } from '../session/session.ts';
-import { MachineFiles, scriptFolder } from './machine-files.ts';
+import { MachineFiles } from './machine-files.ts';
 import { placeText, tappingErrors } from './not-simulated.ts';
 import type { Interrupt, ProgramContext } from './program-context.ts';
 import { daemonPid } from './programs/daemon.ts';
@@ -131,7 +132,7 @@ export class LabSystem implements System {
   serviceOf = (host: string, pid: number): string | undefined =>
     pid === daemonPid(this.session.swarm, host) ? 'dockerd' : undefined;
 
-  draw = (bound: number): number => this.session.lab.random('script', bound);
+  draw = (bound: number): number => this.session.random('script', bound);
 
   program = (name: string): Program | undefined => {
     const program = this.#programs.get(name);

@@ -5,6 +5,7 @@ import { sleepUntil } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { FiberHandle } from '../base/fibers.ts';
 import type { Screen } from '../base/screen.ts';
+import { scriptFolder } from '../base/script-folder.ts';
 import { formatTime } from '../base/time.ts';
 import type { BackgroundJobs } from '../bash/background-jobs.ts';
 import type { FileTree } from '../bash/files.ts';
@@ -18,7 +19,6 @@ import { Tools } from '../bash/tools/tools.ts';
 import { endLine, interruptLine } from '../session/plan/command-history.ts';
 import type { Session } from '../session/session.ts';
 import { type AsyncProgram, AsyncPrograms } from './async-programs.ts';
-import { scriptFolder } from './machine-files.ts';
 import { Interrupt, type ProgramContext, type Typing } from './program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from './system.ts';
 

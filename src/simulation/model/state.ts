@@ -23,13 +23,31 @@ export const TaskState = {
 } as const;
 export type TaskState = (typeof TaskState)[keyof typeof TaskState];
 
-const taskStateNames: ReadonlyMap<TaskState, string> = new Map(
-  Object.entries(TaskState).map(([name, state]) => [state, name.toLowerCase()]),
-);
+export type TaskStateName = Lowercase<keyof typeof TaskState>;
+
+/** In the order of their ranks. */
+export const taskStateNames: readonly TaskStateName[] = [
+  'new',
+  'pending',
+  'assigned',
+  'accepted',
+  'preparing',
+  'ready',
+  'starting',
+  'running',
+  'complete',
+  'shutdown',
+  'failed',
+  'rejected',
+  'remove',
+  'orphaned',
+];
+
+const namesByState = new Map(Object.values(TaskState).map((state, i) => [state, taskStateNames[i]]));
 
 /** The lower-case name the Docker API prints: `running`, `shutdown` ... */
-export function taskStateName(state: TaskState): string {
-  const name = taskStateNames.get(state);
+export function taskStateName(state: TaskState): TaskStateName {
+  const name = namesByState.get(state);
   if (name === undefined) throw new Error(`unknown task state ${state}`);
   return name;
 }

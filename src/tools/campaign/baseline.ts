@@ -15,9 +15,6 @@ import { checkTargets } from './fault-targets.ts';
 import type { Inventory } from './gaps.ts';
 import { machineClasses } from './machine-classes.ts';
 
-/** The property of a test that has no other. */
-export const defaultProperty = 'all converged';
-
 export interface Baseline {
   /** The given properties, or the default one if neither they nor the workload have any. */
   readonly properties: readonly string[];
@@ -30,7 +27,10 @@ export async function runBaseline(
   { properties, faults }: { readonly properties: readonly string[]; readonly faults: FaultOptions },
 ): Promise<Baseline> {
   const test = { workload, seed: '1', faults: fromSchedule(emptySchedule) };
-  const { run, broken, failed } = await checkTest(test, { sharesSometimes: true });
+  const { run, broken, failed } = await checkTest(test, {
+    sharesSometimes: true,
+    needsProperty: properties.length === 0,
+  });
   const { session, failure, location, error } = run;
   if (error instanceof ScenarioFailure) throw error;
   // A property or assertion that is violated even without faults is a finding. Anything else is an error in the file.
@@ -43,10 +43,9 @@ export async function runBaseline(
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
   const layout = layoutOf(session.swarm);
   // A run that a violation has stopped may not have added all machines and labels.
-  if (broken === undefined) asUsageError(() => checkTargets(layout, faults));
-  const hasProperty = properties.length > 0 || session.properties.results.length > 0;
+  if (failure === undefined && !run.wasCutShort) asUsageError(() => checkTargets(layout, faults));
   return {
-    properties: hasProperty ? properties : [defaultProperty],
+    properties: [...properties, ...run.addedProperties],
     inventory: {
       ...inventoryOf(layout, faults.by),
       classes: machineClasses(session.swarm),

@@ -70,11 +70,11 @@ const recoveryTimeout = 2 * minute;
 const minRecovery = 3 * second;
 
 /** Without this wait, two rounds together could take down more machines than one may. */
-function* recovery({ swarm, lab }: Session, hit: ReadonlySet<string>): Fiber<void> {
+function* recovery({ swarm, inspector }: Session, hit: ReadonlySet<string>): Fiber<void> {
   const { world } = swarm;
   const deadline = world.now + recoveryTimeout;
   yield* sleepUntil(world.now + minRecovery);
-  while (world.now < deadline && !(haveRejoined(swarm, hit) && lab.converged()))
+  while (world.now < deadline && !(haveRejoined(swarm, hit) && inspector.converged()))
     yield* sleepUntil(world.now + second);
 }
 

@@ -17,9 +17,18 @@ import type { Counterexample } from './counterexample.ts';
 /** How many lines of the story a report shows. */
 const storyLines = 12;
 
-/** The report of a plan that has its faults among its lines, and has run in this session. */
-export function planReport(failure: PropertyFailure, plan: Plan, session: Session, replay: string): string {
-  const heading = failure.verdict === 'not tested' ? 'The script' : 'This script reproduces it';
+/**
+ * The report of a plan that has its faults among its lines, and has run in this session.
+ * @param isWhole whether the plan states all properties of the run
+ */
+export function planReport(
+  failure: PropertyFailure,
+  plan: Plan,
+  session: Session,
+  replay: string,
+  isWhole = true,
+): string {
+  const heading = failure.verdict === 'not tested' || !isWhole ? 'The script' : 'This script reproduces it';
   return report(failure, section(heading, scriptText(plan)), session, replay);
 }
 
@@ -77,17 +86,25 @@ function report(
   const name = invariant === undefined ? promise : `${promise} (${invariant})`;
   const again = section('Run it again', replay);
   if (verdict === 'not tested') return [`${name}: not tested: ${found}`, cause, again].join('\n\n');
-  const story = session?.story.slice(-storyLines).map((line) => storyText(line, noColour));
   // A line that failed has its own message.
-  const why = session && location === undefined && explained(beforeRepair ?? session.swarm.world, subject);
+  const events =
+    session && eventSections(session, location === undefined ? subject : undefined, beforeRepair);
+  return [`${name}: violated at ${formatTime(at)}: ${found}`, cause, ...(events ?? []), again].join('\n\n');
+}
+
+/** The last events of a run, and the explanation of a subject. */
+export function eventSections(
+  session: Session,
+  subject: string | undefined,
+  beforeRepair?: SwarmWorld,
+): readonly string[] {
+  const story = session.story.slice(-storyLines).map((line) => storyText(line, noColour));
+  const why = subject && explained(beforeRepair ?? session.swarm.world, subject);
   const when = beforeRepair === undefined ? '' : `, before the repair at ${formatTime(beforeRepair.now)}`;
   return [
-    `${name}: violated at ${formatTime(at)}: ${found}`,
-    cause,
-    ...(story === undefined ? [] : [section('The last events', story.join('\n'))]),
+    section('The last events', story.join('\n')),
     ...(why ? [section(`\`lab explain ${subject}\` says${when}`, why)] : []),
-    again,
-  ].join('\n\n');
+  ];
 }
 
 function section(heading: string, text: string): string {

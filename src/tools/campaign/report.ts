@@ -18,28 +18,25 @@ import { planReport } from './report-text.ts';
 
 /**
  * @param run how the reader of the report calls `swarmlab run`
+ * @param inTypeScript properties that no script can state, and the replay that checks them
  * @returns undefined if the plan does not fail in the same way
  */
 export async function reportOf(
   plan: Plan,
   failure: PropertyFailure,
   run: string,
-  properties: Test['properties'] = [],
+  inTypeScript?: Pick<Test, 'properties'> & { readonly replay: string },
 ): Promise<string | undefined> {
   const { promise, invariant } = failure;
-  const test = { workload: planWorkload(plan), seed: plan.seed, properties };
+  const test = { workload: planWorkload(plan), seed: plan.seed, properties: inTypeScript?.properties };
   // The swarm of a mutant may not even form.
   const checked = await checkTest(test, { invariants: invariant !== undefined }).catch(() => undefined);
   if (checked?.broken === undefined || !isSameFailure(checked.broken, failure)) return undefined;
+  if (inTypeScript !== undefined)
+    return planReport(checked.broken, plan, checked.run.session, inTypeScript.replay, false);
   const file = saveReplay(invariant ?? promise, scriptText(plan), 'sh');
   const replay = `${run} ${file.word}${invariant === undefined ? '' : ' --invariants'}${file.remark}`;
-  return planReport(checked.broken, plan, checked.run.session, customNote(promise, properties) + replay);
-}
-
-/** The comment before a command that cannot check the failed property. */
-export function customNote(failed: string, properties: Test['properties'] = []): string {
-  const isCustom = properties.some((property) => typeof property !== 'string' && property.text === failed);
-  return isCustom ? '# This replays the run, but does not check properties written in TypeScript.\n' : '';
+  return planReport(checked.broken, plan, checked.run.session, replay);
 }
 
 /** @returns its path, also as a word of a command line, and a comment for that line if it could not be written */

@@ -14,6 +14,7 @@ import {
 } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import process from 'node:process';
+import { scriptFolder } from '../../lab/base/script-folder.ts';
 import {
   FileNode,
   FileSystemError,
@@ -24,7 +25,6 @@ import {
   maxFileLength,
   type Node,
 } from '../../lab/bash/files.ts';
-import { scriptFolder } from '../../lab/shell/machine-files.ts';
 
 /**
  * Returns a function that puts the folder's content at `/lab`. Each later call updates what has been listed

@@ -2,9 +2,9 @@
 // so that they outlive the shell.
 
 import { join } from 'node:path';
+import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { absolute } from '../../lab/bash/files.ts';
 import type { Terminal } from '../../lab/session/terminal.ts';
-import { scriptFolder } from '../../lab/shell/machine-files.ts';
 import { FileError } from '../../simulation/docker/process.ts';
 import { messageOf, readSessionFile, writeSessionFile } from './session-file.ts';
 

@@ -1,6 +1,8 @@
 // Finds the line of a user's file that an error points at.
 
-import { resolve } from 'node:path';
+import { dirname, relative, resolve, sep } from 'node:path';
+import process from 'node:process';
+import { fileURLToPath } from 'node:url';
 
 /** `file:line:column` if the stack has a frame in the file, otherwise `file`. */
 export function withLocation(file: string, stack: string | undefined): string {
@@ -20,3 +22,30 @@ export function locationIn(path: string, stack: string | undefined): string | un
   }
   return undefined;
 }
+
+/** The folder of the package's code: this file is in `src/tools/io` of a checkout, and in `dist` once it is built. */
+const ownFolder = dirname(fileURLToPath(import.meta.url)).replace(/[/\\]tools[/\\]io$/, '') + sep;
+
+/** The innermost place of a stack that is not in a package, such as `a.test.ts: line 3`. */
+export function userLocation(stack = ''): string | undefined {
+  for (const [, file = '', line] of stack.matchAll(/^\s+at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)) {
+    const path = file.startsWith('file:') ? fileURLToPath(file) : file;
+    if (!/^node:|[/\\]node_modules[/\\]/.test(path) && !path.startsWith(ownFolder))
+      return `${relative(process.cwd(), path)}: line ${line}`;
+  }
+  return undefined;
+}
+
+export interface SourcePlace {
+  /** The place in the user's code of an error with this stack. */
+  readonly locate: (stack: string | undefined) => string;
+  /** The folder of the file, if the code was loaded from one. */
+  readonly folder?: string;
+}
+
+export function placeOfFile(file: string): SourcePlace {
+  return { locate: (stack) => withLocation(file, stack), folder: dirname(resolve(file)) };
+}
+
+/** The place of a scenario that a test has passed as an object. */
+export const inUserCode: SourcePlace = { locate: (stack) => userLocation(stack) ?? 'the scenario' };

@@ -1,8 +1,8 @@
 // Imports a real swarm from a file of docker output, for `--from` and `--swarm`.
 
-import type { ClusterRequest } from '../../lab/api/cluster.ts';
-import { readRealSwarm } from '../../lab/api/real-swarm/cluster.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { readRealSwarm } from '../../lab/setup/real-swarm/cluster.ts';
 import { printError } from './output.ts';
 import { messageOf, readSessionFile } from './session-file.ts';
 

@@ -1,5 +1,6 @@
 // Runs command lines on a copy of the learner's world, so that they leave no trace in it or in its story.
 
+import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { runShellToExit } from '../../lab/bash/lifecycle.ts';
 import { createShell, runText } from '../../lab/bash/programs.ts';
 import type { Program, Shell, System } from '../../lab/bash/shell.ts';
@@ -7,7 +8,6 @@ import { Capture, TextInput } from '../../lab/bash/streams.ts';
 import { Tools } from '../../lab/bash/tools/tools.ts';
 import { replayUntil } from '../../lab/explain/replay.ts';
 import { Session } from '../../lab/session/session.ts';
-import { scriptFolder } from '../../lab/shell/machine-files.ts';
 import { Interrupt } from '../../lab/shell/program-context.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';

@@ -1,7 +1,7 @@
 // Lists what the check assumed because the stack file does not say it.
 
-import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { listOf } from '../../lab/base/wording.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import type { Assumption, ImageAssumption } from '../stack-check/result.ts';
 import { imageLine } from './deploy/lines.ts';

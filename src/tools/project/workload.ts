@@ -1,6 +1,6 @@
 // A stack file or a real swarm as a workload: it deploys the services as the stack check does.
 
-import type { ClusterRequest } from '../../lab/api/cluster.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import type { Workload } from '../run/workload.ts';
 import { generateSetup, setupInSwarm } from './cluster/cluster.ts';
 import { deploy } from './deploy/deploy.ts';

@@ -35,7 +35,7 @@ export interface Cause {
 export function causeOf(
   { promise, found, verdict, never }: PropertyFailure,
   probed: ProbedCondition | undefined,
-  { swarm, properties, lab }: Session,
+  { swarm, properties, inspector }: Session,
 ): Cause {
   const { service, within = 0 } = properties.results.find(({ text }) => text === promise) ?? {};
   const quorum = quorumProbe(swarm);
@@ -52,7 +52,7 @@ export function causeOf(
     return { cause, causeKind: 'no quorum' };
   }
   const abandoned = convergenceBlocker(swarm, service);
-  const blocker = abandoned ?? blockingTaskError(swarm, service, (name) => lab.converged(name));
+  const blocker = abandoned ?? blockingTaskError(swarm, service, (name) => inspector.converged(name));
   if (blocker === undefined && isAboutData) return { cause: found };
   if (blocker === undefined)
     return { cause: `${found}, and the limit of ${timeText(within)} is over`, causeKind: 'too slow' };

@@ -41,7 +41,7 @@ export interface CheckedRun extends RunResult {
 /** A test without its seed and its faults: what the runs of a sweep have in common. */
 export interface Subject
   extends Pick<Test, 'workload' | 'properties'>,
-    Pick<CheckOptions, 'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants'> {}
+    Pick<CheckOptions, 'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants' | 'needsProperty'> {}
 
 /** Another run may satisfy a `sometimes` property. */
 export function checkSubject(

@@ -1,5 +1,6 @@
 // A served swarm as a test sees it, and a client: the user's function that talks to it (docs/guides/test-double.md).
 
+import type { Lab } from '../../lab/api/lab.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type Check, duration } from '../../lab/base/validate.ts';
 import { hour, millisecond, second } from '../../simulation/model/duration.ts';
@@ -60,6 +61,8 @@ export function realTime(what: string, value: unknown): number {
 export interface ServedSwarm {
   /** The names of the machines, managers first. */
   readonly machines: readonly string[];
+  /** The lab object of scenarios: the swarm's state, faults and commands. Its methods are synchronous. */
+  readonly lab: Lab;
   /** The engine of a machine as a value of `DOCKER_HOST`: `tcp://127.0.0.1:PORT`. Default: the first machine. */
   readonly host: (machine?: string) => string;
   /** The same in parts, as dockerode takes them: `new Docker(swarm.address())`. */

@@ -2,6 +2,7 @@
 // is run once with seed 1, and its failures are printed to stderr.
 
 import { statSync } from 'node:fs';
+import { dirname } from 'node:path';
 import type { Outcome } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
@@ -12,7 +13,7 @@ import { printError, StreamWriter } from '../io/output.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
 import { withLocation } from '../io/source-location.ts';
 import { stopWatching, watchScenarioFile } from '../io/watchdog.ts';
-import { type RunOptions, runScenario } from './scenario.ts';
+import { type RunOptions, runScenarioIn } from './scenario.ts';
 import { runScript } from './script.ts';
 
 export interface RecordedFile {
@@ -67,5 +68,5 @@ function recordScenario(file: string, recording: Recording): Outcome {
   const [scenario] = scenarios;
   if (scenario === undefined || scenarios.length > 1)
     throw new ScenarioFailure(`it has ${scenarios.length} scenarios: use a file that exports only one`);
-  return runScenario(scenario, { seed, onStart, ...recording });
+  return runScenarioIn(dirname(file), scenario, { seed, onStart, ...recording });
 }

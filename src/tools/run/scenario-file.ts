@@ -1,7 +1,7 @@
 // The scenarios of a file, as workloads.
 
 import { loadScenarios } from '../io/load-scenario.ts';
-import { withLocation } from '../io/source-location.ts';
+import { placeOfFile } from '../io/source-location.ts';
 import { stopWatching, watchScenarioFile } from '../io/watchdog.ts';
 import { scenarioWorkload } from './scenario-workload.ts';
 import { watched } from './watched.ts';
@@ -24,7 +24,7 @@ export function scenariosIn(file: string, watchdog: boolean): readonly LoadedSce
   return scenarios.map((scenario) => ({
     title: scenario.title,
     workload: () => {
-      const workload = scenarioWorkload(scenario, (stack) => withLocation(file, stack));
+      const workload = scenarioWorkload(scenario, placeOfFile(file));
       return watchdog ? watched(workload, ({ swarm }) => watchScenarioFile(file)(swarm.world)) : workload;
     },
   }));

@@ -1,50 +1,132 @@
 // A scenario as a workload: its calls let time pass beside the properties and faults of a session.
 
+import { diffOf, NotEqual } from '../../lab/api/equality.ts';
+import { Lab } from '../../lab/api/lab.ts';
 import type { Scenario } from '../../lab/api/scenario.ts';
-
+import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
+import type { Limits } from '../../lab/base/fibers.ts';
+import { formatTime } from '../../lab/base/time.ts';
+import {
+  discardIfPromise,
+  duration,
+  isRecord,
+  number,
+  options,
+  rejectMisspelt,
+  time,
+} from '../../lab/base/validate.ts';
 import { ScenarioRecorder } from '../../lab/session/plan/scenario-recorder.ts';
+import type { Session } from '../../lab/session/session.ts';
 import { isSimulatorError } from '../../lab/session/simulator-error.ts';
-import { failureText, limitsOf, playScenario } from './scenario.ts';
-import { mustStop, type Workload } from './workload.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
+import { WorldError } from '../../simulation/sim/history.ts';
+import { readScenarioFile } from '../io/scenario-files.ts';
+import type { SourcePlace } from '../io/source-location.ts';
+import type { Workload, WorkloadFailure, WorkloadIo } from './workload.ts';
+import { mustStop } from './workload.ts';
+
+interface ScenarioSettings extends SourcePlace {
+  /** As in `RunOptions`. */
+  readonly recordsWaits?: boolean | undefined;
+}
 
 /** Ends the script once a property is violated. */
 class Violation extends Error {}
 
-/**
- * @param locate the place in the scenario's file of an error with this stack
- * @throws ScenarioFailure if the scenario is malformed
- */
-export function scenarioWorkload(
-  scenario: Scenario,
-  locate: (stack: string | undefined) => string,
-): Workload {
-  const limits = limitsOf(scenario);
+/** Enough frames to reach the script from inside an operation. */
+const stackDepth = 30;
+
+/** @throws ScenarioFailure if the scenario is malformed */
+export function scenarioWorkload(scenario: Scenario, place: ScenarioSettings): Workload {
+  checkScenario('the scenario', scenario);
   return {
     setup: { cluster: scenario.cluster, fresh: false },
     start: (session, io) => ({
-      location: () => locate(undefined),
-      run: () => {
-        const { swarm, history, faults, notSimulated } = session;
-        let isRunning = true;
-        const recorder = new ScenarioRecorder(swarm.world, history, () => !isRunning || faults.isActing);
-        swarm.watch({
-          handled: () => {
-            if (isRunning && mustStop(session, io) && !faults.isActing) throw new Violation();
-          },
-        });
-        try {
-          const addLine = session.addStoryLine.bind(session);
-          playScenario(scenario, { swarm, limits, addLine, notSimulated, recorder, background: session });
-          return undefined;
-        } catch (error) {
-          if (isSimulatorError(error)) throw error;
-          if (mustStop(session, io)) return undefined;
-          const location = locate(error instanceof Error ? error.stack : undefined);
-          return { exitCode: 1, message: failureText(error, swarm), location, wasStopped: true };
-        } finally {
-          isRunning = false;
-        }
-      },
+      location: () => place.locate(undefined),
+      run: () => runScript(scenario, place, session, io),
     }),
   };
+}
+
+function runScript(
+  scenario: Scenario,
+  { locate, folder, recordsWaits }: ScenarioSettings,
+  session: Session,
+  io: WorkloadIo,
+): WorkloadFailure | undefined {
+  let isRunning = true;
+  const lab = new Lab(session, {
+    limits: limitsOf(scenario),
+    recorder: new ScenarioRecorder(session, { isActive: () => isRunning, recordsWaits }),
+    readFile: (path) => readScenarioFile(path, folder),
+  });
+  const handled = (): void => {
+    if (isRunning && mustStop(session, io) && !session.faults.isActing) throw new Violation();
+  };
+  session.swarm.watch({ handled });
+  session.onWorldReplaced(() => session.swarm.watch({ handled }));
+  const { stackTraceLimit } = Error;
+  try {
+    Error.stackTraceLimit = Math.max(stackTraceLimit, stackDepth);
+    requireSynchronous(scenario.script(lab));
+    return undefined;
+  } catch (cause) {
+    if (isSimulatorError(cause)) throw cause;
+    if (mustStop(session, io)) return undefined;
+    const location = locate(cause instanceof Error ? cause.stack : undefined);
+    return {
+      exitCode: 1,
+      message: failureText(cause, session.swarm.world),
+      location,
+      wasStopped: true,
+      cause,
+    };
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+    isRunning = false;
+  }
+}
+
+function requireSynchronous(result: unknown): void {
+  if (discardIfPromise(result))
+    throw new ScenarioFailure(
+      'the script is async, but virtual time passes in the calls of the lab: write it without async and await',
+    );
+  if (isRecord(result) && typeof result.throw === 'function')
+    throw new ScenarioFailure('the script is a generator, which nothing runs: write it without * and yield');
+}
+
+const checkLimits = options<NonNullable<Scenario['limits']>>({ time, events: number });
+
+/** Other keys are the author's own data, unless they look like something that would have to be checked. */
+export function checkScenario(what: string, value: unknown): void {
+  if (!isRecord(value) || typeof value.script !== 'function')
+    throw new ScenarioFailure(`${what} must be an object with title, cluster and script`);
+  rejectMisspelt(what, value, ['title', 'cluster', 'script', 'limits']);
+  if ('properties' in value)
+    throw new ScenarioFailure(`${what} has no option properties: state each with lab.property in its script`);
+  checkLimits('limits', value.limits ?? {});
+}
+
+function limitsOf({ limits }: Scenario): Limits {
+  return { time: duration('limits.time', limits?.time ?? '24h'), events: limits?.events ?? 20_000_000 };
+}
+
+/** Prefixes the virtual time, except for a `ScenarioFailure`, which includes it where it matters. */
+export function failureText(failure: unknown, world: SwarmWorld | undefined): string {
+  if (failure instanceof NotEqual) return [failure.message, ...diffOf(failure)].join('\n');
+  if (failure instanceof ScenarioFailure) return failure.message;
+  if (failure instanceof WorldError) {
+    return `the simulation broke, which is a bug in swarmlab: ${failure.message}`;
+  }
+  const at = `at ${formatTime(world?.now ?? 0)}`;
+  if (failure instanceof BrokenInvariant) {
+    const causes = world?.lastCauses.map((cause) => `\n  ${cause}`).join('') ?? '';
+    return `${at}: an invariant is violated, which is a bug in swarmlab: ${failure.invariant} (${failure.id}): ${failure.details}${causes}`;
+  }
+  if (failure instanceof Rejection)
+    return `${at}: a command failed: ${failure.message}${failure.remedy === undefined ? '' : ` ${failure.remedy}`}`;
+  if (failure instanceof Error) return `${at}: the script threw ${failure.name}: ${failure.message}`;
+  return `${at}: the script threw ${String(failure)}`;
 }

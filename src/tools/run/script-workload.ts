@@ -1,7 +1,7 @@
 // A bash script as a workload.
 
-import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { LimitReached } from '../../lab/base/fibers.ts';
+import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
@@ -15,8 +15,8 @@ import { Printer, TextInput } from '../../lab/bash/streams.ts';
 import { Tools } from '../../lab/bash/tools/tools.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Terminal } from '../../lab/session/terminal.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { isLineByLine, runMainScript } from '../../lab/shell/line-by-line.ts';
-import { scriptFolder } from '../../lab/shell/machine-files.ts';
 import { Interrupt } from '../../lab/shell/program-context.ts';
 import { Recorder } from '../../lab/shell/recorder.ts';
 import { startsWithCluster, stopOnFailedSetup } from '../../lab/shell/setup-guard.ts';

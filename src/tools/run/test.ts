@@ -8,7 +8,9 @@ import type { CustomProperty, FinishOptions } from '../../lab/properties/propert
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { Session, type SessionOptions } from '../../lab/session/session.ts';
+import { assert } from '../../simulation/sim/assert.ts';
 import { strictProblem } from './not-simulated.ts';
+import type { Execution } from './workload.ts';
 import { mustStop, type Workload, type WorkloadFailure, type WorkloadIo } from './workload.ts';
 
 export interface Test {
@@ -20,12 +22,16 @@ export interface Test {
   readonly properties?: readonly (string | CustomProperty)[] | undefined;
 }
 
+const defaultProperty = 'all converged';
+
 export interface TestOptions
   extends WorkloadIo,
     FinishOptions,
     Pick<SessionOptions, 'invariants' | 'trace' | 'onStart' | 'onLine' | 'hasStory'> {
   /** Every property gets its verdict, also after another is violated or the workload has failed. Default: false. */
   readonly keepsGoing?: boolean;
+  /** If neither the test nor its workload has a property, every service must converge. Default: false. */
+  readonly needsProperty?: boolean;
   /** The run does not pass if something in it was not simulated. Default: false. */
   readonly strict?: boolean;
   /** Called before the workload starts. */
@@ -38,6 +44,8 @@ export interface TestRun {
   readonly failure: WorkloadFailure | undefined;
   /** What the simulator has thrown, such as a violated invariant. */
   readonly error: unknown;
+  /** The texts of the properties that a replay has to add to the workload: those of the test, or the default one. */
+  readonly addedProperties: readonly string[];
   /** Why a strict run does not pass. */
   readonly strictProblem: string | undefined;
   /** Where the workload was when it ended. */
@@ -58,6 +66,32 @@ export interface TestRun {
 
 /** @throws ScenarioFailure if a property is malformed, or the first world cannot be created */
 export async function runTest(test: Test, options: TestOptions = {}): Promise<TestRun> {
+  const steps = stepsOf(test, options);
+  let step = steps.next();
+  while (step.done !== true)
+    step = await Promise.resolve(step.value).then(
+      (result) => steps.next(result),
+      (error) => steps.throw(error),
+    );
+  return step.value;
+}
+
+/** As `runTest`, for a workload that is synchronous, as a scenario is. */
+export function runTestSync(test: Test, options: TestOptions): TestRun {
+  const steps = stepsOf(test, options);
+  let step = steps.next();
+  while (step.done !== true) {
+    assert(!(step.value instanceof Promise), 'the workload is synchronous');
+    step = steps.next(step.value);
+  }
+  return step.value;
+}
+
+/** Yields each result of the workload where an async function would await it. */
+function* stepsOf(
+  test: Test,
+  options: TestOptions,
+): Generator<ReturnType<Execution['run']>, TestRun, WorkloadFailure | undefined> {
   const { workload, faults, properties = [] } = test;
   const { setup, replacesWorld = false } = workload;
   const session = new Session(
@@ -71,6 +105,8 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
   const stateAll = (): void => {
     for (const property of parsed.splice(0)) state(property, session);
   };
+  if (options.needsProperty === true && properties.length === 0)
+    session.properties.addDefault(parseProperty(defaultProperty));
   if (replacesWorld) session.onWorldReplaced(stateAll);
   else stateAll();
   const execution = workload.start(session, options);
@@ -81,8 +117,9 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
   let planEnd: number | undefined;
   let wasCutShort = false;
   try {
-    failure = await execution.run();
+    failure = yield execution.run();
     workloadEnd = now();
+    if (session.properties.hasOnlyDefault) record(defaultProperty, session);
     if (options.isOverdue?.(session) === true)
       failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };
     wasCutShort = mustStop(session, options);
@@ -90,7 +127,7 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     // A replay evaluates the properties again.
     planEnd = now();
     if (failure === undefined || failure.isComplete || keepsGoing) session.properties.finish(options);
-    if (!session.properties.hasFailed) failure ??= await execution.verify?.();
+    if (!session.properties.hasFailed) failure ??= yield execution.verify?.();
   } catch (thrown) {
     error = thrown;
   }
@@ -98,6 +135,9 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
     session,
     failure,
     error,
+    addedProperties: session.properties.hasOnlyDefault
+      ? [defaultProperty]
+      : properties.filter((each) => typeof each === 'string'),
     strictProblem: options.strict === true ? strictProblem(session.notSimulated.member) : undefined,
     location: failure?.location ?? execution.location(),
     requests: execution.requests?.(),
@@ -109,7 +149,11 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
   };
 }
 
-function state(property: Property | CustomProperty, { properties, history, swarm }: Session): void {
-  properties.add(property, true);
-  if ('condition' in property) history?.add(0, swarm.machines[0]?.name ?? '', propertyLine(property.text));
+function state(property: Property | CustomProperty, session: Session): void {
+  session.properties.add(property, true);
+  if ('condition' in property) record(property.text, session);
+}
+
+function record(property: string, { history, swarm }: Session): void {
+  history?.add(0, swarm.machines[0]?.name ?? '', propertyLine(property));
 }

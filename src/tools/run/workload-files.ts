@@ -1,8 +1,8 @@
 // The files that the runs of a workload can read. Each is read once, and each run gets a copy of its own. What
 // has been read is plain data, so a job can carry it to a worker that has no access to the folder.
 
+import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { FileNode, FileSystemError, Folder, Inaccessible, Link, type Node } from '../../lab/bash/files.ts';
-import { scriptFolder } from '../../lab/shell/machine-files.ts';
 import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 import type { Fill } from './workload.ts';
 

@@ -1,9 +1,9 @@
 // A workload: the user's program, which every run of a test executes.
 
-import type { WorldSetup } from '../../lab/api/world-setup.ts';
 import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import type { FileTree } from '../../lab/bash/files.ts';
 import type { Session } from '../../lab/session/session.ts';
+import type { WorldSetup } from '../../lab/setup/world-setup.ts';
 
 export interface Workload {
   /** The world in which it starts. */
@@ -81,7 +81,7 @@ export interface WorkloadFailure {
   readonly isComplete?: true;
   /** A limit in real time has ended it, so another try would take as long. */
   readonly hasTimedOut?: true;
-  /** What a client has thrown. */
+  /** What a client or a scenario has thrown. */
   readonly cause?: unknown;
 }
 

@@ -1,8 +1,8 @@
 // Generates plans: a random swarm, and a few minutes of operator commands and faults. The same seed gives the
 // same plan.
 
-import type { ClusterRequest, MachineRequest } from '../../lab/api/cluster.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
+import type { ClusterRequest, MachineRequest } from '../../lab/setup/cluster.ts';
 import { formatDuration, millisecond, parseDuration, second } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { type Stream, Streams } from '../../simulation/sim/random.ts';

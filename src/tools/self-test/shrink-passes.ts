@@ -1,8 +1,8 @@
 // Shrinking passes. Each yields candidate plans with fewer lines, machines or arguments, or with rounder
 // times. `shrink.ts` runs them.
 
-import { namesOf, resized } from '../../lab/api/cluster.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
+import { namesOf, resized } from '../../lab/setup/cluster.ts';
 import { formatDuration, parseDuration, second } from '../../simulation/model/duration.ts';
 
 /** The candidates of all passes, the largest reductions first. */

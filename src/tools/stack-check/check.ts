@@ -1,8 +1,8 @@
 // Checks a stack or a running swarm: runs the trials, applies the user's acceptances, and assembles the result.
 
-import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import {
   imageAssumptions,
   labelAssumptions,

@@ -2,6 +2,7 @@
 
 import Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Lab } from '../../../src/lab/api/lab.ts';
 import { openServer } from './instant-runner.ts';
 
 let served: Awaited<ReturnType<typeof openServer>>;
@@ -31,7 +32,7 @@ test('it sees the swarm and its nodes', async () => {
 });
 
 test('it makes a service, changes it, reads its logs and removes it', async () => {
-  served.session.lab.image('web:1', { logs: [{ after: '0s', line: 'hello' }] });
+  new Lab(served.session).image('web:1', { logs: [{ after: '0s', line: 'hello' }] });
   const created = await docker.createService({
     Name: 'web',
     TaskTemplate: { ContainerSpec: { Image: 'web:1' } },
@@ -65,7 +66,7 @@ test('it makes a service, changes it, reads its logs and removes it', async () =
 });
 
 test('it follows logs', async () => {
-  served.session.lab.image('ticker:1', { logs: [{ every: '10s', line: 'tick' }] });
+  new Lab(served.session).image('ticker:1', { logs: [{ every: '10s', line: 'tick' }] });
   const { id } = await docker.createService({
     Name: 'ticker',
     TaskTemplate: { ContainerSpec: { Image: 'ticker:1' } },

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { clusters, faults, type PlanOptions, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
-import { type ClusterRequest, namesOf } from '../../../src/lab/api/cluster.ts';
+import { type ClusterRequest, namesOf } from '../../../src/lab/setup/cluster.ts';
 import { failedCommandsOf } from '../../tools/campaign/harness.ts';
 
 const sample = <T>(arbitrary: fc.Arbitrary<T>, numRuns = 300) => fc.sample(arbitrary, { numRuns, seed: 1 });

@@ -101,7 +101,7 @@ test.each([
   [{ nodes: { worker5: { cpus: 1 } } }, 'cluster.nodes names worker5'],
   [{ cluster: { managers: 1 }, workers: [2] }, '`cluster` is the whole swarm'],
   [{ file: 'a.sh', setup: ['true'] }, 'takes the place of `setup`'],
-  [{ file: '../shop.yml' }, 'relative to the current folder'],
+  [{ file: '../shop.yml', setup: ['true'] }, 'write `setup` as a function'],
   [{ faults: { duration: 'long' } }, 'plans.faults.duration'],
 ])('plans(%j) is rejected', (options, message) => {
   expect(() => plans(options)).toThrow(message);

@@ -1,6 +1,7 @@
 // In a session, `docker events` includes events from before its first call.
 
 import { expect, test } from 'vitest';
+import { Lab } from '../../../src/lab/api/lab.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import type * as api from '../../../src/simulation/engine/api.ts';
 import { drive } from '../../simulation/engine/drive.ts';
@@ -30,7 +31,7 @@ test('a swarm that was formed automatically has node events', () => {
 
 test('an added machine has an engine, and a replaced world has new engines', () => {
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
-  session.lab.addMachine('late');
+  new Lab(session).addMachine('late');
   session.machinesChanged();
   expect(events(session, 'late')).toEqual([]);
   session.reset({ seed: '2', cluster: { managers: 3 }, fresh: false });

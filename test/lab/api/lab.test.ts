@@ -350,7 +350,7 @@ test('passed assertions are counted and appear in the story', () => {
     lab.expectEqual('the list', [1, { a: 2 }], [1, { a: 2 }]);
   });
   expect(outcome.promises).toBe(2);
-  expect(texts).toEqual(['Now.', 'the sky is up', 'the list: [1,{"a":2}]']);
+  expect(texts).toEqual(['Now.', 'the sky is up', 'the list: [1, {"a": 2}]']);
 });
 
 test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>([
@@ -378,16 +378,12 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
     (lab) => lab.service.scale('web', 3),
     'at 00:02.055: a command failed: Error response from daemon: service web not found',
   ],
-  [
-    'an unknown machine',
-    (lab) => lab.crash('worker9'),
-    /^at 00:02.005: there is no machine worker9; there are /,
-  ],
+  ['an unknown machine', (lab) => lab.crash('worker9'), /^there is no machine worker9; there are /],
   ['an unknown service', (lab) => lab.running('web'), 'at 00:02.005: there is no service web'],
   [
     'a running machine wiped',
     (lab) => lab.wipe('manager1'),
-    'at 00:02.005: manager1 must be crashed before it is wiped',
+    'manager1 is on: `lab crash manager1` turns it off first',
   ],
   [
     'a look when no manager is up',

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/api/lab.ts';
-import { checkFaultSize } from '../../../src/lab/api/limits.ts';
+import { checkFaultSize } from '../../../src/lab/setup/limits.ts';
 import { checkTaskLimit } from '../../../src/simulation/manager/control/task-limit.ts';
 import { localNetwork } from '../../../src/simulation/sim/network.ts';
 import { begin, createStore } from '../../../src/simulation/store/store.ts';

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { ImageScript } from '../../../src/lab/api/image.ts';
 import type { Lab } from '../../../src/lab/api/lab.ts';
 import type { ServiceOptions } from '../../../src/lab/api/options.ts';
+import type { ImageScript } from '../../../src/lab/setup/image.ts';
 import { retryPolicies } from '../../../src/simulation/cluster/traffic/retries.ts';
 import { passes } from './play.ts';
 import { publish } from './requests.ts';

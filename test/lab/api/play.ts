@@ -1,9 +1,9 @@
 // Test helpers that run a small scenario and collect its story.
 
-import type { ClusterRequest } from '../../../src/lab/api/cluster.ts';
 import type { Lab } from '../../../src/lab/api/lab.ts';
 import type { Outcome } from '../../../src/lab/api/scenario.ts';
 import type { StoryLine } from '../../../src/lab/observe/story/story.ts';
+import type { ClusterRequest } from '../../../src/lab/setup/cluster.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
 
 export interface Play {

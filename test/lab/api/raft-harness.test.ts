@@ -7,14 +7,7 @@ import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 
 function setUp(nodes: readonly RaftNode[], oneByOne = false): { harness: RaftHarness; told: string[] } {
   const told: string[] = [];
-  const listener = {
-    onSay() {},
-    onAssertion() {},
-    onCommand() {},
-    onStderr() {},
-    onRequest() {},
-    onRaft: (who: string, text: string) => void told.push(`${who} ${text}`),
-  };
+  const listener = (who: string, text: string) => void told.push(`${who} ${text}`);
   return { harness: new RaftHarness(nodes, { oneByOne }, listener), told };
 }
 

@@ -1,7 +1,7 @@
 // Helpers for request tests: publish a service, send traffic, and see how it was distributed.
 
 import type { Lab } from '../../../src/lab/api/lab.ts';
-import type { Traffic } from '../../../src/lab/api/traffic.ts';
+import type { Traffic } from '../../../src/lab/observe/traffic.ts';
 
 export const workers = 'node.role==worker';
 

@@ -1,8 +1,8 @@
 // Pitfalls of updates, end to end: with the scheduler, agents and network, as a user would see them.
 
 import { describe, expect, test } from 'vitest';
-import type { ClusterRequest } from '../../../src/lab/api/cluster.ts';
 import type { Lab } from '../../../src/lab/api/lab.ts';
+import type { ClusterRequest } from '../../../src/lab/setup/cluster.ts';
 import { play } from './play.ts';
 
 /** Runs a script, which must not fail. */

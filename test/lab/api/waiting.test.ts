@@ -2,7 +2,7 @@
 // fail.
 
 import { expect, test } from 'vitest';
-import type { Lab } from '../../../src/lab/api/lab.ts';
+import { Lab } from '../../../src/lab/api/lab.ts';
 import { dockerHost } from '../../../src/lab/session/terminal.ts';
 import { docker } from '../../../src/simulation/docker/docker.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
@@ -131,7 +131,7 @@ test('a wait for a task that will not be replaced, or for a removed service, end
   stage.session.fibers.start(
     (function* () {
       yield { until: () => false, deadline: stage.session.swarm.world.now + 3_000_000 };
-      stage.session.lab.service.remove('once');
+      new Lab(stage.session).service.remove('once');
     })(),
   );
   expect(stage.lab('wait tasks once 1').err).toMatch(/: once was removed\n$/);
@@ -144,7 +144,7 @@ test('a wait continues if another client can still satisfy it', () => {
   stage.session.fibers.start(
     (function* () {
       yield { until: () => false, deadline: stage.session.swarm.world.now + 20_000_000 };
-      stage.session.lab.restart('manager2');
+      new Lab(stage.session).restart('manager2');
     })(),
   );
   expect(stage.lab('wait leader').exitCode).toBe(0);
@@ -173,10 +173,10 @@ test('lab log shows the disk of a powered-off manager, and lab status shows unre
   const stage = new CommandHarness(3, 1);
   stage.docker('service create -d --name web nginx');
   stage.lab('wait 5s');
-  const before = stage.session.lab.log('manager3', 100).map(({ index, changes }) => [index, changes]);
+  const before = new Lab(stage.session).log('manager3', 100).map(({ index, changes }) => [index, changes]);
   stage.lab('crash manager3');
   const { digest } = stage.session.swarm.world;
-  const { lab } = stage.session;
+  const lab = new Lab(stage.session);
   expect(lab.log('manager3', 100).map(({ index, changes }) => [index, changes])).toEqual(before);
   expect(stage.session.swarm.world.digest).toBe(digest);
   expect(stage.lab('log manager3 --last 1').out).toMatch(/ manager1, manager2, manager3 \(off\) /);
@@ -204,7 +204,7 @@ test('skipping unchanged polls does not change the output or the timing of a doc
     );
     const { now } = session.swarm.world;
     while (session.fibers.step(now + 20_123_000)) {}
-    session.lab.node.update('worker1', { addLabels: { ssd: 'yes' } });
+    new Lab(session).node.update('worker1', { addLabels: { ssd: 'yes' } });
     while (task.end === undefined && session.fibers.step(now + 60_000_000)) {}
     expect(task.end).toEqual({ result: 0 });
     return lines;
@@ -240,7 +240,7 @@ test.each([1, 3])(
 test('a wait for managers continues while one of them boots', () => {
   const stage = new CommandHarness(3, 0);
   stage.lab('crash manager3');
-  stage.session.lab.boot('30s', 'manager3');
+  new Lab(stage.session).boot('30s', 'manager3');
   expect(stage.lab('wait managers 3')).toMatchObject({ exitCode: 0, err: '' });
 });
 
@@ -271,7 +271,7 @@ test('R-O92: a wait for an image continues while a paused update restarts its on
   stage.docker('service update -d --image app:2 web');
   stage.lab('wait update web paused');
   stage.lab('wait 1s');
-  stage.session.lab.image('app:2', {});
+  new Lab(stage.session).image('app:2', {});
   expect(stage.lab('wait image web app:2')).toMatchObject({ exitCode: 0, err: '' });
 });
 

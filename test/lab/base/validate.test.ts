@@ -84,7 +84,7 @@ test.each<[string, (lab: Lab) => unknown]>([
     call((lab) => lab.partition, 'manager1', 'manager2'),
   ],
   [
-    'at 00:02.113: a partition has each machine in one group, and manager1 in two',
+    'manager1 is in two groups: list it in only one',
     call((lab) => lab.partition, ['manager1'], ['manager2', 'manager1']),
   ],
   ['the name of a machine must be a string, not an array', call((lab) => lab.crash, ['manager1'])],

@@ -1,6 +1,7 @@
 // The effect and the output of each `lab` command.
 
 import { beforeEach, describe, expect, test } from 'vitest';
+import { Lab } from '../../../src/lab/api/lab.ts';
 import { CommandHarness } from './harness.ts';
 
 let stage: CommandHarness;
@@ -400,7 +401,7 @@ describe('time', () => {
 
   test('wait returns as soon as the condition is true', () => {
     quietly('crash manager1', 'wait leader');
-    expect(stage.session.lab.leader()).toMatch(/^manager[23]$/);
+    expect(new Lab(stage.session).leader()).toMatch(/^manager[23]$/);
     const begun = time();
     quietly('wait leader', 'wait converged', 'wait node worker1 ready');
     expect(time()).toBe(begun);

@@ -1,8 +1,8 @@
 // Advice is offered only if its command worked on a copy of the world.
 
 import { expect, test } from 'vitest';
-import type { ClusterRequest } from '../../../src/lab/api/cluster.ts';
 import type { Lab } from '../../../src/lab/api/lab.ts';
+import type { ClusterRequest } from '../../../src/lab/setup/cluster.ts';
 import { runWith } from '../shell/run.ts';
 import { explained } from './harness.ts';
 

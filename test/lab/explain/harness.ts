@@ -3,7 +3,6 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
-import type { ClusterRequest } from '../../../src/lab/api/cluster.ts';
 import type { Lab } from '../../../src/lab/api/lab.ts';
 import type { Outcome, Scenario } from '../../../src/lab/api/scenario.ts';
 import { english } from '../../../src/lab/explain/catalogue/english.ts';
@@ -12,6 +11,7 @@ import { diagnose } from '../../../src/lab/explain/explain.ts';
 import type { Explanation, ExplanationLink } from '../../../src/lab/explain/explanation.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import type { ReplayableRun } from '../../../src/lab/explain/replay.ts';
+import type { ClusterRequest } from '../../../src/lab/setup/cluster.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
 import type { Reader } from '../../../src/simulation/store/reader.ts';
 import { loadScenarios } from '../../../src/tools/io/load-scenario.ts';

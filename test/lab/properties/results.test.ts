@@ -1,6 +1,7 @@
 // What campaigns read from the properties of a session, and the commands that measure or end something.
 
 import { describe, expect, test } from 'vitest';
+import { Lab } from '../../../src/lab/api/lab.ts';
 import { parseProperty } from '../../../src/lab/properties/conditions/parse.ts';
 import { beginOutage, type PropertyResult } from '../../../src/lab/properties/result.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
@@ -77,7 +78,7 @@ test('a verdict does not depend on who steps the world', () => {
   };
   const inFibers = failures((harness, time) => harness.lab(`wait ${time}`));
   expect(inFibers).toHaveLength(2);
-  expect(failures(({ session }, time) => session.lab.wait(time))).toEqual(inFibers);
+  expect(failures(({ session }, time) => new Lab(session).wait(time))).toEqual(inFibers);
 });
 
 describe('lab property --end', () => {

@@ -1,9 +1,9 @@
 // A user at a terminal, with a fake clock: types lines, waits between them, and edits files.
 
 import { expect } from 'vitest';
-import type { ClusterRequest } from '../../../src/lab/api/cluster.ts';
 import type { Answer } from '../../../src/lab/bash/interact.ts';
 import { Session } from '../../../src/lab/session/session.ts';
+import type { ClusterRequest } from '../../../src/lab/setup/cluster.ts';
 import type { Console } from '../../../src/lab/shell/console.ts';
 import type { Editor } from '../../../src/lab/shell/programs/editors.ts';
 import { InteractiveShell, type WallClock } from '../../../src/lab/shell/shell-loop.ts';

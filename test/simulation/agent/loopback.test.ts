@@ -1,8 +1,8 @@
 // A program that listens on the loopback address only.
 
 import { expect, test } from 'vitest';
-import { imageBehaviour } from '../../../src/lab/api/image.ts';
 import { lineOfImage } from '../../../src/lab/session/plan/lab-lines.ts';
+import { imageBehaviour } from '../../../src/lab/setup/image.ts';
 import { runWith } from '../../lab/shell/run.ts';
 
 test.each([

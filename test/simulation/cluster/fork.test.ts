@@ -1,13 +1,15 @@
 // A fork shares immutable data with its world. That is correct only if no program changes such data.
 
 import { expect, test } from 'vitest';
+import { Lab } from '../../../src/lab/api/lab.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { decodeGraph } from '../../../src/simulation/sim/codec.ts';
 
 test('forks of a busy swarm stay as they were, and given the same inputs they become the same', () => {
   const session = new Session({ seed: 'fork', cluster: { managers: 3, workers: 2 }, fresh: false });
-  const { lab, swarm } = session;
+  const { swarm } = session;
+  const lab = new Lab(session);
   const { world } = swarm;
   const deeds = [
     () => lab.docker('service create -d --name web --replicas 4 -p 80:80 nginx:1.27'),

@@ -2,7 +2,7 @@
 // the repair.
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import type { Lab } from '../../../src/lab/api/lab.ts';
+import { Lab } from '../../../src/lab/api/lab.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { assembleSwarm } from '../../../src/simulation/cluster/bootstrap.ts';
 import { clearFaults } from '../../../src/simulation/faults/repair.ts';
@@ -23,8 +23,8 @@ function start(invariant?: Invariant) {
   const session = new Session(setup, { invariants: invariant === undefined });
   if (invariant) watchInvariants(session.swarm, [invariant]);
   assembleSwarm(session.swarm);
-  session.lab.docker('network create -d overlay net');
-  session.lab.docker('service create --name web --mode global --network net nginx');
+  new Lab(session).docker('network create -d overlay net');
+  new Lab(session).docker('service create --name web --mode global --network net nginx');
   return session;
 }
 
@@ -47,7 +47,9 @@ const bugs: [Invariant, (session: Session) => void, RegExp][] = [
   ],
   [
     serviceDiscovery,
-    ({ swarm, lab }) => {
+    (session) => {
+      const { swarm } = session;
+      const lab = new Lab(session);
       swarm.memoryOf('worker1')?.agent?.network.balancers.clear();
       lab.docker('service update -d --label-add a=b web');
     },
@@ -65,12 +67,12 @@ describe.each(Object.entries(faults))('a %s fault', (_name, inject) => {
   test.each(bugs)('switches off "$name" until the repair', (invariant, plant, violation) => {
     const run = (repairs: boolean) => {
       const session = start(invariant);
-      inject(session.lab);
-      session.lab.wait('5s');
+      inject(new Lab(session));
+      new Lab(session).wait('5s');
       if (repairs) clearFaults(session.swarm);
-      session.lab.wait('130s');
+      new Lab(session).wait('130s');
       plant(session);
-      session.lab.wait('20s');
+      new Lab(session).wait('20s');
     };
     run(false);
     expect(() => run(true)).toThrow(violation);
@@ -78,23 +80,25 @@ describe.each(Object.entries(faults))('a %s fault', (_name, inject) => {
 
   test('is reported as not checked, once', () => {
     const session = start();
-    session.lab.crash('worker1');
-    session.lab.restart('worker1');
+    new Lab(session).crash('worker1');
+    new Lab(session).restart('worker1');
     expect(session.unchecked).toBeUndefined();
-    inject(session.lab);
-    inject(session.lab);
+    inject(new Lab(session));
+    inject(new Lab(session));
     expect(session.unchecked).toMatch(/^the invariants of sessions, [^;]* was in effect$/);
   });
 });
 
 test('the jump of a clock is reported too', () => {
   const session = start();
-  session.lab.clock('worker1', { offset: '2h' });
+  new Lab(session).clock('worker1', { offset: '2h' });
   expect(session.unchecked).toContain('delays');
 });
 
 test('the repair of one fault does not switch on what another still disturbs', () => {
-  const { lab, swarm } = start(promptReplication);
+  const session = start(promptReplication);
+  const { swarm } = session;
+  const lab = new Lab(session);
   lab.closePort('worker1', '4789/udp');
   lab.link(['manager1'], ['manager2'], { latency: '400ms' });
   lab.openPort('worker1', '4789/udp');
@@ -105,7 +109,9 @@ test('the repair of one fault does not switch on what another still disturbs', (
 });
 
 test('a watch that begins after a fault allows for that fault', () => {
-  const { lab, swarm } = start(containerRuns);
+  const session = start(containerRuns);
+  const { swarm } = session;
+  const lab = new Lab(session);
   const before = swarm.world.now;
   lab.isolate('worker1');
   lab.heal();
@@ -115,7 +121,9 @@ test('a watch that begins after a fault allows for that fault', () => {
 });
 
 test('delays are checked again under a leader whose clock was repaired', () => {
-  const { lab, swarm } = start(restartDelay);
+  const session = start(restartDelay);
+  const { swarm } = session;
+  const lab = new Lab(session);
   lab.clock('manager1', { percent: 200, offset: '1h' });
   lab.wait('5s');
   clearFaults(swarm);
@@ -127,7 +135,9 @@ test('delays are checked again under a leader whose clock was repaired', () => {
 });
 
 test("a container's times are checked exactly again after a fast clock was repaired", () => {
-  const { lab, swarm } = start(containerRuns);
+  const session = start(containerRuns);
+  const { swarm } = session;
+  const lab = new Lab(session);
   lab.clock('worker1', { percent: 1000 });
   clearFaults(swarm);
   lab.wait('1s');
@@ -142,7 +152,7 @@ test('a removed node switches off the check of names only while it runs, and say
   const [, plant, violation] = bugs.find(([invariant]) => invariant === serviceDiscovery) ?? [];
   const run = (leaves: boolean) => {
     const session = start();
-    const { lab } = session;
+    const lab = new Lab(session);
     lab.docker('node demote manager2');
     lab.wait('30s');
     lab.docker('node rm --force manager2');

@@ -14,7 +14,6 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { customProperty } from '../../../src/apps/testing/custom-property.ts';
 import { planOf } from '../../../src/apps/testing/generators.ts';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { withProperties } from '../../../src/lab/session/plan/with-properties.ts';
@@ -48,26 +47,20 @@ function fileOf(text = ''): string {
 }
 
 test('different failures have different files, even at the same time', async () => {
-  const named = (name: string) =>
-    reportOf(plan('1'), neverTrue(name), 'swarmlab run', [
-      customProperty({ name, when: 'always', holds: () => false }),
-    ]);
   const reports = await Promise.all([
     report('web.running >= 3'),
     report('web.running = 3'),
     report('web.running = 3', '2'),
-    named('网站可用'),
-    named('数据完整'),
   ]);
   const files = reports.map((text) => fileOf(text));
-  expect(new Set(files).size).toBe(5);
-  expect(files.slice(0, 3).map((file) => readFileSync(file, 'utf8'))).toEqual([
+  expect(new Set(files).size).toBe(3);
+  expect(files.map((file) => readFileSync(file, 'utf8'))).toEqual([
     expect.stringMatching(/--seed 1\n.*'web\.running >= 3'/s),
     expect.stringMatching(/--seed 1\n.*'web\.running = 3'/s),
     expect.stringMatching(/--seed 2\n.*'web\.running = 3'/s),
   ]);
   expect(fileOf(await report('web.running = 3'))).toBe(files[1]);
-  expect(readdirSync(usual)).toHaveLength(5);
+  expect(readdirSync(usual)).toHaveLength(3);
   expect(statSync(usual).mode & 0o777).toBe(0o700);
 });
 

@@ -5,16 +5,14 @@ import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { count } from '../../../lab/base/wording.ts';
-import { checkProperty, parseProperty } from '../../../lab/properties/conditions/parse.ts';
+import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
-import { defaultProperty } from '../../../tools/campaign/baseline.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
 import type { ClientOptions, Program } from '../../../tools/run/client.ts';
-import type { Workload } from '../../../tools/run/workload.ts';
 import { checkProgram } from '../../client/options.ts';
 import { programWorkload } from '../../client/program.ts';
 import { type ClientOutcome, ClientSearch, type SearchResult } from '../../client/search.ts';
@@ -94,9 +92,9 @@ async function prepare(
   if (junit !== undefined) checkWritable(junit, '--junit');
   const { spec, files } = readSource(file, given);
   const { workload: setup, properties } = openSource(spec, files, true).subject(property);
-  const workload = programWorkload(withDefaultProperty(setup), given, given, signal);
+  const workload = programWorkload(setup, given, given, signal);
   const test = {
-    subject: { workload, properties, invariants, strict },
+    subject: { workload, properties, invariants, strict, needsProperty: true },
     seed: seeds?.[0] ?? '1',
     faults,
     isPaced: true,
@@ -107,22 +105,6 @@ async function prepare(
 
 function flagOf(key: string): string {
   return `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-}
-
-/** Only the end of the setup shows whether it states a property. */
-function withDefaultProperty(setup: Workload): Workload {
-  return {
-    ...setup,
-    start: (session, io) => {
-      const execution = setup.start(session, io);
-      const run = async () => {
-        const failure = await execution.run();
-        if (session.properties.results.length === 0) session.properties.add(parseProperty(defaultProperty));
-        return failure;
-      };
-      return { location: () => execution.location(), jobs: execution.jobs, run };
-    },
-  };
 }
 
 /** The runs mostly wait for the wall clock, so `--workers` makes several at once in this process. */

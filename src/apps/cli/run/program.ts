@@ -6,7 +6,7 @@ import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { BrokenInvariant } from '../../../simulation/invariants/harness/invariant.ts';
 import { WorldError } from '../../../simulation/sim/world.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
-import { failureText } from '../../../tools/run/scenario.ts';
+import { failureText } from '../../../tools/run/scenario-workload.ts';
 import { problemLines, type ScriptOutcome, scriptOutcome, stopText } from '../../../tools/run/session-run.ts';
 import { rounded } from '../../../tools/sweep/evidence-text.ts';
 import { type Judgement, judge } from '../../../tools/sweep/judge.ts';

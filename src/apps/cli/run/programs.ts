@@ -1,10 +1,10 @@
 // Reads the file of `swarmlab run` as the programs to run. Only a script, a plan or a stack file loads the shell.
 
 import { basename } from 'node:path';
-import { clusterShape } from '../../../lab/api/cluster.ts';
 import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { isCluster } from '../../../lab/session/plan/read.ts';
+import { clusterShape } from '../../../lab/setup/cluster.ts';
 import type { Exportable } from '../../../tools/export/workloads.ts';
 import { fileKindOf } from '../../../tools/io/file-kind.ts';
 import { scenariosIn } from '../../../tools/run/scenario-file.ts';

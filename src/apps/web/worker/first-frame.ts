@@ -1,9 +1,9 @@
 // The first frame of a new world. The build computes it for the default world, so that the page has a picture
 // while the simulation is still loading.
 
-import { clusterShape } from '../../../lab/api/cluster.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
+import { clusterShape } from '../../../lab/setup/cluster.ts';
 import { assembleSwarm } from '../../../simulation/cluster/bootstrap.ts';
 import { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Frame } from '../protocol.ts';

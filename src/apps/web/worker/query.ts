@@ -1,6 +1,7 @@
 // Runs a read-only command line in a throwaway copy of the world, the shell and the files. The run itself is
 // never touched, so its digest and plan do not depend on what was queried.
 
+import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { builtins } from '../../../lab/bash/builtins/builtins.ts';
 import { FileNode, type FileTree, Folder, type Node } from '../../../lab/bash/files.ts';
 import { isUnfinished, Keyboard } from '../../../lab/bash/interact.ts';
@@ -11,7 +12,6 @@ import { Descriptors, Printer } from '../../../lab/bash/streams.ts';
 import { type CommandNode, parseBash, ShellSyntaxError, type WordNode } from '../../../lab/bash/syntax.ts';
 import { Tools } from '../../../lab/bash/tools/tools.ts';
 import { Session } from '../../../lab/session/session.ts';
-import { scriptFolder } from '../../../lab/shell/machine-files.ts';
 import { Interrupt } from '../../../lab/shell/program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from '../../../lab/shell/system.ts';
 import { second } from '../../../simulation/model/duration.ts';

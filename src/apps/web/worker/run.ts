@@ -1,14 +1,14 @@
 // One branch: a session, its terminals, the lines typed there, and its past.
 
-import type { WorldSetup } from '../../../lab/api/world-setup.ts';
 import type { Screen } from '../../../lab/base/screen.ts';
+import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
 import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
 import { Session } from '../../../lab/session/session.ts';
+import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import type { AsyncProgram } from '../../../lab/shell/async-programs.ts';
-import { scriptFolder } from '../../../lab/shell/machine-files.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { clickMark, maxFileLength, type UserFile } from '../protocol.ts';

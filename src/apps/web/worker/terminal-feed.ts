@@ -1,6 +1,6 @@
 // Keeps the page's terminals and file list in step with the run and the moment that are shown.
 
-import { scriptFolder } from '../../../lab/shell/machine-files.ts';
+import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { promptAt } from '../../../lab/shell/system.ts';
 import type { ToPage, UserFile } from '../protocol.ts';
 import type { Run } from './run.ts';

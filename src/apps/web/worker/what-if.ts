@@ -1,7 +1,7 @@
 // Derives a run from an existing one: the same up to a moment, or with a variation.
 
-import { resized } from '../../../lab/api/cluster.ts';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { resized } from '../../../lab/setup/cluster.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Variation } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';

@@ -1,14 +1,14 @@
 // Opens and saves worlds: plans, links, sessions, and all branches of a page.
 
-import { readRealSwarm } from '../../../lab/api/real-swarm/cluster.ts';
-import { isInspectOutput } from '../../../lab/api/real-swarm/read.ts';
-import type { WorldSetup } from '../../../lab/api/world-setup.ts';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { release } from '../../../lab/base/release.ts';
 import { scriptText } from '../../../lab/session/export/script-text.ts';
 import { linkText, NewerLink, readLink } from '../../../lab/session/plan/link.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../../lab/session/plan/read.ts';
+import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
+import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
+import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import type { Answers, Notice, Question, WorldSource } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';

@@ -62,12 +62,12 @@ export function createProbe(
 }
 
 function convergedProbe(service: string | undefined, host: PropertyHost): Probe {
-  const { lab, swarm } = host;
-  const holds = () => lab.converged(service);
+  const { inspector, swarm } = host;
+  const holds = () => inspector.converged(service);
   const waiting = (): readonly string[] =>
     (swarm.state()?.list('service') ?? [])
       .map(({ spec }) => spec.name)
-      .filter((name) => !lab.converged(name));
+      .filter((name) => !inspector.converged(name));
   const probe: Probe = {
     holds,
     found: () => {
@@ -78,7 +78,7 @@ function convergedProbe(service: string | undefined, host: PropertyHost): Probe 
     },
     subject: () => service ?? (swarm.leader() === undefined ? 'leader' : waiting()[0]),
     stuck: () => convergenceBlocker(swarm, service),
-    blocker: () => blockingTaskError(swarm, service, (name) => lab.converged(name)),
+    blocker: () => blockingTaskError(swarm, service, (name) => inspector.converged(name)),
   };
   return service === undefined ? probe : serviceProbe(service, swarm, probe);
 }

@@ -16,8 +16,8 @@ import type { Probe } from './probe.ts';
 
 const noManager = 'no manager runs';
 
-export function nodeProbe({ node, state }: ConditionOf<'node'>, { lab, swarm }: PropertyHost): Probe {
-  const status = cachedUntilChange(swarm, () => lab.nodes().find(({ name }) => name === node)?.status);
+export function nodeProbe({ node, state }: ConditionOf<'node'>, { inspector, swarm }: PropertyHost): Probe {
+  const status = cachedUntilChange(swarm, () => inspector.nodes().find(({ name }) => name === node)?.status);
   return {
     unavailable: () => (swarm.state() === undefined ? noManager : undefined),
     holds: () => status() === state,
@@ -28,11 +28,11 @@ export function nodeProbe({ node, state }: ConditionOf<'node'>, { lab, swarm }: 
 
 export function tasksProbe(
   { service, count, node }: ConditionOf<'tasks'>,
-  { lab, swarm }: PropertyHost,
+  { inspector, swarm }: PropertyHost,
 ): Probe {
   const running = cachedUntilChange(
     swarm,
-    () => lab.running(service).filter((task) => node === undefined || task.node === node).length,
+    () => inspector.running(service).filter((task) => node === undefined || task.node === node).length,
   );
   return serviceProbe(service, swarm, {
     holds: () => running() === count,
@@ -41,20 +41,23 @@ export function tasksProbe(
   });
 }
 
-export function updateProbe({ service, state }: ConditionOf<'update'>, { lab, swarm }: PropertyHost): Probe {
-  const current = () => lab.updateStatus(service)?.state;
+export function updateProbe(
+  { service, state }: ConditionOf<'update'>,
+  { inspector, swarm }: PropertyHost,
+): Probe {
+  const current = () => inspector.updateStatus(service)?.state;
   const hasEnded = () => ![undefined, 'updating', 'rollback_started'].includes(current());
   return serviceProbe(service, swarm, {
     holds: state === 'ended' ? hasEnded : () => current() === state,
     found: () => (current() === undefined ? `${service} has no update` : `the update is ${current()}`),
-    impossible: () => pausedUpdateBlocker(lab.inspect(service), state),
+    impossible: () => pausedUpdateBlocker(inspector.inspect(service), state),
     stuck: () => finishedUpdateBlocker(current(), state),
   });
 }
 
-export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: PropertyHost): Probe {
+export function failedProbe({ service }: ConditionOf<'failed'>, { inspector, swarm }: PropertyHost): Probe {
   const failed = cachedUntilChange(swarm, () =>
-    lab.tasks(service).find(({ state }) => state === 'failed' || state === 'rejected'),
+    inspector.tasks(service).find(({ state }) => state === 'failed' || state === 'rejected'),
   );
   return serviceProbe(service, swarm, {
     holds: () => failed() !== undefined,
@@ -65,16 +68,21 @@ export function failedProbe({ service }: ConditionOf<'failed'>, { lab, swarm }: 
   });
 }
 
-export function imageProbe({ service, image }: ConditionOf<'image'>, { lab, swarm }: PropertyHost): Probe {
+export function imageProbe(
+  { service, image }: ConditionOf<'image'>,
+  { inspector, swarm }: PropertyHost,
+): Probe {
   const isWanted = (other: string): boolean => isImage(other, image);
-  const images = cachedUntilChange(swarm, () => [...new Set(lab.running(service).map((task) => task.image))]);
+  const images = cachedUntilChange(swarm, () => [
+    ...new Set(inspector.running(service).map((task) => task.image)),
+  ]);
   return serviceProbe(service, swarm, {
     holds: () => images().length > 0 && images().every(isWanted),
     found: () => (images().length === 0 ? 'no task runs' : `the tasks run ${images().join(' and ')}`),
     stuck: () => {
-      const { spec, updateStatus } = lab.inspect(service);
+      const { spec, updateStatus } = inspector.inspect(service);
       const update = updateStatus?.state;
-      const desired = lab
+      const desired = inspector
         .tasks(service)
         .filter((task) => task.desired === 'ready' || task.desired === 'running');
       // The tasks that an update created before it paused still start.

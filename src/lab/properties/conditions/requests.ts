@@ -3,9 +3,9 @@
 import { clientName } from '../../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { formatDuration, millisecond, second } from '../../../simulation/model/duration.ts';
-import { errorText } from '../../api/traffic.ts';
 import type { Batch, RequestFailure } from '../../observe/client.ts';
 import { quietPeriod } from '../../observe/quiescence.ts';
+import { errorText } from '../../observe/traffic.ts';
 import { isCertain, isPossible } from './comparison.ts';
 import { allRequests, type ConditionOf, type RequestPath } from './condition.ts';
 import { Disruptions, type DisruptionsState } from './disruptions.ts';

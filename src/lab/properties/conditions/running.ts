@@ -50,7 +50,7 @@ export interface StartupState {
 export function afterStartup(
   probe: Probe,
   service: string,
-  { swarm, lab }: PropertyHost,
+  { swarm, inspector }: PropertyHost,
   use: ProbeUse,
   saved?: StartupState,
 ): Probe {
@@ -66,7 +66,7 @@ export function afterStartup(
     unavailable: () => {
       const reason = probe.unavailable?.();
       if (reason !== undefined) return reason;
-      state.hasStarted ||= !probe.holds() || (record() !== undefined && lab.converged(service));
+      state.hasStarted ||= !probe.holds() || (record() !== undefined && inspector.converged(service));
       return state.hasStarted ? undefined : `${service} has not finished starting: ${probe.found()}`;
     },
   };

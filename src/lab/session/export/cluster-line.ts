@@ -1,8 +1,8 @@
 // The `lab cluster` command that creates the world of a plan.
 
 import { sizeLimits } from '../../../simulation/model/limits.ts';
-import type { ClusterRequest, MachineRequest } from '../../api/cluster.ts';
 import { quoted } from '../../base/shell-words.ts';
+import type { ClusterRequest, MachineRequest } from '../../setup/cluster.ts';
 import { withHeredoc } from '../plan/input.ts';
 import type { Plan } from '../plan/plan.ts';
 

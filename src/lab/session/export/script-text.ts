@@ -2,8 +2,8 @@
 // did at the terminals. Otherwise it embeds the plan.
 
 import { formatDuration, parseDuration, second } from '../../../simulation/model/duration.ts';
-import { namesOf } from '../../api/cluster.ts';
 import { statesProperty } from '../../properties/lines.ts';
+import { namesOf } from '../../setup/cluster.ts';
 import { endLine, interruptLine } from '../plan/command-history.ts';
 import { isPrintable, withHeredoc, withInput } from '../plan/input.ts';
 import type { Plan } from '../plan/plan.ts';

@@ -5,9 +5,9 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { lookupLabel, makeLabels } from '../../../simulation/model/labels.ts';
 import type { Labels } from '../../../simulation/model/spec.ts';
 import type { NodeRole } from '../../../simulation/model/state.ts';
-import { type ClusterRequest, clusterShape } from '../../api/cluster.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { listOf } from '../../base/wording.ts';
+import { type ClusterRequest, clusterShape } from '../../setup/cluster.ts';
 
 export interface Machine {
   readonly name: string;

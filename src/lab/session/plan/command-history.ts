@@ -1,9 +1,9 @@
 // The history of commands run in a world, stored as plan lines.
 
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
-import { namesOf } from '../../api/cluster.ts';
-import type { WorldSetup } from '../../api/world-setup.ts';
 import { continuationPrompt } from '../../base/screen.ts';
+import { namesOf } from '../../setup/cluster.ts';
+import type { WorldSetup } from '../../setup/world-setup.ts';
 import type { Plan, PlanLine } from './plan.ts';
 
 /** Lines that only start a new world, or only export the plan. Plans omit them. */

@@ -25,6 +25,13 @@ export function withInput(command: string, text: string): string {
   return withHeredoc(command, text, 'END');
 }
 
+/** Commands that create a file, and its folder. */
+export function linesThatWrite(path: string, text: string): readonly string[] {
+  const folder = path.slice(0, Math.max(0, path.lastIndexOf('/')));
+  const write = withInput(`cat > ${quotedForTerminal(path)}`, text);
+  return folder === '' ? [write] : [`mkdir -p ${quotedForTerminal(folder)}`, write];
+}
+
 /**
  * @param text ends with a newline
  * @param word the delimiter; it is extended until it differs from every line of the text

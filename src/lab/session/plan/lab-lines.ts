@@ -4,7 +4,7 @@ import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
 import { formatDuration } from '../../../simulation/model/duration.ts';
 import type { Intervention } from '../../../simulation/sim/event.ts';
-import type { ImageScript } from '../../api/image.ts';
+import type { ImageScript } from '../../setup/image.ts';
 import { quotedForTerminal } from './input.ts';
 
 /**

@@ -1,7 +1,7 @@
 // A plan: a cluster, a seed, and timed command lines to run on its machines. It is plain data that users can
 // read and edit. The same plan always gives the same run.
 
-import type { ClusterRequest } from '../../api/cluster.ts';
+import type { ClusterRequest } from '../../setup/cluster.ts';
 
 export interface PlanLine {
   /** Virtual time, such as `26.45s` or `1m30s`. The line is entered after all events of that microsecond. */

@@ -2,12 +2,12 @@
 
 import { parseDocument } from 'yaml';
 import { formatDuration, minute, parseDuration } from '../../../simulation/model/duration.ts';
-import { type ClusterRequest, clusterShape } from '../../api/cluster.ts';
-import { isInspectOutput } from '../../api/real-swarm/read.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
 import { boolean, duration, isRecord, list, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
+import { type ClusterRequest, clusterShape } from '../../setup/cluster.ts';
+import { isInspectOutput } from '../../setup/real-swarm/read.ts';
 import type { Plan, PlanLine } from './plan.ts';
 
 /** The version of the format that this release writes. */

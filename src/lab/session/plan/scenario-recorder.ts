@@ -5,42 +5,87 @@ import { isFault, isReverse } from '../../../simulation/faults/records.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import type { Watcher, World } from '../../../simulation/sim/world.ts';
-import type { ImageScript } from '../../api/image.ts';
 import { quoted } from '../../base/shell-words.ts';
+import type { ImageScript } from '../../setup/image.ts';
+import type { Session } from '../session.ts';
 import { isMutation } from './changes.ts';
-import { CommandHistory } from './command-history.ts';
-import { withInput } from './input.ts';
+import type { CommandHistory } from './command-history.ts';
+import { linesThatWrite, quotedForTerminal, withInput } from './input.ts';
 import { lineOfFault, lineOfImage } from './lab-lines.ts';
 
 interface PendingCommand {
   readonly at: number;
   readonly host: string;
   readonly line: string;
+  /** The files that it has read, by path. */
+  readonly files: Map<string, string>;
+  /** Changes its line. Set once it is recorded. */
+  edit?: ReturnType<CommandHistory['editorOfLast']> | undefined;
+}
+
+export interface RecorderOptions {
+  /** False while changes to the world are not the scenario's own. */
+  readonly isActive: () => boolean;
+  /** The plan also has the waits for convergence. Default: false. */
+  readonly recordsWaits?: boolean | undefined;
 }
 
 export class ScenarioRecorder implements Watcher<SwarmTypes> {
-  readonly history: CommandHistory;
-  readonly #isPaused: () => boolean;
-  readonly #world: World<SwarmTypes>;
+  readonly #session: Session;
+  readonly #options: RecorderOptions;
   /** The latest docker command. It is recorded only once it changes something. */
   #pending: PendingCommand | undefined;
+  #isInCommand = false;
   #isRegistryDown = false;
   #previous: Fault | undefined;
 
-  /**
-   * @param world a world whose machines have already been added
-   * @param isPaused true while changes to the world are not the scenario's own
-   */
-  constructor(world: World<SwarmTypes>, history = new CommandHistory(), isPaused = () => false) {
-    this.history = history;
-    this.#isPaused = isPaused;
-    this.#world = world;
-    world.watch(this);
+  constructor(session: Session, options: RecorderOptions) {
+    this.#session = session;
+    this.#options = options;
+    const watch = (): void => {
+      this.#pending = undefined;
+      this.#isRegistryDown = session.swarm.isRegistryDown;
+      session.swarm.watch(this);
+    };
+    watch();
+    session.onWorldReplaced(watch);
   }
 
-  docker(host: string, command: string, stdin: string): void {
-    const line = stdin === '' ? command : withInput(command, stdin);
-    this.#pending = { at: this.#world.now, host, line };
+  get #world(): World<SwarmTypes> {
+    return this.#session.swarm.world;
+  }
+
+  docker(host: string, command: string, stdin: string, env: Readonly<Record<string, string>>): void {
+    const variables = Object.entries(env).map(([name, value]) => `${name}=${quotedForTerminal(value)} `);
+    const whole = variables.join('') + command;
+    const line = stdin === '' ? whole : withInput(whole, stdin);
+    this.#pending = { at: this.#world.now, host, line, files: new Map() };
+  }
+
+  /** The latest docker command has read a file, which the plan has to write first. */
+  file(path: string, text: string): void {
+    this.#pending?.files.set(path, text);
+  }
+
+  /** The latest docker command has ended. */
+  endDocker(): void {
+    const pending = this.#pending;
+    if (pending?.edit === undefined || pending.files.size === 0) return;
+    const writes = [...pending.files].flatMap(([path, text]) => linesThatWrite(path, text));
+    pending.edit((line) => [...writes, line].join('\n'));
+  }
+
+  /** Calls an action. If it succeeds, it is recorded as the `lab` command with these arguments, and not by its effects. */
+  command<R>(words: readonly string[], action: () => R): R {
+    const { now } = this.#world;
+    this.#isInCommand = true;
+    try {
+      const result = action();
+      this.#lab(['lab', ...words.map(quoted)].join(' '), now);
+      return result;
+    } finally {
+      this.#isInCommand = false;
+    }
   }
 
   image(name: string, script: ImageScript, on: string | undefined): void {
@@ -48,11 +93,12 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   }
 
   converged(service: string | undefined, limit: string): void {
+    if (this.#options.recordsWaits !== true) return;
     this.#lab(`lab wait converged${service === undefined ? '' : ` ${quoted(service)}`} --timeout ${limit}`);
   }
 
   event({ kind, to, body }: SimEvent<SwarmTypes>): void {
-    if (this.#isPaused()) return;
+    if (this.#isInCommand || this.#session.faults.isActing || !this.#options.isActive()) return;
     if (kind === 'command') this.#command(to, body);
     if (kind !== 'fault') return;
     if (body.kind === 'configure') this.#configured(body.config);
@@ -66,10 +112,11 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
   #command(host: string, body: SwarmTypes['body']): void {
     if (body.kind === 'node.write' && body.value !== undefined) {
       this.#lab(['lab volume', host, ...[body.volume, body.key, body.value].map(quoted)].join(' '));
-    } else if (this.#pending !== undefined && isMutation(body)) {
+    } else if (this.#pending !== undefined && this.#pending.edit === undefined && isMutation(body)) {
       const { at, host: where, line } = this.#pending;
-      this.#pending = undefined;
-      this.history.add(at, where, line);
+      const { history } = this.#session;
+      history?.add(at, where, line);
+      this.#pending.edit = history?.editorOfLast();
     }
   }
 
@@ -79,8 +126,8 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     this.#lab(`lab registry ${config.state.down ? 'down' : 'up'}`);
   }
 
-  #lab(line: string | undefined): void {
+  #lab(line: string | undefined, at = this.#world.now): void {
     const [first = ''] = this.#world.hostNames().filter((name) => this.#world.configOf(name).role === 'node');
-    if (line !== undefined) this.history.add(this.#world.now, first, line);
+    if (line !== undefined) this.#session.history?.add(at, first, line);
   }
 }

@@ -8,10 +8,10 @@ import { parseTemplate, TemplateError } from '../../../simulation/docker/templat
 import { fromJson } from '../../../simulation/docker/template/value.ts';
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { Matcher } from '../../../simulation/text/matcher/matcher.ts';
-import { namesOf } from '../../api/cluster.ts';
 import { runProgram, runScript } from '../../bash/programs.ts';
 import type { Call, Program } from '../../bash/shell.ts';
 import type { Session } from '../../session/session.ts';
+import { namesOf } from '../../setup/cluster.ts';
 import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
 import type { MachineFiles } from '../machine-files.ts';
 import type { ProgramContext } from '../program-context.ts';

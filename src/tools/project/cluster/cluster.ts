@@ -1,8 +1,8 @@
 // Generates the swarm that a stack file needs: machines with its hostnames, labels, plugins and enough
 // resources, and its external objects. The report lists everything created here.
 
-import type { ClusterRequest, MachineRequest } from '../../../lab/api/cluster.ts';
 import { listOf } from '../../../lab/base/wording.ts';
+import type { ClusterRequest, MachineRequest } from '../../../lab/setup/cluster.ts';
 import {
   mappingAt,
   mappingsAt,

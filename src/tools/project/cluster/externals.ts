@@ -1,7 +1,7 @@
 // Creates the external networks, secrets and configs of a stack file.
 
-import type { SwarmContent } from '../../../lab/api/cluster.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
+import type { SwarmContent } from '../../../lab/setup/cluster.ts';
 import { objectName } from '../../../simulation/docker/compose/convert/file-objects.ts';
 import { isExternal, isPredefined } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { convertNetworks } from '../../../simulation/docker/compose/convert/networks.ts';

@@ -1,6 +1,6 @@
 // Assigns the labels that placement constraints require, and those of the user's settings, to machines.
 
-import type { MachineRequest } from '../../../lab/api/cluster.ts';
+import type { MachineRequest } from '../../../lab/setup/cluster.ts';
 import type { Constraint } from '../../../simulation/model/constraint.ts';
 import { allowed, type Machine, namesMachine, type Placement, preferred } from './machines.ts';
 

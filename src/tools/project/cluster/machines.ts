@@ -1,6 +1,6 @@
 // Counts and names the machines of a generated swarm, and filters them by placement constraints.
 
-import { isMachineName } from '../../../lab/api/cluster.ts';
+import { isMachineName } from '../../../lab/setup/cluster.ts';
 import type { Constraint } from '../../../simulation/model/constraint.ts';
 import type { NodeRole } from '../../../simulation/model/state.ts';
 

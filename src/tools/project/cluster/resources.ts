@@ -1,6 +1,6 @@
 // Sizes the machines of a generated swarm for the reservations of the stack.
 
-import type { MachineRequest } from '../../../lab/api/cluster.ts';
+import type { MachineRequest } from '../../../lab/setup/cluster.ts';
 import { mappingAt, mappingsAt, numberAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 

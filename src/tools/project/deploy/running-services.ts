@@ -1,8 +1,8 @@
 // Starts a simulated copy of an existing swarm, with its services.
 
-import type { ClusterRequest } from '../../../lab/api/cluster.ts';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { Session } from '../../../lab/session/session.ts';
+import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import type { Settings } from '../load/settings.ts';
 import { servicesOf } from '../services/services.ts';

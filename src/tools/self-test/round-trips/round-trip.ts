@@ -1,9 +1,9 @@
 // A round trip uses one feature of Docker as a user would, in a healthy swarm, and reads back what it wrote.
 // Invariants check the swarm's internal state; round trips check what users see.
 
-import type { ClusterRequest } from '../../../lab/api/cluster.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
+import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
 import type { Stream } from '../../../simulation/sim/random.ts';
 
 /**

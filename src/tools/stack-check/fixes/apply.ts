@@ -1,6 +1,6 @@
 // Chooses the candidate fixes for a stack file or a running swarm, and applies them to it.
 
-import { type ClusterRequest, namesOf } from '../../../lab/api/cluster.ts';
+import { type ClusterRequest, namesOf } from '../../../lab/setup/cluster.ts';
 import { locator } from '../../project/load/locate.ts';
 import { type OpenStack, type StackFile, sourcesOf } from '../../project/load/stack-file.ts';
 import type { Finding } from '../finding.ts';

@@ -1,7 +1,7 @@
 // The view of the managers' Raft logs.
 
 import { beforeEach, expect, test } from 'vitest';
-import type { Lab } from '../../../../src/lab/api/lab.ts';
+import { Lab } from '../../../../src/lab/api/lab.ts';
 import { CommandHarness } from '../../commands/harness.ts';
 
 let stage: CommandHarness;
@@ -9,7 +9,7 @@ let lab: Lab;
 
 beforeEach(() => {
   stage = new CommandHarness(3, 1);
-  ({ lab } = stage.session);
+  lab = new Lab(stage.session);
 });
 
 test('an entry lists its holders and its changes', () => {

@@ -1,10 +1,10 @@
 // The story of a run. Lines are compared in full where their exact wording matters.
 
 import { expect, test } from 'vitest';
-import type { ClusterRequest } from '../../../../src/lab/api/cluster.ts';
 import type { Lab } from '../../../../src/lab/api/lab.ts';
 import { noColour } from '../../../../src/lab/base/screen.ts';
 import { storyFormatter } from '../../../../src/lab/observe/story/story-text.ts';
+import type { ClusterRequest } from '../../../../src/lab/setup/cluster.ts';
 import { runScenario } from '../../../../src/tools/run/scenario.ts';
 import { passes } from '../../api/play.ts';
 

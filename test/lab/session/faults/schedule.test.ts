@@ -160,7 +160,9 @@ describe('a scenario', () => {
       lab.expectEqual('the tasks of web', lab.running('web').length, 1);
     },
   };
-  const workload = scenarioWorkload(scenario, (stack) => (stack === undefined ? 'a.ts' : 'a.ts:9'));
+  const workload = scenarioWorkload(scenario, {
+    locate: (stack) => (stack === undefined ? 'a.ts' : 'a.ts:9'),
+  });
 
   test('without faults has the digest of a plain run', async () => {
     expect((await run(workload, 'none')).digest).toBe(runScenario(scenario, { seed: '1' }).digest);

@@ -1,8 +1,8 @@
 // Scenarios that cannot start, and scenarios that never end.
 
 import { expect, test } from 'vitest';
-import type { ClusterRequest } from '../../../src/lab/api/cluster.ts';
 import type { Scenario } from '../../../src/lab/api/scenario.ts';
+import type { ClusterRequest } from '../../../src/lab/setup/cluster.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
 
 function failure(scenario: Partial<Scenario>): string | undefined {

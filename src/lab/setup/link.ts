@@ -2,7 +2,7 @@
 
 import type { LinkSettings } from '../../simulation/sim/fault.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { duration, number, options, time } from '../base/validate.ts';
+import { nonNegativeDuration, number, options, time } from '../base/validate.ts';
 
 /** The options of `lab.link`. Durations are strings such as `50ms`. Percentages range from 0 to 100. */
 export interface LinkOptions {
@@ -42,8 +42,8 @@ export function linkSettings(given: LinkOptions): Partial<LinkSettings> {
     throw new ScenarioFailure(`link: a percentage must be from 0 to 100, not ${percent}`);
   };
   return {
-    ...(latency !== undefined && { latency: duration('link.latency', latency) }),
-    ...(jitter !== undefined && { jitter: duration('link.jitter', jitter) }),
+    ...(latency !== undefined && { latency: nonNegativeDuration('link.latency', latency) }),
+    ...(jitter !== undefined && { jitter: nonNegativeDuration('link.jitter', jitter) }),
     ...(lossPercent !== undefined && { loss: ratio(lossPercent) }),
     ...(duplicatePercent !== undefined && { duplicate: ratio(duplicatePercent) }),
     ...(reorderPercent !== undefined && { reorder: ratio(reorderPercent) }),

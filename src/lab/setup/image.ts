@@ -6,9 +6,35 @@ import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import type { ImageBehaviour, ScriptedLine } from '../../simulation/model/images/image-behaviour.ts';
 import type { Platform } from '../../simulation/model/spec.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { boolean, duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
+import {
+  boolean,
+  duration,
+  invalidChoice,
+  list,
+  nearestWord,
+  number,
+  oneOf,
+  options,
+  text,
+  time,
+} from '../base/validate.ts';
 
 export const listenAddresses = ['0.0.0.0', '127.0.0.1', 'localhost'] as const;
+
+const pullErrors = ['missing', 'denied', 'private'] as const;
+
+type PullError = (typeof pullErrors)[number];
+
+/** A word with one letter left out, doubled, or swapped with the next. */
+type Misspelling<Word, Start extends string = ''> = Word extends `${infer Letter}${infer Rest}`
+  ?
+      | `${Start}${'' | `${Letter}${Letter}`}${Rest}`
+      | (Rest extends `${infer Next}${infer End}` ? `${Start}${Next}${Letter}${End}` : never)
+      | Misspelling<Rest, `${Start}${Letter}`>
+  : never;
+
+/** Any text can be the error of a pull, so only a misspelled keyword is a type error. */
+export type CheckedPull<Pull extends string> = Pull extends Misspelling<PullError> ? PullError : Pull;
 
 export interface ImageScript {
   /** Identifies the content. Changing it gives the tag a new digest, like pushing a new build. */
@@ -170,13 +196,16 @@ function platform(text: string): Platform {
 
 function runBehaviour(exits: NonNullable<ImageScript['exits']>): NonNullable<ImageBehaviour['run']> {
   const after = duration('exits.after', exits.after);
-  return 'code' in exits ? { kind: 'exit', after, code: exits.code } : { kind: 'out-of-memory', after };
+  if ('code' in exits) return { kind: 'exit', after, code: exits.code };
+  if (exits.outOfMemory) return { kind: 'out-of-memory', after };
+  throw new ScenarioFailure('image.exits needs `code`, or `outOfMemory: true`');
 }
 
 function pullBehaviour(pull: string): NonNullable<ImageBehaviour['pull']> {
   if (pull === 'missing') return { kind: 'unknown' };
   if (pull === 'denied' || pull === 'private') return { kind: pull };
   if (/^\d/.test(pull)) return { kind: 'time', time: duration('pull', pull) };
+  if (nearestWord(pull, pullErrors) !== undefined) throw invalidChoice('image.pull', pullErrors, pull);
   return { kind: 'error', text: pull };
 }
 

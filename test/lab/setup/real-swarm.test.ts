@@ -1,10 +1,10 @@
 // Importing a real swarm from docker's inspect output, in each format in which users save it.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readRealSwarm } from '../../../src/lab/api/real-swarm/cluster.ts';
 import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { scriptText } from '../../../src/lab/session/export/script-text.ts';
 import { Session } from '../../../src/lab/session/session.ts';
+import { readRealSwarm } from '../../../src/lab/setup/real-swarm/cluster.ts';
 import { type } from '../../released/typist.ts';
 
 let nodes = '';

@@ -1,6 +1,6 @@
 // Properties whose condition is a TypeScript function.
 
-import { Lab } from '../../lab/api/lab.ts';
+import type { Lab } from '../../lab/api/lab.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { oneOf, text } from '../../lab/base/validate.ts';
 import { parseWithin } from '../../lab/properties/conditions/parse.ts';
@@ -8,6 +8,7 @@ import type { Probe } from '../../lab/properties/conditions/probe.ts';
 import type { PropertyHost } from '../../lab/properties/host.ts';
 import { InvalidCondition } from '../../lab/properties/monitor.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
+import { callback, discardIfPromise, isRecord, options } from '../base/validate.ts';
 
 /** A property written in TypeScript. */
 export interface LabProperty {
@@ -25,26 +26,54 @@ export interface LabProperty {
   readonly found?: (lab: Lab) => string;
 }
 
-/** @throws ScenarioFailure if a field is missing or malformed */
-export function customProperty(property: LabProperty): CustomProperty {
+/** The lab object that a condition receives. */
+export interface ConditionLab {
+  readonly lab: Lab;
+  /** Calls a function in which docker commands only read, and take no virtual time. */
+  readonly readOnly: <R>(read: () => R) => R;
+}
+
+const checkFields = options<LabProperty>({
+  name: text,
+  when: text,
+  within: text,
+  holds: callback,
+  found: callback,
+});
+
+/**
+ * @internal
+ * @throws ScenarioFailure if a field is missing or malformed
+ */
+export function customProperty(
+  property: LabProperty,
+  labOf: (host: PropertyHost) => ConditionLab,
+): CustomProperty {
+  if (!isRecord(property))
+    throw new ScenarioFailure('a property must be a string, or an object with name, when and holds');
   const { name, when, within, holds } = property;
   text('the name of a property', name);
   oneOf('always', 'never', 'eventually', 'in the end', 'sometimes')(`"when" of the property "${name}"`, when);
   if (typeof holds !== 'function')
     throw new ScenarioFailure(`"holds" of the property "${name}" must be a function`);
+  checkFields(`the property "${name}"`, property);
   if (when === 'sometimes' && within !== undefined)
     throw new ScenarioFailure(`the property "${name}": "sometimes" covers the whole run, so remove "within"`);
   return {
     text: name,
     operator: when === 'in the end' ? 'eventually' : when,
     within: within === undefined ? undefined : parseWithin(`"within" of the property "${name}"`, within),
-    createProbe: (session) => functionProbe(property, session),
+    createProbe: (host) => functionProbe(property, host, labOf(host)),
   };
 }
 
 const changedSwarm = 'its condition changed the swarm, and may only read';
 
-function functionProbe({ holds, found }: LabProperty, { lab, swarm: { world } }: PropertyHost): Probe {
+function functionProbe(
+  { holds, found }: LabProperty,
+  { swarm: { world } }: PropertyHost,
+  { lab, readOnly }: ConditionLab,
+): Probe {
   let value = false;
   let isRunning = false;
   /** Calls the condition once, for both `unavailable` and `holds`, which are always asked in this order. */
@@ -54,7 +83,7 @@ function functionProbe({ holds, found }: LabProperty, { lab, swarm: { world } }:
     const inputs = world.journal.length;
     isRunning = true;
     try {
-      value = Lab.readOnly(lab, () => requireBoolean(holds(lab)));
+      value = readOnly(() => requireBoolean(holds(lab)));
     } catch (error) {
       // There may be nothing to inspect yet, such as a service that is created later.
       if (error instanceof ScenarioFailure) return error.message.replace(/^at [\d:.]+: /, '');
@@ -69,15 +98,14 @@ function functionProbe({ holds, found }: LabProperty, { lab, swarm: { world } }:
   return {
     unavailable: evaluate,
     holds: () => value,
-    found: () => found?.(lab) ?? `its condition is ${value}`,
+    found: () => readOnly(() => found?.(lab)) ?? `its condition is ${value}`,
   };
 }
 
 /** A Promise, an empty array and a count are all truthy, so they would hold by accident. */
 function requireBoolean(result: unknown): boolean {
   if (typeof result === 'boolean') return result;
-  const isThenable = typeof result === 'object' && result !== null && 'then' in result;
-  if (!isThenable) {
+  if (!discardIfPromise(result)) {
     const type = Array.isArray(result)
       ? 'an array'
       : result === null || result === undefined
@@ -85,8 +113,6 @@ function requireBoolean(result: unknown): boolean {
         : `a value of type ${typeof result}`;
     throw new InvalidCondition(`its condition returned ${type}; it must return true or false`);
   }
-  // The failure is reported here; a rejection must not also crash the test runner.
-  Promise.resolve(result).catch(() => {});
   throw new InvalidCondition(
     'its condition returned a Promise; remove "async", because every method of lab is synchronous',
   );

@@ -9,7 +9,6 @@ import type { HttpRequest } from '../../simulation/model/networking/traffic.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, duration, number, options, type Shape, text, time } from '../base/validate.ts';
 import { containersOn } from '../observe/views.ts';
-import type { LabListener } from './listener.ts';
 
 export interface RequestOptions {
   /**
@@ -72,12 +71,12 @@ type Until = (what: string, condition: () => boolean, limit: string) => void;
 /** Sends single requests and streams of requests. */
 export class RequestSender {
   readonly #swarm: Swarm;
-  readonly #listener: LabListener;
+  readonly #onLine: (who: string, text: string) => void;
   readonly #until: Until;
 
-  constructor(swarm: Swarm, listener: LabListener, until: Until) {
+  constructor(swarm: Swarm, onLine: (who: string, text: string) => void, until: Until) {
     this.#swarm = swarm;
-    this.#listener = listener;
+    this.#onLine = onLine;
     this.#until = until;
   }
 
@@ -93,13 +92,10 @@ export class RequestSender {
       () => this.#swarm.hasRequestsInFlight(origin.host, started),
       () => {
         this.#until(`the requests to ${to} to end`, () => traffic.ended, '1h');
-        this.#listener.onRequest(from ?? clientName, traffic.summary());
+        this.#onLine(from ?? clientName, traffic.summary());
       },
     );
-    this.#listener.onRequest(
-      from ?? clientName,
-      `sends a request to ${to} every ${interval / millisecond} ms`,
-    );
+    this.#onLine(from ?? clientName, `sends a request to ${to} every ${interval / millisecond} ms`);
     const stream = { target: origin.target, every: interval, timeout: limit, keepAlive };
     const started = this.#swarm.startRequests(origin.host, stream, unlimited, (note) => traffic.hear(note));
     return traffic;
@@ -112,7 +108,7 @@ export class RequestSender {
     if (reply === undefined) throw new Error('a request that has ended has a reply');
     const answered = `is answered by ${reply.task === '' ? reply.node : `${reply.task} on ${reply.node}`}`;
     const text = reply.error === '' ? answered : reply.error;
-    this.#listener.onRequest(options.from ?? clientName, `asks ${to}: ${text}`);
+    this.#onLine(options.from ?? clientName, `asks ${to}: ${text}`);
     return reply;
   }
 

@@ -1,10 +1,10 @@
 // The options of `lab.loadBalancer`, and the handle that it returns.
 
-import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
 import { maxRetries, type Retries, retryPolicies } from '../../simulation/cluster/traffic/retries.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, list, number, oneOf, options, text, time } from '../base/validate.ts';
+import type { SwarmSource } from '../observe/views.ts';
 
 export interface LoadBalancerOptions {
   /** The port to listen on. Default: 80. */
@@ -47,6 +47,7 @@ const check = options<LoadBalancerOptions>({
 /** @throws ScenarioFailure for an invalid option */
 export function balancerConfig(given: LoadBalancerOptions): Omit<LoadBalancerConfig, 'role' | 'addr'> {
   check('loadBalancer', given);
+  list(text)('loadBalancer.backends', given.backends);
   const {
     port = 80,
     backends,
@@ -94,10 +95,10 @@ function parseBackend(text: string): { readonly host: string; readonly port: num
 
 export class LoadBalancer {
   readonly name: string;
-  readonly #swarm: Swarm;
+  readonly #source: SwarmSource;
 
-  constructor(swarm: Swarm, name: string) {
-    this.#swarm = swarm;
+  constructor(source: SwarmSource, name: string) {
+    this.#source = source;
     this.name = name;
   }
 
@@ -105,7 +106,7 @@ export class LoadBalancer {
    * The backends that are marked up, such as `worker1:8080`. Empty while the load balancer's machine is down.
    */
   up(): readonly string[] {
-    const { world } = this.#swarm;
+    const { world } = this.#source.swarm;
     const config = world.configOf(this.name);
     const state = world.stateOf(this.name);
     if (config.role !== 'load-balancer' || state?.role !== 'load-balancer') return [];

@@ -161,6 +161,11 @@ export function resized(cluster: ClusterRequest, managers: number, workers: numb
   return { ...rest, managers, workers, ...(left.length > 0 && { nodes: Object.fromEntries(left) }) };
 }
 
+/** A cluster with other sizes, or with the settings of more machines. */
+export function withMachines(cluster: ClusterRequest, changes: Partial<ClusterRequest>): ClusterRequest {
+  return { ...cluster, ...changes, ...(changes.nodes && { nodes: { ...cluster.nodes, ...changes.nodes } }) };
+}
+
 /** Names reserved for machines outside the swarm. */
 export const reservedNames: readonly string[] = [registryHost, clientName];
 

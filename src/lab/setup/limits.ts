@@ -4,9 +4,11 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { sizeLimits } from '../../simulation/model/limits.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import { text } from '../base/validate.ts';
 
 /** @throws ScenarioFailure if the name is invalid or taken, or if there are too many machines */
 export function checkNewMachine({ world, machines }: Swarm, name: string): void {
+  text('the name of a machine', name);
   if (!/^[a-z][a-z0-9-]*$/.test(name)) {
     throw new ScenarioFailure(
       `a machine's name is lower-case letters, digits and dashes, not ${JSON.stringify(name)}`,

@@ -1,0 +1,117 @@
+// `assertScenario`: runs a scenario inside a test runner, and fails as that runner's own assertions do.
+
+import type { LabProperty } from '../../lab/api/custom-property.ts';
+import { Lab } from '../../lab/api/lab.ts';
+import type { Scenario } from '../../lab/api/scenario.ts';
+import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
+import { literalOf } from '../../lab/base/literal.ts';
+import { formatTime } from '../../lab/base/time.ts';
+import type { Seed } from '../../lab/base/validate.ts';
+import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { choices } from '../../tools/campaign/fault-options.ts';
+import { eventSections } from '../../tools/campaign/report-text.ts';
+import { printError } from '../../tools/io/output.ts';
+import { inUserCode } from '../../tools/io/source-location.ts';
+import type { CheckedRun } from '../../tools/run/check-test.ts';
+import { checkTest } from '../../tools/run/check-test.ts';
+import { notSimulatedIn, notSimulatedText } from '../../tools/run/not-simulated.ts';
+import { scenarioWorkload } from '../../tools/run/scenario-workload.ts';
+import { problemLines } from '../../tools/run/session-run.ts';
+import { judge } from '../../tools/sweep/judge.ts';
+import type { RunOutcome } from '../../tools/sweep/outcome.ts';
+import { outcomeOf } from '../../tools/sweep/outcome.ts';
+import type { Schedule } from './schedule.ts';
+import { readSchedule } from './schedule.ts';
+
+export interface ScenarioOptions {
+  /** The scenario runs once with each. Default: 1. */
+  readonly seeds?: readonly Seed[];
+  /** They apply from the start, in addition to those that the script states. */
+  readonly properties?: readonly (string | LabProperty)[];
+  /** Faults that are injected when the script ends, or calls `lab.faults.begin()`. */
+  readonly faults?: Schedule;
+  /** False leaves the faults in force while `eventually` properties are checked. Default: true. */
+  readonly repair?: boolean;
+  /** Goes on after a violation, so that every property gets its verdict. Default: false. */
+  readonly keepGoing?: boolean;
+  /** Fails if something was not simulated, which is otherwise a warning. Default: false. */
+  readonly strict?: boolean;
+  /** Also checks the invariants of the simulator itself. Default: false. */
+  readonly invariants?: boolean;
+}
+
+const checkOptions = options<ScenarioOptions>({
+  seeds: choices(checkSeed),
+  properties: list(checkedLater),
+  faults: checkedLater,
+  repair: boolean,
+  keepGoing: boolean,
+  strict: boolean,
+  invariants: boolean,
+});
+
+/**
+ * Runs a scenario with each seed, until one fails. It rejects with the error that the script has thrown, or with the
+ * violation of a property. The message also has the seed, the last events, and how to repeat the run.
+ */
+export async function assertScenario(scenario: Scenario, given: ScenarioOptions = {}): Promise<void> {
+  // Created before the first `await`, so that its stack has the line of the caller.
+  const verdictError = new ScenarioFailure();
+  checkOptions('assertScenario', given);
+  const { seeds = [1], repair = true, keepGoing = false, strict = false, invariants = false } = given;
+  const schedule =
+    given.faults === undefined ? undefined : readSchedule('assertScenario.faults', given.faults);
+  const test = {
+    workload: scenarioWorkload(scenario, inUserCode),
+    properties: given.properties?.map((each) => (typeof each === 'string' ? each : Lab.propertyOf(each))),
+    faults: schedule && fromSchedule(schedule),
+  };
+  const isUnderFaults = schedule !== undefined && schedule.faults.length > 0;
+  const settings = { strict, invariants, keepsGoing: keepGoing, skipsRepair: !repair, sharesSometimes: true };
+  const runs = [...new Set(seeds.map(String))];
+  const outcomes: RunOutcome[] = [];
+  for (const seed of runs) {
+    const checked = await checkTest({ ...test, seed }, settings);
+    if (checked.broken !== undefined) throw errorOf(scenario, seed, checked, verdictError);
+    outcomes.push(outcomeOf(seed, checked));
+  }
+  const { problems, notes } = judge({ runs, isUnderFaults }, outcomes);
+  if (problems.length > 0)
+    throw extended(verdictError, problems.map(({ message }) => `${message}.`).join('\n'));
+  for (const { message } of notes) warnOnce(`${scenario.title}: ${message}`);
+  for (const entry of notSimulatedIn(outcomes).notSimulated ?? [])
+    warnOnce(`${scenario.title}: not simulated: ${notSimulatedText(entry)}`);
+}
+
+function errorOf({ title }: Scenario, seed: string, { run }: CheckedRun, verdictError: Error): Error {
+  const { session } = run;
+  const thrown = run.error ?? run.failure?.cause;
+  const [violation] = session.properties.failures.filter(({ verdict }) => verdict === 'violated');
+  const details = [
+    `${JSON.stringify(title)} failed with seed ${seed} at ${formatTime(session.swarm.world.now)}.`,
+    ...eventSections(session, violation?.subject),
+    `To repeat this run, call assertScenario with seeds: ${literalOf([seed])}.`,
+  ];
+  if (!(thrown instanceof Error) || Object.isFrozen(thrown) || violation !== undefined)
+    return extended(verdictError, [problemLines(run).join('\n'), ...details].join('\n\n'));
+  const remedy = thrown instanceof Rejection ? (thrown.remedy ?? []) : [];
+  return extended(thrown, ['', remedy, details].flat().join('\n\n'));
+}
+
+/** Adds to the message of an error. Some test runners print only the stack, which has its own copy. */
+function extended(error: Error, text: string): Error {
+  const { message, stack = '' } = error;
+  const frames = stack.slice(stack.indexOf(message) + message.length).replace(/^.*/, '');
+  Object.defineProperty(error, 'message', { value: message + text, writable: true, configurable: true });
+  error.stack = `${error.name}: ${error.message}${frames}`;
+  return error;
+}
+
+/** A property test calls `assertScenario` many times. */
+const warnings = new Set<string>();
+
+function warnOnce(text: string): void {
+  if (!warnings.has(text)) printError(`swarmlab: ${text}`);
+  warnings.add(text);
+}

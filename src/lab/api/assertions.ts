@@ -1,0 +1,99 @@
+// The part of the lab object that gives a run its verdict: assertions and properties.
+
+import { ScenarioFailure } from '../base/failure.ts';
+import { boolean, text } from '../base/validate.ts';
+import { endProperty, expectCondition, stateProperty } from '../operations/conditions.ts';
+import type { LabProperty } from './custom-property.ts';
+import { customProperty } from './custom-property.ts';
+import { isDeepEqual, NotEqual, valueText } from './equality.ts';
+import type { Lab } from './lab.ts';
+import { LabRaft } from './raft.ts';
+
+export class LabAssertions extends LabRaft {
+  /**
+   * Asserts a built-in condition: `lab.expect('web responds')`. One about requests takes the time to send them.
+   * @throws ScenarioFailure if it is false
+   */
+  expect(condition: string): void;
+  /**
+   * Asserts that a value is true.
+   * @throws ScenarioFailure if it is false, or not a boolean
+   */
+  expect(description: string, holds: boolean): void;
+  expect(description: string, ...values: readonly unknown[]): void {
+    if (values.length === 0) {
+      this.#expectCondition(description, false);
+      return;
+    }
+    text('the first argument of lab.expect', description);
+    if (values.length > 1)
+      throw new ScenarioFailure('lab.expect takes one value: compare two with lab.expectEqual');
+    boolean(`the value of lab.expect(${JSON.stringify(description)})`, values[0]);
+    if (!values[0]) throw new ScenarioFailure(`at ${this.time}: expected that ${description}`);
+    this.#pass(description);
+  }
+
+  /** Asserts that a built-in condition is false: `lab.expectNot('has quorum')`. */
+  expectNot(condition: string): void;
+  expectNot(condition: string, ...values: readonly unknown[]): void {
+    if (values.length > 0)
+      throw new ScenarioFailure('lab.expectNot takes only a condition: for a value, use lab.expect');
+    this.#expectCondition(condition, true);
+  }
+
+  /**
+   * Asserts that two values are deeply equal, as `toEqual` does in vitest.
+   * @throws ScenarioFailure if they differ
+   */
+  expectEqual(what: string, found: unknown, expected: unknown): void;
+  expectEqual(what: string, ...values: readonly unknown[]): void {
+    if (typeof what !== 'string' || values.length !== 2)
+      throw new ScenarioFailure(
+        'lab.expectEqual takes a description, the value found and the value expected',
+      );
+    const [found, expected] = values;
+    if (!isDeepEqual(found, expected)) throw new NotEqual(`at ${this.time}: ${what}`, found, expected);
+    this.#pass(`${what}: ${valueText(expected)}`);
+  }
+
+  /**
+   * States a property, which is checked from now on, also after `loadWorld`:
+   * `lab.property('web responds within 20s')`. The run fails unless it holds.
+   */
+  property(this: Lab, property: string | LabProperty): void;
+  property(this: Lab, property: string | LabProperty, ...more: readonly unknown[]): void {
+    if (more.length > 0)
+      throw new ScenarioFailure(
+        "lab.property takes one argument: a string such as 'web responds within 20s', or { name, when, holds }",
+      );
+    const { driver } = this;
+    if (typeof property === 'string')
+      driver.recordAs(['property', property], () => driver.call(stateProperty, [property], true));
+    else {
+      const custom = customProperty(property, () => ({
+        lab: this,
+        readOnly: (read) => this.clients.readOnly(read),
+      }));
+      driver.call(({ properties }) => properties.add(custom, true));
+    }
+  }
+
+  /**
+   * Stops checking a property, once an outage that is in progress has ended.
+   * @param property its text or name, or `all` for every one but those with `eventually`
+   */
+  endProperty(property: string): void {
+    text('the property to end', property);
+    const { driver } = this;
+    driver.recordAs(['property', '--end', property], () => driver.run(endProperty, [property], driver));
+  }
+
+  #expectCondition(condition: string, isNegated: boolean): void {
+    text('a condition', condition);
+    this.#pass(this.driver.run(expectCondition, [condition], { isNegated }, this.driver));
+  }
+
+  #pass(description: string): void {
+    this.driver.session.addStoryLine('kept', '', description);
+  }
+}

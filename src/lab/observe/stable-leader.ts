@@ -1,0 +1,25 @@
+// Whether a swarm has a leader that is not about to change.
+
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { hasDaemon, isRestarting } from '../../simulation/faults/actions.ts';
+import { isMemberReachable } from '../../simulation/manager/peers.ts';
+import { hasPendingRole, reachedMembers } from './blockers.ts';
+
+/** The leader, if it has a quorum, every manager in its reach follows it, and none is joining, leaving or restarting. */
+export function stableLeader(swarm: Swarm): string | undefined {
+  const name = swarm.leader();
+  const leader = name === undefined ? undefined : swarm.managerOf(name);
+  if (name === undefined || leader === undefined || !hasDaemon(swarm, name)) return undefined;
+  const members = [...leader.members.values()];
+  if (members.some(({ host }) => isRestarting(swarm, host))) return undefined;
+  const inReach = reachedMembers(swarm, name);
+  const allFollow = inReach.every(({ host, raftId }) => {
+    const manager = swarm.managerOf(host);
+    return (
+      manager?.raft.term === leader.raft.term &&
+      manager.store.version === leader.store.version &&
+      isMemberReachable(leader, raftId)
+    );
+  });
+  return allFollow && inReach.length > members.length / 2 && !hasPendingRole(swarm) ? name : undefined;
+}

@@ -1,0 +1,84 @@
+// Operations on conditions: asserting one, waiting for one, and stating one as a property. Each takes the
+// condition as a whole or word by word.
+
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { formatTime } from '../base/time.ts';
+import { cachedUntilChange } from '../observe/blockers.ts';
+import { commandProbe } from '../properties/conditions/in-command.ts';
+import { parseProperty } from '../properties/conditions/parse.ts';
+import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
+import type { Session } from '../session/session.ts';
+import type { Caller, WaitLimit } from './wait.ts';
+import { deadlineOf } from './wait.ts';
+
+export interface Expectation {
+  readonly isNegated: boolean;
+  /** Default: the condition. */
+  readonly description?: string;
+}
+
+/** @returns the description of the assertion, which has held */
+export function* expectCondition(
+  session: Session,
+  words: readonly string[],
+  { isNegated, description: given }: Expectation,
+  caller: Caller,
+): Fiber<string> {
+  const probe = commandProbe(words, session);
+  const { measurement } = probe;
+  try {
+    const until = () => measurement?.incomplete() === undefined || caller.interrupted();
+    if (!until()) yield { until, deadline: Number.POSITIVE_INFINITY };
+  } finally {
+    measurement?.stop();
+  }
+  const description = given || `${isNegated ? 'not ' : ''}${words.join(' ')}`;
+  const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
+  if (unavailable === undefined && probe.holds() !== isNegated) return description;
+  const message = `at ${formatTime(session.swarm.world.now)}: expected ${description}, but ${unavailable ?? probe.found()}`;
+  throw unavailable === undefined ? new ScenarioFailure(message) : new NotTested(message);
+}
+
+/** @throws WaitFailure at the timeout, or as soon as the condition can no longer become true */
+export function* waitForCondition(session: Session, words: readonly string[], limit: WaitLimit): Fiber<void> {
+  const { swarm, fibers, properties, inspector } = session;
+  const { timeout, caller } = limit;
+  const deadline = deadlineOf(session, limit);
+  const probe = commandProbe(words, session);
+  const impossible = cachedUntilChange(swarm, () => probe.impossible?.());
+  const stuck = cachedUntilChange(swarm, () => probe.stuck?.());
+  // Another terminal or a background job may still step in.
+  const isAlone = () => caller.isShared !== true && fibers.size - properties.fiberCount === 1;
+  const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
+  try {
+    yield { until: () => isTrue(probe) || caller.interrupted() || isHopeless(), deadline };
+  } finally {
+    probe.measurement?.stop();
+  }
+  if (isTrue(probe) || caller.interrupted()) return;
+  const reason = impossible() ?? stuck() ?? whyFalse(probe);
+  throw new WaitFailure(inspector.time, `"${words.join(' ')}"`, isHopeless() ? undefined : timeout, reason);
+}
+
+/** A malformed property fails the run, even if the caller handles the error. */
+export function stateProperty(
+  { properties }: Session,
+  words: readonly string[],
+  isPersistent: boolean,
+): void {
+  try {
+    properties.add(parseProperty(...words), isPersistent);
+  } catch (error) {
+    if (error instanceof ScenarioFailure) properties.reject(words.join(' '), error.message);
+    throw error;
+  }
+}
+
+/** @param words a property, the name of one that is written in TypeScript, or `all` */
+export function endProperty({ properties }: Session, words: readonly string[], caller: Caller): Fiber<void> {
+  const name = words.join(' ');
+  if (name === 'all') return properties.end(undefined, caller.interrupted);
+  const stated = properties.inForce.find(({ property }) => property.text === name);
+  return properties.end(stated?.property ?? parseProperty(...words), caller.interrupted);
+}

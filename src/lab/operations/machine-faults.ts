@@ -1,0 +1,124 @@
+// Operations that inject and repair the faults of machines. If one machine is refused, none is changed.
+
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { hasDaemon, killContainer, restartInOrder } from '../../simulation/faults/actions.ts';
+import { clearFaults } from '../../simulation/faults/repair.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { duration, nonNegativeDuration, number, oneOf, options, text, time } from '../base/validate.ts';
+import type { Session } from '../session/session.ts';
+import type { WaitLimit } from './wait.ts';
+import { waitFor } from './wait.ts';
+
+export function crash(session: Session, hosts: readonly string[]): void {
+  injectOnEach(session, 'crash', hosts);
+}
+
+/** @param boot how long the machines take to boot. Default: they are on at once */
+export function restart(session: Session, hosts: readonly string[], boot?: string): void {
+  if (boot === undefined) {
+    injectOnEach(session, 'restart', hosts);
+    return;
+  }
+  const delay = nonNegativeDuration('the boot time', boot);
+  for (const host of session.hosts(hosts)) session.swarm.faultLater({ kind: 'restart', host }, delay);
+}
+
+export function pause(session: Session, hosts: readonly string[]): void {
+  requireOn(session, hosts);
+  injectOnEach(session, 'pause', hosts);
+}
+
+export function resume(session: Session, hosts: readonly string[]): void {
+  injectOnEach(session, 'resume', hosts);
+}
+
+export function wipe(session: Session, hosts: readonly string[]): void {
+  const on = session.hosts(hosts).find((host) => session.swarm.world.isUp(host));
+  if (on !== undefined) throw new ScenarioFailure(`${on} is on: \`lab crash ${on}\` turns it off first`);
+  injectOnEach(session, 'wipe', hosts);
+}
+
+function injectOnEach(
+  session: Session,
+  kind: 'crash' | 'restart' | 'pause' | 'resume' | 'wipe',
+  hosts: readonly string[],
+): void {
+  for (const host of session.hosts(hosts)) session.swarm.fault({ kind, host });
+}
+
+export function requireOn(session: Session, hosts: readonly string[]): void {
+  const off = session.hosts(hosts).find((host) => !session.swarm.world.isUp(host));
+  if (off !== undefined) throw new ScenarioFailure(`${off} is off: \`lab restart ${off}\` turns it on`);
+}
+
+export function requireNotFrozen(session: Session, hosts: readonly string[]): void {
+  const frozen = session.hosts(hosts).find((host) => session.swarm.world.isPaused(host));
+  if (frozen !== undefined)
+    throw new ScenarioFailure(`${frozen} is frozen: \`lab resume ${frozen}\` resumes it`);
+}
+
+/** Begins `reboot`, or `systemctl restart docker`. */
+export function restartGracefully(
+  session: Session,
+  names: readonly string[],
+  what: 'machine' | 'daemon',
+): void {
+  const machines = names.map((name) => session.machine(name));
+  const silent = machines.find((machine) => !hasDaemon(session.swarm, machine));
+  if (silent !== undefined)
+    throw new ScenarioFailure(`the engine of ${silent} is not running: \`lab repair\` brings it back`);
+  for (const machine of machines) restartInOrder(session.swarm, machine, what);
+}
+
+export function kill(session: Session, service: string, machine: string): void {
+  text('the name of a service', service);
+  if (!killContainer(session.swarm, session.machine(machine), service))
+    throw new ScenarioFailure(
+      `no container of ${service} runs on ${machine}: \`docker service ps ${service}\` shows where they do`,
+    );
+}
+
+export function slowDisk(session: Session, hosts: readonly string[], latency: string): void {
+  const syncLatency = nonNegativeDuration('the latency of a disk', latency);
+  for (const host of session.hosts(hosts)) session.swarm.fault({ kind: 'slow-disk', host, syncLatency });
+}
+
+/** Waits until a machine writes to its disk, and cuts the power in the middle of that write. */
+export function* tearWrite(session: Session, host: string, limit: WaitLimit): Fiber<void> {
+  const { swarm } = session;
+  // A machine that is booting, or that a fault schedule will repair, may still write.
+  if (swarm.hasScheduledInputs || session.faults.isRunning) session.host(host);
+  else requireOn(session, [host]);
+  if (yield* waitFor(session, `${host} to write to its disk`, () => swarm.world.isWriting(host), limit))
+    swarm.fault({ kind: 'crash', host, torn: true });
+}
+
+export interface ClockOptions {
+  /** The rate of the clock; 200 is twice the normal rate. Default: 100. */
+  readonly percent?: number;
+  /** A one-time jump, such as `30s` or `-1h`. Default: none. */
+  readonly offset?: string;
+}
+
+const checkClock = options<ClockOptions>({ percent: number, offset: time });
+
+export function clock(session: Session, host: string, given: ClockOptions): void {
+  session.host(host);
+  checkClock('clock', given);
+  const { percent = 100, offset = '0s' } = given;
+  if (!(percent > 0)) throw new ScenarioFailure(`clock.percent must be more than 0, not ${percent}`);
+  const ratePpm = Math.round(percent * 10_000);
+  session.swarm.fault({ kind: 'clock', host, ratePpm, offset: duration('clock.offset', offset) });
+}
+
+export function registry(session: Session, state: string): void {
+  oneOf('up', 'down')('the registry state', state);
+  session.swarm.setRegistryDown(state === 'down');
+}
+
+/** Clears all faults, those of the network too. */
+export function repair(session: Session): void {
+  if (session.isPastConcealed)
+    throw new ScenarioFailure('this swarm is an exercise: find the fault, and repair only that');
+  clearFaults(session.swarm);
+}

@@ -1,0 +1,64 @@
+// Operations that answer a question about a world, and change nothing.
+
+import type { UpdateState } from '../../simulation/model/state.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { runsOn } from '../observe/running.ts';
+import type { NodeView } from '../observe/views.ts';
+import type { Session } from '../session/session.ts';
+
+export interface Status {
+  /** Undefined if there is none. Nodes and services are then as last recorded. */
+  readonly leader: string | undefined;
+  readonly machines: readonly MachineStatus[];
+  readonly services: readonly ServiceStatus[];
+}
+
+export interface MachineStatus {
+  readonly name: string;
+  readonly power: 'on' | 'off' | 'frozen';
+  /** Whether Docker is stopped on a machine that is on. */
+  readonly isEngineStopped: boolean;
+  /** Undefined if it is not in the swarm, or no manager runs. */
+  readonly node: NodeView | undefined;
+  /** The names of the tasks whose containers run on it. */
+  readonly containers: readonly string[];
+}
+
+export interface ServiceStatus {
+  readonly name: string;
+  /** The tasks whose containers really run. */
+  readonly running: number;
+  readonly converged: boolean;
+  readonly update: UpdateState | undefined;
+}
+
+export function statusOf(session: Session): Status {
+  session.requireExplanations();
+  const { inspector, swarm } = session;
+  const { world } = swarm;
+  const nodes = swarm.state() === undefined ? [] : inspector.nodes();
+  return {
+    leader: inspector.leader(),
+    machines: swarm.machines.map(({ name }) => ({
+      name,
+      power: world.isPaused(name) ? 'frozen' : world.isUp(name) || world.hasExited(name) ? 'on' : 'off',
+      isEngineStopped: world.hasExited(name),
+      node: nodes.find((node) => node.name === name),
+      containers: world.isUp(name) ? inspector.containers(name) : [],
+    })),
+    services: (swarm.state()?.list('service') ?? []).map(({ spec: { name }, updateStatus }) => ({
+      name,
+      running: inspector.running(name).filter(({ id, node }) => runsOn(world, node, id)).length,
+      converged: inspector.converged(name),
+      update: updateStatus?.state,
+    })),
+  };
+}
+
+/** The subject of an explanation of why a task or service is not on a node, or on any. */
+export function whyNotSubject(session: Session, first: string, second: string | undefined): string {
+  if (second !== undefined) return `why-not ${session.machine(first)} for ${second}`;
+  if (session.swarm.machines.some(({ name }) => name === first))
+    throw new ScenarioFailure(`say what is not on ${first}: \`lab why-not ${first} web.1\``);
+  return `placement ${first}`;
+}

@@ -1,0 +1,114 @@
+// Operations that change what a world consists of: its machines, load balancers and images.
+
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { parseImage } from '../../simulation/model/images/image.ts';
+import { makeLabels } from '../../simulation/model/labels.ts';
+import type { NodeRole } from '../../simulation/model/state.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { mapOf, oneOf, options, parsed, text } from '../base/validate.ts';
+import type { Session } from '../session/session.ts';
+import type { MachineRequest } from '../setup/cluster.ts';
+import type { ImageScript } from '../setup/image.ts';
+import { imageBehaviour } from '../setup/image.ts';
+import { checkNewMachine } from '../setup/limits.ts';
+import type { LoadBalancerOptions } from '../setup/load-balancer.ts';
+import { balancerConfig, LoadBalancer } from '../setup/load-balancer.ts';
+import { crash, wipe } from './machine-faults.ts';
+import { checkPort } from './network-faults.ts';
+import type { Caller } from './wait.ts';
+
+export const joinRoles = ['worker', 'manager', 'none'] as const;
+
+export interface NewMachineOptions extends Pick<MachineRequest, 'engineLabels'> {
+  /** The role in which it joins the swarm. Default: `none`, which does not join. */
+  readonly role?: (typeof joinRoles)[number];
+}
+
+const checkMachine = options<NewMachineOptions>({ role: oneOf(...joinRoles), engineLabels: mapOf(text) });
+
+export function* addMachine(
+  session: Session,
+  name: string,
+  given: NewMachineOptions,
+  caller: Caller,
+): Fiber<void> {
+  checkMachine('addMachine', given);
+  const { role = 'none', engineLabels } = given;
+  const { swarm } = session;
+  if (swarm.machines.some((machine) => machine.name === name))
+    throw new ScenarioFailure(
+      `machine ${name} already exists: \`lab restart ${name}\` turns it on if it is off`,
+    );
+  checkNewMachine(swarm, name);
+  const manager = swarm.leader();
+  if (role !== 'none' && manager === undefined) {
+    throw new ScenarioFailure(
+      `${name} cannot join because the swarm has no leader: \`lab node add --role none ${name}\` adds it without joining`,
+    );
+  }
+  swarm.addMachine({
+    name,
+    role: 'worker',
+    ...(engineLabels && { engineLabels: makeLabels(Object.entries(engineLabels)) }),
+  });
+  swarm.advance(0);
+  session.machinesChanged();
+  if (role !== 'none' && manager !== undefined) yield* join(session, name, role, manager, caller);
+}
+
+function* join(
+  { swarm }: Session,
+  name: string,
+  role: NodeRole,
+  manager: string,
+  caller: Caller,
+): Fiber<void> {
+  const tokens = swarm.state()?.list('cluster')[0]?.joinTokens;
+  if (tokens === undefined) throw new Error('the leader has no cluster object');
+  const command = swarm.sendCommand(name, {
+    kind: 'node.join',
+    manager,
+    token: tokens[role],
+    availability: 'active',
+  });
+  let answer = swarm.answerTo(command);
+  yield {
+    until: () => {
+      answer ??= swarm.answerTo(command);
+      return answer !== undefined || caller.interrupted();
+    },
+    deadline: Number.POSITIVE_INFINITY,
+  };
+  if (answer !== undefined && 'error' in answer)
+    throw new ScenarioFailure(`${name} was started, but did not join the swarm: ${answer.error.message}`);
+}
+
+/** Powers a machine off and erases its disk. */
+export function removeMachine(session: Session, name: string): void {
+  const { world } = session.swarm;
+  if (world.isUp(session.machine(name)) || world.hasExited(name)) crash(session, [name]);
+  wipe(session, [name]);
+}
+
+export function addLoadBalancer(session: Session, name: string, given: LoadBalancerOptions): LoadBalancer {
+  const { swarm } = session;
+  checkNewMachine(swarm, name);
+  const config = balancerConfig(given);
+  for (const backend of given.backends) checkPort(backend);
+  session.hosts(config.backends.map(({ host }) => host));
+  swarm.addLoadBalancer(name, config);
+  return new LoadBalancer(session, name);
+}
+
+/** @param on default: every machine */
+export function defineImage(
+  session: Session,
+  name: string,
+  script: ImageScript,
+  on: string | undefined,
+): void {
+  text('the name of an image', name);
+  if (on !== undefined) session.machine(on);
+  parsed(`${JSON.stringify(name)} is not a valid image name, such as nginx:1.27`, name, parseImage);
+  session.swarm.scriptImage(name, imageBehaviour(script), on);
+}
