@@ -27,7 +27,7 @@ import {
 } from './plan.ts';
 import { type ToleranceFault, toleranceFaults } from './result.ts';
 import { Runner, type SearchSpec } from './runs.ts';
-import { withWorstPlacements } from './worst-placement.ts';
+import { withWorstPlacements } from './search.ts';
 
 export interface ToleranceOptions extends StackOptions {
   /** Default: the file's own; without those, the quorum and one running task of each service. */

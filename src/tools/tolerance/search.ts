@@ -1,14 +1,29 @@
 // The strategy of a search: every set, smallest first, except those that are known to break every property.
 // Then a closer look at those that come near a limit.
 
+import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
+import { listOf } from '../../lab/base/wording.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 import { type Shard, wholeSweep } from '../sweep/shard.ts';
 import type { Strategy } from '../sweep/sweep.ts';
+import type { Baseline } from './baseline.ts';
 import { closerRuns, looks } from './closer-look.ts';
-import { type PlannedRun, type PropertyPlan, runsOf, setsIn, verdictFor } from './plan.ts';
+import {
+  type FurtherPlacement,
+  failureIn,
+  type PlannedRun,
+  type PropertyPlan,
+  runsOf,
+  type SearchPlan,
+  type SeedPlan,
+  setsIn,
+  verdictFor,
+} from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
 import type { FailureSet } from './result.ts';
+import type { Runner } from './runs.ts';
+import { WorstLosses } from './worst-placement.ts';
 
 export class EverySet implements Strategy<RunOutcome> {
   readonly prepared: PreparedSearch;
@@ -83,5 +98,50 @@ export class EverySet implements Strategy<RunOutcome> {
         yield name;
       }
     }
+  }
+}
+
+/** A placement that one deployment in five has is then missed about once in 20,000 searches. */
+const maxFurtherSeeds = 40;
+
+/** Adds further seeds, each with the sets that take more tasks of a service than any of their kind before. */
+export async function withWorstPlacements(
+  plan: SearchPlan,
+  runner: Runner,
+  seedPlanOf: (seed: string, baseline: Baseline) => SeedPlan,
+): Promise<SearchPlan> {
+  const worst = new WorstLosses(plan);
+  for (const each of plan.seeds) worst.add(each, (await runner.baseline(each.seed)).settled);
+  const furtherPlacements: FurtherPlacement[] = [];
+  const failing: string[] = [];
+  for (const seed of plan.closerSeeds?.slice(0, maxFurtherSeeds) ?? []) {
+    if (worst.isReached) break;
+    const baseline = await passingBaseline(plan, runner, seed);
+    if (baseline === undefined) {
+      failing.push(seed);
+      continue;
+    }
+    const seedPlan = seedPlanOf(seed, baseline);
+    const sets = worst.add(seedPlan, baseline.settled);
+    if (sets.length > 0) furtherPlacements.push({ ...seedPlan, sets });
+  }
+  const note = `Further seeds that fail even without a fault, and are not part of this answer: ${listOf(failing)} (--seeds).`;
+  return { ...plan, furtherPlacements, notes: failing.length === 0 ? plan.notes : [...plan.notes, note] };
+}
+
+/** Undefined if the seed fails by itself, for which no set must be blamed. */
+async function passingBaseline(
+  { properties }: SearchPlan,
+  runner: Runner,
+  seed: string,
+): Promise<Baseline | undefined> {
+  try {
+    const run = await runner.baseline(seed);
+    return properties.some(({ text, baseline }) => !baseline && failureIn(run.outcome, text))
+      ? undefined
+      : run;
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return undefined;
+    throw error;
   }
 }

@@ -136,7 +136,9 @@ describe('a campaign', () => {
     const total = first.faults.total + second.faults.total;
     expect(summary).toMatchObject({ verdict: 'held', finished: true, faults: { total, leader: 0 } });
     const { out } = await check(tiny, { seeds: ['3', '5'] });
-    expect(out).toMatch(new RegExp(`Seeds run: 3, 5\nFaults injected: ${total} \\(.+\\), 0 on the leader\n`));
+    expect(out).toMatch(
+      new RegExp(`Seeds run: 3, 5\nFaults injected: ${total} \\(.+\\); the leader was hit 0 times\n`),
+    );
   });
 
   test('that injects no fault is not tested', async () => {

@@ -71,10 +71,11 @@ test.each([
       expect((await runner.baseline(swarm.seed)).fork).toBeDefined();
       const runs = [...setsIn(plan)].flatMap((set) => runsOf(plan, set));
       for (const { name } of runs.filter((_, i) => (i + offset) % Math.ceil(runs.length / 4) === 0)) {
-        const steps = readSteps(readRunName(name).faults) ?? [];
+        const { seed, faults } = readRunName(name);
+        const steps = readSteps(faults) ?? [];
         // The first run leaves the forks of a sequence.
-        await runner.runSteps(swarm.seed, steps);
-        const forked = await runner.runSteps(swarm.seed, steps);
+        await runner.runSteps(seed, steps);
+        const forked = await runner.runSteps(seed, steps);
         const schedule = scheduleText(forked.run.session.faults.schedule);
         const scratch = await fromScratch(runner.subject, { run: name, schedule });
         expect(forked.run.session.swarm.world.digest, name).toBe(scratch.run.session.swarm.world.digest);
