@@ -113,8 +113,8 @@ export class Waiter extends Inspector {
   }
 
   /**
-   * Waits until a leader has a quorum, every manager in its reach follows it, and none is joining, leaving or
-   * restarting. Returns its name.
+   * Waits until a leader has a quorum and knows the state of every node, and no manager is catching up, joining,
+   * leaving or restarting. Returns its name.
    */
   untilStableLeader(limit = '5m'): string {
     const never = () => leaderBlocker(this.#swarm);

@@ -5,11 +5,15 @@ import { hasDaemon, isRestarting } from '../../simulation/faults/actions.ts';
 import { isMemberReachable } from '../../simulation/manager/peers.ts';
 import { hasPendingRole, reachedMembers } from './blockers.ts';
 
-/** The leader, if it has a quorum, every manager in its reach follows it, and none is joining, leaving or restarting. */
+/**
+ * The leader, if it has a quorum and knows the state of every node, every manager in its reach follows it, and none
+ * is joining, leaving or restarting.
+ */
 export function stableLeader(swarm: Swarm): string | undefined {
   const name = swarm.leader();
   const leader = name === undefined ? undefined : swarm.managerOf(name);
   if (name === undefined || leader === undefined || !hasDaemon(swarm, name)) return undefined;
+  if (swarm.state()?.list('node').some(({ status }) => status.state === 'unknown')) return undefined;
   const members = [...leader.members.values()];
   if (members.some(({ host }) => isRestarting(swarm, host))) return undefined;
   const inReach = reachedMembers(swarm, name);
