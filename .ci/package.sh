@@ -93,6 +93,23 @@ run_property_test() {
   exits_with 1 $replay 2>&1 | grep 'the property "web.running >= 3" is violated'
 }
 
+# The examples of the testing guide compile and pass, and each fails once its setup has a flaw.
+# Needs what run_property_test has left in the project, and the types of Node.js.
+run_typed_examples() {
+  local failure
+  cp -r "$checkout/test/apps/testing/examples" .
+  "$checkout/node_modules/.bin/tsc" examples/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
+  node_modules/.bin/vitest run --no-isolate --testTimeout 120000 --reporter=tap-flat examples/
+  sed -i "s/'rollback'/'pause'/" examples/release.*
+  sed -i "s/, spread: \['node.labels.zone'\]//" examples/zones.*
+  sed -i "s/failureAction: 'continue'/&, delay: '2m'/" examples/deployment.*
+  sed -i 's/replicas: 5/&, maxReplicasPerNode: 1/' examples/model.*
+  NO_COLOR=1 exits_with 1 node_modules/.bin/vitest run --no-isolate --testTimeout 120000 examples/ >report 2>&1
+  for failure in 'Tests  4 failed' '^+ *"web:bad",' 'both zones run: violated' 'timed out after 5m' '^Counterexample: \[lab\.'; do
+    grep -m 1 "$failure" report
+  done
+}
+
 # Needs vitest, fast-check, dockerode and the types of dockerode and Node.js in the project.
 run_server_example() {
   local tsc=("$checkout/node_modules/.bin/tsc" --noEmit --strict --target es2023 --module nodenext)

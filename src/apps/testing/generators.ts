@@ -161,6 +161,8 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
     parts.map(({ cluster, seed, rounds }) => ({
       ...planIn(cluster, seed),
       faults: { options: faultOptions, rounds },
+      // fast-check would print the rounds before they are shrunk, and the source of each function.
+      [fc.toStringMethod]: () => `the plan with seed ${seed}`,
     })),
   );
 }

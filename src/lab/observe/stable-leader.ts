@@ -13,7 +13,13 @@ export function stableLeader(swarm: Swarm): string | undefined {
   const name = swarm.leader();
   const leader = name === undefined ? undefined : swarm.managerOf(name);
   if (name === undefined || leader === undefined || !hasDaemon(swarm, name)) return undefined;
-  if (swarm.state()?.list('node').some(({ status }) => status.state === 'unknown')) return undefined;
+  if (
+    swarm
+      .state()
+      ?.list('node')
+      .some(({ status }) => status.state === 'unknown')
+  )
+    return undefined;
   const members = [...leader.members.values()];
   if (members.some(({ host }) => isRestarting(swarm, host))) return undefined;
   const inReach = reachedMembers(swarm, name);

@@ -5,6 +5,7 @@ import { isFault, isReverse } from '../../../simulation/faults/records.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import type { Watcher, World } from '../../../simulation/sim/world.ts';
+import { ScenarioFailure } from '../../base/failure.ts';
 import { quoted } from '../../base/shell-words.ts';
 import type { ImageScript } from '../../setup/image.ts';
 import type { Session } from '../session.ts';
@@ -75,16 +76,20 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     pending.edit((line) => [...writes, line].join('\n'));
   }
 
-  /** Calls an action. If it succeeds, it is recorded as the `lab` command with these arguments, and not by its effects. */
+  /** Calls an action. Unless it is refused, it is recorded as the `lab` command with these arguments, not by its effects. */
   command<R>(words: readonly string[], action: () => R): R {
     const { now } = this.#world;
     this.#isInCommand = true;
+    let isRefused = false;
     try {
-      const result = action();
-      this.#lab(['lab', ...words.map(quoted)].join(' '), now);
-      return result;
+      return action();
+    } catch (error) {
+      // Any other error has ended the run in the middle of the action, which may be the cause.
+      isRefused = error instanceof ScenarioFailure;
+      throw error;
     } finally {
       this.#isInCommand = false;
+      if (!isRefused) this.#lab(['lab', ...words.map(quoted)].join(' '), now);
     }
   }
 
