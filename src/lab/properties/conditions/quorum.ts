@@ -6,7 +6,10 @@ import { cachedUntilChange, countReachedMembers, leaderBlocker } from '../../obs
 import type { Probe } from './probe.ts';
 
 export function quorumProbe(swarm: Swarm): Probe {
-  const reason = cachedUntilChange(swarm, () => leaderBlocker(swarm) ?? whyNoQuorum(swarm));
+  const read = (): string | undefined => leaderBlocker(swarm) ?? whyNoQuorum(swarm);
+  const cached = cachedUntilChange(swarm, () => ({ reason: read(), managers: swarm.managers().length }));
+  // A daemon that shuts down stops its manager before the swarm notes any change.
+  const reason = () => (cached().managers === swarm.managers().length ? cached().reason : read());
   return {
     holds: () => reason() === undefined,
     found: () => reason() ?? 'the leader reaches a majority',
