@@ -79,10 +79,13 @@ function addCampaignMerge(parent: Command, ...more: readonly string[]): void {
   });
 }
 
-/** A saved session has its own machines and seed, and a real swarm its own machines. */
+/** A saved session has its own machines and seed, and a project or a real swarm its own machines. */
 function warnAboutReplacedSetup(command: Command, { load, from }: Pick<ShellFlags, 'load' | 'from'>): void {
   const size = ['--managers', '--workers'];
-  if (load !== undefined)
+  if (command.args.length > 0) {
+    if (load !== undefined) command.error('error: give a project or --load, not both');
+    warnAboutIgnored(command, isOneOf(...size, '--fresh'), 'does not apply to a project');
+  } else if (load !== undefined)
     warnAboutIgnored(command, isOneOf(...size, '--from', '--fresh', '--seed'), 'does not apply with --load');
   else if (from !== undefined) warnAboutIgnored(command, isOneOf(...size), 'does not apply with --from');
 }
@@ -92,7 +95,7 @@ const run = program
   .description('run a scenario, a script or a plan')
   .argument(
     '[file]',
-    'a .ts or .js module that exports one or more scenarios, a .sh script, a .json plan, or a stack file',
+    'a .ts or .js module that exports one or more scenarios, a .sh script, a .json plan, or a project: a stack file, a folder or its swarmlab.yml',
   )
   .option('--seed <seed>', 'seed for all random choices', seedText, '1')
   .addOption(
@@ -132,7 +135,10 @@ const campaignJson = 'print one line of JSON per seed and a summary, without shr
 const campaign = program
   .command('campaign')
   .description('run a script, scenario or stack under many faults, and shrink those that break it')
-  .argument('[file]', 'the script, scenario, plan, saved session or stack file that each run executes')
+  .argument(
+    '[file]',
+    'the script, scenario, plan, saved session, stack file or project folder that each run executes',
+  )
   .addOption(propertyOption())
   .addOption(strictOption())
   .action(async (file: string | undefined, flags: CampaignFlags, command: Command) => {
@@ -167,7 +173,7 @@ const check = program
   )
   .argument(
     '[files...]',
-    'stack files, merged in order, or - for standard input; or, for a campaign, the script, scenario, plan or saved session that each run executes (default: a campaign on generated swarms)',
+    'a project folder, or stack files, merged in order, or - for standard input; or, for a campaign, the script, scenario, plan or saved session that each run executes (default: a campaign on generated swarms)',
   )
   .optionsGroup('Options:')
   .addOption(propertyOption())
@@ -234,10 +240,13 @@ addCampaignMerge(check, '--regressions');
 const tolerance = program
   .command('tolerance')
   .description('try every set of machine failures, and say how many are tolerated and which sets break what')
-  .argument('[files...]', 'scripts, scenarios, plans, saved sessions or stack files; several are compared')
+  .argument(
+    '[files...]',
+    'scripts, scenarios, plans, saved sessions, stack files or project folders; several are compared',
+  )
   .option(
     '--property <line>',
-    "a property that must hold; repeatable (default: the file's own, or else the quorum and one running task of each service)",
+    "a property that must hold; repeatable (default: the file's own, or else the quorum, one running task of each service, and the data of a project)",
     collect,
   )
   .option('--up-to <number>', 'the size of the largest sets (default: 3)', wholeNumber(1, 100))
@@ -290,6 +299,8 @@ program
 program
   .command('shell')
   .description('run docker and lab commands interactively on a simulated swarm')
+  .argument('[project]', 'a stack file, a folder or its swarmlab.yml, to deploy first')
+  .option('--env-file <file>', 'read the variables of the project from a .env file; repeatable', collect)
   .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
   .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
   .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
@@ -302,6 +313,7 @@ program
   .option('--plan <file>', 'on exit, write the commands as a plan, or as a script if the name ends in .sh')
   .action(
     async (
+      project: string | undefined,
       { managers, workers, seed, fresh = false, speed: rate, ...files }: ShellFlags,
       command: Command,
     ) => {
@@ -309,6 +321,7 @@ program
       const { runShell } = await import('./apps/cli/shell.ts');
       const beginning = { seed, cluster: { managers, workers }, fresh };
       exitCode = await runShell(beginning, {
+        project,
         ...files,
         rate: rate === 'max' ? Number.POSITIVE_INFINITY : rate,
       });
@@ -354,6 +367,8 @@ program
 program
   .command('serve')
   .description('serve the Docker Engine API of a simulated swarm to real clients')
+  .argument('[project]', 'a stack file, a folder or its swarmlab.yml, to deploy first')
+  .option('--env-file <file>', 'read the variables of the project from a .env file; repeatable', collect)
   .option('--port <port>', 'port to listen on; 0 picks a free one', wholeNumber(0, 65_535), 2375)
   .option('--host <address>', 'address to listen on', '127.0.0.1')
   .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
@@ -379,16 +394,16 @@ program
   )
   .option('--load <file>', 'resume a saved session')
   .option('--save <file>', 'save the session when Ctrl-C stops the server')
-  .action(async (flags: ServeFlags, command: Command) => {
+  .action(async (project: string | undefined, flags: ServeFlags, command: Command) => {
     warnAboutReplacedSetup(command, flags);
     const { serveCommand } = await import('./apps/cli/serve.ts');
-    exitCode = await serveCommand(flags);
+    exitCode = await serveCommand({ ...flags, project });
   });
 
 program
   .command('play')
   .description('open the playground: a swarm in a web page')
-  .argument('[file]', 'a plan, saved session, script or scenario to open')
+  .argument('[file]', 'a plan, saved session, script, scenario, stack file or project folder to open')
   .option('--port <port>', 'port to listen on; 0 picks a free one', wholeNumber(0, 65_535), 8111)
   .option('--no-open', 'print the address without opening a browser')
   .action(async (file: string | undefined, flags: PlayFlags) => {

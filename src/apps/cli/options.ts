@@ -51,6 +51,10 @@ export function strictOption(): Option {
 export function addStackOptions(command: Command): Command {
   return command
     .option(
+      '--project <path>',
+      'deploy this stack file, folder or swarmlab.yml before a script or scenario starts',
+    )
+    .option(
       '--swarm <file>',
       'use a real swarm, described by saved docker output; without a stack file, its own services',
     )

@@ -32,6 +32,9 @@ export interface ServeFlags {
   readonly property?: readonly string[];
   readonly machinePorts?: boolean;
   readonly json?: boolean;
+  /** A stack file, a folder or its `swarmlab.yml`, which is deployed first. */
+  readonly project?: string | undefined;
+  readonly envFile?: readonly string[];
   readonly load?: string;
   readonly save?: string;
 }
@@ -47,7 +50,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   let session: Session;
   try {
     if (flags.save !== undefined) checkWritable(flags.save);
-    session = openSession(flags);
+    session = await openSession(flags);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
@@ -104,20 +107,14 @@ function reportVerdicts(session: Session, json: boolean): boolean {
   return passed;
 }
 
-function openSession({
-  seed,
-  managers,
-  workers,
-  from,
-  fresh = false,
-  load,
-  property = [],
-}: ServeFlags): Session {
+async function openSession(flags: ServeFlags): Promise<Session> {
+  const { seed, managers, workers, from, fresh = false, project, load, property = [] } = flags;
   const properties = property.map((line) => asUsageError(() => parseProperty(line)));
   const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
   const session = new Session({ seed, cluster, fresh });
   if (load !== undefined) loadSession(session, load);
-  for (const each of properties) session.properties.add(each, true);
+  if (project !== undefined) await (await import('./enter-project.ts')).enterProject(session, project, flags);
+  else for (const each of properties) session.properties.add(each, true);
   return session;
 }
 

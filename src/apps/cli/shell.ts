@@ -25,6 +25,9 @@ export interface ShellFlags {
   readonly paused?: boolean;
   /** The file of docker output that describes a real swarm. Its machines replace the default ones. */
   readonly from?: string;
+  /** A stack file, a folder or its `swarmlab.yml`, which is deployed first. */
+  readonly project?: string | undefined;
+  readonly envFile?: readonly string[];
   readonly load?: string;
   readonly save?: string;
   /** The file to write the commands to, as a plan. */
@@ -36,15 +39,15 @@ export interface ShellFlags {
  *
  * @returns the exit code
  */
-export async function runShell(
-  beginning: Beginning,
-  { rate, paused = false, from, load, save, plan }: ShellFlags,
-): Promise<number> {
+export async function runShell(beginning: Beginning, flags: ShellFlags): Promise<number> {
+  const { rate, paused = false, from, project, load, save, plan } = flags;
   let session: Session;
   try {
     session = new Session(from === undefined ? beginning : { ...beginning, cluster: clusterFromFile(from) });
     if (save !== undefined) checkWritable(save);
     if (load !== undefined) loadSession(session, load);
+    if (project !== undefined)
+      await (await import('./enter-project.ts')).enterProject(session, project, flags);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);

@@ -47,5 +47,7 @@ export function asUsageError<R>(check: () => R): R {
 /** Starts the message of a ScenarioFailure with the name of a file, unless it does already or is about a flag. */
 export function inFile(file: string, error: unknown): unknown {
   if (!(error instanceof ScenarioFailure) || error instanceof UsageError) return error;
-  return error.message.startsWith(`${file}:`) ? error : new ScenarioFailure(`${file}: ${error.message}`);
+  return 'place' in error || error.message.startsWith(`${file}:`)
+    ? error
+    : new ScenarioFailure(`${file}: ${error.message}`);
 }

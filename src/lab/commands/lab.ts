@@ -18,6 +18,7 @@ import { faults } from './faults.ts';
 import { image } from './image.ts';
 import { readOnlyCommands } from './inspect.ts';
 import { load } from './load.ts';
+import { program } from './program.ts';
 import { raftCommands } from './raft.ts';
 import { readOnlyDocker } from './read-only-docker.ts';
 import { restartCommands } from './restarts.ts';
@@ -29,6 +30,7 @@ import { worlds } from './worlds.ts';
 export const labCommands: readonly LabCommand[] = [
   ...setupCommands,
   image,
+  program,
   wait,
   property,
   load,

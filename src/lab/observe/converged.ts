@@ -6,6 +6,7 @@ import { isUnusable, meetsConstraints } from '../../simulation/manager/orchestra
 import type { Node, Service, Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
+import { servicePrograms } from './programs.ts';
 import { runsOn } from './running.ts';
 
 /**
@@ -20,7 +21,8 @@ export class ConvergenceCache {
 }
 
 export function areAllConverged(world: SwarmWorld, state: Reader, blocking: ConvergenceCache): boolean {
-  const lags = (service: Service): boolean => !isConverged(world, state, service, blocking);
+  const lags = (service: Service): boolean =>
+    !isConverged(world, state, service, blocking) && !isOneOff(world, service);
   const last = state.get('service', blocking.serviceId);
   if (last !== undefined && lags(last)) return false;
   blocking.serviceId = state.list('service').find(lags)?.id ?? '';
@@ -111,4 +113,9 @@ export function jobProgress({ spec: { mode }, jobStatus }: Service, all: readonl
   );
   const complete = doneNodes.size;
   return { complete, total: complete + open.length, isDone: complete > 0 && open.length === 0 };
+}
+
+/** A job without a job mode stays at 0/1 once it has done its work. */
+function isOneOff(world: SwarmWorld, { jobStatus, spec }: Service): boolean {
+  return jobStatus === undefined && servicePrograms(world).get(spec.name)?.endsAfter !== undefined;
 }

@@ -9,6 +9,8 @@ import { isTerminal, TaskState } from '../../simulation/model/state.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { countReachedMembers, isAbleToVote, reachesManager } from './blockers.ts';
+import { hasStarted, servicePrograms } from './programs.ts';
+import { ContainerTracker } from './running.ts';
 
 /** Longer than the managers need to notice a silent node (three heartbeats of 5 s), and than an agent's longest backoff. */
 export const quietPeriod = 30 * second;
@@ -77,6 +79,7 @@ export class Quiescence {
       swarm.hasScheduledInputs ||
       containers.some(isChanging) ||
       awaited.some(isSetToFail) ||
+      isProgramStarting(swarm) ||
       willManagersAct(swarm, state);
     this.#versions = versions;
     if (isPending) {
@@ -152,4 +155,14 @@ function isSetToFail({ phase, healthCheck, behaviour: { run, health } }: Contain
   const turnsUnhealthy =
     healthCheck !== undefined && (health?.kind === 'never' || health?.until !== undefined);
   return phase === 'running' && (turnsUnhealthy || (run !== undefined && run.kind !== 'forever'));
+}
+
+/** The managers do not see the startup of a service's program, which may be longer than the quiet period. */
+function isProgramStarting(swarm: Swarm): boolean {
+  const { world } = swarm;
+  return [...servicePrograms(world).keys()].some((service) =>
+    ContainerTracker.of(swarm)
+      .list(service)
+      .some((each) => !hasStarted(each, world)),
+  );
 }

@@ -27,7 +27,11 @@ export interface PropertyFailure {
   readonly subject: string;
 }
 
-export function verdictText({ promise, verdict = 'violated', found }: PropertyFailure): string {
+export function verdictText({
+  promise,
+  verdict = 'violated',
+  found,
+}: Pick<PropertyFailure, 'promise' | 'verdict' | 'found'>): string {
   return `the property ${JSON.stringify(promise)} ${verdict === 'violated' ? 'is' : 'was'} ${verdict}: ${found}`;
 }
 

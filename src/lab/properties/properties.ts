@@ -212,7 +212,7 @@ export class Properties {
     const condition = conditionOf(property);
     const probe =
       'condition' in property
-        ? createProbe(property.condition, host, property.operator, saved?.probe)
+        ? createProbe(property.condition, host, property.operator, saved?.probe, result.within)
         : property.createProbe(host);
     const monitor = new Monitor(
       result,

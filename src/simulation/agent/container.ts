@@ -8,7 +8,8 @@ import {
   imageName,
   repositoryOf,
 } from '../model/images/image-behaviour.ts';
-import { type ImageConfig, imageConfig, withServerCommand } from '../model/images/image-config.ts';
+import { type ImageConfig, imageConfig, serverOf, withServerCommand } from '../model/images/image-config.ts';
+import { type ProgramInput, programBehaviour } from '../model/images/service-program.ts';
 import type { LogLine } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
 import { stopSignalOf } from '../model/signal.ts';
@@ -156,16 +157,21 @@ export interface ContainerRun {
 /**
  * A container that is created but not started.
  * @param taskId empty for a standalone container
+ * @param hasFiles whether it gets configs or secrets
  */
 export function createContainer(
   context: AgentContext,
   config: ContainerConfig,
   taskId: string,
   id = randomContainerId(context),
+  hasFiles = false,
 ): Container {
-  const behaviour = context.behaviour(config.image);
   const local = context.findImage(config.image);
   const image = imageConfig(local ?? { name: imageName(config.image) });
+  const script = context.behaviour(config.image);
+  const program = taskId === '' ? undefined : context.program(ownerOf({ config, taskId }));
+  const behaviour =
+    program === undefined ? script : programBehaviour(program, invocationOf(config, image, hasFiles), script);
   const healthCheck = effectiveHealthCheck(config.healthCheck, behaviour.healthCheck ?? image.healthCheck);
   return {
     key: taskId === '' ? id : taskId,
@@ -261,7 +267,14 @@ export function newRun({
  * @throws ParseFailure for an unknown placeholder
  */
 export function createTaskContainer(context: AgentContext, task: Task, id?: string): Container {
-  return createContainer(context, configOfTask(task, context.description()), task.id, id);
+  const { configs, secrets } = task.spec.container;
+  return createContainer(
+    context,
+    configOfTask(task, context.description()),
+    task.id,
+    id,
+    configs.length + secrets.length > 0,
+  );
 }
 
 /** Whether the container was created through the Engine API, and not for a task. */
@@ -384,4 +397,21 @@ export function restoreLayer(container: Container, saved: ReadonlyMap<string, Ag
 /** The disk key of a record of a task's container, for use before the container exists. */
 export function taskContainerKey(taskId: string, record: 'log' | 'layer'): string {
   return `${record}/${taskId}`;
+}
+
+/** The name of a container's service, or its own. The name of a task's container is SERVICE.SLOT.TASK. */
+export function ownerOf({ config, taskId }: Pick<Container, 'config' | 'taskId'>): string {
+  return taskId === '' ? config.name : config.name.split('.').slice(0, -2).join('.');
+}
+
+function invocationOf(config: ContainerConfig, image: ImageConfig, hasFiles: boolean): ProgramInput {
+  const { env, mounts, healthCheck } = config;
+  const argv = argvOf({ config, image });
+  const hasSettings = hasFiles || argv.length + env.length + mounts.length > 0;
+  return {
+    argv,
+    env,
+    healthTest: healthCheck?.test ?? [],
+    hasKnownPort: !hasSettings && serverOf(image)?.ports?.length === 1,
+  };
 }

@@ -3,6 +3,7 @@
 import type { ResourceCall } from '../model/calls.ts';
 import type { ImageBehaviour } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
+import type { ServiceProgram } from '../model/images/service-program.ts';
 import type {
   DispatcherCall,
   DispatcherReply,
@@ -168,6 +169,7 @@ export interface AgentContext {
   storeImage(reference: string, digest: string, origin?: ImageOrigin): void;
   /** The script of an image on this host. */
   behaviour(image: string): ImageBehaviour;
+  program(service: string): ServiceProgram | undefined;
   /** Whether an image has been given a profile for all machines. */
   hasProfile(image: string): boolean;
   /** Creates the named volume on this machine if it does not exist. */

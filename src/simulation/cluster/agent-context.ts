@@ -8,6 +8,7 @@ import type { LocalNetwork } from '../agent/network/local-network.ts';
 import type { ResourceCall } from '../model/calls.ts';
 import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
+import type { ServiceProgram } from '../model/images/service-program.ts';
 import type { DispatcherCall, PullMessage } from '../model/messages.ts';
 import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
 import type { Node, NodeDescription } from '../model/objects.ts';
@@ -141,6 +142,10 @@ export class HostAgentContext implements AgentContext {
 
   storeImage(reference: string, digest: string, origin?: ImageOrigin): void {
     storeImage(this.#context, this.#memory, reference, digest, origin);
+  }
+
+  program(service: string): ServiceProgram | undefined {
+    return this.#config.images.programs?.get(service);
   }
 
   /** A retagged image keeps the script of its original name, unless the new name has one. */

@@ -7,8 +7,10 @@ import {
   copyBehaviours,
   createBehaviours,
   type ImageBehaviour,
+  type ImageBehaviours,
   setBehaviour,
 } from '../model/images/image-behaviour.ts';
+import type { ServiceProgram } from '../model/images/service-program.ts';
 import { assert } from '../sim/assert.ts';
 import type { DiskContent } from '../sim/disk.ts';
 import type { Intervention } from '../sim/event.ts';
@@ -239,12 +241,28 @@ export class Swarm extends NodeCommands {
 
   /** Sets the script of an image on all machines and in the registry, or only on one machine. */
   scriptImage(image: string, behaviour: ImageBehaviour, host?: string): void {
+    this.#changeImages((old) => {
+      const images = copyBehaviours(old);
+      setBehaviour(images, image, behaviour, host);
+      return images;
+    });
+  }
+
+  /** Sets the program of a service, which need not exist yet, for the containers that are created from now on. */
+  setProgram(service: string, program: ServiceProgram): void {
+    const programs = new Map(this.#registry.images.programs).set(service, program);
+    this.#changeImages((images) => ({ ...images, programs }));
+  }
+
+  #changeImages(change: (images: ImageBehaviours) => ImageBehaviours): void {
     for (const name of this.world.hostNames()) {
       const config = this.world.configOf(name);
       if (config.role !== 'node' && config.role !== 'registry') continue;
-      const images = copyBehaviours(config.images);
-      setBehaviour(images, image, behaviour, host);
-      this.#intervene({ kind: 'configure', host: name, config: { ...config, images } });
+      this.#intervene({
+        kind: 'configure',
+        host: name,
+        config: { ...config, images: change(config.images) },
+      });
     }
     this.world.runUntil(this.world.now);
   }

@@ -1,6 +1,7 @@
 // The keys of a campaign's summary line from which `merge` makes its report.
 
 import { isRecord } from '../../lab/base/validate.ts';
+import type { Assumption } from '../project/assumptions.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { isShardRecord, type ShardRecord } from '../sweep/shard.ts';
 import type { Inventory } from './gaps.ts';
@@ -10,6 +11,8 @@ export interface RunRecord extends ShardRecord {
   readonly file?: string;
   /** Absent in releases before 0.4.0. */
   readonly test?: TestRecord;
+  /** Only for a project: what its files do not say. */
+  readonly guesses?: readonly Assumption[];
 }
 
 export interface TestRecord {

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { inFile } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
+import type { Assumption } from '../project/assumptions.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { openSource, readSource, type SourceSpec } from '../project/source.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
@@ -17,6 +18,7 @@ export interface PreparedCampaign {
   readonly id: string;
   /** Absent if whole swarms are generated. */
   readonly inventory?: Inventory;
+  readonly guesses?: readonly Assumption[] | undefined;
 }
 
 /**
@@ -37,20 +39,26 @@ export async function prepareCampaign(
     };
   const { spec: source, files } = readSource(file, stack);
   // The workload of a stack states the given properties itself.
-  const { workload } = openSource(source, files, true).subject(given.properties);
+  const { subject, deployments } = openSource(source, files, true);
+  const { workload } = subject(given.properties);
   const baseline = await runBaseline(workload, given).catch((error: unknown) => {
     throw inFile(name, error);
   });
   const options = { ...given, properties: baseline.properties };
   const id = hashOf([release, options, sourceHash(source), files.data.texts]);
-  return { spec: { ...options, ...source }, files, id, inventory: baseline.inventory };
+  return {
+    spec: { ...options, ...source },
+    files,
+    id,
+    inventory: baseline.inventory,
+    guesses: await deployments?.guesses(),
+  };
 }
 
 /** A hash of a source that does not depend on where its file is. */
-export function sourceHash({ workload, stack }: SourceSpec): string {
-  if (stack !== undefined) return hashOf(stack);
-  const { file: _, ...content } = workload;
-  return hashOf(content);
+export function sourceHash({ workload, project }: SourceSpec): string {
+  const content = workload && { ...workload, file: undefined };
+  return hashOf(project === undefined ? content : [project, content]);
 }
 
 export function hashOf(data: unknown): string {

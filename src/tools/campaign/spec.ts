@@ -28,10 +28,10 @@ export interface CampaignOptions {
 
 /** Without a source, whole swarms are generated. */
 export type CampaignSpec = CampaignOptions &
-  (SourceSpec | { readonly workload?: never; readonly stack?: never });
+  (SourceSpec | { readonly workload?: never; readonly project?: never });
 
 export function hasSource(spec: CampaignSpec): spec is CampaignOptions & SourceSpec {
-  return (spec.workload ?? spec.stack) !== undefined;
+  return (spec.workload ?? spec.project) !== undefined;
 }
 
 export const seedResults: QueueResults<SeedOutcome> = {

@@ -53,7 +53,7 @@ export function labStep(args: readonly string[], context: StepContext): LabStep 
       `${line} cannot be exported: the script takes a swarm that is already formed, and keeps its machines`,
     );
   if (command === 'cluster' || command === 'seed') return { action: skip };
-  if (command === 'image')
+  if (command === 'image' || command === 'program')
     return { action: skip, note: `${line} is left out: the real image behaves in its own way` };
   if (printingCommands.includes(command))
     return { action: skip, note: `${line} is left out: it prints nothing` };

@@ -62,7 +62,8 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
   const outcome = outcomeOf(name, checked);
   const properties = propertiesOf(checked, outcome, schedule.faults.length > 0);
   const texts = properties.map(({ text }) => text);
-  const workload = source.kind === 'stack' ? stackWorkload(source.file, texts) : scriptWorkload(source.text);
+  const workload =
+    source.kind === 'stack' ? stackWorkload(source.stacks, texts) : scriptWorkload(source.text);
   const context = { properties, outlastingTime: session.faults.outlastingTime };
   const steps = new Map(
     [...workload.labCalls, ...labCalls].map((args) => [args.join(' '), labStep(args, context)]),

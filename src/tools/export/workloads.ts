@@ -4,15 +4,17 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { parseBash, type WordNode } from '../../lab/bash/syntax.ts';
+import { mappingsAt, stringAt } from '../../simulation/docker/compose/read.ts';
 import { externalsOf } from '../project/cluster/externals.ts';
-import { folder, openStack, sourcesOf } from '../project/load/stack-file.ts';
-import type { StackSpec } from '../project/workload.ts';
+import { folder, type OpenStack, openStack, sourcesOf } from '../project/load/stack-file.ts';
+import { type Project, stackFilesOf } from '../project/project.ts';
+import { isIn } from '../project/services/storage.ts';
 import { declaration } from './words.ts';
 
 /** What can be exported. */
 export type Exportable =
   | { readonly kind: 'script'; readonly text: string }
-  | { readonly kind: 'stack'; readonly file: NonNullable<StackSpec['file']> };
+  | { readonly kind: 'stack'; readonly stacks: Project['stacks'] };
 
 export interface ExportedWorkload {
   readonly text: string;
@@ -102,32 +104,18 @@ function literalText({ parts }: Pick<WordNode, 'parts'>): string {
 }
 
 /** The values of variables and the files that the stack refers to may be secret, so they stay out of the script. */
-export function stackWorkload(
-  file: Extract<Exportable, { kind: 'stack' }>['file'],
-  properties: readonly string[],
-): ExportedWorkload {
-  if (properties.length === 0) throw new ScenarioFailure('there is nothing to confirm: give a --property');
-  const stack = openStack({ ...file, env: new Map(file.env) });
-  const variables = file.env.map(([name]) => name);
-  const unset = stack.unset.map(({ name }) => name);
-  const paths = stack.files.map((path) =>
-    path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : `..${path}`,
-  );
-  const externals = externalsOf(stack).made;
+export function stackWorkload(files: Project['stacks'], properties: readonly string[]): ExportedWorkload {
+  const stacks = stackFilesOf({ stacks: files }).map(openStack);
+  const variables = [...new Set(files.flatMap(({ env }) => env.map(([name]) => name)))];
+  const unset = new Set(stacks.flatMap((stack) => stack.unset.map(({ name }) => name)));
+  const paths = stacks.flatMap((stack) => stack.files).map(inProject);
+  const externals = externalsOf(stacks).made;
   const labCalls = [['wait', 'all converged'], ...properties.map((text) => ['property', text])];
-  const [first, ...overrides] = sourcesOf(stack);
-  const deploy = [
-    'docker stack deploy -d -c -',
-    ...overrides.map((_, i) => `-c "$override${i}"`),
-    quoted(file.stack),
-  ];
+
   const text = [
     'set -e',
     ...variables.map((name) => `: "\${${name}?export it, as you do to deploy the stack}"`),
-    ...overrides.map((source, i) =>
-      hereDocument(`override${i}=$(mktemp); cat >"$override${i}"`, source.text, 'STACK'),
-    ),
-    hereDocument(deploy.join(' '), first?.text ?? '', 'STACK'),
+    ...stacks.flatMap(deployLines),
     ...labCalls.map((args) => declaration('lab', ...args)),
   ].join('\n');
   const list = (names: readonly string[]): string => listOf(names, names.length);
@@ -145,4 +133,34 @@ export function stackWorkload(
     ],
     usesSsh: false,
   };
+}
+
+/** Docker resolves the paths in a file from standard input against the working directory. */
+function deployLines(stack: OpenStack): readonly string[] {
+  const [first, ...overrides] = sourcesOf(stack);
+  const deploy = [
+    'docker stack deploy -d -c -',
+    ...overrides.map((_, i) => `-c "$override${i}"`),
+    quoted(stack.stack),
+  ].join(' ');
+  const { folder: own = folder, files, config } = stack;
+  const hasPaths =
+    files.length > 0 ||
+    [...config.services.values()].some((service) =>
+      mappingsAt(service, 'volumes').some((mount) => isIn(stringAt(mount, 'source'), folder)),
+    );
+  return [
+    ...overrides.map((source, i) =>
+      hereDocument(`override${i}=$(mktemp); cat >"$override${i}"`, source.text, 'STACK'),
+    ),
+    hereDocument(
+      own !== folder && hasPaths ? `(cd ${quoted(`./${inProject(own)}`)} && ${deploy})` : deploy,
+      first?.text ?? '',
+      'STACK',
+    ),
+  ];
+}
+
+function inProject(path: string): string {
+  return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : `..${path}`;
 }

@@ -1,18 +1,79 @@
-// Lists what the check assumed because the stack file does not say it.
+// Lists what is assumed about a project because its files do not say it.
 
+import type { ClusterRequest } from '../../lab/api/cluster.ts';
+import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
-import type { Assumption, ImageAssumption } from '../stack-check/result.ts';
-import { imageLine } from './deploy/lines.ts';
 import type { Settings } from './load/settings.ts';
 import type { UnsetVariable } from './load/variables.ts';
+import type { OpenProject } from './project.ts';
+import { ends, jobTime } from './services/behaviour.ts';
 import { rowOf, untagged } from './services/images.ts';
-import { localData, type StackService } from './services/services.ts';
+import { definesHealthCheck, localData, type StackService } from './services/services.ts';
 import { configuredScope } from './services/storage.ts';
 
+/** Something that the stack file does not say. */
+export interface Assumption {
+  readonly about: 'label' | 'path' | 'volume' | 'variable' | 'health check' | 'proxy' | 'program' | 'swarm';
+  readonly text: string;
+  /** Whether a service that passes would fail if it were false. */
+  readonly isCondition: boolean;
+}
+
+/** The assumed startup time of an image that the user has not configured. */
+export interface ImageAssumption {
+  readonly image: string;
+  readonly services: readonly string[];
+  /** Such as `responds after 3s`. */
+  readonly what: string;
+  /** The equivalent entry under `images` in swarmlab.yml. */
+  readonly entry: string;
+  /** The equivalent `lab image` command. */
+  readonly setting: string;
+}
+
+/** Without the startup times, which `imageAssumptions` lists. */
+export function assumptionsOf(
+  { stacks, settings, setup, isReal }: OpenProject,
+  services: readonly StackService[],
+): readonly Assumption[] {
+  const unset = new Map(
+    stacks.flatMap((stack) => stack.unset.map((each) => [`${each.name}=${each.standIn}`, each])),
+  );
+  return [
+    ...(isReal ? [] : labelAssumptions(services, setup.cluster, settings)),
+    ...serviceAssumptions(services, settings),
+    ...programAssumptions(services),
+    ...variableAssumptions([...unset.values()]),
+  ];
+}
+
+function programAssumptions(services: readonly StackService[]): readonly Assumption[] {
+  const about = (some: readonly StackService[], text: string): readonly Assumption[] =>
+    some.length === 0
+      ? []
+      : [
+          {
+            about: 'program',
+            text: `${text}: ${listOf(
+              some.map(({ name }) => name),
+              6,
+            )}`,
+            isCondition: false,
+          },
+        ];
+  return [
+    ...about(
+      services.filter(definesHealthCheck),
+      'a health check that needs the real image passes once the program responds',
+    ),
+    ...about(services.filter(ends), `a job that needs the real image succeeds after ${jobTime}`),
+  ];
+}
+
 /** For a generated swarm: which machines got the labels that the constraints require. */
-export function labelAssumptions(
+function labelAssumptions(
   services: readonly StackService[],
   { nodes = {} }: ClusterRequest,
   settings: Settings,
@@ -48,7 +109,7 @@ export function labelAssumptions(
   });
 }
 
-export function variableAssumptions(unset: readonly UnsetVariable[]): readonly Assumption[] {
+function variableAssumptions(unset: readonly UnsetVariable[]): readonly Assumption[] {
   const forContainers = unset.filter(({ standIn }) => standIn === undefined).map(({ name }) => name);
   return [
     ...unset.flatMap(({ name, standIn }) =>
@@ -62,10 +123,7 @@ export function variableAssumptions(unset: readonly UnsetVariable[]): readonly A
   ].map((text) => ({ about: 'variable', text, isCondition: false }));
 }
 
-export function serviceAssumptions(
-  services: readonly StackService[],
-  settings: Settings,
-): readonly Assumption[] {
+function serviceAssumptions(services: readonly StackService[], settings: Settings): readonly Assumption[] {
   const mounts = services.flatMap((service) =>
     service.storage
       .filter(
@@ -190,6 +248,6 @@ export function imageAssumptions(services: readonly StackService[]): readonly Im
       services: services.filter((service) => service.image === image).map(({ name }) => name),
       what: `responds after ${profile.respondsAfter}`,
       entry: `${untagged(image)}: { responds_after: ${profile.respondsAfter} }`,
-      setting: imageLine(image, profile),
+      setting: `lab image ${quoted(image)} --listens-after ${profile.respondsAfter} --stop ${profile.stopsIn}`,
     }));
 }

@@ -1,50 +1,61 @@
-// The user's own properties of a stack, from `--property` and `swarmlab.yml`.
+// The properties of a project: the user's own, or else the default ones.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { nearestWord } from '../../lab/base/validate.ts';
 import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
-import { type PropertyFailure, verdictText } from '../../lab/properties/failure.ts';
-import type { TrialResult } from '../stack-check/trials/run-trial.ts';
-import type { Trial } from '../stack-check/trials/trials.ts';
+import { compareNames } from '../sweep/failure-sets.ts';
+import type { Settings } from './load/settings.ts';
+import { dataPaths } from './services/behaviour.ts';
+import { serviceCalled } from './services/names.ts';
 import type { StackService } from './services/services.ts';
+import { isLongRunning } from './services/services.ts';
 
-/** The trial without faults. */
-export const baselineTrial: Trial = { name: 'nothing happens', group: 'asked for', steps: [[]], touched: [] };
+export const quorumProperty = 'has quorum within 1m';
+
+export function runningProperty(service: string): string {
+  return `${service}.running >= 1 within 2m`;
+}
+
+/** The managers have a quorum, each service comes back, and it has its data unless the user accepts the loss. */
+export function projectProperties(
+  services: readonly StackService[],
+  { accept }: Settings,
+): readonly string[] {
+  const running = services.filter(isLongRunning).sort((a, b) => compareNames(a.name, b.name));
+  const mayLoseData = ({ name }: StackService): boolean =>
+    accept.some(
+      ({ finding, service = name }) =>
+        service === name && (finding === 'data-left-behind' || finding === 'data-not-in-volume'),
+    );
+  const withData = running.filter(
+    (service) => dataPaths(service, services).length > 0 && !mayLoseData(service),
+  );
+  return [
+    quorumProperty,
+    ...running.map(({ name }) => runningProperty(name)),
+    ...withData.map(({ name }) => `${name} keeps its data`),
+  ];
+}
 
 /**
  * Parses properties, and names their services as the swarm does: STACK_SERVICE.
- * @throws ScenarioFailure for a property about a service that does not run
+ * @throws ScenarioFailure for a property about a service that does not run, unless services may be added later
  */
 export function userProperties(
   lines: readonly string[],
   services: readonly StackService[],
+  mayGrow = false,
 ): readonly Property[] {
-  return lines.map((line) => withFullName(parseProperty(line), services));
+  return lines.map((line) => withFullName(parseProperty(line), services, mayGrow));
 }
 
-/** @throws ScenarioFailure for a property that does not hold in the trial without faults */
-export function checkBaseline({ failures: [failure] }: TrialResult): void {
-  if (failure !== undefined) throw new ScenarioFailure(`even without a fault, ${verdictText(failure)}`);
-}
-
-/** The `sometimes` properties that no trial has satisfied. */
-export function unmetProperties(
-  properties: readonly Property[],
-  results: readonly TrialResult[],
-): readonly PropertyFailure[] {
-  const met = new Set(results.flatMap(({ wereTrue }) => wereTrue));
-  return properties
-    .filter(({ operator, text }) => operator === 'sometimes' && !met.has(text))
-    .map(({ text }) => ({ promise: text, at: 0, found: 'it was not true in any trial', subject: 'last' }));
-}
-
-function withFullName(property: Property, services: readonly StackService[]): Property {
+function withFullName(property: Property, services: readonly StackService[], mayGrow: boolean): Property {
   const { condition, text } = property;
   const fullNameOf = (service: string): string => {
-    const match =
-      services.find(({ name }) => name === service) ?? services.find(({ fullName }) => fullName === service);
+    const match = serviceCalled(service, services);
     if (match !== undefined) return match.fullName;
+    if (mayGrow) return service;
     const names = services.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1));
     const suggestion = nearestWord(service, names);
     throw new ScenarioFailure(

@@ -1,27 +1,26 @@
-// What a campaign or a tolerance search tests: a workload, a stack file or a real swarm.
+// The one way from a user's file to a test: a workload, a project, or a workload that starts from a project.
 
-import { asUsageError } from '../../lab/base/failure.ts';
-import { ContainerTracker } from '../../lab/observe/running.ts';
-import type { Session } from '../../lab/session/session.ts';
-import { TaskState } from '../../simulation/model/state.ts';
+import { asUsageError, UsageError } from '../../lab/base/failure.ts';
+import { readFolder } from '../io/folder.ts';
 import type { Subject } from '../run/check-test.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import { isStackFile, readStackSpec, rejectStackOptions, type StackOptions } from './load/files.ts';
-import { Deployments, type StackSpec } from './workload.ts';
+import { isProject, rejectStackOptions, type StackOptions } from './load/files.ts';
+import { commonFolder, type ReadOptions, readProject, readStart } from './load/read-project.ts';
+import { folder } from './load/stack-file.ts';
+import type { Project } from './project.ts';
+import { Deployments } from './workload.ts';
 
-/** Plain data, which a job can carry. */
+/** Plain data, which a job can carry. With both, the workload starts from the project. */
 export type SourceSpec =
-  | { readonly workload: WorkloadSpec; readonly stack?: never }
-  | { readonly stack: StackSpec; readonly workload?: never };
+  | { readonly workload: WorkloadSpec; readonly project?: undefined }
+  | { readonly project: Project; readonly workload?: WorkloadSpec };
 
 export interface Source {
   /** The test with these properties besides the file's own. */
   subject(properties: readonly string[]): Subject;
-  /** The names of the services that are meant to keep running, given a run without faults. */
-  longRunning(session: Session): Promise<readonly string[]>;
-  /** Whether a service of the swarm is the one that properties call by this name. */
-  isNamed(service: string, name: string): boolean;
+  /** Absent without a project. */
+  readonly deployments?: Deployments;
 }
 
 /**
@@ -31,14 +30,30 @@ export interface Source {
 export function readSource(
   file: string | undefined,
   options: StackOptions,
+  how: ReadOptions = {},
 ): { readonly spec: SourceSpec; readonly files: WorkloadFiles } {
-  if (file !== undefined && !isStackFile(file)) {
+  if (file === undefined || isProject(file)) {
+    if (options.project !== undefined)
+      throw new UsageError('--project is for a script or a scenario: name one, or remove the flag');
+    return {
+      spec: { project: readProject(file === undefined ? [] : [file], options, how) },
+      files: new WorkloadFiles({ listings: [], texts: [] }),
+    };
+  }
+  if (options.project === undefined) {
     asUsageError(() => rejectStackOptions(options));
     return { spec: { workload: readWorkload(file) }, files: filesBeside(file) };
   }
+  const workload = readWorkload(file);
+  if (workload.kind === 'plan' || workload.kind === 'session')
+    throw new UsageError('a recording has its own swarm: remove --project');
+  const { root, path } = commonFolder(file, options.project);
   return {
-    spec: { stack: readStackSpec(file, options) },
-    files: new WorkloadFiles({ listings: [], texts: [] }),
+    spec: {
+      project: readStart(options.project, options, root),
+      workload: workload.kind === 'script' ? { ...workload, place: { folder, path } } : workload,
+    },
+    files: new WorkloadFiles(readFolder(root)),
   };
 }
 
@@ -47,32 +62,11 @@ export function readSource(
  * @throws ScenarioFailure if a scenario cannot be loaded
  */
 export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boolean): Source {
-  if (spec.stack !== undefined) {
-    const deployments = new Deployments(spec.stack);
-    return {
-      subject: (properties) => ({ workload: deployments.workload(properties) }),
-      longRunning: ({ beginning }) => deployments.longRunning(beginning.seed),
-      isNamed: (service, name) => service === name || service.endsWith(`_${name}`),
-    };
+  if (spec.project === undefined) {
+    const workload = workloadOf(spec.workload, files, watchdog);
+    return { subject: (properties) => ({ workload, properties }) };
   }
-  const workload = workloadOf(spec.workload, files, watchdog);
-  return {
-    subject: (properties) => ({ workload, properties }),
-    longRunning: async (session) => longRunningIn(session),
-    isNamed: (service, name) => service === name,
-  };
-}
-
-/** Leaves out jobs, services without replicas, and those whose tasks have done their work. */
-function longRunningIn({ swarm }: Session): readonly string[] {
-  const state = swarm.state();
-  return (state?.list('service') ?? []).flatMap(({ id, spec: { name, mode, task } }) => {
-    const hasCompleted =
-      task.restart?.condition !== undefined &&
-      task.restart.condition !== 'any' &&
-      ContainerTracker.of(swarm).count(name).total === 0 &&
-      state?.tasksOfService(id).some(({ status }) => status.state === TaskState.Complete);
-    const wantsTasks = mode.kind === 'global' || (mode.kind === 'replicated' && mode.replicas > 0);
-    return wantsTasks && !hasCompleted ? name : [];
-  });
+  const deployments = new Deployments(spec.project);
+  const next = spec.workload && workloadOf(spec.workload, files, watchdog);
+  return { deployments, subject: (properties) => ({ workload: deployments.workload(properties, next) }) };
 }

@@ -1,86 +1,99 @@
-// A stack file or a real swarm as a workload: it deploys the services as the stack check does.
+// A project as a workload, or as the start of another.
 
-import type { ClusterRequest } from '../../lab/setup/cluster.ts';
-import type { Workload } from '../run/workload.ts';
-import { generateSetup, setupInSwarm } from './cluster/cluster.ts';
-import { deploy } from './deploy/deploy.ts';
-import { importSwarm } from './deploy/running-services.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { Execution, Workload } from '../run/workload.ts';
+import type { Assumption } from './assumptions.ts';
+import { deploy, describeServices } from './deploy/deploy.ts';
 import type { SettledSwarm } from './deploy/settle.ts';
-import type { StackOptions } from './load/files.ts';
-import { withRepository } from './load/repository.ts';
+import { guessesOf } from './guesses.ts';
 import { readSettings } from './load/settings.ts';
-import { openStack, type StackFile } from './load/stack-file.ts';
-import { userProperties } from './properties.ts';
-import { isLongRunning } from './services/services.ts';
-
-/** Plain data, which a job can carry. */
-export type StackSpec = {
-  /** The flags with which it was read. */
-  readonly options: StackOptions;
-  /** The text and the path of `swarmlab.yml`. */
-  readonly settings: readonly [text: string, path: string];
-} & (
-  | { readonly file: StackText; readonly cluster?: ClusterRequest }
-  | { readonly file?: undefined; readonly cluster: ClusterRequest }
-);
-
-interface StackText extends Omit<StackFile, 'env'> {
-  readonly path: string;
-  /** Only the variables that the file uses. */
-  readonly env: readonly (readonly [name: string, value: string])[];
-}
+import { type OpenProject, openProject, type Project, stackFilesOf } from './project.ts';
+import { projectProperties, userProperties } from './properties.ts';
+import type { StackService } from './services/services.ts';
 
 /** A campaign has thousands of seeds, and returns to few. */
 const maxKept = 32;
 
 /** Deploys once for each seed. Every run starts in a copy of that world. */
 export class Deployments {
-  readonly #spec: StackSpec;
+  readonly #project: OpenProject;
   readonly #bySeed = new Map<string, Promise<SettledSwarm>>();
+  #described: Promise<readonly StackService[]> | undefined;
 
-  constructor(spec: StackSpec) {
-    this.#spec = spec;
+  /** @throws ScenarioFailure if a file has a mistake */
+  constructor(project: Project) {
+    this.#project = openProject(stackFilesOf(project), readSettings(...project.settings), project.cluster);
   }
 
   /**
-   * The workload throws a ScenarioFailure if docker rejects the stack, or a property names an unknown service.
-   * @param given properties in addition to those of `swarmlab.yml`. They name services as the stack file does.
+   * The workload throws a ScenarioFailure if docker rejects a stack, or a property names an unknown service.
+   * @param given properties in addition to those of `swarmlab.yml`. Without any, the default ones apply
+   * @param next runs once the project is deployed
    */
-  workload(given: readonly string[]): Workload {
-    const lines = [...new Set([...readSettings(...this.#spec.settings).properties, ...given])];
+  workload(given: readonly string[], next?: Workload): Workload {
     return {
       setup: { cluster: { managers: 1 }, fresh: true },
-      start: (session) => ({
-        location: () => undefined,
-        run: async () => {
-          const deployed = await this.#deploy(session.beginning.seed);
-          session.copy(deployed.session);
-          for (const property of userProperties(lines, deployed.services)) session.properties.add(property);
-          return undefined;
-        },
-      }),
+      replacesWorld: true,
+      start: (session, io) => {
+        let execution: Execution | undefined;
+        return {
+          location: () => execution?.location(),
+          get jobs() {
+            return execution?.jobs;
+          },
+          verify: () => execution?.verify?.(),
+          run: async () => {
+            const defaults = given.length > 0 ? [] : await this.defaultProperties();
+            // The end of a run repairs all faults, after which no replica may be missing.
+            const converges = defaults.length > 0 ? ['all converged'] : [];
+            await this.enter(session, [...given, ...defaults, ...converges], next !== undefined);
+            const { swarm } = session;
+            execution = next?.start(session, io);
+            const failure = await execution?.run();
+            if (session.swarm === swarm) return failure;
+            throw new ScenarioFailure(
+              'it replaces the swarm of the project: remove its `lab cluster`, `lab seed` or `lab load-world`',
+            );
+          },
+        };
+      },
     };
   }
 
-  /** The names of the services that are meant to keep running. */
-  async longRunning(seed: string): Promise<readonly string[]> {
-    return (await this.#deploy(seed)).services.filter(isLongRunning).map(({ name }) => name);
+  /**
+   * Replaces the world of a session with the deployed project, and states these properties and those of `swarmlab.yml`.
+   * @param mayGrow a property may be about a service that is created later
+   */
+  async enter(session: Session, given: readonly string[], mayGrow: boolean): Promise<void> {
+    const deployed = await this.#deploy(session.beginning.seed);
+    const lines = [...new Set([...this.#project.settings.properties, ...given])];
+    session.copy(deployed.session);
+    for (const property of userProperties(lines, deployed.services, mayGrow))
+      session.properties.add(property);
+  }
+
+  /** Empty if `swarmlab.yml` has properties. */
+  async defaultProperties(): Promise<readonly string[]> {
+    const { settings } = this.#project;
+    return settings.properties.length > 0 ? [] : projectProperties(await this.services(), settings);
+  }
+
+  async guesses(): Promise<readonly Assumption[]> {
+    return guessesOf(this.#project, (await this.#deploy('1')).services);
+  }
+
+  /** As they are before any runs. */
+  services(): Promise<readonly StackService[]> {
+    this.#described ??= describeServices(this.#project);
+    return this.#described;
   }
 
   #deploy(seed: string): Promise<SettledSwarm> {
-    const deployed = this.#bySeed.get(seed) ?? deploySpec(this.#spec, seed);
+    const deployed =
+      this.#bySeed.get(seed) ?? this.services().then((services) => deploy(this.#project, services, seed));
     this.#bySeed.set(seed, deployed);
     for (const old of [...this.#bySeed.keys()].slice(0, -maxKept)) this.#bySeed.delete(old);
     return deployed;
   }
-}
-
-async function deploySpec(spec: StackSpec, seed: string): Promise<SettledSwarm> {
-  const saved = readSettings(...spec.settings);
-  if (spec.file === undefined) return await importSwarm(spec.cluster, seed, saved, []);
-  const stack = openStack({ ...spec.file, env: new Map(spec.file.env) });
-  const settings = withRepository(saved, stack);
-  const setup =
-    spec.cluster === undefined ? generateSetup(stack, settings) : setupInSwarm(stack, spec.cluster);
-  return await deploy(stack, setup, seed, settings);
 }

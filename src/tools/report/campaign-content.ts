@@ -10,7 +10,7 @@ import { exportHint } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { observedText, rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
-import { listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
+import { guessSection, listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 
 export interface CampaignContent {
@@ -51,6 +51,7 @@ export function campaignContent(summary: CampaignSummary, replayOf: ReplayOf): C
         'Commands that failed without stopping the workload',
         tally(outcomes, ({ failedCommands = [] }) => failedCommands, replayOf),
       ),
+      guessSection(run?.guesses),
       notSimulatedSection(notSimulatedIn(outcomes)),
       { heading: 'Faults by machine and kind', kind: 'counts', columns, items: counts },
       listed('Not tested', notTested),

@@ -1,5 +1,7 @@
 // What the report of a sweep says, as data. `text.ts` prints it, and `sections.ts` draws it.
 
+import type { Assumption } from '../project/assumptions.ts';
+import { guessesTitle } from '../project/guess-lines.ts';
 import { notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
 import type { Verdict } from '../sweep/judge.ts';
 
@@ -33,4 +35,11 @@ export function listed(heading: string, items: readonly string[]): Section {
 
 export function notSimulatedSection({ notSimulated = [] }: WithNotSimulated): Section {
   return listed('Not simulated', notSimulated.map(notSimulatedText));
+}
+
+export function guessSection(guesses: readonly Assumption[] = []): Section {
+  return listed(
+    guessesTitle,
+    guesses.map(({ text }) => text),
+  );
 }

@@ -3,6 +3,9 @@
 import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
 import { blockingTaskError, convergenceBlocker } from '../../lab/observe/blockers.ts';
 import { shouldRun } from '../../lab/observe/converged.ts';
+import { type Harm, outageHarm } from '../../lab/observe/harm.ts';
+import { startedContainers } from '../../lab/observe/programs.ts';
+import { serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { quorumProbe } from '../../lab/properties/conditions/quorum.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { ProbedCondition } from '../../lab/properties/properties.ts';
@@ -27,12 +30,29 @@ export interface Cause {
   readonly cause: string;
   /** Absent if nothing is known beyond the sentence, and in the results of earlier releases. */
   readonly causeKind?: keyof typeof causeKinds;
+  /** Only for a service that has lost its data, or is down. */
+  readonly harm?: Harm;
   /** For `no node`: the machines that the constraints of the service allow. */
   readonly waitsFor?: readonly string[];
 }
 
-/** What was observed, and for a service what keeps Swarm from restoring it. */
 export function causeOf(
+  failure: PropertyFailure,
+  probed: ProbedCondition | undefined,
+  session: Session,
+): Cause {
+  const cause = explained(failure, probed, session);
+  const service = probed && serviceOf(probed.condition);
+  if (cause.causeKind === 'data lost') return { ...cause, harm: 'data is lost' };
+  const isDown =
+    service !== undefined &&
+    cause.causeKind !== undefined &&
+    startedContainers(session.swarm, service).length === 0;
+  return isDown ? { ...cause, harm: outageHarm(session.swarm, service) } : cause;
+}
+
+/** What was observed, and for a service what keeps Swarm from restoring it. */
+function explained(
   { promise, found, verdict, never }: PropertyFailure,
   probed: ProbedCondition | undefined,
   { swarm, properties, inspector }: Session,

@@ -15,7 +15,8 @@ export interface ReplayFlags {
   readonly keepGoing?: boolean;
   /** False for `--no-repair`. */
   readonly repair?: boolean;
-  /** These three only for a stack file or a real swarm. */
+  /** These four only for a project. */
+  readonly project?: string | undefined;
   readonly swarm?: string | undefined;
   readonly name?: string | undefined;
   readonly envFile?: readonly string[] | undefined;
@@ -26,6 +27,7 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
   const { seed, cluster, property = [], faults, invariants, swarm, name, envFile = [] } = flags;
   return [
     ...['swarmlab', 'run', ...(file === undefined ? [] : [file]), '--seed', seed],
+    ...(flags.project === undefined ? [] : ['--project', flags.project]),
     ...(swarm === undefined ? [] : ['--swarm', swarm]),
     ...(name === undefined ? [] : ['--name', name]),
     ...envFile.flatMap((path) => ['--dotenv', path]),

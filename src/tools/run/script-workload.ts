@@ -48,6 +48,8 @@ export interface Script {
   readonly text: string;
   /** The swarm until the script calls `lab cluster`. Default: 3 managers and 3 workers. */
   readonly cluster?: ClusterRequest;
+  /** The folder of the first machine that has its files, and its path in that. Default: the folder that all machines share. */
+  readonly place?: { readonly folder: string; readonly path: string };
 }
 
 export function scriptWorkload(script: Script, fill: Fill): Workload {
@@ -56,7 +58,7 @@ export function scriptWorkload(script: Script, fill: Fill): Workload {
     replacesWorld: startsWithCluster(script.text),
     start: (session, io) => {
       const execution = new ScriptExecution(script, session, io);
-      fill(execution.system.filesOf(session.swarm.machines[0]?.name ?? ''));
+      fill(execution.system.filesOf(session.swarm.machines[0]?.name ?? ''), script.place?.folder);
       return execution;
     },
   };
@@ -104,12 +106,12 @@ class ScriptExecution implements Execution {
     const { file } = this.#script;
     return place === undefined
       ? file
-      : `${place.file === nameOf(file) ? file : place.file}: line ${place.line}`;
+      : `${place.file === nameOf(this.#script) ? file : place.file}: line ${place.line}`;
   }
 
   run(): WorkloadFailure | undefined {
     const { system } = this;
-    const { file, text } = this.#script;
+    const { text } = this.#script;
     const { out = () => {}, err } = this.#io;
     const session = this.#session;
     const printError = (text: string): void => {
@@ -119,9 +121,9 @@ class ScriptExecution implements Execution {
     const main = system.processes.start((proc) => {
       const host = session.swarm.machines[0]?.name ?? '';
       const shell = createShell(system, proc, {
-        name: nameOf(file),
+        name: nameOf(this.#script),
         host,
-        cwd: scriptFolder,
+        cwd: this.#script.place?.folder ?? scriptFolder,
         env: loginEnvironment,
       });
       stopOnFailedSetup(system, shell);
@@ -182,8 +184,9 @@ class ScriptExecution implements Execution {
   /** The error message of the command that has just ended, or of the one before it, as in `echo why >&2; exit 1`. */
   #messageOf(status: number, place?: Place): string {
     const { text, commands } = this.#lastError;
-    const { file, text: script } = this.#script;
-    const source = place?.file === nameOf(file) ? script.split('\n')[place.line - 1]?.trim() : undefined;
+    const { text: script } = this.#script;
+    const source =
+      place?.file === nameOf(this.#script) ? script.split('\n')[place.line - 1]?.trim() : undefined;
     return (
       (this.system.commands - commands <= 1 && errorLine(text)) ||
       `${source ? `${source}: ` : ''}exit status ${status}`
@@ -212,8 +215,8 @@ function countSecondsInNextWorld(shell: Shell, session: Session): void {
   });
 }
 
-function nameOf(file: string): string {
-  return file.split(/[/\\]/).at(-1) ?? file;
+function nameOf({ file, place }: Script): string {
+  return place?.path ?? file.split(/[/\\]/).at(-1) ?? file;
 }
 
 /** All processes of a script. After its end, those are its background jobs. */

@@ -15,13 +15,13 @@ import { readFolder } from '../io/folder.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
 import { planWorkload, sessionWorkload } from './plan-workload.ts';
 import { scenariosIn } from './scenario-file.ts';
-import { scriptWorkload } from './script-workload.ts';
+import { type Script, scriptWorkload } from './script-workload.ts';
 import type { Workload } from './workload.ts';
 import { WorkloadFiles } from './workload-files.ts';
 
 /** `file` is the path as the user gave it. A scenario is named by its hash: its code is never copied. */
 export type WorkloadSpec = { readonly file: string } & (
-  | { readonly kind: 'script'; readonly text: string; readonly cluster?: ClusterRequest }
+  | ({ readonly kind: 'script' } & Script)
   | { readonly kind: 'plan'; readonly plan: Plan }
   | { readonly kind: 'session'; readonly text: string }
   | { readonly kind: 'scenario'; readonly hash: string }

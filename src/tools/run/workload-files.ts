@@ -38,8 +38,8 @@ export class WorkloadFiles {
     return { listings: [...this.#listings], texts: [...this.#texts] };
   }
 
-  readonly fill: Fill = (files) => {
-    const target = files.find(scriptFolder);
+  readonly fill: Fill = (files, folder = scriptFolder) => {
+    const target = files.find(folder);
     if (target?.kind === 'folder') this.#copy('', target);
   };
 

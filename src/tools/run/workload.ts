@@ -18,7 +18,7 @@ export interface Workload {
 }
 
 /** Puts the files that a workload can read into the folder in which its shells start. */
-export type Fill = (files: FileTree) => void;
+export type Fill = (files: FileTree, folder?: string) => void;
 
 export interface WorkloadIo {
   readonly out?: (text: string) => void;

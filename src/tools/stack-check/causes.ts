@@ -1,10 +1,12 @@
 // Joins the findings that have one cause: a volume, a host path, a network, or a value that an anchor shares.
 
+import type { FindingName } from '../project/load/finding-names.ts';
 import type { KeyPath, Location } from '../project/load/locate.ts';
 import type { StackService } from '../project/services/services.ts';
-import type { Finding, FindingName } from './finding.ts';
+import type { Finding } from './finding.ts';
 
-export type Locate = (path: KeyPath) => Location | undefined;
+/** Finds the keys below a service. */
+export type Locate = (service: string, keys: KeyPath) => Location | undefined;
 
 /** The findings of files that stay on a machine. One change, such as shared storage, removes them all. */
 const aboutLocalFiles: readonly FindingName[] = [
@@ -32,13 +34,13 @@ export function byCause(
   services: readonly StackService[],
   locate: Locate,
 ): readonly Finding[] {
-  const originOf = ({ service }: Finding, keys: KeyPath) =>
-    service === '' ? undefined : locate(['services', service, ...keys]);
+  const originOf = ({ service }: Finding, keys: KeyPath) => locate(service, keys);
   const keysOf = (finding: Finding): readonly Cause[] => {
     const { name, service, promise, cause, why } = finding;
     const mount = mountOf(finding, services);
     if (mount !== undefined && aboutLocalFiles.includes(name)) return [{ key: `files ${mount}` }];
-    if (name === 'network-full') return [{ key: why }];
+    if (name === 'network-full' || (name === 'never-back' && cause.includes('condition')))
+      return [{ key: why }];
     // Keys that are missing for different reasons, as two data directories are, do not belong in one anchor.
     const reason = promise === 'change' ? '' : why.split(' ').filter((word) => word !== service);
     const shared = [cause, ...(promise === 'change' ? [['deploy', 'update_config']] : [])].flatMap((keys) => {

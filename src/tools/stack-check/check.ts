@@ -2,26 +2,20 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
-import type { ClusterRequest } from '../../lab/setup/cluster.ts';
-import {
-  imageAssumptions,
-  labelAssumptions,
-  serviceAssumptions,
-  variableAssumptions,
-} from '../project/assumptions.ts';
-import { generateSetup, setupInSwarm } from '../project/cluster/cluster.ts';
-import { deploy } from '../project/deploy/deploy.ts';
-import { importSwarm } from '../project/deploy/running-services.ts';
+import { assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
+import { deploy, describeServices } from '../project/deploy/deploy.ts';
+import { findingNames, type Severity } from '../project/load/finding-names.ts';
 import { locator } from '../project/load/locate.ts';
-import { withRepository } from '../project/load/repository.ts';
 import { noSettings, type Settings } from '../project/load/settings.ts';
-import { openStack, type StackFile, sourcesOf, withTexts } from '../project/load/stack-file.ts';
+import { type OpenStack, type StackFile, sourcesOf } from '../project/load/stack-file.ts';
+import { type OpenProject, openProject } from '../project/project.ts';
+import { serviceCalled, serviceNamesIn } from '../project/services/names.ts';
 import { withAcceptances } from './acceptance.ts';
 import { byCause, type Locate } from './causes.ts';
-import { type Finding, findingNames, type Severity } from './finding.ts';
+import type { Finding } from './finding.ts';
 import {
+  fixedFiles,
   fixedSwarm,
-  fixedTexts,
   fixLines,
   promoted,
   stackCandidates,
@@ -33,6 +27,7 @@ import {
   needsLargerSwarm,
   withMissingCells,
   withRepaired,
+  workingImages,
 } from './repairs.ts';
 import type { Fact, StackResult } from './result.ts';
 import { runTrials, type TrialOptions, type Trials } from './trials/run-trials.ts';
@@ -47,52 +42,50 @@ export interface CheckSettings extends Partial<Settings>, TrialOptions {
 
 const defaults = { ...noSettings, seed: '1', failOn: 'warning' } as const;
 
-/** @throws ScenarioFailure with docker's message, if docker rejects the file */
-export async function checkStack(file: StackFile, given: CheckSettings = {}): Promise<StackResult> {
-  const stack = openStack(file);
-  const settings = withRepository({ ...defaults, ...given }, stack);
-  const { cluster, seed } = settings;
-  const isReal = cluster !== undefined;
-  if (stack.config.services.size === 0)
-    throw new ScenarioFailure('it has no services, so there is nothing to check: name a stack file');
-  const setup = isReal ? setupInSwarm(stack, cluster) : generateSetup(stack, settings);
-  const trials = await runTrials(await deploy(stack, setup, seed, settings), settings, isReal);
+/**
+ * @param stacks one stack, or several in the order of their deployment
+ * @throws ScenarioFailure with docker's message, if docker rejects a file
+ */
+export async function checkStack(
+  stacks: StackFile | readonly StackFile[],
+  given: CheckSettings = {},
+): Promise<StackResult> {
+  const files = [stacks].flat();
+  const project = openProject(files, { ...defaults, ...given }, given.cluster);
+  const { settings, isReal } = project;
+  const trials = await trialsOn(project);
   const { managers, workers, services } = trials;
   const repair: Repair = async (findings) => {
-    const machines = cluster ?? { managers, workers };
+    const machines = settings.cluster ?? { managers, workers };
     const fixes = findings.flatMap((finding) =>
-      needsLargerSwarm(finding) ? [] : stackCandidates(finding, trials, machines, stack).slice(0, 1),
+      needsLargerSwarm(finding) ? [] : stackCandidates(finding, trials, machines, project.stacks).slice(0, 1),
     );
-    const repaired = openStack(withTexts(file, fixedTexts(file, fixes)));
     const fixed = fixedSwarm(machines, fixes, isReal);
     const swarm =
       'cluster' in fixed
-        ? settings
-        : {
-            ...settings,
-            ...largerSwarm(
-              { ...fixed, labels: settings.labels },
-              findings.filter(needsLargerSwarm),
-              services,
-            ),
-          };
-    const own = 'cluster' in fixed ? setupInSwarm(repaired, fixed.cluster) : generateSetup(repaired, swarm);
+        ? fixed
+        : largerSwarm({ ...fixed, labels: settings.labels }, findings.filter(needsLargerSwarm), services);
+    const repaired = { ...settings, ...swarm, images: workingImages(settings, findings, services) };
     // The judges get the user's settings, so that a repair confirms no guess.
-    return await runTrials(await deploy(repaired, own, seed, swarm), settings, isReal);
+    return await trialsOn(openProject(fixedFiles(files, fixes), repaired, repaired.cluster), settings);
   };
-  const result = await resultOf(trials, settings, locator(sourcesOf(file)), repair);
-  const assumptions = [
-    ...(isReal ? [] : labelAssumptions(services, setup.cluster, settings)),
-    ...result.assumptions,
-    ...variableAssumptions(stack.unset),
-  ];
   return {
-    stack: file.stack,
-    ...(file.isNameGuessed && { isNameGuessed: true }),
-    ...result,
-    assumptions,
-    made: setup.made,
+    stack: listOf(files.map(({ stack }) => stack)),
+    ...(files.some(({ isNameGuessed }) => isNameGuessed) && { isNameGuessed: true }),
+    ...(await resultOf(trials, project, repair)),
   };
+}
+
+type CheckedProject = OpenProject<
+  Settings & CheckSettings & Required<Pick<CheckSettings, 'seed' | 'failOn'>>
+>;
+
+async function trialsOn(project: CheckedProject, settings = project.settings): Promise<Trials> {
+  return await runTrials(
+    await deploy(project, await describeServices(project), settings.seed),
+    settings,
+    project.isReal,
+  );
 }
 
 /**
@@ -106,14 +99,19 @@ export async function checkSwarm(
   lines: readonly string[] = [],
 ): Promise<StackResult> {
   const settings = { ...defaults, ...given };
-  const run = async (swarm: ClusterRequest, commands: readonly string[]): Promise<Trials> =>
-    await runTrials(await importSwarm(swarm, settings.seed, settings, commands), settings, true);
-  const trials = await run(cluster, lines);
+  const projectOf = (swarm: ClusterRequest, commands: readonly string[]): CheckedProject => ({
+    stacks: [],
+    settings,
+    setup: { cluster: swarm, lines: commands, made: [] },
+    isReal: true,
+  });
+  const project = projectOf(cluster, lines);
+  const trials = await trialsOn(project);
   const repair: Repair = (findings) => {
     const fixes = findings.flatMap((finding) => swarmCandidates(finding, trials, cluster).slice(0, 1));
-    return run(promoted(cluster, fixes), [...lines, ...fixLines(fixes)]);
+    return trialsOn(projectOf(promoted(cluster, fixes), [...lines, ...fixLines(fixes)]));
   };
-  return { stack: 'the swarm', ...(await resultOf(trials, settings, () => undefined, repair)), made: [] };
+  return { stack: 'the swarm', ...(await resultOf(trials, project, repair)) };
 }
 
 /**
@@ -122,20 +120,27 @@ export async function checkSwarm(
  */
 type Repair = (findings: readonly Finding[]) => Promise<Trials>;
 
-type Grading = Settings & { readonly failOn: Severity };
+function locatorOf(stacks: readonly OpenStack[]): Locate {
+  const locators = new Map(stacks.map((stack) => [stack, locator(sourcesOf(stack))]));
+  const services = serviceNamesIn(stacks);
+  return (name, keys) => {
+    const service = serviceCalled(name, services);
+    return service?.stack && locators.get(service.stack)?.(['services', service.key, ...keys]);
+  };
+}
 
 async function resultOf(
   first: Trials,
-  settings: Grading,
-  locate: Locate,
+  project: CheckedProject,
   repair: Repair,
-): Promise<Omit<StackResult, 'stack' | 'made'>> {
-  const { cells, findings, services, ...trials } = await behindToleratedFindings(first, settings, repair);
-  const located = findings.map((finding) =>
-    finding.service === ''
-      ? finding
-      : { ...finding, ...locate(['services', finding.service, ...finding.cause])?.place },
-  );
+): Promise<Omit<StackResult, 'stack'>> {
+  const { settings, setup, stacks } = project;
+  const locate = locatorOf(stacks);
+  const { cells, findings, services, ...trials } = await withHiddenVerdicts(first, repair);
+  const located = findings.map((finding) => ({
+    ...finding,
+    ...locate(finding.service, finding.cause)?.place,
+  }));
   const judged = withAcceptances({ cells, findings: located }, services, settings.accept);
   return {
     failOn: settings.failOn,
@@ -143,27 +148,20 @@ async function resultOf(
     services,
     ...judged,
     weaknesses: byCause(judged.weaknesses, services, locate),
-    assumptions: serviceAssumptions(services, settings),
+    assumptions: assumptionsOf(project, services),
+    made: setup.made,
     assumed: imageAssumptions(services),
   };
 }
 
-/** Adds the verdicts that are prevented by accepted findings, and by warnings, whose guesses may be wrong. */
-async function behindToleratedFindings(
-  trials: Trials,
-  { accept }: Settings,
-  repair: Repair,
-): Promise<Trials> {
-  const { accepted, weaknesses } = withAcceptances(trials, trials.services, accept);
-  const tolerated = [
-    ...accepted.map(({ weakness }) => weakness),
-    ...weaknesses.filter(({ severity }) => severity === 'warning'),
-  ].filter(({ name }) => blockingFindings.includes(name));
+/** Adds the verdicts of the trials that a finding prevents. */
+async function withHiddenVerdicts(trials: Trials, repair: Repair): Promise<Trials> {
+  const blocking = trials.findings.filter(({ name }) => blockingFindings.includes(name));
   const isPrevented = trials.tried === 0 || trials.cells.some(({ isBlocked }) => isBlocked);
-  if (tolerated.length === 0 || !isPrevented) return trials;
+  if (blocking.length === 0 || !isPrevented) return trials;
   let repaired: Trials;
   try {
-    repaired = await repair(tolerated);
+    repaired = await repair(blocking);
   } catch (error) {
     if (error instanceof ScenarioFailure) return trials;
     throw error;
@@ -175,7 +173,7 @@ async function behindToleratedFindings(
       before.flatMap(({ service, isBlocked }, i) => (isBlocked && !cells[i]?.isBlocked ? service : [])),
     ),
   ];
-  const causes = listOf([...new Set(tolerated.map(({ name }) => name))]);
+  const causes = listOf([...new Set(blocking.map(({ name }) => name))]);
   const note: Fact = {
     name: 'repaired',
     services: judged,

@@ -1,38 +1,10 @@
 // What the stack check finds. Field names are keys of the `--json` output, and must not change.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import type { FindingName, Severity } from '../project/load/finding-names.ts';
 import type { Place } from '../project/load/locate.ts';
 import type { Change } from './fixes/change.ts';
 import type { RequestStats, StackProperty } from './result.ts';
-
-/** Worst first. Each name identifies one cause. Users write them under `accept:`, so they must not change. */
-export const findingNames = [
-  'never-comes-up',
-  'network-full',
-  'no-shared-network',
-  'needs-manager',
-  'data-not-in-volume',
-  'two-writers',
-  'volume-split',
-  'data-swapped',
-  'data-left-behind',
-  'replicas-diverge',
-  'promise-broken',
-  'members-apart',
-  'no-majority',
-  'never-back',
-  'machine-tied',
-  'no-room',
-  'update-stuck',
-  'bad-image-spreads',
-  'update-loses',
-  'loss-silences',
-] as const;
-
-export type FindingName = (typeof findingNames)[number];
-
-/** An error follows from the file and swarm's rules. A warning also rests on a guess. */
-export type Severity = 'error' | 'warning';
 
 /** Something that a finding rests on although no file says it. */
 export interface Guess {

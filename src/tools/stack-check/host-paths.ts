@@ -4,9 +4,10 @@
 import { quoted } from '../../lab/base/shell-words.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { Terminals } from '../../lab/shell/terminals.ts';
 import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
-import { runTrial, type TrialBase } from './trials/run-trial.ts';
-import { deployTrial } from './trials/trials.ts';
+import { settleTime } from '../project/deploy/settle.ts';
+import type { TrialBase } from './trials/workload.ts';
 
 export interface SuppliedPaths {
   /** The session in which all machines have them. */
@@ -32,8 +33,11 @@ export async function supplyPaths(base: TrialBase): Promise<SuppliedPaths> {
     on,
     type: `mkdir -p ${lacking.map(quoted).join(' ')}`,
   }));
-  const { session } =
-    commands.length === 0 ? base : await runTrial({ ...deployTrial, steps: [commands] }, base);
+  const { session } = base;
+  const terminals = new Terminals({ session, print: () => {} });
+  for (const { on, type } of commands) terminals.type(on, type);
+  // The directories have to reach the disks.
+  if (commands.length > 0) await terminals.advance(swarm.world.now + settleTime, () => true);
   const without = (plan: Plan): Plan => ({
     ...plan,
     lines: plan.lines.toSpliced(before.lines.length, commands.length),

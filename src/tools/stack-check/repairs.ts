@@ -1,9 +1,10 @@
-// A warning or an accepted finding must not hide others. If it prevents trials, they run again as if its cause
+// A finding must not hide others. If it prevents trials, they run again as if its cause
 // were repaired. A repair only has to let them run: unlike a fix, it is neither verified nor proposed.
 
+import type { FindingName } from '../project/load/finding-names.ts';
 import type { Settings } from '../project/load/settings.ts';
 import type { StackService } from '../project/services/services.ts';
-import type { Finding, FindingName } from './finding.ts';
+import type { Finding } from './finding.ts';
 import { cellOf } from './judge/cells.ts';
 import { isOnManagers, labelsOf, largeIngress } from './judge/guesses.ts';
 import type { Evaluation } from './judge/judge.ts';
@@ -43,6 +44,21 @@ export function largerSwarm(
     labels: new Map([...swarm.labels].filter(([label]) => !unplaced.flatMap(labelsOf).includes(label))),
     ...(findings.some(({ cause }) => cause[0] === 'ports') && { ingress: largeIngress }),
   };
+}
+
+/** The settings of the images, with which the programs that never come up do. */
+export function workingImages(
+  { images }: Settings,
+  findings: readonly Finding[],
+  all: readonly StackService[],
+): Settings['images'] {
+  const failing = all.filter((each) =>
+    findings.some(({ name, service }) => name === 'never-comes-up' && service === each.name),
+  );
+  return new Map([
+    ...images,
+    ...failing.map(({ image, profile }) => [image, { ...profile.stated, alwaysWorks: true }] as const),
+  ]);
 }
 
 /** An error behind a warning of the same name has another cause, such as a second network that is full. */

@@ -1,9 +1,13 @@
 // The result of a stack check. The headline, the table, the exit code, JSON and JUnit all derive from its
 // cells. Field names are keys of the `--json` output, and must not change. Times are in virtual seconds.
 
+import type { Harm } from '../../lab/observe/harm.ts';
+import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
+import type { FindingName, Severity } from '../project/load/finding-names.ts';
 import type { Acceptance } from '../project/load/settings.ts';
 import type { StackService } from '../project/services/services.ts';
-import type { Finding, FindingName, Severity } from './finding.ts';
+import type { Verdict } from '../sweep/judge.ts';
+import type { Finding } from './finding.ts';
 
 /**
  * The built-in properties of every stack: services respond, updates succeed, data survives, all replicas run
@@ -20,6 +24,7 @@ export type TrialGroup =
   | 'machine drained'
   | 'machine lost'
   | 'leader lost during an update'
+  | 'engine restart'
   | 'power cut'
   /** A machine is lost after all have been rebooted in turn. */
   | 'rebooted'
@@ -56,9 +61,6 @@ export interface Fact {
   readonly text: string;
 }
 
-/** `held` needs evidence: the failure was injected, and the service was observed and judged. */
-export type Verdict = 'held' | 'violated' | 'not tested';
-
 /** The worst result of a service in one trial group. */
 export interface Cell extends Measurements {
   /** Empty for the swarm itself: its quorum, and the user's properties. */
@@ -79,6 +81,8 @@ export interface Cell extends Measurements {
 }
 
 export interface Measurements {
+  /** The worst that happened to the service. Absent if it stayed up. */
+  readonly harm?: Harm;
   /** Absent if the service gets no requests. */
   readonly requests?: RequestStats;
   /** The time without a ready replica or, for quorum members, without a ready majority. */
@@ -95,27 +99,8 @@ export interface Measurements {
   readonly update?: 'completed' | 'paused' | 'rolled back' | 'never ended';
 }
 
-/** Something that the stack file does not say. */
-export interface Assumption {
-  readonly about: 'label' | 'path' | 'volume' | 'variable' | 'health check' | 'proxy';
-  readonly text: string;
-  /** Whether a service that passes would fail if it were false. */
-  readonly isCondition: boolean;
-}
-
-/** The assumed startup time of an image that the user has not configured. */
-export interface ImageAssumption {
-  readonly image: string;
-  readonly services: readonly string[];
-  /** Such as `responds after 3s`. */
-  readonly what: string;
-  /** The equivalent entry under `images` in swarmlab.yml. */
-  readonly entry: string;
-  /** The equivalent `lab image` command. */
-  readonly setting: string;
-}
-
 export interface StackResult {
+  /** The name of the stack, or those of all. */
   readonly stack: string;
   /** The user has not given the name of the stack. */
   readonly isNameGuessed?: true;

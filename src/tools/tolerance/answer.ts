@@ -109,6 +109,7 @@ export function answerOf(
         },
       }),
       hasDefaultProperties,
+      ...(plan.guesses && { guesses: plan.guesses }),
     },
     properties,
     notes: [

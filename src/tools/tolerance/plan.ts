@@ -13,7 +13,10 @@ import type { FailureSet, SearchScope } from './result.ts';
 import { stepsText } from './steps.ts';
 
 export interface SearchPlan
-  extends Pick<SearchScope, 'fault' | 'inTurn' | 'by' | 'candidates' | 'upTo' | 'hasDefaultProperties'> {
+  extends Pick<
+    SearchScope,
+    'fault' | 'inTurn' | 'by' | 'candidates' | 'upTo' | 'hasDefaultProperties' | 'guesses'
+  > {
   /** For reports. */
   readonly name: string;
   /** For replay commands. Absent for a real swarm without a stack file. */

@@ -7,7 +7,7 @@ import { checkProperty, parseProperty } from '../../lab/properties/conditions/pa
 import { type Layout, leadersOf } from '../../lab/session/faults/layout.ts';
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
-import { type FaultName, faultKindRecords, isFaultName, kindOf } from '../../simulation/faults/kinds.ts';
+import { type FaultName, isFaultName, kindOf } from '../../simulation/faults/kinds.ts';
 import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { openSource, readSource, type Source, type SourceSpec } from '../project/source.ts';
@@ -16,6 +16,7 @@ import { candidatesAmong, compareNames } from '../sweep/failure-sets.ts';
 import { outcomeOf } from '../sweep/outcome.ts';
 import type { Baseline } from './baseline.ts';
 import { looks } from './closer-look.ts';
+import { defaultsOfProject, defaultsOfWorkload, keepsContainers } from './default-properties.ts';
 import {
   countAllSets,
   countRuns,
@@ -105,14 +106,17 @@ async function planSearch(
   const { by, momentSeeds = 1 } = options;
   const fault = asUsageError(() => toleranceFaultOf(options.fault ?? 'crash'));
   const given = [...new Set(options.properties)];
-  let runner = new Runner(source.subject(given));
+  const { deployments } = source;
+  const stated = given.length === 0 && deployments ? await defaultsOfProject(deployments, fault) : given;
+  let runner = new Runner(source.subject(stated));
   const wanted = [...new Set(options.seeds?.map(String) ?? defaultSeeds)];
   const isRecording = runner.subject.workload.seed !== undefined || spec.workload?.kind === 'session';
   const seeds = isRecording ? [runner.subject.workload.seed ?? '1'] : wanted;
   const first = await runner.baseline(seeds[0] ?? '1');
-  const hasDefaultProperties = given.length === 0 && ownProperties(first).length === 0;
-  const added = hasDefaultProperties ? await defaultProperties(source, first, fault) : given;
-  if (hasDefaultProperties) runner = new Runner(source.subject(added));
+  const hasNone = stated.length === 0 && ownProperties(first).length === 0;
+  const added = hasNone ? defaultsOfWorkload(first.checked.run.session, fault) : stated;
+  const hasDefaultProperties = added.length > given.length;
+  if (hasNone) runner = new Runner(source.subject(added));
   const duration = first.checked.run.session.faults.outlastingTime;
   const inTurn = options.inTurn === true && { inTurn: lasts(kindOf(fault)) ? { duration } : {} };
   const scopeOf = (runs: readonly Baseline[]): Pick<SearchPlan, 'candidates' | 'upTo' | 'inTurn'> => {
@@ -163,6 +167,7 @@ async function planSearch(
     ...(by !== undefined && { by }),
     ...scope,
     hasDefaultProperties,
+    ...(deployments && { guesses: await deployments.guesses() }),
     seeds: baselines.map((each, i) => seedPlanOf(each.seed, each, hasMoments && i < momentSeeds)),
     closerSeeds: isRecording ? [] : numbers.filter((seed) => !seeds.includes(seed)).slice(0, closerSeeds),
     properties: judged.map((text) => propertyPlan(text, baselines, added, spec, scope)),
@@ -191,7 +196,7 @@ async function planSearch(
   };
   requireFewRuns(countRuns(plan), options, hasMoments);
   // The tasks of a real swarm are where they are.
-  const isPlaced = options.swarm !== undefined && spec.stack?.file === undefined;
+  const isPlaced = spec.project?.stacks.length === 0;
   return {
     plan: isPlaced ? plan : await withWorstPlacements(plan, runner, seedPlanOf),
     added,
@@ -215,11 +220,6 @@ async function needsItsLeader(
   );
 }
 
-/** Whether a fault hits only the network, which counting containers does not show. */
-function keepsContainers(fault: ToleranceFault): boolean {
-  return faultKindRecords[kindOf(fault)].links !== undefined || fault === 'closed-port';
-}
-
 /** @throws ScenarioFailure for a kind of fault that a search cannot try */
 function toleranceFaultOf(name: string): ToleranceFault {
   const fault = toleranceFaults.find((each) => isFaultName(name) && kindOf(each) === kindOf(name));
@@ -233,26 +233,6 @@ function ownProperties({ checked, outcome, first: { ended } }: Baseline): readon
     .filter((each) => each.operator !== 'sometimes')
     .filter((each) => !ended.includes(each) || failureIn(outcome, each.text) !== undefined)
     .map(({ text }) => text);
-}
-
-async function defaultProperties(
-  source: Source,
-  { checked }: Baseline,
-  fault: ToleranceFault,
-): Promise<readonly string[]> {
-  const { session } = checked.run;
-  const services = [...(await source.longRunning(session))].sort(compareNames);
-  const published = (session.swarm.state()?.list('service') ?? []).flatMap(({ spec, endpoint }) =>
-    endpoint?.ports.some(({ protocol }) => protocol === 'tcp') ? spec.name : [],
-  );
-  const isPublished = (name: string): boolean => published.some((full) => source.isNamed(full, name));
-  return [
-    'has quorum within 1m',
-    ...services.map((name) => `${name}.running >= 1 within 2m`),
-    ...(keepsContainers(fault)
-      ? services.filter(isPublished).map((name) => `${name} responds within 2m`)
-      : []),
-  ];
 }
 
 /** The running machines of each candidate. */
@@ -269,18 +249,17 @@ function propertyPlan(
   text: string,
   baselines: readonly (Baseline & { readonly seed: string })[],
   added: readonly string[],
-  { stack }: SourceSpec,
+  { project }: SourceSpec,
   { inTurn }: Pick<SearchPlan, 'inTurn'>,
 ): PropertyPlan {
   const results = baselines.flatMap(({ checked }) => checked.run.session.properties.results);
   const isEventual = results.some(({ operator }) => operator === 'eventually');
   // The others are left out of a replay unless they change the run: by their requests, or by making it longer.
+  const intruding = ['responds', 'success', ...(project ? [] : ['keeps its data'])];
   const isAlone =
     !isEventual &&
     added.includes(text) &&
-    added.every(
-      (each) => !['responds', 'success', 'keeps its data'].includes(parseProperty(each).condition.kind),
-    );
+    added.every((each) => !intruding.includes(parseProperty(each).condition.kind));
   const property = isAlone ? [text] : added;
   const hasOthers =
     property.length > 1 || results.some((each) => each.text !== text && !added.includes(each.text));
@@ -301,7 +280,7 @@ function propertyPlan(
   return {
     text,
     within: results.find((each) => each.text === text)?.within ?? 0,
-    flags: { ...stack?.options, property, keepGoing, repair: !isEventual },
+    flags: { ...project?.options, property, keepGoing, repair: !isEventual },
     ...(baseline && { baseline }),
   };
 }

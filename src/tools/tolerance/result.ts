@@ -2,6 +2,7 @@
 // All times are microseconds of virtual time.
 
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import type { Assumption } from '../project/assumptions.ts';
 import type { Cause } from '../run/cause.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
 
@@ -68,6 +69,8 @@ export interface SearchScope {
   readonly closerLook?: { readonly sets: number; readonly seeds: number };
   /** Whether the properties are the default ones, because neither the user nor the file has any. */
   readonly hasDefaultProperties: boolean;
+  /** Only for a project: what its files do not say. */
+  readonly guesses?: readonly Assumption[];
 }
 
 export interface PropertyTolerance extends Answer {

@@ -27,6 +27,7 @@ const checkOptions = options<ToleranceOptions>({
   momentSeeds: wholeNumber(0),
   maxRuns: wholeNumber(1),
   swarm: text,
+  project: text,
   name: text,
   envFile: list(text),
 });

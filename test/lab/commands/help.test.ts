@@ -34,6 +34,7 @@ test('lists all commands', () => {
       'fork',
       'heal',
       'image',
+      'program',
     ],
     ...[
       'isolate',

@@ -196,6 +196,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     hasImage: (digest) => worker.images.has(imageIdOf(digest)),
     storeImage: (reference, digest) => void addPulled(worker.images, reference, digest),
     behaviour: (image) => behaviourOf(behaviours, 'w1', image, context.findImage(image)),
+    program: () => undefined,
     ensureVolume: (name) => void worker.volumes.add(name),
     findVolume: () => undefined,
     openFiles: () => {

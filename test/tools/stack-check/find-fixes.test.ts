@@ -7,13 +7,15 @@ import { worseCells } from '../../../src/tools/stack-check/fixes/compare.ts';
 import { applyChanges } from '../../../src/tools/stack-check/fixes/edit-file.ts';
 import { withFixes } from '../../../src/tools/stack-check/fixes/find-fixes.ts';
 import { brokenRule } from '../../../src/tools/stack-check/fixes/rules.ts';
-import type { StackResult, TrialGroup, Verdict } from '../../../src/tools/stack-check/result.ts';
+import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
+import type { Verdict } from '../../../src/tools/sweep/judge.ts';
 
 type Values = Readonly<Record<string, Content>>;
 
 const text = `services:
   db:
     image: postgres:16
+    environment: [POSTGRES_PASSWORD=x]
     volumes: [rows:/var/lib/postgresql/data]
     deploy: { placement: { constraints: [node.role == manager] } }
   quorum: { image: bitnami/etcd:3, volumes: [log:/bitnami], deploy: { replicas: 2 } }
@@ -21,7 +23,7 @@ const text = `services:
     image: tomcat:10
     ports: ['80:80']
     stop_grace_period: 1m
-    healthcheck: { test: 'true', interval: 5s, start_period: 60s }
+    healthcheck: { test: /probe, interval: 5s, start_period: 60s }
     deploy: { replicas: 2, update_config: { parallelism: 0, monitor: 20s } }
 volumes: { rows: {}, log: {} }
 `;

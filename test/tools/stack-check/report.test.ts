@@ -22,7 +22,7 @@ test('the text has the worst finding first, with its line, and fits a terminal',
   expect(report).toMatch(
     /^shop: failed with 2 findings\.\n.*\n(?:.+\n)?\n1 {2}error: db loses its data .*\n {3}where +shop\.yml:3\n/,
   );
-  expect(report).toMatch(/^migrate(?: +n\/a){7}$/m);
+  expect(report).toMatch(/^migrate(?: +n\/a){8}$/m);
   expect(report).toContain('/srv/a\\x1b[31m');
   // Code is not wrapped, so that it can be pasted.
   expect(report.split('\n').filter((line) => line.length > 80 && !line.includes('- { finding'))).toEqual([]);

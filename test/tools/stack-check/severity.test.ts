@@ -191,7 +191,7 @@ describe('one standard for outages', () => {
   test('an impatient health check says that an unknown image starts quickly', async () => {
     const text = 'services: { api: { image: example/api, healthcheck: { test: /ready, interval: 1s } } }';
     const result = await check(text, ['new image']);
-    expect([found(result), result.assumptions]).toMatchObject([
+    expect([found(result), result.assumptions.filter(({ isCondition }) => isCondition)]).toMatchObject([
       [],
       [{ text: expect.stringContaining('responds within 3s'), isCondition: true }],
     ]);
@@ -207,7 +207,7 @@ describe('one standard for outages', () => {
   ])('the startup time in the table is only a condition for a health check with %s', async (times) => {
     const text = `services: { search: { image: kibana:8, healthcheck: { test: /ready, ${times} } } }`;
     const result = await check(text, ['new image']);
-    expect([found(result), result.assumptions]).toMatchObject([
+    expect([found(result), result.assumptions.filter(({ isCondition }) => isCondition)]).toMatchObject([
       [],
       [{ text: expect.stringMatching(/responds within .* can need 30s/), isCondition: true }],
     ]);

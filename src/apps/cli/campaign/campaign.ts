@@ -82,12 +82,12 @@ export function faultOptionsOf(flags: FaultFlags): FaultOptions {
 }
 
 async function runCampaign(
-  { spec, files, id: campaign, inventory }: PreparedCampaign,
+  { spec, files, id: campaign, inventory, guesses }: PreparedCampaign,
   flags: CampaignFlags,
   { name: file, ...outputs }: { readonly name: string | undefined } & Pick<ReportOptions, 'html' | 'savesTo'>,
 ): Promise<number> {
   const { shard = wholeSweep, for: time, json } = flags;
-  const { stack, properties, invariants } = spec;
+  const { project, properties, invariants } = spec;
   const saved = shard.number === 1 ? (spec.saved ?? []) : [];
   const requested = [...new Set(flags.seeds)];
   const seeds = [...saved, ...seedsOfShard(requested, shard)];
@@ -120,8 +120,9 @@ async function runCampaign(
       properties,
       invariants,
       ...(hasSource(spec) && inventory && { source: sourceHash(spec), inventory }),
-      ...(stack && { stack: stack.options }),
+      ...(project && { stack: project.options }),
     },
+    ...(guesses && { guesses }),
     ...(saved.length > 0 && { saved }),
     ...(time === undefined && { requested: seedSetOf(requested) }),
     shard,

@@ -28,6 +28,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
     const run = first && {
       ...(first.file !== undefined && { file: first.file }),
       ...(first.test && { test: first.test }),
+      ...(first.guesses && { guesses: first.guesses }),
     };
     const hasSchedules = outcomes.some(({ passed, schedule }) => !passed && schedule !== undefined);
     const subject = first && hasSchedules ? subjectIn(first) : undefined;

@@ -10,6 +10,7 @@ import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
+import { guessLines } from '../../../tools/project/guess-lines.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
 import type { ClientOptions, Program } from '../../../tools/run/client.ts';
@@ -90,8 +91,10 @@ async function prepare(
   const { faults: text } = given;
   const schedule = text === undefined ? undefined : asUsageError(() => parseSchedule('--faults', text));
   if (junit !== undefined) checkWritable(junit, '--junit');
-  const { spec, files } = readSource(file, given);
-  const { workload: setup, properties } = openSource(spec, files, true).subject(property);
+  const { spec, files } = readSource(file, given, { isRedeployed: true });
+  const { subject, deployments } = openSource(spec, files, true);
+  const { workload: setup, properties } = subject(property);
+  for (const line of guessLines(await deployments?.guesses())) printError(line);
   const workload = programWorkload(setup, given, given, signal);
   const test = {
     subject: { workload, properties, invariants, strict, needsProperty: true },

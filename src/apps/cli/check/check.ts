@@ -1,6 +1,6 @@
 // `swarmlab check`: picks the stack check, a campaign or the self-test by the type of the file.
 
-import { isStackFile } from '../../../tools/project/load/files.ts';
+import { isProject } from '../../../tools/project/load/files.ts';
 import { type CampaignFlags, campaignCommand } from '../campaign/campaign.ts';
 import { type StackFlags, stackCommand, swarmCommand } from './stack.ts';
 
@@ -8,7 +8,7 @@ export type CheckFlags = CampaignFlags & StackFlags;
 
 /** Whether the command line asks for the check of a stack or swarm, as opposed to a campaign. */
 export function isStackCheck(file: string | undefined, { swarm, composeFile }: StackFlags): boolean {
-  return file === undefined ? (swarm ?? composeFile) !== undefined : file === '-' || isStackFile(file);
+  return file === undefined ? (swarm ?? composeFile) !== undefined : file === '-' || isProject(file);
 }
 
 /**

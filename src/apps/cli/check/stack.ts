@@ -12,21 +12,23 @@ import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/byt
 import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../../tools/io/swarm-file.ts';
-import { inSwarm } from '../../../tools/project/load/existing-swarm.ts';
 import {
   existingSettings,
   readBytes,
   settingsBeside,
   settingsPath,
-  stackFileOf,
 } from '../../../tools/project/load/files.ts';
+import type { Severity } from '../../../tools/project/load/finding-names.ts';
 import { locator } from '../../../tools/project/load/locate.ts';
+import { readProject } from '../../../tools/project/load/read-project.ts';
 import { StackRejection } from '../../../tools/project/load/rejection.ts';
 import { readSettings, type Settings, UnfitSetting } from '../../../tools/project/load/settings.ts';
+import { sourcesOf } from '../../../tools/project/load/stack-file.ts';
+import { stackFilesOf } from '../../../tools/project/project.ts';
 import { untagged } from '../../../tools/project/services/images.ts';
+import { serviceCalled } from '../../../tools/project/services/names.ts';
 import { baselineChanges, withEntries } from '../../../tools/stack-check/acceptance.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../../../tools/stack-check/check.ts';
-import type { Severity } from '../../../tools/stack-check/finding.ts';
 import { fixStack, fixSwarm } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
 import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
 import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
@@ -113,21 +115,26 @@ export async function stackCommand(
   files: readonly [string, ...string[]],
   flags: StackFlags,
 ): Promise<number> {
-  const [first, ...overrides] = files;
+  const [first] = files;
   return await runCheck(first === '-' ? standardInput : first, files, flags, () => {
     if (files.filter((file) => file === '-').length > 1)
       throw new ScenarioFailure('standard input can be read only once: give - once');
-    if (flags.fixed !== undefined && overrides.length > 0)
+    const read = new Map<string, Original>();
+    const sourceOf = (file: string) => {
+      const original = readOriginal(file);
+      read.set(original.path, original);
+      return { path: original.path, text: fileText(original.bytes) };
+    };
+    const project = readProject(files, flags, { read: sourceOf });
+    const stacks = stackFilesOf(project);
+    const swarm = project.cluster && { cluster: project.cluster };
+    const originals = stacks.flatMap(sourcesOf).flatMap(({ path = '' }) => read.get(path) ?? []);
+    if (flags.fixed !== undefined && originals.length > 1)
       throw new ScenarioFailure('--fixed writes one file, and the stack has several: use --diff');
-    const originals = [readOriginal(first), ...overrides.map(readOriginal)] as const;
-    const sourceOf = ({ path, bytes }: Original) => ({ path, text: fileText(bytes) });
-    const own = stackFileOf([sourceOf(originals[0]), ...originals.slice(1).map(sourceOf)], flags);
-    const { file: stack, ...swarm } =
-      flags.swarm === undefined ? { file: own } : inSwarm(own, clusterFromFile(flags.swarm, '--swarm'));
     return {
       originals,
-      check: (settings) => checkStack(stack, { ...settings, ...swarm }),
-      fix: (result, settings) => fixStack(stack, result, { ...settings, ...swarm }),
+      check: (settings) => checkStack(stacks, { ...settings, ...swarm }),
+      fix: (result, settings) => fixStack(stacks, result, { ...settings, ...swarm }),
     };
   });
 }
@@ -357,7 +364,7 @@ function warnAboutUnusedSettings({ images, roles, zeroDowntime = [] }: Settings,
       (name) => !services.some(({ image }) => image === name || untagged(image) === name),
     ),
     ...[...roles.keys(), ...(zeroDowntime === true ? [] : zeroDowntime)].filter(
-      (name) => !services.some((service) => service.name === name),
+      (name) => serviceCalled(name, services) === undefined,
     ),
   ];
   for (const name of unused)

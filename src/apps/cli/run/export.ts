@@ -22,6 +22,10 @@ export async function withExport(
   { seed = '1', faults, repair = true }: RunFlags,
   run: () => Promise<number>,
 ): Promise<number> {
+  if (program?.guesses && !program.source)
+    throw new UsageError(
+      '--export takes stack files or a script, and not both or a running swarm: export one of them',
+    );
   if (program?.source === undefined)
     throw new UsageError(`--export takes a bash script or a stack file, and ${file} is neither`);
   asUsageError(() => checkWritable(out, '--export'));

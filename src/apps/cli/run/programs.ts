@@ -7,9 +7,10 @@ import { isCluster } from '../../../lab/session/plan/read.ts';
 import { clusterShape } from '../../../lab/setup/cluster.ts';
 import type { Exportable } from '../../../tools/export/workloads.ts';
 import { fileKindOf } from '../../../tools/io/file-kind.ts';
+import type { Assumption } from '../../../tools/project/assumptions.ts';
+import type { SourceSpec } from '../../../tools/project/source.ts';
 import { scenariosIn } from '../../../tools/run/scenario-file.ts';
 import type { Test } from '../../../tools/run/test.ts';
-import type { WorkloadSpec } from '../../../tools/run/workload-file.ts';
 import type { RunFlags } from './flags.ts';
 
 /** A script, a plan, a stack, or one scenario of a file. */
@@ -24,6 +25,8 @@ export interface Program {
   test(): Pick<Test, 'workload' | 'properties'>;
   /** Set if `--export` can write it. */
   readonly source?: Exportable;
+  /** Only with a project. */
+  readonly guesses?: readonly Assumption[] | undefined;
   /** Adapts the record of a run for `--plan`. */
   readonly recorded?: (plan: Plan) => Plan;
 }
@@ -35,30 +38,11 @@ const onlyScripts = 'only a script takes --cluster: this file has its own swarm'
  * @throws ScenarioFailure if the file cannot be read, or a flag does not fit it
  */
 export async function programsIn(file: string | undefined, flags: RunFlags): Promise<readonly Program[]> {
-  const { property: properties = [], swarm, name: stackName, envFile, cluster } = flags;
+  const { property: properties = [], swarm, project, envFile, cluster } = flags;
   const name = basename(file ?? swarm ?? '');
-  const kind = file && fileKindOf(file);
-  const mayBeStack = kind === 'scenario' && !/\.[cm]?[jt]sx?$/.test(name);
-  if (file === undefined || mayBeStack || (swarm ?? stackName ?? envFile) !== undefined) {
-    const { isStackFile, readStackSpec, rejectStackOptions } = await import(
-      '../../../tools/project/load/files.ts'
-    );
-    if (file === undefined || isStackFile(file)) {
-      if (cluster !== undefined) throw new UsageError(onlyScripts);
-      const { Deployments } = await import('../../../tools/project/workload.ts');
-      const spec = readStackSpec(file, flags);
-      const workload = new Deployments(spec).workload(properties);
-      return [
-        {
-          name,
-          test: () => ({ workload }),
-          ...(spec.file && { source: { kind: 'stack', file: spec.file } }),
-        },
-      ];
-    }
-    asUsageError(() => rejectStackOptions(flags));
-  }
-  if (kind !== 'scenario') return [await commandsIn(file, flags)];
+  const isPlain = file !== undefined && (swarm ?? project ?? flags.name ?? envFile) === undefined;
+  if (!isPlain || fileKindOf(file) !== 'scenario' || !/\.[cm]?[jt]sx?$/.test(name))
+    return [await programOf(file, name, flags)];
   if (cluster !== undefined) throw new UsageError(onlyScripts);
   return scenariosIn(file, true).map(({ title, workload }, i, { length }) => ({
     name: length === 1 ? name : `${name} ${i + 1}/${length}`,
@@ -67,40 +51,43 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
   }));
 }
 
-/** A script, a plan or a saved session. */
-async function commandsIn(
-  file: string,
-  { property: properties, cluster, faults }: RunFlags,
-): Promise<Program> {
-  const [{ filesBeside, readWorkload, workloadOf }, { withEndOf }] = await Promise.all([
-    import('../../../tools/run/workload-file.ts'),
+async function programOf(file: string | undefined, name: string, flags: RunFlags): Promise<Program> {
+  const { property: properties = [], cluster, faults } = flags;
+  const [{ openSource, readSource }, { withEndOf }] = await Promise.all([
+    import('../../../tools/project/source.ts'),
     import('../../../tools/run/plan.ts'),
   ]);
-  const read = readWorkload(file);
-  const spec = asUsageError(() => withCluster(read, cluster));
-  const whole = workloadOf(spec, filesBeside(file), true);
+  const { spec: given, files } = readSource(file, flags);
+  const spec = asUsageError(() => withCluster(given, cluster));
+  const { project, workload: read } = spec;
+  const { subject, deployments } = openSource(spec, files, true);
+  const test = subject(properties);
   // Without faults, the lines of a recording can be tried with another seed.
-  const { seed: _, ...withAnySeed } = whole;
-  const workload = faults === undefined && fileKindOf(file) === 'plan' ? withAnySeed : whole;
+  const { seed: _, ...withAnySeed } = test.workload;
+  const workload =
+    faults === undefined && read && fileKindOf(read.file) === 'plan' ? withAnySeed : test.workload;
   return {
-    name: basename(file),
-    test: () => ({ workload, properties }),
-    ...(spec.kind === 'script' && { source: spec }),
-    ...(spec.kind === 'plan' && {
-      seed: spec.plan.seed,
-      ...(faults === undefined && { recorded: (plan) => withEndOf(spec.plan, plan) }),
+    name,
+    test: () => ({ ...test, workload }),
+    guesses: await deployments?.guesses(),
+    ...(read?.kind === 'scenario' && { title: name }),
+    ...(read?.kind === 'script' && !project && { source: read }),
+    ...(!read && project?.stacks[0] && { source: { kind: 'stack', stacks: project.stacks } }),
+    ...(read?.kind === 'plan' && {
+      seed: read.plan.seed,
+      ...(faults === undefined && { recorded: (plan) => withEndOf(read.plan, plan) }),
     }),
   };
 }
 
 /** @throws ScenarioFailure unless the text is a cluster, and the workload a script */
-function withCluster(spec: WorkloadSpec, text: string | undefined): WorkloadSpec {
+function withCluster(spec: SourceSpec, text: string | undefined): SourceSpec {
   if (text === undefined) return spec;
-  if (spec.kind !== 'script') throw new UsageError(onlyScripts);
+  if (spec.project !== undefined || spec.workload.kind !== 'script') throw new UsageError(onlyScripts);
   const cluster = parseJson(text);
   if (!isCluster(cluster)) throw new UsageError(`--cluster must be JSON like '{"managers":3,"workers":4}'`);
   clusterShape(cluster);
-  return { ...spec, cluster };
+  return { workload: { ...spec.workload, cluster } };
 }
 
 function parseJson(text: string): unknown {

@@ -19,6 +19,7 @@ import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
 import { outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
 import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
+import { guessLines } from '../../../tools/project/guess-lines.ts';
 import type { CheckOptions } from '../../../tools/run/check-test.ts';
 import { notSimulatedLines } from '../../../tools/run/not-simulated.ts';
 import { reportingFailure } from '../report-failure.ts';
@@ -45,6 +46,7 @@ export function runCommand(path: string | undefined, flags: RunFlags): Promise<n
       throw new ScenarioFailure(
         `--plan: ${file} has ${programs.length} scenarios, but a plan records one: use a file that exports only one`,
       );
+    for (const line of guessLines(programs[0]?.guesses)) printError(line);
     if (seeds !== undefined) return await runSeeds(file, programs, seeds, flags).catch(naming);
     const runAll = (): Promise<number> =>
       withTrace(trace, async (options) => {

@@ -10,6 +10,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { backingOf, type VolumeBacking } from '../../../simulation/model/volume-options.ts';
 import { firstTaskLike, volumeOfNode } from '../../observe/first-tasks.ts';
+import { awaitedMachines } from '../../observe/harm.ts';
 import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
 import type { Probe } from './probe.ts';
 import { serviceProbe } from './recorded.ts';
@@ -49,6 +50,14 @@ export function dataMarkerProbe(service: string, swarm: Swarm, saved?: MarkerSta
   let checked = saved === undefined ? [] : tracker.list(service);
   const isRunning = ({ task }: Reader): boolean =>
     tracker.list(service).some((each) => each.task.id === task.id);
+  const hasMarker = (machine: string): boolean => {
+    const volumes = swarm.memoryOf(machine)?.volumes;
+    return (
+      volumes === undefined ||
+      [...volumes.values()].some((entries) => [...markers.keys()].some((key) => entries.has(key)))
+    );
+  };
+
   const check = (running: RunningContainer, { source, target }: Mount): void => {
     const { task, machine } = running;
     const key = `promised/${taskName(task, machine)}:${target}`;
@@ -98,7 +107,12 @@ export function dataMarkerProbe(service: string, swarm: Swarm, saved?: MarkerSta
       const lost = [...readers.values()].find(
         (each) => !isRunning(each) && isMissed(each, current, running.length, swarm),
       );
-      if (lost === undefined) return undefined;
+      // A service that waits for its machine is down, and its data is still there.
+      if (
+        lost === undefined ||
+        awaitedMachines(swarm, service).some((name) => name === lost.machine && hasMarker(name))
+      )
+        return undefined;
       return `${taskName(lost.task, lost.machine)} does not run again, so the data that it had on ${lost.machine} cannot be read`;
     },
   };
@@ -204,6 +218,6 @@ function ownDataDirectory({ task, container: { mounts, config } }: RunningContai
   return unmountedData(image, [...config.cmd, ...config.env], targets);
 }
 
-function lossText({ task, machine }: RunningContainer, target: string): string {
+export function lossText({ task, machine }: RunningContainer, target: string): string {
   return `${taskName(task, machine)} on ${machine} does not have the data that was written to ${target}`;
 }

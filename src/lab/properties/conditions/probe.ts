@@ -3,6 +3,7 @@
 import type { Outage } from '../result.ts';
 import type { Operator } from './condition.ts';
 import type { MarkerState } from './keeps-data.ts';
+import type { ProgramDataState } from './program-data.ts';
 import type { RespondsState, SuccessState } from './requests.ts';
 import type { StartupState } from './running.ts';
 
@@ -10,7 +11,7 @@ import type { StartupState } from './running.ts';
 export type ProbeUse = Operator | 'command';
 
 /** What a probe remembers, as plain data. A probe that is created with it continues in a copy of the world. */
-export type ProbeState = RespondsState | SuccessState | MarkerState | StartupState;
+export type ProbeState = RespondsState | SuccessState | MarkerState | ProgramDataState | StartupState;
 
 export interface Probe {
   /** Absent if it depends only on the world as it is. */

@@ -8,34 +8,37 @@ import {
   convergenceBlocker,
   leaderBlocker,
 } from '../../observe/blockers.ts';
+import { servicePrograms } from '../../observe/programs.ts';
 import type { PropertyHost } from '../host.ts';
 import type { Condition } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe } from './keeps-data.ts';
 import type { Probe, ProbeState, ProbeUse } from './probe.ts';
+import { programDataProbe } from './program-data.ts';
 import { quorumProbe } from './quorum.ts';
 import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
 import { respondsProbe, successProbe } from './requests.ts';
 import { afterStartup, runningProbe } from './running.ts';
 import { settledProbe } from './settled.ts';
 
+/** @param within the limit of its property, in microseconds */
 export function createProbe(
   condition: Condition,
   host: PropertyHost,
   use: ProbeUse,
   saved?: ProbeState,
+  within = 0,
 ): Probe {
   const { swarm } = host;
   const startup = saved?.kind === 'startup' ? saved : undefined;
   switch (condition.kind) {
     case 'running':
-      return afterStartup(runningProbe(condition, swarm, use), condition.service, host, use, startup);
+      return afterStartup(runningProbe(condition, swarm, use, within), condition.service, host, use, startup);
     case 'responds':
       return respondsProbe(condition, swarm, use, saved?.kind === 'responds' ? saved : undefined);
     case 'success':
       return successProbe(condition, swarm, use, saved?.kind === 'success' ? saved : undefined);
     case 'keeps its data':
-      if (use === 'command') return dataHistoryProbe(condition.service, swarm);
-      return dataMarkerProbe(condition.service, swarm, saved?.kind === 'markers' ? saved : undefined);
+      return dataProbe(condition.service, swarm, use, saved);
     case 'has quorum':
       return quorumProbe(swarm);
     case 'converged':
@@ -59,6 +62,14 @@ export function createProbe(
     case 'image':
       return imageProbe(condition, host);
   }
+}
+
+function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeState | undefined): Probe {
+  if (use === 'command') return dataHistoryProbe(service, swarm);
+  const program = servicePrograms(swarm.world).get(service);
+  return program === undefined || program.data.length + program.sharedData.length === 0
+    ? dataMarkerProbe(service, swarm, saved?.kind === 'markers' ? saved : undefined)
+    : programDataProbe(service, program, swarm, saved?.kind === 'program data' ? saved : undefined);
 }
 
 function convergedProbe(service: string | undefined, host: PropertyHost): Probe {

@@ -2,26 +2,47 @@
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import { ContainerTracker } from '../../observe/running.ts';
+import { hasStarted, servicePrograms } from '../../observe/programs.ts';
+import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
 import type { PropertyHost } from '../host.ts';
 import { isCertain, isPossible } from './comparison.ts';
 import type { ConditionOf } from './condition.ts';
 import type { Probe, ProbeUse } from './probe.ts';
 
-/** A container that is not healthy counts in whichever way is worse for the property. */
-export function runningProbe(condition: ConditionOf<'running'>, swarm: Swarm, use: ProbeUse): Probe {
+/**
+ * A container that is not healthy counts in whichever way is worse for the property. Where `within` limits an outage,
+ * so does one whose program (`lab program`) is still starting.
+ */
+export function runningProbe(
+  condition: ConditionOf<'running'>,
+  swarm: Swarm,
+  use: ProbeUse,
+  within: number,
+): Probe {
   const { service, comparison, count } = condition;
   const tracker = ContainerTracker.of(swarm);
   const compare = use === 'never' ? isPossible : isCertain;
+  const awaitsStart = use === 'always' && within > 0 && servicePrograms(swarm.world).has(service);
+  let allStarted: readonly RunningContainer[] | undefined;
+  const starting = (): number => {
+    if (!awaitsStart || tracker.list(service) === allStarted) return 0;
+    const { length } = tracker
+      .list(service)
+      .filter((each) => each.isHealthy && !hasStarted(each, swarm.world));
+    if (length === 0) allStarted = tracker.list(service);
+    return length;
+  };
   return {
     holds: () => {
       const { healthy, total } = tracker.count(service);
-      return compare(comparison, healthy, total, count);
+      return compare(comparison, healthy - starting(), total, count);
     },
     found: () => {
       const { healthy, total } = tracker.count(service);
       const running = `${total} of ${service} ${total === 1 ? 'runs' : 'run'}`;
       const doubtful = total - healthy;
+      if (starting() > 0)
+        return `${running}, and ${starting()} ${starting() === 1 ? 'is' : 'are'} still starting`;
       return doubtful === 0
         ? running
         : `${running}, and ${doubtful} ${doubtful === 1 ? 'is' : 'are'} not healthy`;

@@ -8,7 +8,7 @@ import type { User } from '../../container/state.ts';
 import { mainSession } from '../../container/system.ts';
 import { serverOf } from '../../model/images/image-config.ts';
 import { missingVariables } from '../../model/images/known-images.ts';
-import { argvOf, type Container, isStandalone } from '../container.ts';
+import { argvOf, type Container, isStandalone, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { fileSystemOf, workingDirOf } from './files.ts';
 import { type CommandNote, commandsOf, type ExecSpec, probeSession } from './state.ts';
@@ -155,9 +155,4 @@ function noteMissingVariables(context: AgentContext, container: Container, args:
   const variables = behaviour.run === undefined ? missingVariables(server, args, env) : [];
   if (variables.length > 0)
     context.note({ kind: 'container.missing-variables', name: ownerOf(container), variables });
-}
-
-/** The name of a container's service, or its own. The name of a task's container is SERVICE.SLOT.TASK. */
-function ownerOf({ config, taskId }: Container): string {
-  return taskId === '' ? config.name : config.name.split('.').slice(0, -2).join('.');
 }

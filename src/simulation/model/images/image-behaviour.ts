@@ -7,6 +7,7 @@ import { hexOf } from '../encoding/hex.ts';
 import type { LogStream } from '../messages.ts';
 import type { HealthCheck, Platform } from '../spec.ts';
 import { familiarImage, parseImage, withDefaultTag } from './image.ts';
+import type { ServiceProgram } from './service-program.ts';
 
 /**
  * The script of an image. All durations are microseconds. Absent parts behave as in an image without a
@@ -137,6 +138,8 @@ export interface ImageBehaviours {
   readonly everywhere: Map<string, ImageBehaviour>;
   /** By host. */
   readonly onHost: Map<string, Map<string, ImageBehaviour>>;
+  /** By the name of the service. */
+  readonly programs?: ReadonlyMap<string, ServiceProgram>;
 }
 
 export function createBehaviours(): ImageBehaviours {
@@ -144,8 +147,9 @@ export function createBehaviours(): ImageBehaviours {
 }
 
 /** A copy that can be changed without touching the original. */
-export function copyBehaviours({ everywhere, onHost }: ImageBehaviours): ImageBehaviours {
+export function copyBehaviours({ everywhere, onHost, ...rest }: ImageBehaviours): ImageBehaviours {
   return {
+    ...rest,
     everywhere: new Map(everywhere),
     onHost: new Map([...onHost].map(([host, own]) => [host, new Map(own)])),
   };

@@ -32,16 +32,16 @@ export interface ClusterSetup {
 }
 
 /** The setup for an existing swarm: its machines are unchanged, and only external objects are added. */
-export function setupInSwarm(stack: OpenStack, cluster: ClusterRequest): ClusterSetup {
-  return { cluster, ...externalsOf(stack, cluster.content) };
+export function setupInSwarm(stacks: readonly OpenStack[], cluster: ClusterRequest): ClusterSetup {
+  return { cluster, ...externalsOf(stacks, cluster.content) };
 }
 
 const defaultSize: Size = { managers: 3, workers: 3 };
 
-export function generateSetup(stack: OpenStack, settings: Settings): ClusterSetup {
-  const { config } = stack;
-  const placed = [...config.services.values()].map((service) =>
-    placementOf(service, config.volumes, settings),
+export function generateSetup(stacks: readonly OpenStack[], settings: Settings): ClusterSetup {
+  const configs = stacks.map(({ config }) => config);
+  const placed = configs.flatMap(({ services, volumes }) =>
+    [...services.values()].map((service) => placementOf(service, volumes, settings)),
   );
   const { managers = defaultSize.managers } = settings;
   const { workers = Math.max(defaultSize.workers, workersNeeded(placed, managers)) } = settings;
@@ -52,8 +52,11 @@ export function generateSetup(stack: OpenStack, settings: Settings): ClusterSetu
   );
   const labels = labelsFor(placed, machines, settings.labels);
   const platforms = platformsFor(placed, machines);
-  const resources = resourcesFor([...config.services.values()], machines.length);
-  const plugins = pluginsFor(config);
+  const resources = resourcesFor(
+    configs.flatMap(({ services }) => [...services.values()]),
+    machines.length,
+  );
+  const plugins = [...new Set(configs.flatMap(pluginsFor))];
   const nodes = machines.flatMap(({ name }): readonly (readonly [string, MachineRequest])[] => {
     const machine = {
       ...labels.get(name),
@@ -63,7 +66,7 @@ export function generateSetup(stack: OpenStack, settings: Settings): ClusterSetu
     };
     return Object.keys(machine).length === 0 ? [] : [[name, machine]];
   });
-  const externals = externalsOf(stack);
+  const externals = externalsOf(stacks);
   const namesOf = (wanted: string) => machines.filter(({ role }) => role === wanted).map(({ name }) => name);
   const own = machines.map(({ name }) => name).filter((name) => !/^(?:manager|worker)\d+$/.test(name));
   return {

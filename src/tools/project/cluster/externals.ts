@@ -7,32 +7,62 @@ import { isExternal, isPredefined } from '../../../simulation/docker/compose/con
 import { convertNetworks } from '../../../simulation/docker/compose/convert/networks.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 
-/** The commands that create the external objects that the swarm does not have yet. */
-export function externalsOf(
-  { stack, config }: OpenStack,
-  existing: SwarmContent = {},
-): {
-  readonly lines: readonly string[];
-  readonly made: readonly string[];
+export interface SwarmObject {
+  readonly kind: 'network' | 'secret' | 'config';
+  readonly name: string;
+}
+
+/** The objects that a stack creates, and those that must exist before it is deployed. */
+export function objectsOf({ stack, config }: OpenStack): {
+  readonly own: readonly SwarmObject[];
+  readonly external: readonly SwarmObject[];
 } {
-  const networks = convertNetworks(stack, config).external.filter(
-    (name) => !isPredefined(name) && !existing.networks?.some((network) => network.Name === name),
-  );
-  const externals = (['secret', 'config'] as const).flatMap((kind) => {
-    const section = kind === 'secret' ? config.secrets : config.configs;
-    const keys = [...section].flatMap(([key, object]) => (isExternal(object) ? [key] : []));
-    const known = kind === 'secret' ? existing.secrets : existing.configs;
-    const names = keys.map((key) => objectName(kind, stack, key, section));
-    return names.filter((name) => !known?.includes(name)).map((name) => ({ kind, name }));
-  });
+  const { toCreate, external } = convertNetworks(stack, config);
+  const network = (name: string): SwarmObject => ({ kind: 'network', name });
+  const files = (areExternal: boolean): readonly SwarmObject[] =>
+    (['secret', 'config'] as const).flatMap((kind) => {
+      const section = kind === 'secret' ? config.secrets : config.configs;
+      return [...section].flatMap(([key, object]) =>
+        isExternal(object) === areExternal ? { kind, name: objectName(kind, stack, key, section) } : [],
+      );
+    });
   return {
-    lines: [
-      ...networks.map((name) => `docker network create --driver overlay --attachable ${quoted(name)}`),
-      ...externals.map(({ kind, name }) => `echo x | docker ${kind} create ${quoted(name)} -`),
-    ],
-    made: [
-      ...networks.map((name) => `the network ${name}`),
-      ...externals.map(({ kind, name }) => `the ${kind} ${name}`),
-    ],
+    own: [...toCreate.map(({ Name }) => network(Name)), ...files(false)],
+    external: [...external.filter((name) => !isPredefined(name)).map(network), ...files(true)],
+  };
+}
+
+export function objectText({ kind, name }: SwarmObject): string {
+  return `the ${kind} ${name}`;
+}
+
+/** An object that the first stack needs and the second creates. */
+export function neededFrom(user: OpenStack, creator: OpenStack): SwarmObject | undefined {
+  const created = user === creator ? [] : objectsOf(creator).own.map(objectText);
+  return objectsOf(user).external.find((object) => created.includes(objectText(object)));
+}
+
+/** The commands that create the external objects that neither the swarm nor an earlier stack has. */
+export function externalsOf(
+  stacks: readonly OpenStack[],
+  { networks = [], secrets = [], configs = [] }: SwarmContent = {},
+): { readonly lines: readonly string[]; readonly made: readonly string[] } {
+  const existing = {
+    network: new Set(networks.map(({ Name }) => Name)),
+    secret: new Set(secrets),
+    config: new Set(configs),
+  };
+  const missing: SwarmObject[] = [];
+  for (const { own, external } of stacks.map(objectsOf)) {
+    missing.push(...external.filter(({ kind, name }) => !existing[kind].has(name)));
+    for (const { kind, name } of [...own, ...external]) existing[kind].add(name);
+  }
+  return {
+    lines: missing.map(({ kind, name }) =>
+      kind === 'network'
+        ? `docker network create --driver overlay --attachable ${quoted(name)}`
+        : `echo x | docker ${kind} create ${quoted(name)} -`,
+    ),
+    made: missing.map(objectText),
   };
 }

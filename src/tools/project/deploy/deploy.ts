@@ -1,34 +1,63 @@
-// Deploys a stack with docker commands, and waits until it has settled.
+// Deploys a project with docker commands, and waits until it has settled.
 
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
 import { Session } from '../../../lab/session/session.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import { mappingsAt, pairsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { emitYaml } from '../../../simulation/docker/compose/yaml/emit.ts';
-import type { ClusterSetup } from '../cluster/cluster.ts';
 import { StackRejection, searchCause } from '../load/rejection.ts';
-import type { Settings } from '../load/settings.ts';
 import { type OpenStack, sourcesOf, withTexts } from '../load/stack-file.ts';
-import { namesIn } from '../load/written.ts';
+import type { OpenProject } from '../project.ts';
+import { serviceNamesIn } from '../services/names.ts';
 import { type StackService, servicesOf } from '../services/services.ts';
 import { boundDevice, type Storage } from '../services/storage.ts';
-import { type Directories, deployLine, setUpLines } from './lines.ts';
+import { type Directories, setUpLines, stackLines } from './lines.ts';
 import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
+
+/**
+ * The services of a project as the managers store them, before any runs. Their programs are concluded from this.
+ * @throws StackRejection if docker rejects a stack
+ */
+export async function describeServices(project: OpenProject): Promise<readonly StackService[]> {
+  const typeStacks = (stacks: readonly OpenStack[]) =>
+    typeDeployment({ ...project, stacks }, [], '1', () => []);
+  const { session, rejected } = await typeStacks(project.stacks.map(({ realFiles, ...stack }) => stack));
+  if (rejected === undefined) {
+    const services = servicesOf(session.swarm, project.settings, project.stacks);
+    if (services.length === 0) throw new ScenarioFailure('no service runs in this swarm');
+    return services;
+  }
+  const { stack, before, error } = rejected;
+  const search = searchCause(sourcesOf(stack), stack.contents, error);
+  let step = search.next();
+  while (!step.done) {
+    const changed = { ...withTexts(stack, step.value.map(emitYaml)), contents: step.value };
+    step = search.next((await typeStacks([...before, changed])).rejected?.error);
+  }
+  throw new StackRejection(step.value, error, stack.unset);
+}
 
 /**
  * A local bind-mount source is created only on the machines where its service first runs, as an operator
  * would have it. A first deployment, with every source on every machine, shows which ones those are.
- * @throws StackRejection if docker rejects the stack
+ * @param described as `describeServices` returns them
  */
 export async function deploy(
-  stack: OpenStack,
-  setup: ClusterSetup,
+  project: OpenProject,
+  described: readonly StackService[],
   seed: string,
-  settings: Settings,
 ): Promise<SettledSwarm> {
-  const paths = hostPaths(stack);
-  const first = await deployWith(stack, setup, seed, settings, () => paths);
+  const deployWith = async (pathsOn: PathsOn): Promise<SettledSwarm> => {
+    const { session, terminals, rejected } = await typeDeployment(project, described, seed, pathsOn);
+    if (rejected !== undefined) throw new ScenarioFailure(rejected.error);
+    return await settle(session, terminals, () =>
+      servicesOf(session.swarm, project.settings, project.stacks),
+    );
+  };
+  const paths = [...new Set(project.stacks.flatMap(hostPaths))];
+  const first = await deployWith(() => paths);
   const isLocal = ({ type, scope }: Storage): boolean => type === 'bind' && scope === 'local';
   const users = (path: string): readonly StackService[] =>
     first.services.filter(({ storage }) => storage.some((each) => isLocal(each) && each.source === path));
@@ -36,10 +65,12 @@ export async function deploy(
   // Nothing shows where a job, or a service without a running task, is meant to run.
   const runsOn = ({ hosts, role }: StackService, machine: string): boolean =>
     hosts.includes(machine) || hosts.length === 0 || role === 'job';
-  return await deployWith(stack, setup, seed, settings, (machine) =>
+  return await deployWith((machine) =>
     paths.filter((path) => users(path).length === 0 || users(path).some((user) => runsOn(user, machine))),
   );
 }
+
+type PathsOn = (machine: string) => readonly string[];
 
 /** The host paths that the stack mounts, and that a new machine does not have. */
 function hostPaths({ config }: OpenStack): readonly string[] {
@@ -52,33 +83,24 @@ function hostPaths({ config }: OpenStack): readonly string[] {
   return [...new Set([...binds, ...devices])].filter((path) => !hasPath({ volumes: new Map() }, path));
 }
 
-async function deployWith(
-  stack: OpenStack,
-  setup: ClusterSetup,
-  seed: string,
-  settings: Settings,
-  pathsOn: (machine: string) => readonly string[],
-): Promise<SettledSwarm> {
-  const { session, terminals, error } = await typeDeployment(stack, setup, seed, settings, pathsOn);
-  if (error === undefined)
-    return await settle(session, terminals, () => servicesOf(session.swarm, settings, stack));
-  const search = searchCause(sourcesOf(stack), stack.contents, error);
-  let step = search.next();
-  while (!step.done) {
-    const changed = { ...withTexts(stack, step.value.map(emitYaml)), contents: step.value };
-    step = search.next((await typeDeployment(changed, setup, seed, settings, () => [])).error);
-  }
-  throw new StackRejection(step.value, error, stack.unset);
+interface Deployment {
+  readonly session: Session;
+  readonly terminals: Terminals;
+  /** The first stack that docker has rejected. */
+  readonly rejected?: {
+    readonly stack: OpenStack;
+    readonly before: readonly OpenStack[];
+    readonly error: string;
+  };
 }
 
-/** @returns the session after `docker stack deploy`, and the error if that has failed */
 async function typeDeployment(
-  stack: OpenStack,
-  setup: ClusterSetup,
+  project: OpenProject,
+  services: readonly StackService[],
   seed: string,
-  settings: Settings,
-  pathsOn: (machine: string) => readonly string[],
-): Promise<{ readonly session: Session; readonly terminals: Terminals; readonly error?: string }> {
+  pathsOn: PathsOn,
+): Promise<Deployment> {
+  const { setup, stacks } = project;
   const session = new Session({ seed, cluster: setup.cluster, fresh: false });
   const { world, machines } = session.swarm;
   let printed = '';
@@ -87,19 +109,31 @@ async function typeDeployment(
     print: (_machine, text, isTyped) => {
       printed = isTyped ? '' : printed + text;
     },
+    fill: (files) => {
+      for (const [path, text] of stacks.flatMap(({ realFiles = [] }) => realFiles)) {
+        files.makeFolder(path.slice(0, path.lastIndexOf('/') + 1), true);
+        files.write(path, text);
+      }
+    },
   });
   const type = async (line: Pick<PlanLine, 'on' | 'type'>): Promise<void> => {
     terminals.type(line.on ?? machines[0]?.name ?? '', line.type);
     await terminals.advance(world.now + startupTimeout, () => terminals.isBusy);
   };
   const directories: Directories = new Map(machines.map(({ name }) => [name, pathsOn(name)]));
-  for (const line of setUpLines(stack, setup, directories, settings)) await type(line);
-  await type({ type: deployLine(stack) });
-  const error = errorIn(printed);
-  const wanted = namesIn(stack.contents, 'services').length;
-  // The search for the cause of an error also tries files without services.
-  const hasFailed = wanted === 0 ? error !== '' : servicesOf(session.swarm, settings, stack).length < wanted;
-  return { session, terminals, ...(hasFailed && { error }) };
+  for (const line of setUpLines(project, services, directories)) await type(line);
+  for (const [i, stack] of stacks.entries()) {
+    for (const line of stackLines(stack, stacks[i - 1])) await type({ type: line });
+    const error = errorIn(printed);
+    const wanted = serviceNamesIn([stack]);
+    // The search for the cause of an error also tries files without services.
+    const hasFailed =
+      wanted.length === 0
+        ? error !== ''
+        : wanted.some(({ fullName }) => session.swarm.state()?.findByName('service', fullName) === undefined);
+    if (hasFailed) return { session, terminals, rejected: { stack, before: stacks.slice(0, i), error } };
+  }
+  return { session, terminals };
 }
 
 /** The output of `docker stack deploy` without its progress lines and warnings. */

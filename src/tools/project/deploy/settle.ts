@@ -1,21 +1,24 @@
 // Waits until the services of a swarm have settled, or until it is clear that some never will.
 
+import { ConvergenceCache, isConverged } from '../../../lab/observe/converged.ts';
+import { hasStarted } from '../../../lab/observe/programs.ts';
+import { Quiescence } from '../../../lab/observe/quiescence.ts';
+import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import type { Terminals } from '../../../lab/shell/terminals.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import { Observer } from '../../stack-check/trials/observer.ts';
-import { settleTime, type TrialResult } from '../../stack-check/trials/run-trial.ts';
-import { deployTrial } from '../../stack-check/trials/trials.ts';
+import { ends } from '../services/behaviour.ts';
 import { isLongRunning, type StackService } from '../services/services.ts';
 import { isIngressFull, taskError } from './task-error.ts';
 
 export interface SettledSwarm {
   readonly session: Session;
   readonly services: readonly StackService[];
-  /** What was observed until every service was healthy, or until the check gave up. */
-  readonly deployment: TrialResult;
+  /** The seconds until every service was up, or it was clear that some never would be. */
+  readonly took: number;
   /** The services that do not come up, by name, each with its last task error or an empty string. */
   readonly failed: ReadonlyMap<string, string>;
   /**
@@ -27,6 +30,12 @@ export interface SettledSwarm {
 
 /** A service that is not up after this time counts as never coming up. */
 export const startupTimeout = 900 * second;
+/** The time between two looks at the services. */
+export const sampleInterval = second / 2;
+
+/** How long all must stay up for the swarm to count as settled. */
+export const settleTime = 2 * second;
+
 /** A service with this many ended tasks is in a restart loop. */
 const restartLoopTasks = 4;
 
@@ -40,24 +49,29 @@ export async function settle(
   const tasksOf = ({ id }: StackService): readonly Task[] => swarm.state()?.tasksOfService(id) ?? [];
   const isLooping = (service: StackService): boolean =>
     tasksOf(service).filter(({ status }) => status.state > TaskState.Running).length >= restartLoopTasks;
-  const machines = swarm.machines.map(({ name }) => name);
-  const observer = new Observer(swarm, services().filter(isLongRunning), machines);
-  let isOver = false;
-  const task = session.fibers.start(
-    observer.run(() => {
-      const { unhealthy, settledFor } = observer;
-      const isHopeless = unhealthy.length > 0 && unhealthy.every(isLooping);
-      isOver = !terminals.isBusy && (settledFor >= settleTime || observer.hasStalled || isHopeless);
-    }),
-  );
-  await terminals.advance(swarm.world.now + startupTimeout, () => !isOver);
-  task.cancel();
-  const { observed } = observer;
+  const { world } = swarm;
+  const began = world.now;
+  const quiescence = new Quiescence(swarm);
+  const cache = new ConvergenceCache();
+  const isDone = (service: StackService): boolean =>
+    isLongRunning(service)
+      ? isUp(swarm, service, cache)
+      : !ends(service) ||
+        service.replicas === 0 ||
+        tasksOf(service).some(({ status }) => status.state === TaskState.Complete);
+  const awaited = services();
+  for (
+    let unsettledAt = began;
+    world.now - unsettledAt <= settleTime && world.now < began + startupTimeout;
+  ) {
+    await terminals.advance(world.now + sampleInterval, () => true);
+    const open = awaited.filter((service) => !isDone(service));
+    if (open.length > 0) unsettledAt = world.now;
+    if (quiescence.isReached() || (open.length > 0 && open.every(isLooping))) break;
+  }
   const all = services();
   const hasFailed = (service: StackService): boolean =>
-    isLongRunning(service)
-      ? observed.services.get(service.name)?.backAfter === undefined
-      : tasksOf(service).length > 0 && tasksOf(service).every(cannotStart);
+    isLongRunning(service) ? !isDone(service) : hasJobFailed(tasksOf(service));
   const errorOf = (service: StackService): string =>
     tasksOf(service)
       .map((each) => taskError(swarm, each))
@@ -69,10 +83,28 @@ export async function settle(
   return {
     session,
     services: all,
-    deployment: { trial: deployTrial, observed, plan: session.plan, failures: [], wereTrue: [] },
+    took: (world.now - began) / second,
     failed,
     starved: new Set(starved.map(({ name }) => name)),
   };
+}
+
+/** Whether the managers run the desired tasks with no update in progress, and their programs have started. */
+export function isUp(swarm: Swarm, { id, fullName }: StackService, cache: ConvergenceCache): boolean {
+  const state = swarm.leader() === undefined ? undefined : swarm.state();
+  const service = state?.get('service', id);
+  if (state === undefined || service === undefined) return false;
+  const running = ContainerTracker.of(swarm).list(fullName);
+  return (
+    running.length > 0 &&
+    running.every((each) => hasStarted(each, swarm.world)) &&
+    isConverged(swarm.world, state, service, cache)
+  );
+}
+
+function hasJobFailed(tasks: readonly Task[]): boolean {
+  const has = (state: TaskState): boolean => tasks.some(({ status }) => status.state === state);
+  return has(TaskState.Failed) ? !has(TaskState.Complete) : tasks.length > 0 && tasks.every(cannotStart);
 }
 
 function cannotStart({ status: { state, err } }: Task): boolean {

@@ -6,61 +6,46 @@ import process from 'node:process';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { fileText } from '../../../lab/base/file-text.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
-import { clusterFromFile } from '../../io/swarm-file.ts';
-import type { StackSpec } from '../workload.ts';
 import { buildSections, isComposeFileName } from './builds.ts';
 import { readDockerfile } from './dockerfile.ts';
 import { readEnvFile } from './env-file.ts';
-import { inSwarm } from './existing-swarm.ts';
 import { openStack, type StackFile } from './stack-file.ts';
-import { defaultStackName } from './stack-name.ts';
+import { defaultStackName, isStackName } from './stack-name.ts';
 import type { Source } from './written.ts';
 
 export interface StackOptions {
   /** The file of docker output that describes a real swarm. */
   readonly swarm?: string | undefined;
+  /** The project from which a script or scenario starts. */
+  readonly project?: string | undefined;
   /** The name of the stack. */
   readonly name?: string | undefined;
   /** Files with the values of variables. */
   readonly envFile?: readonly string[] | undefined;
 }
 
-/** Recognizes a stack file by its extension, or else by a top-level `services` key. */
-export function isStackFile(file: string): boolean {
+export function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
+}
+
+/** Recognizes a folder, and a YAML file by its extension or else by a top-level `services` key. */
+export function isProject(file: string): boolean {
+  if (isFolder(file)) return true;
   if (/\.(?:[cm]?[jt]sx?|json|sh|bash)$/.test(file)) return false;
   if (/\.ya?ml$/i.test(file)) return true;
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
   return /^(?:"services"|'services'|services)\s*:/m.test(fileText(readFileSync(file)));
 }
 
-/**
- * @param path a stack file; without one, the services of `options.swarm` are used
- * @throws ScenarioFailure if a file cannot be read, or docker rejects the stack
- */
-export function readStackSpec(path: string | undefined, { swarm, name, envFile }: StackOptions): StackSpec {
-  const options = { swarm, name, envFile };
-  const common = { options, settings: settingsBeside(path ?? swarm ?? '') };
-  const real = swarm === undefined ? undefined : clusterFromFile(swarm, '--swarm');
-  if (path === undefined) {
-    if (real === undefined) throw new ScenarioFailure('give a file, or a real swarm with --swarm');
-    return { ...common, cluster: real };
-  }
-  const own = stackFileOf([{ path, text: readText(path, 'the stack file') }], options);
-  const { file, ...cluster } = real === undefined ? { file: own } : inSwarm(own, real);
-  const { config, variables } = openStack(file);
-  if (config.services.size === 0)
-    throw new ScenarioFailure('it has no services, so there is nothing to test: name a stack file');
-  const env = [...variables].filter(([variable]) => file.env.has(variable));
-  return { ...common, ...cluster, file: { ...file, path, env } };
-}
-
 /** @throws ScenarioFailure if one of the options is given, for a file that is no stack file */
 export function rejectStackOptions({ swarm, name, envFile }: StackOptions): void {
   if ((swarm ?? name ?? envFile) !== undefined)
-    throw new ScenarioFailure('only a stack file takes --swarm, --name and --env-file: remove them');
+    throw new ScenarioFailure(
+      'only a stack file or a project takes --swarm, --name and --env-file: remove them',
+    );
 }
 
-/** The text and the path of the `swarmlab.yml` next to a file. The text is empty if there is none. */
+/** The text and the path of the `swarmlab.yml` in a folder or next to a file. The text is empty if there is none. */
 export function settingsBeside(file: string): readonly [text: string, path: string] {
   const path = settingsPath(file);
   return [existsSync(path) ? readText(path, path) : '', path];
@@ -68,15 +53,15 @@ export function settingsBeside(file: string): readonly [text: string, path: stri
 
 /** `swarmlab.yml`, or `swarmlab.yaml` if only that exists. */
 export function settingsPath(file: string): string {
-  return existingSettings(file)[0] ?? join(dirname(file), 'swarmlab.yml');
+  return existingSettings(file)[0] ?? join(folderOf(file), 'swarmlab.yml');
 }
 
 /** The settings files next to a file, in any letter case, as Windows and macOS find them. Only the first is read. */
 export function existingSettings(file: string): readonly string[] {
-  const folder = dirname(file);
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
+  const folder = folderOf(file);
+  if (!isFolder(folder)) return [];
   return readdirSync(folder)
-    .filter((name) => /^swarmlab\.ya?ml$/i.test(name))
+    .filter(isSettingsName)
     .sort((a, b) => a.length - b.length || (a < b ? 1 : -1))
     .map((name) => join(folder, name));
 }
@@ -93,7 +78,7 @@ export function stackFileOf(
     (variables, path) => readEnvFile(readText(path, `--env-file ${path}`), path, variables),
     new Map(exported),
   );
-  if (name !== undefined && !/^[A-Za-z0-9][\w-]*$/.test(name))
+  if (name !== undefined && !isStackName(name))
     throw new ScenarioFailure(`--name ${quoted(name)} is not a stack name: use letters, digits, - and _`);
   const { path } = first;
   const unnamed = { ...first, ...(overrides.length > 0 && { overrides }), env };
@@ -123,12 +108,12 @@ function buildsOf(file: StackFile, folder: string): NonNullable<StackFile['build
   });
 }
 
-function textIfFile(path: string): string | undefined {
+export function textIfFile(path: string): string | undefined {
   return existsSync(path) && statSync(path).isFile() ? readText(path, path) : undefined;
 }
 
 /** @param what names the file in an error message */
-function readText(path: string, what: string): string {
+export function readText(path: string, what: string): string {
   return fileText(readBytes(path, what));
 }
 
@@ -143,4 +128,12 @@ export function readBytes(path: string | 0, what: string): Uint8Array {
       `cannot read ${what}: ${error.code === 'EISDIR' ? 'it is a directory' : reason}`,
     );
   }
+}
+
+export function folderOf(path: string): string {
+  return isFolder(path) ? path : dirname(path);
+}
+
+export function isSettingsName(name: string): boolean {
+  return /^swarmlab\.ya?ml$/i.test(name);
 }

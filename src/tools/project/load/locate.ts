@@ -69,7 +69,7 @@ function finderOf(
       depth += 1;
     }
     const root = definitionOf(document, entry.value) ?? entry.start;
-    const origin = { id: `${index}:${offsetOf(root)}`, place: placeOf(root) };
+    const origin = { id: `${file}:${index}:${offsetOf(root)}`, place: placeOf(root) };
     return { place: placeOf(entry.start), isExact: depth === path.length, origin, depth };
   };
 }

@@ -15,9 +15,9 @@ import type { Settings } from './settings.ts';
 import type { OpenStack } from './stack-file.ts';
 
 /** `swarmlab.yml` overrides a Dockerfile, and both override what the stack file implies. */
-export function withRepository<S extends Settings>(settings: S, { config, builds }: OpenStack): S {
-  const services = [...config.services.values()];
-  const built = new Map(builds);
+export function withRepository<S extends Settings>(settings: S, stacks: readonly OpenStack[]): S {
+  const services = stacks.flatMap(({ config }) => [...config.services.values()]);
+  const built = new Map(stacks.flatMap(({ builds = [] }) => builds));
   const images = new Set(services.map((service) => stringAt(service, 'image')));
   const settingsOf = (image: string): ImageSettings => {
     const given = { ...built.get(image), ...settingsOfImage(image, settings.images) };

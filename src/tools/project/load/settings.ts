@@ -16,14 +16,16 @@ import {
   time,
 } from '../../../lab/base/validate.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
-import { type FindingName, findingNames, type Severity } from '../../stack-check/finding.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import type { PathScope, StorageSettings } from '../services/storage.ts';
+import { type FindingName, findingNames, type Severity } from './finding-names.ts';
 import { type KeyPath, locator } from './locate.ts';
 import { invisibleMistake, StackRejection } from './rejection.ts';
 
 export interface Settings {
+  /** The files of each stack, relative to `swarmlab.yml`, in the order of deployment. */
+  readonly stacks?: Readonly<Record<string, string | readonly string[]>>;
   readonly managers?: number;
   readonly workers?: number;
   /** The subnet of the ingress network, such as `10.11.0.0/16`. Default: docker's, a /24. */
@@ -69,7 +71,7 @@ interface AcceptanceYaml extends Partial<Acceptance> {
   readonly weakness?: Acceptance['finding'];
 }
 
-interface SettingsYaml {
+interface SettingsYaml extends Pick<Settings, 'stacks'> {
   readonly managers?: number;
   readonly workers?: number;
   readonly ingress?: string;
@@ -112,7 +114,22 @@ const property: Check = (place, value) => {
   checkProperty(place, String(value));
 };
 
+const stackFiles: Check = (place, value) => {
+  const paths = [value].flat();
+  if (paths.length === 0 || paths.some((path) => typeof path !== 'string' || path === ''))
+    throw new ScenarioFailure(`${place} must be a stack file, or a list such as [stack.yml, production.yml]`);
+};
+
+const stacks: Check = (place, value) => {
+  if (!isRecord(value))
+    throw new ScenarioFailure(
+      `${place} must give each stack a name and a file, such as { shop: shop/stack.yml }`,
+    );
+  mapOf(stackFiles)(place, value);
+};
+
 const check = options<SettingsYaml>({
+  stacks,
   managers: number,
   workers: number,
   ingress: subnet,

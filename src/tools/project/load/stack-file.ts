@@ -26,6 +26,10 @@ export interface StackFile extends Source {
   readonly isNameGuessed?: true;
   /** Further files, which docker merges into this one in order. */
   readonly overrides?: readonly Source[];
+  /** Its folder on the first manager. Default: that of the project. */
+  readonly folder?: string;
+  /** The real texts of its configs, secrets and env files, by their paths there. Default: placeholders. */
+  readonly realFiles?: readonly (readonly [path: string, text: string])[];
   /** What the Dockerfiles of the services say, by image. */
   readonly builds?: readonly (readonly [image: string, settings: ImageSettings])[];
   /** The user's environment, for variable interpolation. */
@@ -43,7 +47,7 @@ export interface OpenStack extends StackFile {
   readonly unset: readonly UnsetVariable[];
 }
 
-/** The directory of the stack file on the first manager. */
+/** The folder of a project on the first manager. */
 export const folder = '/root';
 /** Variables that every shell has. The simulated shell uses its own values. */
 const shellVariables: ReadonlyMap<string, string> = new Map([
@@ -74,7 +78,7 @@ export function openStack(file: StackFile): OpenStack {
     const open = (): OpenStack => ({
       ...file,
       contents,
-      ...load(file.stack, files, new Map([...values, ...standIns])),
+      ...load(file, files, new Map([...values, ...standIns])),
       unset: variables,
     });
     return orClientError(open);
@@ -119,17 +123,17 @@ function orClientError<Result extends object>(step: () => Result): Result | stri
 }
 
 function load(
-  stack: string,
+  { stack, folder: own = folder }: StackFile,
   contents: readonly Mapping[],
   variables: ReadonlyMap<string, string>,
 ): Pick<OpenStack, 'config' | 'variables' | 'files'> {
   const read = new Set<string>();
-  const host = client(new Map([...shellVariables, ...variables]), (path) => {
+  const host = client(new Map([...shellVariables, ['PWD', own], ...variables]), (path) => {
     read.add(path);
     return placeholder;
   });
   const files = contents.map((content) => ({ name: '', content }));
-  const config = loadConfig({ files, folder }, host, false, () => {});
+  const config = loadConfig({ files, folder: own }, host, false, () => {});
   for (const [key, service] of config.services) {
     const image = stringAt(service, 'image');
     try {

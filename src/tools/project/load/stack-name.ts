@@ -44,3 +44,7 @@ export function defaultStackName(
     candidates.find((name) => name !== '' && !own.some((key) => external.includes(`${name}_${key}`))) ?? 's'
   );
 }
+
+export function isStackName(name: string): boolean {
+  return /^[A-Za-z0-9][\w-]*$/.test(name);
+}

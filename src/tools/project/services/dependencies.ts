@@ -2,6 +2,7 @@
 // these dependencies.
 
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
+import type { ServiceNames } from './names.ts';
 
 export interface Dependency {
   /** The name of the other service in the stack file. */
@@ -11,8 +12,7 @@ export interface Dependency {
   readonly sharesNetwork: boolean;
 }
 
-interface Candidate {
-  readonly name: string;
+interface Candidate extends ServiceNames {
   readonly spec: ServiceSpec;
 }
 
@@ -25,8 +25,8 @@ export function dependencyFinder(
 ): (service: Candidate, dependsOn: readonly string[]) => readonly Dependency[] {
   const byHost = new Map<string, Candidate[]>();
   for (const service of services) {
-    const { name, spec } = service;
-    for (const host of new Set([name, spec.name, ...spec.task.networks.flatMap(({ aliases }) => aliases)]))
+    const { key, spec } = service;
+    for (const host of new Set([key, spec.name, ...spec.task.networks.flatMap(({ aliases }) => aliases)]))
       byHost.set(host, [...(byHost.get(host) ?? []), service]);
   }
   return ({ spec }, dependsOn) => {
@@ -42,8 +42,10 @@ export function dependencyFinder(
     const found = new Map<string, Dependency>();
     for (const { host, cause } of references) {
       const named = byHost.get(host.replace(/^tasks\./, '')) ?? [];
-      const reachable = named.find((other) => shareNetwork(spec, other.spec));
-      const other = reachable ?? named[0];
+      const own = named.filter((other) => stackOf(other.spec) === stackOf(spec));
+      const reachable = [...own, ...named].find((other) => shareNetwork(spec, other.spec));
+      // A short name such as `db` says nothing about a service of another stack that is out of reach.
+      const other = reachable ?? own[0] ?? named.find(({ fullName }) => host.endsWith(fullName));
       if (other === undefined || other.spec === spec || found.has(other.name)) continue;
       found.set(other.name, { service: other.name, cause, sharesNetwork: reachable !== undefined });
     }
@@ -71,4 +73,8 @@ export function hostsIn(value: string, key = ''): readonly string[] {
 
 export function shareNetwork(one: ServiceSpec, other: ServiceSpec): boolean {
   return one.task.networks.some(({ target }) => other.task.networks.some((each) => each.target === target));
+}
+
+function stackOf({ labels }: ServiceSpec): string | undefined {
+  return new Map(labels).get('com.docker.stack.namespace');
 }

@@ -32,6 +32,8 @@ export interface ImageSettings {
   readonly releasesWork?: boolean;
   /** Whether the program waits for a database that is down when it starts. Default: it exits. */
   readonly retriesConnections?: boolean;
+  /** Its commands and health checks count as working, so that the trials can show what their failure hides. */
+  readonly alwaysWorks?: true;
   /** `hasHealthCheck` is only implied by the stack file. */
   readonly isHealthCheckImplied?: true;
   /** The health check in the stack file kills a container that has not responded after this time. */

@@ -1,5 +1,6 @@
 // Tells from the command of a service whether it runs the server of its image, a client tool, or something that ends.
 
+import { commandsOfLine } from '../../../simulation/model/images/service-program.ts';
 import type { ContainerSpec } from '../../../simulation/model/spec.ts';
 import { settingsOf } from './data-directory.ts';
 import { columnOf, type ImageProfile, rowOf } from './images.ts';
@@ -19,9 +20,8 @@ const finiteCommand = new RegExp(
 
 /** Whether the command consists only of programs that do their work and exit. */
 export function runsOnce(container: ContainerSpec): boolean {
-  const script = commandLine(container).replace(/^(?:\S*\/)?(?:ba|a)?sh -\w*c /, '');
-  const commands = script.split(/&&|[;|\n]|& /).filter((each) => each.trim() !== '');
-  return commands.length > 0 && commands.every((each) => finiteCommand.test(each.trim()));
+  const commands = commandsOfLine([...container.command, ...container.args]);
+  return commands.length > 0 && commands.every((each) => finiteCommand.test(each));
 }
 
 const serverCommand = new RegExp(

@@ -1,5 +1,6 @@
 // The deployed services of a stack, with their roles, their storage and the way they are observed.
 
+import { allowedMachinesOf } from '../../../lab/observe/allowed-machines.ts';
 import { desiredTaskCount } from '../../../lab/observe/converged.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -11,18 +12,15 @@ import type { ContainerSpec, PortConfig, ServiceSpec } from '../../../simulation
 import type { Reader } from '../../../simulation/store/reader.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { namesIn, writtenSource } from '../load/written.ts';
+import { writtenSource } from '../load/written.ts';
 import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder } from './dependencies.ts';
 import { columnOf, type ImageProfile, profileOf, rowOf, settingsOfImage } from './images.ts';
+import { type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
 import { clusterIdentity, type InferredRole, inferRole, serviceProfile, withoutServer } from './roles.ts';
 import { type Storage, storageOf } from './storage.ts';
 
-export interface StackService extends InferredRole {
-  /** The name in the stack file. */
-  readonly name: string;
-  /** The name in the swarm, such as `shop_web`. */
-  readonly fullName: string;
+export interface StackService extends InferredRole, ServiceNames {
   readonly id: string;
   readonly spec: ServiceSpec;
   /** As written in the stack file. */
@@ -47,6 +45,8 @@ export interface StackService extends InferredRole {
   readonly dependencies: readonly Dependency[];
   /** The machine of each running task. */
   readonly hosts: readonly string[];
+  /** The machines that its constraints allow. */
+  readonly allowedHosts: readonly string[];
 }
 
 export type Probe =
@@ -55,19 +55,24 @@ export type Probe =
   /** Requests to its name, from a container on one of its networks. `port` is absent if the file has none. */
   | { readonly kind: 'proxy' | 'dependency'; readonly port?: number };
 
-/** @param stack if absent, all services of the swarm are returned, under their full names */
-export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack): readonly StackService[] {
+/** @param stacks without any, all services of the swarm are returned, under their full names */
+export function servicesOf(
+  swarm: Swarm,
+  settings: Settings,
+  stacks: readonly OpenStack[],
+): readonly StackService[] {
   const state = swarm.state();
   if (state === undefined) return [];
   const running = ContainerTracker.of(swarm);
-  const described = deployedServices(state, stack).map(({ name, service }) => {
+  const described = deployedServices(state, stacks).map(({ name, key, stack, service }) => {
     const { id, spec, endpoint } = service;
     const { container } = spec.task;
     const image = new Map(spec.labels).get('com.docker.stack.image') ?? container.image.replace(/@.*$/, '');
-    const hasEnvFile = stringsAt(stack?.config.services.get(name) ?? new Map(), 'env_file').length > 0;
+    const definition = stack?.config.services.get(key) ?? new Map();
+    const hasEnvFile = stringsAt(definition, 'env_file').length > 0;
     const inferred = serviceProfile(
       profileOf(image, settingsOfImage(image, settings.images)),
-      name,
+      key,
       spec,
       hasEnvFile,
     );
@@ -76,6 +81,7 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
     const ports = endpoint?.ports.filter(({ publishedPort }) => publishedPort > 0) ?? [];
     return {
       name,
+      key,
       fullName: spec.name,
       id,
       spec,
@@ -90,7 +96,7 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
       missingVariables: stack === undefined || hasEnvFile ? [] : unsetVariables(profile, container),
       needsZeroDowntime: settings.zeroDowntime === true || (settings.zeroDowntime?.includes(name) ?? false),
       storage: container.mounts.flatMap((mount) => {
-        const written = stack && writtenSource(stack.contents, name, mount.target);
+        const written = stack && writtenSource(stack.contents, key, mount.target);
         const volume = stack?.config.volumes.get(written ?? '');
         const origin = {
           name: written ?? mount.source,
@@ -99,13 +105,15 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
         return storageOf(mount, origin, profile, settings.storage) ?? [];
       }),
       hosts: running.list(spec.name).map(({ machine }) => machine),
+      allowedHosts: allowedMachinesOf(swarm, spec.name),
+      dependsOn: stringsAt(definition, 'depends_on'),
     };
   });
   const dependenciesOf = dependencyFinder(described);
-  const linked = described.map((service) => {
-    const dependsOn = stringsAt(stack?.config.services.get(service.name) ?? new Map(), 'depends_on');
-    return { ...service, dependencies: dependenciesOf(service, dependsOn) };
-  });
+  const linked = described.map(({ dependsOn, ...service }) => ({
+    ...service,
+    dependencies: dependenciesOf(service, dependsOn),
+  }));
   const needed = new Set(linked.flatMap(({ dependencies }) => dependencies.map(({ service }) => service)));
   return linked.map((service) => {
     const { name, spec, profile, storage, port } = service;
@@ -115,7 +123,7 @@ export function servicesOf(swarm: Swarm, settings: Settings, stack?: OpenStack):
     return {
       ...service,
       ...(role === undefined
-        ? inferRole({ name, spec, profile, writesTo, members })
+        ? inferRole({ name: service.key, spec, profile, writesTo, members })
         : { role, roleReason: 'set in swarmlab.yml' }),
       probe:
         port === undefined ? internalProbe(state, spec, needed.has(name)) : { kind: 'published port', port },
@@ -136,17 +144,18 @@ function unsetVariables(
   );
 }
 
-/** In the order of the stack file. */
 function deployedServices(
   state: Reader,
-  stack: OpenStack | undefined,
-): readonly { readonly name: string; readonly service: Service }[] {
-  const prefix = stack === undefined ? '' : `${stack.stack}_`;
+  stacks: readonly OpenStack[],
+): readonly (NamedService & { readonly service: Service })[] {
   const byName = new Map(state.list('service').map((service) => [service.spec.name, service]));
-  const names = stack === undefined ? byName.keys() : namesIn(stack.contents, 'services');
-  return [...names].flatMap((name) => {
-    const service = byName.get(prefix + name);
-    return service === undefined ? [] : [{ name, service }];
+  const named =
+    stacks.length > 0
+      ? serviceNamesIn(stacks)
+      : Array.from(byName.keys(), (name) => ({ name, key: name, fullName: name }));
+  return named.flatMap((names) => {
+    const service = byName.get(names.fullName);
+    return service === undefined ? [] : { ...names, service };
   });
 }
 
@@ -248,46 +257,4 @@ export function canOverlap(service: StackService): boolean {
 export function localData({ spec, storage }: StackService): readonly Storage[] {
   if (spec.mode.kind !== 'replicated') return [];
   return storage.filter(({ type, scope, holdsData }) => type === 'volume' && scope === 'local' && holdsData);
-}
-
-/**
- * The other services with which a service means to share a local volume or directory: at least one of the two
- * writes to it. Databases that only use the same name do not, and neither do per-machine agents.
- */
-export function volumeSharers(
-  service: StackService,
-  volume: Storage,
-  all: readonly StackService[],
-): readonly StackService[] {
-  const { scope, source } = volume;
-  if (scope !== 'local' || source.includes('{{') || service.spec.mode.kind !== 'replicated') return [];
-  // Host directories with settings are rarely marked read-only.
-  const isWritten = ({ type, readOnly, holdsData }: Storage): boolean =>
-    type === 'bind' ? holdsData : !readOnly;
-  return all.filter(
-    (other) =>
-      other.name !== service.name &&
-      other.spec.mode.kind === 'replicated' &&
-      !areRivals(service, other) &&
-      !areSeparateInstances(service, other) &&
-      other.storage.some((each) => each.source === source && (isWritten(volume) || isWritten(each))),
-  );
-}
-
-/** Whether both run the same command, and the file deliberately puts them on different machines. */
-function areSeparateInstances(one: StackService, other: StackService): boolean {
-  const program = ({ image, spec }: StackService): string =>
-    JSON.stringify([image, spec.task.container.command, spec.task.container.args]);
-  const hasOwnPin = (a: StackService, b: StackService): boolean =>
-    a.spec.task.placement.constraints.some(
-      (each) =>
-        /^node\.(?:labels\.|hostname|id).*==/.test(each) && !b.spec.task.placement.constraints.includes(each),
-    );
-  return program(one) === program(other) && hasOwnPin(one, other) && hasOwnPin(other, one);
-}
-
-/** Whether both run the same program, which needs its files to itself. */
-export function areRivals(one: StackService, other: StackService): boolean {
-  const { kind } = one.profile;
-  return kind !== undefined && kind === other.profile.kind && [one, other].every(needsExclusiveAccess);
 }

@@ -9,8 +9,8 @@ import {
   needsExclusiveAccess,
   type StackService,
   startsFirst,
-  volumeSharers,
 } from '../../project/services/services.ts';
+import { volumeSharers } from '../../project/services/sharing.ts';
 import { isSettingsFile } from '../../project/services/storage.ts';
 import type { Finding } from '../finding.ts';
 import { allStoppedFirst } from '../judge/update.ts';
@@ -30,6 +30,8 @@ export function adviceFor(
     case 'loss-silences':
       return `shorten the delay in restart_policy${canOverlap(service) ? ', or run another replica' : ''}`;
     case 'never-comes-up':
+      if (cause.includes('test'))
+        return 'correct the test. It runs inside the container, so it needs the target port, not the published one';
       return cause[0] === 'environment' ? `set one of ${listOf(service.missingVariables, 10)}` : undefined;
     case 'update-stuck':
       return cause.includes('order')

@@ -2,7 +2,8 @@
 
 import { type ClusterRequest, namesOf } from '../../../lab/setup/cluster.ts';
 import { locator } from '../../project/load/locate.ts';
-import { type OpenStack, type StackFile, sourcesOf } from '../../project/load/stack-file.ts';
+import { type OpenStack, type StackFile, sourcesOf, withTexts } from '../../project/load/stack-file.ts';
+import { serviceCalled, serviceNamesIn } from '../../project/services/names.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult } from '../result.ts';
 import { fixesFor, moreManagers } from './candidates.ts';
@@ -18,10 +19,10 @@ export function stackCandidates(
   finding: Finding,
   current: Deployed,
   machines: ClusterRequest,
-  stack: OpenStack,
+  stacks: readonly OpenStack[],
 ): readonly Fix[] {
-  const sources = sourcesOf(stack);
-  const locate = sources.length > 1 ? locator(sources) : undefined;
+  const { stack } = serviceCalled(finding.service, serviceNamesIn(stacks)) ?? {};
+  const locate = stack && stacks.flatMap(sourcesOf).length > 1 ? locator(sourcesOf(stack)) : undefined;
   const inItsFile = (change: Change): Change => {
     const path = locate?.([...change.at, ...(change.removes ? [String(change.value)] : [])])?.place.file;
     return path ? { ...change, file: path } : change;
@@ -43,11 +44,12 @@ export function swarmCandidates(
   );
 }
 
-/**
- * @returns one text for each source
- * @throws ScenarioFailure if a change would also affect the aliases of an anchor
- */
-export function fixedTexts(file: StackFile, fixes: readonly Fix[]): readonly string[] {
+/** @throws ScenarioFailure if a change would also affect the aliases of an anchor */
+export function fixedFiles(files: readonly StackFile[], fixes: readonly Fix[]): readonly StackFile[] {
+  return files.map((file) => withTexts(file, fixedTexts(file, fixes)));
+}
+
+function fixedTexts(file: StackFile, fixes: readonly Fix[]): readonly string[] {
   const sources = sourcesOf(file);
   const changes = fixes.flatMap((fix) => fix.changes);
   return sources.map(({ path, text }) =>
@@ -85,7 +87,10 @@ function candidates(
 ): readonly Fix[] {
   if (finding.name === 'no-majority') return promotions(cluster);
   const service = services.find(({ name }) => name === finding.service);
-  return service === undefined ? [] : fixesFor(finding, { service, all: services, stack });
+  // A change names the service as its file does.
+  return service === undefined
+    ? []
+    : fixesFor(finding, { service: { ...service, name: service.key }, all: services, stack });
 }
 
 function promotions(cluster: ClusterRequest): readonly Fix[] {
@@ -116,9 +121,17 @@ function labelled(cluster: ClusterRequest, fixes: readonly Fix[]): ClusterReques
   return { ...cluster, nodes };
 }
 
-/** Replaces the changes of a fix with a `docker service update` command. */
+/** Replaces the changes of a fix with a `docker service update` command for each service. */
 export function asCommands(fix: Fix): Fix {
-  const service = fix.changes.find(({ at }) => at[0] === 'services')?.at[1];
-  const line = service === undefined ? undefined : updateLine(fix.changes, service);
-  return line === undefined ? fix : { ...fix, changes: [], commands: [...fix.commands, line] };
+  const services = new Set(
+    fix.changes.flatMap(({ at: [section, name = ''] }) => (section === 'services' ? name : [])),
+  );
+  const lines = [...services].flatMap(
+    (name) =>
+      updateLine(
+        fix.changes.filter(({ at }) => at[1] === name),
+        name,
+      ) ?? [],
+  );
+  return lines.length === 0 ? fix : { ...fix, changes: [], commands: [...fix.commands, ...lines] };
 }

@@ -16,8 +16,8 @@ import {
   needsExclusiveAccess,
   type StackService,
   startsFirst,
-  volumeSharers,
 } from '../../project/services/services.ts';
+import { volumeSharers } from '../../project/services/sharing.ts';
 import { isIn, isSettingsFile } from '../../project/services/storage.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import type { Finding } from '../finding.ts';
@@ -71,16 +71,9 @@ function optionsFor(
         ? [pin(context)]
         : [configs(context)];
     case 'never-comes-up':
-      return [cause[0] === 'healthcheck' && startPeriod(context)];
+      return [cause.at(-1) === 'healthcheck' && startPeriod(context)];
     case 'never-back':
-      return [
-        cause.includes('max_attempts') &&
-          set(
-            service,
-            { 'deploy.restart_policy.max_attempts': 0 },
-            'a task that can never run is restarted without limit',
-          ),
-      ];
+      return restartPolicies(service);
     case 'members-apart':
       return [set(service, { 'healthcheck.test': ['NONE'] }, 'a replica that hangs is no longer replaced')];
     case 'network-full':
@@ -150,6 +143,26 @@ function saferUpdates(context: FixContext, losesRequests: boolean): readonly Opt
         ]
       : []),
   ];
+}
+
+/** A policy can give up for two reasons, and the finding stays until neither does. */
+function restartPolicies(service: StackService): readonly Option[] {
+  const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
+  const always =
+    condition === 'on-failure' &&
+    set(
+      service,
+      { 'deploy.restart_policy.condition': 'any' },
+      'a program that is meant to end is started again',
+    );
+  const unlimited =
+    maxAttempts > 0 &&
+    set(
+      service,
+      { 'deploy.restart_policy.max_attempts': 0 },
+      'a task that can never run is restarted without limit',
+    );
+  return [always, unlimited, together(always, unlimited)];
 }
 
 function stopFirst(service: StackService): Option {

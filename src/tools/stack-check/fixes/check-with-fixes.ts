@@ -1,14 +1,14 @@
 // Checks a stack and proposes a fix for each finding. Every proposed fix is verified by another check.
 
-import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
-import { openStack, type StackFile, withTexts } from '../../project/load/stack-file.ts';
+import type { ClusterRequest } from '../../../lab/api/cluster.ts';
+import { openStack, type StackFile, sourcesOf } from '../../project/load/stack-file.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../check.ts';
 import { occurrences } from '../finding.ts';
 import type { StackResult } from '../result.ts';
 import {
   asCommands,
+  fixedFiles,
   fixedSwarm,
-  fixedTexts,
   fixLines,
   promoted,
   stackCandidates,
@@ -17,33 +17,39 @@ import {
 import { withFixes } from './find-fixes.ts';
 import { combined, type FindingWithFix, type Fix, type ResultWithFixes } from './fixed-result.ts';
 
-export async function checkAndFix(file: StackFile, settings: CheckSettings): Promise<ResultWithFixes> {
-  return await fixStack(file, await checkStack(file, settings), settings);
+export async function checkAndFix(
+  stacks: StackFile | readonly StackFile[],
+  settings: CheckSettings,
+): Promise<ResultWithFixes> {
+  return await fixStack(stacks, await checkStack(stacks, settings), settings);
 }
 
 /** @param result of `checkStack` with the same file and settings */
 export async function fixStack(
-  file: StackFile,
+  stacks: StackFile | readonly StackFile[],
   result: StackResult,
   settings: CheckSettings,
 ): Promise<ResultWithFixes> {
-  const stack = openStack(file);
+  const files = [stacks].flat();
+  const open = files.map(openStack);
   const machines = settings.cluster ?? { managers: result.managers, workers: result.workers };
   const fixed = await withFixes(result, {
-    candidates: (finding, current) => stackCandidates(finding, current, machines, stack),
+    candidates: (finding, current) => stackCandidates(finding, current, machines, open),
     recheck: (fixes, groups) =>
-      checkStack(withTexts(file, fixedTexts(file, fixes)), {
+      checkStack(fixedFiles(files, fixes), {
         ...settings,
         ...fixedSwarm(machines, fixes, settings.cluster !== undefined),
         ...(groups && { groups }),
       }),
   });
-  const [mended = file.text, ...fixedOverrides] = fixedTexts(file, distinctFixes(fixed));
+  const [mended = '', ...fixedOverrides] = fixedFiles(files, distinctFixes(fixed))
+    .flatMap(sourcesOf)
+    .map(({ text }) => text);
   return {
     ...result,
     weaknesses: regrouped(result, fixed),
     mended,
-    ...(file.overrides && { fixedOverrides }),
+    ...(fixedOverrides.length > 0 && { fixedOverrides }),
   };
 }
 

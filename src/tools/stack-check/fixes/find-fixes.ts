@@ -129,7 +129,8 @@ class Search {
         result === undefined ||
         this.#worse(result, steps).some(({ service }) => harmed.has(service)) ||
         [...harmed].some((name) => !this.#isSafe(name, result));
-      failed.add(await this.#culprit(steps, new Set(worse.map(({ group }) => group)), isHarmed));
+      const culprit = await this.#culprit(steps, new Set(worse.map(({ group }) => group)), isHarmed);
+      if (culprit !== undefined) this.#chain(culprit, after, harmed);
     }
     for (const step of failed) {
       const canChain =
@@ -217,12 +218,11 @@ class Search {
   }
 
   /** Replaces a candidate that helps but causes a new finding with its chains to the fixes for that one. */
-  #chain(step: Step, after: StackResult): void {
+  #chain(step: Step, after: StackResult, harmed = new Set([step.finding.service])): void {
     const [first, ...rest] = step.queue ?? [];
     this.#reject(step);
     const caused = after.weaknesses.find(
-      (found) =>
-        found.service === step.finding.service && !this.#before.weaknesses.some((old) => isSame(old, found)),
+      (found) => harmed.has(found.service) && !this.#before.weaknesses.some((old) => isSame(old, found)),
     );
     if (first === undefined || caused === undefined || first.length === maxChain) return;
     const chains = this.#subject

@@ -32,7 +32,7 @@ export interface ResultWithFixes extends StackResult {
   readonly weaknesses: readonly FindingWithFix[];
   /** The stack file with all fixes applied. */
   readonly mended: string;
-  /** The same for each of the files that override it. */
+  /** The same for each of the files that override it, and then for the files of the other stacks. */
   readonly fixedOverrides?: readonly string[];
 }
 

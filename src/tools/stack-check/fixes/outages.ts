@@ -34,7 +34,9 @@ export function longerOutages(
     );
   return cellsOf(before).flatMap((old) => {
     const now = cellsOf(after).find(({ group }) => group === old.group);
-    if (now === undefined || outageIn(now) <= outageIn(old) + samplingError) return [];
+    // An update that hangs has replaced nothing, so its outage is no measure.
+    if (now === undefined || old.update === 'never ended' || outageIn(now) <= outageIn(old) + samplingError)
+      return [];
     return [{ group: old.group, before: outageIn(old), after: outageIn(now) }];
   });
 }

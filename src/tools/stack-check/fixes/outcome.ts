@@ -1,6 +1,7 @@
 // Describes how a service behaves with its fix applied.
 
-import type { Finding, FindingName } from '../finding.ts';
+import type { FindingName } from '../../project/load/finding-names.ts';
+import type { Finding } from '../finding.ts';
 import { seconds } from '../report/format.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import type { Fix } from './fixed-result.ts';

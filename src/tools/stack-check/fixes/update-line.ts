@@ -12,6 +12,7 @@ const flags: ReadonlyMap<string, string> = new Map([
   ['deploy.update_config.delay', '--update-delay'],
   ['deploy.rollback_config.order', '--rollback-order'],
   ['deploy.restart_policy.max_attempts', '--restart-max-attempts'],
+  ['deploy.restart_policy.condition', '--restart-condition'],
   ['deploy.placement.constraints', '--constraint-add'],
   ['deploy.placement.max_replicas_per_node', '--replicas-max-per-node'],
   ['healthcheck.test', '--health-cmd'],

@@ -1,7 +1,9 @@
 // Condenses the trials of one service in one trial group into a cell of the table.
 
+import { type Harm, worstHarm } from '../../../lab/observe/harm.ts';
 import type { UpdateState } from '../../../simulation/model/state.ts';
 import type { Cell, Measurements, TrialGroup } from '../result.ts';
+import { missingPath } from './paths.ts';
 import { waitsForMachine } from './recovery.ts';
 import { isViolation, type Judgement, type Subject, type Untested } from './violation.ts';
 
@@ -42,8 +44,10 @@ function measurementsOf(subjects: readonly Subject[], isLost: boolean): Measurem
     .sort((a, b) => b.lostSeconds - a.lostSeconds);
   const isBack = seen.every(({ backAfter }) => backAfter !== undefined);
   const hasData = subjects.some(({ service }) => service.storage.some(({ holdsData }) => holdsData));
+  const harm = worstHarm(subjects.map(harmOf));
   const update = subjects.find(({ trial }) => /image|update/.test(trial.group))?.seen.update;
   return {
+    ...(harm && { harm }),
     ...(requests && { requests }),
     downtime: Math.max(...seen.map(({ downtime }) => downtime)),
     ...(seen.some(({ shortfall }) => shortfall?.ready === 0) && { staysSilent: true }),
@@ -58,4 +62,11 @@ function updateEnd(state: UpdateState): NonNullable<Measurements['update']> {
   if (state === 'updating' || state === 'rollback_started') return 'never ended';
   if (state.startsWith('rollback')) return 'rolled back';
   return state === 'paused' ? 'paused' : 'completed';
+}
+
+/** Only in the trials does every machine have the sources of bind mounts. */
+function harmOf(subject: Subject): Harm | undefined {
+  const { service, seen } = subject;
+  if (missingPath(subject) === undefined) return seen.harm;
+  return new Set(service.hosts).size === 1 ? 'stays down' : undefined;
 }

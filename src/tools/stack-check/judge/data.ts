@@ -1,20 +1,23 @@
 // Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
 
 import { listOf } from '../../../lab/base/wording.ts';
-import { majority } from '../../../simulation/raft/quorum.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
 import { rowOf } from '../../project/services/images.ts';
 import {
-  areRivals,
-  clusterOf,
+  hidingVolume,
+  losesNodeName,
+  mountNear,
+  unkeptData,
+  unkeptPath,
+} from '../../project/services/persistence.ts';
+import {
   hasOneAddress,
-  lacksNodeName,
   localData,
   needsExclusiveAccess,
   type StackService,
   startsFirst,
-  volumeSharers,
 } from '../../project/services/services.ts';
+import { areRivals, volumeSharers } from '../../project/services/sharing.ts';
 import { isDataTarget, isIn, type Storage } from '../../project/services/storage.ts';
 import type { Guess } from '../finding.ts';
 import { seconds } from '../report/format.ts';
@@ -27,13 +30,12 @@ import {
   singleWriterGuess,
 } from './guesses.ts';
 import { hasMountSource } from './paths.ts';
-import type { Reason, Subject, Violation } from './violation.ts';
+import type { Deployed, Reason, Subject, Violation } from './violation.ts';
 
 export function dataLost(subject: Subject): Violation | undefined {
   const { service, trial, seen } = subject;
   const unpersisted = whyNotPersisted(subject);
-  // The members of a cluster restore each other's data, unless all of them are replaced at once.
-  const isLost = service.role === 'quorum member' ? trial.group === 'power cut' : seen.wasReplaced;
+  const isLost = seen.losses.some(({ path }) => path === unkeptPath(service));
   if (unpersisted === undefined || !isLost || trial.group === 'deploy') {
     const hasDataInVolume = unpersisted === undefined || rowOf(service.profile).needsAllData;
     if (!hasDataInVolume) return undefined;
@@ -50,54 +52,28 @@ export function dataLost(subject: Subject): Violation | undefined {
 /** Explains why a new container cannot find the data of the previous one; undefined if it can. */
 function whyNotPersisted(subject: Subject): Reason | undefined {
   const { service } = subject;
-  const { spec, profile, storage } = service;
-  const { mounts } = spec.task.container;
-  if (lacksNodeName(service) && storage.some(({ holdsData }) => holdsData))
+  const { profile, storage } = service;
+  if (losesNodeName(service))
     return {
       why: `${profile.kind} stores its data under its hostname, and without a fixed hostname each container gets a new one`,
       cause: ['hostname'],
     };
-  // A tmpfs mount says that the data is disposable.
-  if (
-    !profile.needsVolume ||
-    mounts.some(({ type, target }) => type === 'tmpfs' && holdsAny(target, profile.data))
-  )
-    return undefined;
-  const { data: paths, isDatabase } = profile;
+  const unkept = unkeptData(service);
+  if (unkept === undefined) return undefined;
+  const { path } = unkept;
   const { needsAllData, data: usual } = rowOf(profile);
-  const nearTo = (path: string | undefined) =>
-    storage.find(
-      ({ target, holdsData }) =>
-        holdsData && (path === undefined || isIn(path, target) || isIn(target, path)),
-    );
-  const isKept = (path: string): boolean =>
-    storage.some(({ target, holdsData }) => {
-      if (!holdsData) return false;
-      // Other servers often get a volume for just the part of their directory that matters.
-      return isIn(path, target)
-        ? hidingVolume(service, target, path) === undefined
-        : !isDatabase && isIn(target, path);
-    });
-  const isPersisted =
-    paths === undefined
-      ? storage.some(({ target, holdsData }) => holdsData && (!isDatabase || holdsAny(target, paths)))
-      : needsAllData
-        ? paths.every(isKept)
-        : paths.some(isKept);
-  if (isPersisted) return undefined;
-  const lost = paths?.filter((each) => !isKept(each)) ?? [];
-  const path = lost.find((each) => nearTo(each) !== undefined) ?? lost[0];
-  const near = nearTo(path);
+  const near = mountNear(service, path);
   const doubts = dataDirectoryGuess(service, path ?? 'its data directory');
   // Correcting the guess would only exchange this finding for `data-left-behind`.
-  const isLostEitherWay = doubts.length > 0 && isDatabase && leavesEveryMountBehind(subject);
+  const isLostEitherWay = doubts.length > 0 && profile.isDatabase && leavesEveryMountBehind(subject);
   const guesses = isLostEitherWay ? [] : doubts;
   const otherwise = isLostEitherWay
     ? '. If its data is in another mount, it stays behind on the old machine'
     : '';
   if (path === undefined || near === undefined) {
     const stray = storage.find(({ target, holdsData }) => !holdsData && usual?.includes(target));
-    const result = needsAllData && nearTo(undefined) ? 'lacks that part of its data' : 'starts empty';
+    const result =
+      needsAllData && mountNear(service, undefined) ? 'lacks that part of its data' : 'starts empty';
     return {
       why: `no named volume or host directory is mounted at ${path ?? 'its data directory'}, so each new container ${result}${stray ? `; ${stray.name} is at ${stray.target}, which this version does not use` : ''}${otherwise}`,
       guesses,
@@ -122,21 +98,6 @@ function leavesEveryMountBehind(subject: Subject): boolean {
     writable.every(({ scope, isScopeGuessed }) => scope === 'local' && !isScopeGuessed) &&
     seen.machines.some((machine) => !service.hosts.includes(machine)) &&
     severalMachinesGuesses(subject).length === 0
-  );
-}
-
-/** The anonymous volume, of the image or the file, that lies between a mount and a directory below it. */
-function hidingVolume(
-  { profile, spec, storage }: StackService,
-  target: string,
-  path: string,
-): string | undefined {
-  const anonymous = spec.task.container.mounts.flatMap((mount) => (mount.source === '' ? mount.target : []));
-  return [...(profile.build?.volumes ?? []), ...anonymous].find(
-    (volume) =>
-      isIn(path, volume) &&
-      isIn(volume, target) &&
-      !storage.some((each) => isIn(each.target, volume) && isIn(volume, each.target)),
   );
 }
 
@@ -173,25 +134,21 @@ function dataDirectoryGuess(service: StackService, path: string): readonly Guess
     : [];
 }
 
-function holdsAny(target: string, paths: readonly string[] | undefined): boolean {
-  return paths?.some((path) => isIn(path, target)) ?? !/\/(?:tmp|run|shm)\b/.test(target);
-}
-
 /** One local volume that is used from two machines is two volumes. */
-function splitVolume(subject: Subject): Violation | undefined {
+export function splitVolume(subject: Deployed): Violation | undefined {
   const { service, all } = subject;
   const { name, storage, hosts, profile, role } = service;
   for (const volume of storage) {
     const sharers = volumeSharers(service, volume, all);
     const other = sharers.find(
-      (each) => new Set([...hosts, ...each.hosts]).size > 1 && each.hosts.length > 0,
+      (each) => new Set([...placesOf(service), ...placesOf(each)]).size > 1 && placesOf(each).length > 0,
     );
     if (other === undefined) continue;
     return {
       name: 'volume-split',
       promise: 'data',
       breaks: `${name} and ${other.name} see different files in ${volume.name}`,
-      why: `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine: ${name} runs on ${machinesOf(service)}, and ${other.name} on ${machinesOf(other)}`,
+      why: `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine: ${name} ${role === 'job' ? 'can run' : 'runs'} on ${machinesOf(service)}, and ${other.name} on ${machinesOf(other)}`,
       guesses: [
         ...severalMachinesGuesses(subject),
         ...scopeGuess(volume),
@@ -227,24 +184,26 @@ function splitVolume(subject: Subject): Violation | undefined {
   };
 }
 
-function machinesOf({ hosts }: StackService): string {
-  return listOf([...new Set(hosts)]);
+/** Each run of a job is placed anew. */
+function placesOf({ role, hosts, allowedHosts }: StackService): readonly string[] {
+  return role === 'job' ? allowedHosts : hosts;
+}
+
+function machinesOf(service: StackService): string {
+  return listOf([...new Set(placesOf(service))]);
 }
 
 function leftBehind(subject: Subject): Violation | undefined {
-  const { service, others, all } = subject;
-  const { lostData } = subject.seen;
-  if (lostData === undefined) return undefined;
-  const { volume, from, to } = lostData;
+  const { service, seen } = subject;
+  const [loss] = seen.losses.flatMap(({ path, ...move }) =>
+    service.storage.filter(({ target }) => target === path).map((volume) => ({ volume, ...move })),
+  );
+  if (loss === undefined) return undefined;
+  const { volume, from, to } = loss;
   // A machine without the directory rejects the task instead.
   if (!hasMountSource(subject, volume, to)) return undefined;
-  if (service.role === 'quorum member' && service.replicas > 1) {
-    // A minority gets its data back from the others. A member that is a service of its own can be pinned.
-    const cluster = clusterOf(service, all);
-    const members = cluster.reduce((sum, { replicas }) => sum + replicas, 0);
-    const moved = cluster.reduce((sum, { name }) => sum + (others.get(name)?.lostData?.replicas ?? 0), 0);
-    if (members - moved >= majority(members)) return undefined;
-  }
+  // Files that are split from the start are a finding of their own.
+  if (!localData(service).includes(volume) && splitVolume(subject) !== undefined) return undefined;
   return {
     name: 'data-left-behind',
     promise: 'data',
@@ -258,7 +217,7 @@ function leftBehind(subject: Subject): Violation | undefined {
 }
 
 /** The reason for a finding about data that stays on a machine, with what it rests on. */
-function localDataReason(subject: Subject, volume: Storage, why: string): Reason {
+function localDataReason(subject: Deployed, volume: Storage, why: string): Reason {
   const { service } = subject;
   const cause = ['volumes', volume.target];
   const placement = [...severalMachinesGuesses(subject), ...scopeGuess(volume)];
@@ -279,7 +238,7 @@ function localDataReason(subject: Subject, volume: Storage, why: string): Reason
 }
 
 /** Services may use one volume only for their logs or caches, and never read each other's files. */
-function sharedFilesGuess({ service, all }: Subject, volume: Storage): readonly Guess[] {
+function sharedFilesGuess({ service, all }: Deployed, volume: Storage): readonly Guess[] {
   const mounts = [service, ...volumeSharers(service, volume, all)].flatMap(({ storage }) =>
     storage.filter(({ source }) => source === volume.source),
   );

@@ -1,10 +1,10 @@
 // Notes on deliberate choices, such as a single replica, and what they cost. They are not findings.
 
 import { listOf } from '../../../lab/base/wording.ts';
-import { canOverlap, type StackService } from '../../project/services/services.ts';
+import { canOverlap, hasHealthCheck, type StackService } from '../../project/services/services.ts';
 import { seconds } from '../report/format.ts';
 import type { Cell, Fact, TrialGroup } from '../result.ts';
-import type { TrialResult } from '../trials/run-trial.ts';
+import type { TrialResult } from '../trials/strategy.ts';
 import { asksForContinuity } from './outage.ts';
 import type { Surroundings } from './violation.ts';
 
@@ -83,12 +83,13 @@ function singleReplica(
   if (outages.length === 0) return [];
   const able = services.filter(canOverlap).map(({ name }) => name);
   const whose = able.length === services.length ? 'updates' : `the updates of ${listOf(able, 6)}`;
+  const check = services.filter(canOverlap).every(hasHealthCheck) ? '' : 'a healthcheck and ';
   const sentences = [
     `one replica, so it is down for up to ${listOf(outages)}`,
     services.some(({ name }) => down.has(name)) && 'After a bad image, it is down until you roll back',
     able.length === 0
       ? 'The order start-first avoids that only where two containers can share their data and ports'
-      : `To avoid that in ${whose}, add a healthcheck and update_config: { order: start-first, failure_action: rollback }`,
+      : `To avoid that in ${whose}, add ${check}update_config: { order: start-first, failure_action: rollback }`,
     'For findings instead, set zero_downtime in swarmlab.yml',
   ];
   return note('one-copy', services, sentences.filter((text) => text !== false).join('. '));

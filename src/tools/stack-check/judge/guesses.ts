@@ -3,6 +3,7 @@
 
 import { listOf } from '../../../lab/base/wording.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
+import type { FindingName } from '../../project/load/finding-names.ts';
 import { untagged } from '../../project/services/images.ts';
 import {
   hasHealthCheck,
@@ -12,9 +13,9 @@ import {
   startsFirst,
 } from '../../project/services/services.ts';
 import type { Storage } from '../../project/services/storage.ts';
-import type { FindingName, Guess } from '../finding.ts';
+import type { Guess } from '../finding.ts';
 import type { Content } from '../fixes/change.ts';
-import type { Subject } from './violation.ts';
+import type { Deployed, Subject } from './violation.ts';
 
 type Placed = Pick<Subject, 'service' | 'swarm'>;
 
@@ -118,7 +119,7 @@ export function severalMachinesGuesses({
   service,
   all,
   swarm: { isReal, settings },
-}: Subject): readonly Guess[] {
+}: Deployed): readonly Guess[] {
   if (isReal) return [];
   const spread = all.filter(needsSeveralMachines);
   const labels = labelsOf(service).filter((label) => !spread.flatMap(labelsOf).includes(label));

@@ -3,16 +3,18 @@
 
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
+import { findingNames } from '../../project/load/finding-names.ts';
 import type { StackService } from '../../project/services/services.ts';
-import { type Finding, findingNames } from '../finding.ts';
+import { isFailure } from '../../sweep/outcome.ts';
+import type { Finding } from '../finding.ts';
 import type { Cell, TrialGroup } from '../result.ts';
-import type { TrialResult } from '../trials/run-trial.ts';
+import type { TrialResult } from '../trials/strategy.ts';
 import { cellOf } from './cells.ts';
-import { dataLost, twoWriters } from './data.ts';
+import { dataLost, splitVolume, twoWriters } from './data.ts';
 import { missingPath, pathOnSeveralMachines } from './paths.ts';
 import { recovery } from './recovery.ts';
 import { divergingReplicas, swappedData } from './replicas.ts';
-import { membersApart, missingVariable, needsManager, neverUp, unreachableDependency } from './start.ts';
+import { membersApart, needsManager, neverUp, unreachableDependency } from './start.ts';
 import { badUpdate, goodUpdate } from './update.ts';
 import {
   blocked,
@@ -26,7 +28,6 @@ import {
 } from './violation.ts';
 
 const judges: readonly ((subject: Subject) => Judgement)[] = [
-  missingVariable,
   unreachableDependency,
   needsManager,
   membersApart,
@@ -59,7 +60,11 @@ export interface Evaluation {
 }
 
 /** @param results the deployment and the trials, the likeliest failure first */
-export function judge(base: SettledSwarm, results: readonly TrialResult[], swarm: Surroundings): Evaluation {
+export function evaluate(
+  base: SettledSwarm,
+  results: readonly TrialResult[],
+  swarm: Surroundings,
+): Evaluation {
   const groups = new Set<TrialGroup>(results.map(({ trial }) => trial.group));
   const rows = [
     ...base.services.map((service) => ({
@@ -103,7 +108,10 @@ function judgeService(
   if (starved.has(service.name))
     return only(blocked('the ingress network is full, so no task can be replaced'));
   const seen = observed.services.get(service.name);
-  if (seen === undefined) return only(whyNotObserved(service));
+  if (seen === undefined) {
+    const isJudged = trial.group === 'deploy' && service.role === 'job';
+    return only((isJudged && splitVolume({ service, all: services, swarm })) || whyNotObserved(service));
+  }
   // Without a quorum no task is replaced, so the trial says nothing about the service.
   if (lostOnlyManager(result, swarm)) {
     // A service on other machines is judged by the loss of those.
@@ -137,7 +145,9 @@ function whyNotObserved({ role, spec }: StackService): Untested {
 }
 
 function lostQuorum({ trial, observed: { leaderless } }: TrialResult): boolean {
-  return trial.group === 'power cut' ? leaderless === Number.POSITIVE_INFINITY : leaderless > maxLeaderless;
+  return trial.group === 'power cut' || trial.group === 'engine restart'
+    ? leaderless === Number.POSITIVE_INFINITY
+    : leaderless > maxLeaderless;
 }
 
 /** The user who states that there is one manager knows that it can be lost, unless they ask to survive that. */
@@ -162,14 +172,18 @@ function withRootCauses(trials: readonly JudgedTrial[]): readonly JudgedTrial[] 
 
 function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgement[] {
   const { managers } = swarm;
-  const properties = result.failures.map(
-    ({ promise: text, found }): Violation => ({
-      name: 'promise-broken',
-      promise: 'answers',
-      breaks: `the property "${text}" is violated`,
-      why: found,
-      cause: [],
-    }),
+  const properties = result.properties.flatMap((each): readonly Violation[] =>
+    isFailure(each)
+      ? [
+          {
+            name: 'promise-broken',
+            promise: 'answers',
+            breaks: `the property "${each.property}" is violated`,
+            why: each.cause,
+            cause: [],
+          },
+        ]
+      : [],
   );
   if (!lostQuorum(result) || lostOnlyManager(result, swarm)) return properties;
   const noMajority: Violation = {
@@ -193,7 +207,7 @@ function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly F
   for (const { result, judgements } of trials.toSorted((a, b) => isCompound(a) - isCompound(b))) {
     const { name: trial } = result.trial;
     for (const violation of judgements.filter(isViolation)) {
-      const key = violation.name === 'promise-broken' ? violation.breaks : violation.name;
+      const key = keyOf(violation);
       const known = findings.get(key);
       const found = findingOf(violation, service, result);
       const isMoreCertain = known?.severity === 'warning' && found.severity === 'error';
@@ -205,10 +219,16 @@ function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly F
   return [...findings.values()];
 }
 
+/** Violations with one key are one finding. */
+function keyOf({ name, breaks, cause }: Violation): string {
+  if (name === 'promise-broken') return breaks;
+  return name === 'never-back' && cause.includes('condition') ? `${name} by its condition` : name;
+}
+
 function findingOf(
   { guesses = [], ...violation }: Violation,
   service: string,
-  { trial, plan }: TrialResult,
+  { trial, observed: { plan } }: TrialResult,
 ): Finding {
   return {
     ...violation,

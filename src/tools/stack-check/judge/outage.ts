@@ -2,7 +2,6 @@
 // outage of an update is a finding or a note.
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
-import { badImageLifetime } from '../../project/deploy/lines.ts';
 import {
   hasHostPort,
   needsExclusiveAccess,
@@ -10,6 +9,7 @@ import {
   startsFirst,
 } from '../../project/services/services.ts';
 import { restartTime } from '../../project/services/timing.ts';
+import { badImageLifetime } from '../trials/trials.ts';
 import type { Subject } from './violation.ts';
 
 /** What any update may lose, in seconds of requests. */
@@ -46,7 +46,15 @@ export function outageLimit({ service, trial }: Subject): number {
 /** Whether an update may cost one restart, because no other container can take the requests meanwhile. */
 export function mayRestart(service: StackService): boolean {
   const isAlone = service.replicas === 1 && !startsFirst(service);
-  return !service.needsZeroDowntime && (isAlone || needsExclusiveAccess(service) || hasHostPort(service));
+  // Replicas without a mount for their data share no files.
+  const areIndependent =
+    service.role === 'single writer' &&
+    service.replicas > 1 &&
+    !service.storage.some(({ holdsData }) => holdsData);
+  return (
+    !service.needsZeroDowntime &&
+    (isAlone || (needsExclusiveAccess(service) && !areIndependent) || hasHostPort(service))
+  );
 }
 
 /** Whether the user's files ask that the service keeps running during an update. */

@@ -5,6 +5,7 @@ import { isOutOfAddresses } from '../../project/deploy/task-error.ts';
 import { shareNetwork } from '../../project/services/dependencies.ts';
 import { seconds } from '../report/format.ts';
 import type { TrialGroup } from '../result.ts';
+import { hasUpdateEnded } from '../trials/service-observer.ts';
 import { storesNeededBy } from '../trials/trials.ts';
 import { acceptedGuess, earlyExitGuess, roomGuess } from './guesses.ts';
 import { outageLimit, outageOf, replacementTime } from './outage.ts';
@@ -14,6 +15,7 @@ import { blocked, type Judgement, type Subject, type Violation } from './violati
 const machineFailures: readonly TrialGroup[] = [
   'machine drained',
   'machine lost',
+  'engine restart',
   'power cut',
   'rebooted',
   'asked for',
@@ -30,10 +32,6 @@ export function recovery(subject: Subject): Judgement {
   if (!isMachineFailure && !isUpdated) return undefined;
   if (waitsForMachine(subject)) return needlessPin(subject);
   return notRecovered(subject) ?? longOutage(subject);
-}
-
-export function hasUpdateEnded({ update }: Subject['seen']): boolean {
-  return update !== undefined && update !== 'updating' && update !== 'rollback_started';
 }
 
 /** Whether a service is down only because its constraints allow no machine that is available. */
@@ -112,6 +110,18 @@ function notRecovered(subject: Subject): Judgement {
   const neverBack = { ...symptom, name: 'never-back' } as const;
   if (condition === 'none')
     return { ...neverBack, why: 'its restart condition is none', cause: [...policy, 'condition'] };
+  if (condition === 'on-failure' && trial.group === 'engine restart')
+    return {
+      ...neverBack,
+      why: 'the engine stops its container, which exits with 0, and the restart condition on-failure then starts no other',
+      guesses: acceptedGuess(
+        service,
+        'never-back',
+        'the program exits with 0 at its stop signal, as most servers do',
+        'it exits with another code',
+      ),
+      cause: [...policy, 'condition'],
+    };
   if (delay > replacementTime * second)
     return {
       ...neverBack,

@@ -2,6 +2,7 @@
 
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import { isIngressFull, isOutOfAddresses } from '../../project/deploy/task-error.ts';
+import { programOf } from '../../project/services/behaviour.ts';
 import { settingsOf } from '../../project/services/data-directory.ts';
 import { shareNetwork } from '../../project/services/dependencies.ts';
 import { rowOf } from '../../project/services/images.ts';
@@ -27,6 +28,22 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
       cause: ['healthcheck'],
     };
   }
+  const [variable] = programOf(service, []).requires ?? [];
+  if (variable !== undefined && error.includes('non-zero exit'))
+    return {
+      ...symptom,
+      name: 'never-comes-up',
+      breaks: `${name} exits at startup`,
+      why: `${service.image} creates its data only if ${variable} or one of its alternatives is set`,
+      cause: ['environment'],
+    };
+  if (error.includes('unhealthy container'))
+    return {
+      ...symptom,
+      name: 'never-comes-up',
+      why: 'its health check fails although the program runs, so every container is killed',
+      cause: ['healthcheck', 'test'],
+    };
   const cause = /insufficient resources/.test(error)
     ? ['deploy', 'resources', 'reservations']
     : isUnplaced
@@ -48,20 +65,6 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
           )
         : []),
     ],
-  };
-}
-
-/** A database without a mount for its data has to create it at each start. With one, the report states a condition. */
-export function missingVariable({ service, trial }: Subject): Violation | undefined {
-  const { name, image, missingVariables, storage } = service;
-  if (trial.group !== 'deploy' || missingVariables.length === 0 || storage.some(({ holdsData }) => holdsData))
-    return undefined;
-  return {
-    name: 'never-comes-up',
-    promise: 'back',
-    breaks: `${name} exits at startup`,
-    why: `${image} creates its data only if ${missingVariables[0]} or one of its alternatives is set`,
-    cause: ['environment'],
   };
 }
 

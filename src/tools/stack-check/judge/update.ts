@@ -4,10 +4,10 @@ import { isOutOfAddresses } from '../../project/deploy/task-error.ts';
 import { hasHealthCheck, type StackService, startsFirst } from '../../project/services/services.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { seconds } from '../report/format.ts';
+import { hasUpdateEnded } from '../trials/service-observer.ts';
 import { badTag } from '../trials/trials.ts';
 import { badReleaseGuess, healthCheckGuess, roomGuess, startupGuess } from './guesses.ts';
 import { asksForContinuity, mayRestart, outageLimit, outageOf } from './outage.ts';
-import { hasUpdateEnded } from './recovery.ts';
 import { networkFull } from './start.ts';
 import {
   blocked,

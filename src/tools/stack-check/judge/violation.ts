@@ -31,6 +31,9 @@ export interface Subject {
   readonly swarm: Surroundings;
 }
 
+/** A service as it was deployed, for the rules that need no trial. */
+export type Deployed = Pick<Subject, 'service' | 'all' | 'swarm'>;
+
 /** The part of a finding that does not come from its trial. */
 export type Violation = Pick<
   Finding,

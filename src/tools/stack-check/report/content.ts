@@ -1,6 +1,7 @@
 // The content of a report, which each format lays out in its own way.
 
 import { count, listOf } from '../../../lab/base/wording.ts';
+import { guessesTitle } from '../../project/guess-lines.ts';
 import type { Acceptance } from '../../project/load/settings.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { occurrences } from '../finding.ts';
@@ -67,6 +68,7 @@ const columns: ReadonlyMap<TrialGroup, readonly [string, string]> = new Map([
   ['machine drained', ['machine', 'drained']],
   ['machine lost', ['machine', 'lost']],
   ['leader lost during an update', ['leader', 'lost']],
+  ['engine restart', ['engine', 'restart']],
   ['power cut', ['power', 'cut']],
   ['rebooted', ['after', 'reboots']],
   ['asked for', ['your', 'failures']],
@@ -167,7 +169,7 @@ export function sections(result: StackResult): readonly Section[] {
       ),
     },
     {
-      title: 'Assumed (correct these in swarmlab.yml, or with --env-file)',
+      title: guessesTitle,
       lines: [
         ...assumptionTexts(false),
         ...grouped(assumed, ({ what }) => what).map(

@@ -1,8 +1,8 @@
 // The result as messages about lines of files, which is what SARIF and the annotations of GitHub show.
 
+import type { Severity } from '../../project/load/finding-names.ts';
 import type { Place } from '../../project/load/locate.ts';
 import type { Acceptance } from '../../project/load/settings.ts';
-import type { Severity } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { verdictOf } from '../result.ts';
 import { headline, unusedAcceptanceText } from './content.ts';

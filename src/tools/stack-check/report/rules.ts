@@ -1,6 +1,6 @@
 // What each kind of problem means, and its usual remedy. Code scanning shows them beside a result.
 
-import type { FindingName } from '../finding.ts';
+import type { FindingName } from '../../project/load/finding-names.ts';
 
 export type Rule = FindingName | 'not-checked' | 'not-tested' | 'unused-acceptance';
 

@@ -4,11 +4,11 @@ import { type Batch, publishedRoute, RequestClient, type Route } from '../../../
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { sampleInterval } from '../../project/deploy/settle.ts';
 import type { Probe, StackService } from '../../project/services/services.ts';
 import type { RequestStats } from '../result.ts';
+import { Gauge } from './gauge.ts';
 
-/** The time between two requests, in microseconds. */
-export const requestInterval = second / 2;
 /** A service that has been stable for this long gets only one request in this time, until that changes. */
 const idleInterval = 5 * second;
 /** A simulated container listens on every port. */
@@ -23,8 +23,9 @@ export class Clients {
   #turn = 0;
   #sent = 0;
   #lost = 0;
-  #silence = 0;
-  #silentSince: number | undefined;
+  /** Whether the latest counted request failed. */
+  isFailing = false;
+  readonly #responds: Gauge;
   /** When the service was last unstable, or a request failed. */
   #disturbedAt: number;
   #sentAt = 0;
@@ -37,6 +38,7 @@ export class Clients {
     this.#neighbours = neighbours;
     this.#disturbedAt = swarm.world.now;
     this.#client = new RequestClient(swarm, (batch) => this.#count(batch));
+    this.#responds = new Gauge({ holds: () => !this.isFailing, found: () => 'a request failed' }, swarm);
   }
 
   /**
@@ -46,6 +48,7 @@ export class Clients {
    */
   send(spared: readonly string[], isStable: boolean): void {
     const { now } = this.#swarm.world;
+    this.#responds.sample();
     if (!isStable) this.#disturbedAt = now;
     if (now - this.#disturbedAt > idleInterval && now - this.#sentAt < idleInterval) return;
     this.#sentAt = now;
@@ -54,16 +57,12 @@ export class Clients {
     this.#client.send(route === undefined ? [] : [route]);
   }
 
-  #count({ sentAt, failure }: Batch): void {
+  #count({ failure }: Batch): void {
     this.#sent += 1;
-    if (failure === undefined) {
-      this.#silence = Math.max(this.#silence, sentAt - (this.#silentSince ?? sentAt));
-      this.#silentSince = undefined;
-    } else {
-      this.#lost += 1;
-      this.#silentSince ??= sentAt;
-      this.#disturbedAt = this.#swarm.world.now;
-    }
+    this.isFailing = failure !== undefined;
+    if (!this.isFailing) return;
+    this.#lost += 1;
+    this.#disturbedAt = this.#swarm.world.now;
   }
 
   /** @returns undefined if the request cannot succeed, because the service has no container */
@@ -93,20 +92,12 @@ export class Clients {
       .find(({ machine }) => spared.includes(machine));
   }
 
-  /** Whether the latest counted request failed. */
-  get isFailing(): boolean {
-    return this.#silentSince !== undefined;
-  }
-
   get measured(): RequestStats {
-    const { now } = this.#swarm.world;
-    // An outage in progress is rounded down to whole request intervals.
-    const open = Math.floor((now - (this.#silentSince ?? now)) / requestInterval) * requestInterval;
     return {
       sent: this.#sent,
       lost: this.#lost,
-      lostSeconds: (this.#lost * requestInterval) / second,
-      silence: Math.max(this.#silence, open) / second,
+      lostSeconds: (this.#lost * sampleInterval) / second,
+      silence: this.#responds.outages.longest,
     };
   }
 }

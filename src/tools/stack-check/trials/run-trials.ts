@@ -1,18 +1,24 @@
 // Runs each trial in a copy of a deployed swarm, and judges them all.
 
-import { ContainerTracker } from '../../../lab/observe/running.ts';
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { verdictText } from '../../../lab/properties/failure.ts';
 import { layoutOf } from '../../../lab/session/faults/layout.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { eachSetting, type Settings } from '../../project/load/settings.ts';
-import { baselineTrial, checkBaseline, unmetProperties, userProperties } from '../../project/properties.ts';
+import { userProperties } from '../../project/properties.ts';
 import { isLongRunning } from '../../project/services/services.ts';
+import { judge } from '../../sweep/judge.ts';
+import { isFailure, type PropertyOutcome } from '../../sweep/outcome.ts';
+import { Sweep } from '../../sweep/sweep.ts';
 import { supplyPaths } from '../host-paths.ts';
 import { factsOf, sizeFacts } from '../judge/facts.ts';
-import { type Evaluation, judge } from '../judge/judge.ts';
+import type { Evaluation } from '../judge/judge.ts';
+import { evaluate } from '../judge/judge.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
-import { runTrial, type TrialBase, type TrialResult } from './run-trial.ts';
+import { EveryTrial, type TrialResult } from './strategy.ts';
 import { survivalTrials } from './survive.ts';
-import { lostAfterwards, rebooted, type Topology, trialsOf } from './trials.ts';
+import { deployTrial, type Topology, trialsOf } from './trials.ts';
+import type { TrialBase } from './workload.ts';
 
 export interface TrialOptions {
   /** Runs only the trials of these groups, and the deployment. Default: all. */
@@ -31,7 +37,7 @@ export async function runTrials(
   settings: Settings & TrialOptions,
   isReal: boolean,
 ): Promise<Trials> {
-  const { services, failed, starved, deployment } = settled;
+  const { services, failed, starved, took } = settled;
   const up = services.filter(({ name }) => !failed.has(name));
   const observed = up.filter((service) => isLongRunning(service) && !starved.has(service.name));
   const {
@@ -51,28 +57,32 @@ export async function runTrials(
   const trials = [
     ...trialsOf(topology),
     ...eachSetting(settings.survive, (line) => survivalTrials(line, layoutOf(session.swarm))),
-  ].filter(({ group }) => isWanted(group));
+  ].filter(({ group }) => isWanted(group) && observed.length > 0);
   const properties = eachSetting(settings.properties, (line) => userProperties([line], up));
-  const baseline = properties.length > 0 ? [(await runTrial(baselineTrial, base, properties)).result] : [];
-  baseline.forEach(checkBaseline);
-  const results: TrialResult[] = [];
-  for (const [i, trial] of (base.services.length === 0 ? [] : trials).entries()) {
-    settings.onTrial?.(trial.name, i + 1, trials.length);
-    results.push((await runTrial(trial, base, properties)).result);
-  }
-  if (isWanted('rebooted')) results.push(...(await afterReboots(topology, base)));
-  // A part of the trials, as in the search for a fix, says nothing about `sometimes`.
-  const failures = settings.groups ? [] : unmetProperties(properties, [...baseline, ...results]);
+  const sweep = new Sweep(
+    new EveryTrial({
+      base,
+      trials: [deployTrial, ...trials],
+      properties,
+      reboots: isWanted('rebooted') ? topology : undefined,
+      onTrial: (trial) => {
+        if (trials.includes(trial)) settings.onTrial?.(trial.name, trials.indexOf(trial) + 1, trials.length);
+      },
+    }),
+  );
+  sweep.onOutcome = checkBaseline;
+  const results = (await sweep.runAll()).filter(({ trial }) => !trial.isPreparation);
   const managers = topology.managers.length;
   const workers = machines.length - managers;
   const swarm = { managers, workers, isReal, settings, suppliedPaths };
-  const { cells, findings } = judge(settled, [{ ...deployment, failures }, ...results], swarm);
+  // A part of the trials, as in the search for a fix, says nothing about `sometimes`.
+  const { cells, findings } = evaluate(settled, settings.groups ? results : withUnmet(results), swarm);
   const down = findings.find(({ service }) => failed.has(service));
-  const { took } = deployment.observed;
+
   return {
     managers,
     workers,
-    tried: results.length,
+    tried: results.length - 1,
     comesUp: down === undefined ? { after: took } : { not: `${down.breaks}: ${down.why}`, waited: took },
     services,
     cells,
@@ -83,21 +93,23 @@ export async function runTrials(
   };
 }
 
-/** Rolling reboots may leave all replicas on one machine. If so, this also tests the loss of that machine. */
-async function afterReboots(topology: Topology, base: TrialBase): Promise<readonly TrialResult[]> {
-  const spread = topology.services.filter(
-    ({ spec, hosts, probe }) =>
-      spec.mode.kind === 'replicated' && probe !== undefined && new Set(hosts).size > 1,
+/** @throws ScenarioFailure for a property that does not hold in the trial without faults */
+function checkBaseline({ trial, properties }: TrialResult): void {
+  for (const each of trial === deployTrial ? properties : [])
+    if (isFailure(each))
+      throw new ScenarioFailure(
+        `even without a fault, ${verdictText({ promise: each.property, verdict: each.verdict, found: each.cause })}`,
+      );
+}
+
+/** A `sometimes` property that no trial has satisfied counts against the deployment. */
+function withUnmet(results: readonly TrialResult[]): readonly TrialResult[] {
+  const { problems } = judge({ runs: results.map(({ run }) => run), isUnderFaults: false }, results);
+  const judged = (each: PropertyOutcome): PropertyOutcome =>
+    problems.some(({ subject }) => subject === each.property)
+      ? { ...each, verdict: 'violated', at: 0, cause: 'it was not true in any trial' }
+      : each;
+  return results.map((result) =>
+    result.trial === deployTrial ? { ...result, properties: result.properties.map(judged) } : result,
   );
-  if (spread.length === 0) return [];
-  const { session } = await runTrial(rebooted(topology), base);
-  const running = ContainerTracker.of(session.swarm);
-  const together = spread.flatMap(({ fullName }) => {
-    const hosts = running.list(fullName).map(({ machine }) => machine);
-    return new Set(hosts).size === 1 ? hosts.slice(0, 1) : [];
-  });
-  const results: TrialResult[] = [];
-  for (const machine of new Set(together))
-    results.push((await runTrial(lostAfterwards(machine, topology), { ...base, session })).result);
-  return results;
 }

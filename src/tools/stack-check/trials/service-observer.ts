@@ -1,23 +1,29 @@
-// Observes one service during a trial: failed requests, ready replicas, and where its data is.
+// Collects what the rules for findings need to know about one service in a trial. Outages and data are judged by the
+// probes of the project's default properties.
 
+import { ConvergenceCache } from '../../../lab/observe/converged.ts';
+import { type Harm, outageHarm } from '../../../lab/observe/harm.ts';
+import { servicePrograms, startedContainers } from '../../../lab/observe/programs.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
+import {
+  type DataLoss,
+  type DataProbe,
+  programDataProbe,
+} from '../../../lab/properties/conditions/program-data.ts';
+import { runningProbe } from '../../../lab/properties/conditions/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { TaskState, type UpdateState } from '../../../simulation/model/state.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
+import { isUp, sampleInterval } from '../../project/deploy/settle.ts';
 import { taskError } from '../../project/deploy/task-error.ts';
 import { shareNetwork } from '../../project/services/dependencies.ts';
-import {
-  localData,
-  needsExclusiveAccess,
-  type StackService,
-  startsFirst,
-  volumeSharers,
-} from '../../project/services/services.ts';
+import { needsExclusiveAccess, type StackService, startsFirst } from '../../project/services/services.ts';
 import type { Storage } from '../../project/services/storage.ts';
 import type { RequestStats } from '../result.ts';
-import { Clients, requestInterval } from './clients.ts';
+import { Clients } from './clients.ts';
+import { Gauge } from './gauge.ts';
 
 /** Times are in seconds. */
 export interface ServiceObservation {
@@ -29,12 +35,10 @@ export interface ServiceObservation {
   readonly backAfter: number | undefined;
   /** The images of the replicas that are ready at the end. */
   readonly readyImages: readonly string[];
-  /** Whether a container ran that did not run at the start. */
-  readonly wasReplaced: boolean;
+  readonly harm: Harm | undefined;
   /** The machines on which its containers ran. */
   readonly machines: readonly string[];
-  /** Set if a replica ran on a machine without its data. `replicas` is the most that did so at once. */
-  readonly lostData: LostData | undefined;
+  readonly losses: readonly LostData[];
   /** Set if two containers used the same files, and must not. */
   readonly overlap: Overlap | undefined;
   readonly update: UpdateState | undefined;
@@ -44,11 +48,11 @@ export interface ServiceObservation {
   readonly shortfall: Shortfall | undefined;
 }
 
+/** A container on `to` ran without the files that were at this path on `from`. */
 export interface LostData {
-  readonly volume: Storage;
+  readonly path: string;
   readonly from: string;
   readonly to: string;
-  readonly replicas: number;
 }
 
 export interface Overlap {
@@ -74,15 +78,15 @@ export class ServiceObserver {
   readonly #began: number;
   /** The tasks at the start, whose machines have the data. */
   readonly #initial: readonly RunningContainer[];
-  readonly #localData: readonly Storage[];
+  readonly #running: Gauge;
+  readonly #data: DataProbe | undefined;
+  readonly #losses = new Map<string, LostData>();
   readonly #exclusive: readonly Storage[];
   readonly #machines = new Set<string>();
-  #ready: readonly RunningContainer[] = [];
+  readonly #convergence = new ConvergenceCache();
   #isStable = true;
   #backAt: number;
-  #downtime = 0;
-  #wasReplaced = false;
-  #lostData: LostData | undefined;
+  #harmAtEnd: Harm | undefined;
   #overlap: Overlap | undefined;
   #rejection = '';
   #shortfall: Shortfall | undefined;
@@ -90,7 +94,7 @@ export class ServiceObserver {
   /** @param all the observed services of the stack */
   constructor(swarm: Swarm, service: StackService, all: readonly StackService[]) {
     const initial = ContainerTracker.of(swarm).list(service.fullName);
-    const { probe, spec, storage } = service;
+    const { probe, spec, storage, fullName, role, replicas } = service;
     // A container on the host network cannot resolve the names of services.
     const isNeighbour = (other: StackService): boolean =>
       shareNetwork(spec, other.spec) && (other.id === service.id || !other.usesHostNetwork);
@@ -101,38 +105,33 @@ export class ServiceObserver {
     this.#began = swarm.world.now;
     this.#backAt = swarm.world.now;
     this.#initial = initial;
-    // Files that are shared on one machine at first are also lost to a service that only reads them.
-    const shared = storage.filter((volume) => {
-      const sharers = volumeSharers(service, volume, all);
-      return sharers.length > 0 && new Set([service, ...sharers].flatMap(({ hosts }) => hosts)).size === 1;
-    });
-    this.#localData = initial.length === 0 ? [] : [...new Set([...localData(service), ...shared])];
+    const count = role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
+    const condition = { kind: 'running', service: fullName, comparison: '>=', count } as const;
+    this.#running = new Gauge(runningProbe(condition, swarm, 'always', Number.POSITIVE_INFINITY), swarm);
+    const program = servicePrograms(swarm.world).get(fullName);
+    this.#data = program && programDataProbe(fullName, program, swarm);
     this.#exclusive = needsExclusiveAccess(service) ? storage.filter(({ holdsData }) => holdsData) : [];
   }
 
-  /** @param isConverged whether the managers run the desired tasks, with no update in progress */
-  sample(spared: readonly string[], isConverged: boolean): void {
-    const { fullName, role, replicas } = this.service;
-    const running = ContainerTracker.of(this.#swarm).list(fullName);
-    this.#ready = running.filter((each) => isReady(each, this.#swarm.world.now));
-    const isStable = isConverged && running.length > 0 && this.#ready.length === running.length;
+  sample(spared: readonly string[]): void {
+    const running = ContainerTracker.of(this.#swarm).list(this.service.fullName);
+    const isStable = isUp(this.#swarm, this.service, this.#convergence);
     if (isStable && !this.#isStable) this.#backAt = this.#swarm.world.now;
     this.#isStable = isStable;
     this.#clients?.send(spared, isStable);
-    const needed = role === 'quorum member' && replicas > 2 ? majority(replicas) : 1;
-    if (this.#ready.length < needed) this.#downtime += requestInterval;
-    this.#wasReplaced ||= running.some(({ task }) => !this.#initial.some((old) => old.task.id === task.id));
+    this.#running.sample();
     for (const { machine } of running) this.#machines.add(machine);
-    for (const volume of this.#localData) this.#checkData(volume, running);
+    for (const loss of this.#data?.losses() ?? []) this.#addLoss(loss);
     for (const storage of this.#exclusive) this.#checkOverlap(storage, running);
   }
 
-  #checkData(volume: Storage, running: readonly RunningContainer[]): void {
-    const moved = running.filter((task) => !this.#initial.some((old) => seeSameFiles(volume, old, task)));
-    const [first] = moved;
-    if (first === undefined || moved.length <= (this.#lostData?.replicas ?? 0)) return;
-    const from = this.#initial.find(({ task }) => task.slot === first.task.slot)?.machine ?? 'its machine';
-    this.#lostData = { volume, from, to: first.machine, replicas: moved.length };
+  #addLoss({ path, running }: DataLoss): void {
+    const from = this.#initial.find(({ task }) => task.slot === running.task.slot)?.machine ?? 'its machine';
+    if (!this.#losses.has(path)) this.#losses.set(path, { path, from, to: running.machine });
+  }
+
+  get #ready(): readonly RunningContainer[] {
+    return startedContainers(this.#swarm, this.service.fullName);
   }
 
   #checkOverlap(storage: Storage, running: readonly RunningContainer[]): void {
@@ -148,7 +147,7 @@ export class ServiceObserver {
     // A machine that is reactivated right after a drain may still be stopping its global task.
     if (isGlobal && isReplacement && !startsFirst(this.service)) return;
     const first = this.#overlap ?? { storage, machines, isReplacement, seconds: 0 };
-    this.#overlap = { ...first, seconds: first.seconds + requestInterval / second };
+    this.#overlap = { ...first, seconds: first.seconds + sampleInterval / second };
   }
 
   /** Whether all replicas are ready and requests succeed. */
@@ -164,6 +163,7 @@ export class ServiceObserver {
     );
     this.#rejection ||= rejected?.status.err ?? '';
     if (this.#isStable) return;
+    if (!this.#running.isMet) this.#harmAtEnd ??= outageHarm(this.#swarm, this.service.fullName);
     const pending = tasks.filter(
       ({ desiredState, status }) => desiredState <= TaskState.Running && status.state <= TaskState.Pending,
     );
@@ -175,14 +175,16 @@ export class ServiceObserver {
   }
 
   observed(state: Reader | undefined): ServiceObservation {
+    const downtime = this.#running.outages.total;
+    const outage = this.#harmAtEnd ?? (downtime > 0 ? 'down for a time' : undefined);
     return {
       requests: this.#clients?.measured,
-      downtime: this.#downtime / second,
+      downtime,
       backAfter: this.#isStable ? (this.#backAt - this.#began) / second : undefined,
       readyImages: this.#ready.map(({ task }) => task.spec.container.image),
-      wasReplaced: this.#wasReplaced,
+      harm: this.#losses.size > 0 ? 'data is lost' : outage,
       machines: [...this.#machines],
-      lostData: this.#lostData,
+      losses: [...this.#losses.values()],
       overlap: this.#overlap,
       update: state?.get('service', this.service.id)?.updateStatus?.state,
       rejection: this.#rejection,
@@ -191,13 +193,12 @@ export class ServiceObserver {
   }
 }
 
-/** Whether its program has finished starting. One that is about to crash at startup never has. */
-function isReady({ container: { lacks, startedAt, behaviour } }: RunningContainer, now: number): boolean {
-  return lacks === undefined && now - startedAt >= (behaviour.serves?.after ?? 0);
-}
-
 /** A source with a template, such as `data-{{.Task.Slot}}`, names other files for each slot or machine. */
 function seeSameFiles({ source, scope }: Storage, one: RunningContainer, other: RunningContainer): boolean {
   if (source.includes('.Task.') && one.task.slot !== other.task.slot) return false;
   return one.machine === other.machine || (scope === 'shared' && !source.includes('.Node.'));
+}
+
+export function hasUpdateEnded({ update }: Pick<ServiceObservation, 'update'>): boolean {
+  return update !== undefined && update !== 'updating' && update !== 'rollback_started';
 }

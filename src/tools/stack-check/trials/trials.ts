@@ -1,9 +1,11 @@
 // The built-in trials: common failures as command lines, the cheapest and likeliest first.
 
+import { programLine } from '../../../lab/api/program.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
-import { badImageLifetime, badImageLine, imageLine } from '../../project/deploy/lines.ts';
-import { tagOf, untagged } from '../../project/services/images.ts';
+import { pushLine } from '../../project/deploy/lines.ts';
+import { programOf } from '../../project/services/behaviour.ts';
+import { type ImageProfile, tagOf, untagged } from '../../project/services/images.ts';
 import type { StackService } from '../../project/services/services.ts';
 import type { TrialGroup } from '../result.ts';
 
@@ -17,6 +19,8 @@ export interface Trial {
   readonly touched: readonly string[];
   /** The manager that takes over before the trial begins. Default: the leader stays. */
   readonly leader?: string;
+  /** It is not judged, and the later trials start from its end. */
+  readonly isPreparation?: true;
 }
 
 /** A command line, which runs `after` seconds from the start of its step. */
@@ -32,20 +36,36 @@ export interface Topology {
   readonly services: readonly StackService[];
 }
 
-/** Stands for the first deployment, from which all other trials start. */
-export const deployTrial: Trial = { name: 'the stack is deployed', group: 'deploy', steps: [], touched: [] };
+/** The deployed swarm without a failure. */
+export const deployTrial: Trial = {
+  name: 'the stack is deployed',
+  group: 'deploy',
+  steps: [[]],
+  touched: [],
+};
 
 export function trialsOf(topology: Topology): readonly Trial[] {
   const { machines } = topology;
-  if (machines.length === 1) return [newImage(topology), badImage(topology), powerCut(topology)];
+  if (machines.length === 1)
+    return [newImage(topology), badImage(topology), ...engineRestarts(topology), powerCut(topology)];
   return [
     newImage(topology),
     badImage(topology),
     ...machines.map((machine) => drained(machine, topology)),
     ...machines.map((machine) => lost(machine, topology)),
     leaderLost(topology),
+    ...engineRestarts(topology),
     powerCut(topology),
   ];
+}
+
+/** How long a bad image runs: long enough to look healthy at first. */
+export const badImageLifetime = '4s';
+
+/** An image whose program never responds, and exits soon. */
+function badImageLine(image: string, { stopsIn, hasHealthCheck }: ImageProfile): string {
+  const health = hasHealthCheck ? ' --unhealthy' : '';
+  return `lab image ${quoted(image)} --listens-after 1h --stop ${stopsIn} --exit 1 --after ${badImageLifetime}${health}`;
 }
 
 /** Ends the tag of the image that never responds and exits soon. */
@@ -60,7 +80,7 @@ function nextImage(image: string, suffix: string): string {
 
 /** The commands that update all services to another tag, as a deployment with new images does. */
 function updateLines(services: readonly StackService[], tag: string): readonly TrialCommand[] {
-  const lineOf = tag === badTag ? badImageLine : imageLine;
+  const lineOf = tag === badTag ? badImageLine : pushLine;
   const images = services.map((service) => ({ service, image: nextImage(service.image, tag) }));
   return [
     ...new Set(images.map(({ service, image }) => lineOf(image, service.profile))),
@@ -116,6 +136,7 @@ function rebootOf(machine: string, topology: Topology): Trial['steps'] {
 export function rebooted(topology: Topology): Trial {
   return {
     name: 'every machine is rebooted in turn',
+    isPreparation: true,
     group: 'rebooted',
     steps: topology.machines.flatMap((machine) => rebootOf(machine, topology)),
     touched: [],
@@ -137,6 +158,19 @@ function lost(machine: string, topology: Topology): Trial {
     steps: [[{ ...elsewhere(machine, topology), type: `lab crash ${machine}` }]],
     touched: [machine],
   };
+}
+
+/** As in an upgrade of Docker. What matters is how each program ends, so one machine of each service is enough. */
+function engineRestarts(topology: Topology): readonly Trial[] {
+  const chosen: string[] = [];
+  for (const { hosts } of topology.services.toSorted((a, b) => a.hosts.length - b.hosts.length))
+    if (!hosts.some((host) => chosen.includes(host))) chosen.push(...hosts.slice(-1));
+  return chosen.map((machine) => ({
+    name: `the engine of ${machine} restarts`,
+    group: 'engine restart',
+    steps: [[{ ...elsewhere(machine, topology), type: `lab daemon-restart ${machine}` }]],
+    touched: [machine],
+  }));
 }
 
 function leaderLost(topology: Topology): Trial {
@@ -172,13 +206,12 @@ export function storesNeededBy(service: StackService, all: readonly StackService
 
 /** A service may start before the database that it needs, and then exits. */
 function powerCut({ machines, services }: Topology): Trial {
-  // Behaviour belongs to an image, so it needs only what all of its services need.
-  const needs = services.flatMap(({ image, profile }) => {
-    const [first = [], ...others] = services
-      .filter((service) => service.image === image)
-      .map((service) => storesNeededBy(service, services));
-    const common = first.filter((name) => others.every((names) => names.includes(name)));
-    return common.length === 0 ? [] : [[imageLine(image, profile), ...common].join(' --needs ')];
+  const needs = services.flatMap((service) => {
+    const stores = storesNeededBy(service, services);
+    const names = services.filter(({ name }) => stores.includes(name)).map(({ fullName }) => fullName);
+    return names.length === 0
+      ? []
+      : programLine(service.fullName, { ...programOf(service, services), needs: names });
   });
   const gap = (boots.last - boots.first) / Math.max(1, machines.length - 1);
   return {
@@ -186,7 +219,7 @@ function powerCut({ machines, services }: Topology): Trial {
     group: 'power cut',
     steps: [
       [
-        ...[...new Set(needs)].map((type) => ({ type })),
+        ...needs.map((type) => ({ type })),
         { type: `lab crash ${machines.join(' ')}` },
         ...machines.map((machine, i) => ({
           type: `lab restart ${machine}`,

@@ -94,13 +94,15 @@ services:
 
 test('the generated swarm has the workers and the platform that the file implies', () => {
   const { cluster } = generateSetup(
-    open(`
+    [
+      open(`
 services:
   web:
     image: web
     deploy:
       replicas: 5
       placement: { max_replicas_per_node: 1, constraints: [node.role == worker, node.platform.arch == aarch64] }`),
+    ],
     noSettings,
   );
   expect(cluster).toMatchObject({ workers: 5, nodes: { worker5: { platform: 'linux/aarch64' } } });

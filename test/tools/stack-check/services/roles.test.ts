@@ -1,10 +1,10 @@
 // Inferring roles and dependencies from what a stack file says.
 
 import { expect, test } from 'vitest';
-import { generateSetup } from '../../../../src/tools/project/cluster/cluster.ts';
-import { deploy } from '../../../../src/tools/project/deploy/deploy.ts';
+import { describeServices } from '../../../../src/tools/project/deploy/deploy.ts';
 import { noSettings } from '../../../../src/tools/project/load/settings.ts';
 import { openStack } from '../../../../src/tools/project/load/stack-file.ts';
+import { openProject } from '../../../../src/tools/project/project.ts';
 import { hostsIn } from '../../../../src/tools/project/services/dependencies.ts';
 
 const examples = [
@@ -50,7 +50,7 @@ test('roles follow from image, command, environment and mounts, unless the user 
     workers: 0,
     roles: new Map([['cache', 'stateless'] as const]),
   };
-  const { services } = await deploy(stack, generateSetup(stack, settings), '1', settings);
+  const services = await describeServices(openProject([stack], settings));
   expect(services.map(({ role }, i) => [role, examples[i]?.[1]])).toEqual([
     ...examples,
     ['stateless', undefined],

@@ -10,7 +10,7 @@ services:
     deploy:
       replicas: 3
       update_config: { parallelism: 1, delay: 10s }
-      restart_policy: { condition: on-failure }
+      restart_policy: { condition: any }
 configs:
   site:
     name: site-${REVISION:-1}

@@ -72,7 +72,7 @@ test('too many combinations are rejected at once', () => {
 test('the labels of swarmlab.yml exist although no constraint needs them, on workers first', () => {
   const stack = openStack({ stack: 'shop', text: 'services: {web: {image: nginx}}', env: new Map() });
   const settings = readSettings('{workers: 3, labels: {zone=a: 2, zone=b: 2}}', 'swarmlab.yml');
-  const zones = survivalTrials('any 1 zone', initialLayout(generateSetup(stack, settings).cluster));
+  const zones = survivalTrials('any 1 zone', initialLayout(generateSetup([stack], settings).cluster));
   expect(zones.map(({ name, touched }) => [name, touched])).toEqual([
     ['zone a is lost', ['worker1', 'worker2']],
     ['zone b is lost', ['manager1', 'worker3']],

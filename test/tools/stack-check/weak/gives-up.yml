@@ -1,4 +1,4 @@
-# never-back api
+# never-back api, never-back api
 services:
   api:
     image: example/api:3

@@ -1,0 +1,26 @@
+// Starts the shell or the server from a project.
+
+import type { Session } from '../../lab/session/session.ts';
+import { printError } from '../../tools/io/output.ts';
+import { guessLines } from '../../tools/project/guess-lines.ts';
+import { readStart } from '../../tools/project/load/read-project.ts';
+import { Deployments } from '../../tools/project/workload.ts';
+
+/**
+ * Replaces the world of a session with the deployed project, and prints the guesses. The user breaks things on purpose
+ * there, so the default properties do not apply.
+ * @throws ScenarioFailure if a file has a mistake
+ */
+export async function enterProject(
+  session: Session,
+  path: string,
+  {
+    from,
+    envFile,
+    property = [],
+  }: { readonly from?: string; readonly envFile?: readonly string[]; readonly property?: readonly string[] },
+): Promise<void> {
+  const deployments = new Deployments(readStart(path, { swarm: from, envFile }));
+  await deployments.enter(session, property, true);
+  for (const line of guessLines(await deployments.guesses())) printError(line);
+}

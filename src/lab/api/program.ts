@@ -1,0 +1,79 @@
+// The options of `lab.program`, and their conversion to a `ServiceProgram`.
+
+import { parseDuration } from '../../simulation/model/duration.ts';
+import type { ServiceProgram } from '../../simulation/model/images/service-program.ts';
+import { quoted } from '../base/shell-words.ts';
+import { boolean, list, options, text, time } from '../base/validate.ts';
+import { type ImageScript, imageBehaviour } from './image.ts';
+
+export interface ProgramScript extends Pick<ImageScript, 'stop' | 'needs'> {
+  /** The time from its start to its first response. Default: `0s`. */
+  readonly listensAfter?: string;
+  /** Its task starts only when it responds, as with a `HEALTHCHECK` in the image. */
+  readonly startsWhenReady?: boolean;
+  /** It is a job, and exits with 0 after this time. */
+  readonly endsAfter?: string;
+  /** It exits at startup unless one of these variables is set. */
+  readonly requires?: readonly string[];
+  /** Its command and its health check count as working, even if they can be run. */
+  readonly alwaysWorks?: boolean;
+  /** The paths in its container that `keeps its data` is about. */
+  readonly data?: readonly string[];
+  /** The same, for paths at which every machine has the same files. */
+  readonly sharedData?: readonly string[];
+  /** The services of the cluster that replicates its data, including itself. */
+  readonly peers?: readonly string[];
+}
+
+const check = options<ProgramScript>({
+  listensAfter: time,
+  startsWhenReady: boolean,
+  stop: text,
+  endsAfter: time,
+  requires: list(text),
+  needs: list(text),
+  alwaysWorks: boolean,
+  data: list(text),
+  sharedData: list(text),
+  peers: list(text),
+});
+
+/** @throws ScenarioFailure for an invalid option */
+export function serviceProgram(script: ProgramScript): ServiceProgram {
+  check('program', script);
+  const {
+    listensAfter = '0s',
+    endsAfter,
+    startsWhenReady = false,
+    alwaysWorks = false,
+    requires = [],
+    data = [],
+    sharedData = [],
+    peers = [],
+    ...common
+  } = script;
+  const { stop, needs } = imageBehaviour(common);
+  return {
+    startup: parseDuration(listensAfter),
+    ...(stop && { stop }),
+    ...(needs && { needs }),
+    ...(endsAfter !== undefined && { endsAfter: parseDuration(endsAfter) }),
+    startsWhenReady,
+    alwaysWorks,
+    requires,
+    data,
+    sharedData,
+    peers,
+  };
+}
+
+/** The `lab program` command that does the same. */
+export function programLine(service: string, script: ProgramScript): string {
+  const flags = Object.entries(script).flatMap(
+    ([option, value]: [string, ProgramScript[keyof ProgramScript]]) => {
+      const flag = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+      return value === true ? [flag] : [value || []].flat().flatMap((each) => [flag, each]);
+    },
+  );
+  return ['lab', 'program', service, ...flags].map(quoted).join(' ');
+}

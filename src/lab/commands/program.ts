@@ -1,0 +1,41 @@
+// `lab program`: describes the program of a service. A project types it for each of its services.
+
+import { exactly } from '../../simulation/docker/command-line/command.ts';
+import { bool, string } from '../../simulation/docker/command-line/flag.ts';
+import { argument, type LabCommand } from './command.ts';
+import { stopTime, time } from './flag-types.ts';
+
+export const program: LabCommand = {
+  name: 'program',
+  usage: 'SERVICE',
+  short: 'Describe the program of a service, whatever image it runs',
+  long: 'It applies to containers started from now on. What `lab image` says takes precedence.',
+  arity: exactly(1),
+  flags: [
+    { name: 'listens-after', kind: time, usage: 'Startup time before it responds', defaultValue: '0s' },
+    { name: 'starts-when-ready', kind: bool, usage: 'Its task starts only when it responds' },
+    { name: 'stop', kind: stopTime, usage: 'Time to stop, or "ignores" to keep running until killed' },
+    { name: 'ends-after', kind: time, usage: 'It is a job, and exits with 0 after this time' },
+    { name: 'requires', kind: string, usage: 'It exits unless one of these variables is set (repeatable)' },
+    { name: 'needs', kind: string, usage: 'Service without which it exits at startup (repeatable)' },
+    { name: 'always-works', kind: bool, usage: 'Its command and health check count as working' },
+    { name: 'data', kind: string, usage: 'Path in the container that holds its data (repeatable)' },
+    { name: 'shared-data', kind: string, usage: 'The same, on storage that all machines share (repeatable)' },
+    { name: 'peers', kind: string, usage: 'Service of the cluster that replicates its data (repeatable)' },
+  ],
+  run: (call) => {
+    const { flags, session } = call;
+    session.lab.program(argument(call, 0), {
+      listensAfter: flags.text('listens-after'),
+      startsWhenReady: flags.on('starts-when-ready'),
+      ...(flags.changed('stop') && { stop: flags.text('stop') }),
+      ...(flags.changed('ends-after') && { endsAfter: flags.text('ends-after') }),
+      requires: flags.list('requires'),
+      needs: flags.list('needs'),
+      alwaysWorks: flags.on('always-works'),
+      data: flags.list('data'),
+      sharedData: flags.list('shared-data'),
+      peers: flags.list('peers'),
+    });
+  },
+};

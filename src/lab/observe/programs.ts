@@ -1,0 +1,34 @@
+// The programs of services (`lab program`), and whether they have started.
+
+import { registryHost } from '../../simulation/cluster/shape.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import type { ServiceProgram } from '../../simulation/model/images/service-program.ts';
+import { readClock } from '../../simulation/sim/clock.ts';
+import { ContainerTracker, type RunningContainer } from './running.ts';
+
+const none: ReadonlyMap<string, ServiceProgram> = new Map();
+
+/** By the name of the service. */
+export function servicePrograms(world: SwarmWorld): ReadonlyMap<string, ServiceProgram> {
+  const config = world.configOf(registryHost);
+  return (config.role === 'registry' && config.images.programs) || none;
+}
+
+/** Whether its program has finished starting. One that is about to crash at startup never has. */
+export function hasStarted(
+  { machine, container: { lacks, startedAt, behaviour } }: RunningContainer,
+  world: SwarmWorld,
+): boolean {
+  const after = behaviour.serves?.after ?? 0;
+  // A clock that jumps back does not undo a start.
+  const now = Math.max(world.now, readClock(world.hostOf(machine).clock, world.now));
+  return lacks === undefined && (now - startedAt >= after || now < startedAt);
+}
+
+/** The running containers of a service whose program has started. */
+export function startedContainers(swarm: Swarm, service: string): readonly RunningContainer[] {
+  return ContainerTracker.of(swarm)
+    .list(service)
+    .filter((each) => hasStarted(each, swarm.world));
+}

@@ -1,0 +1,142 @@
+// The probe of `SERVICE keeps its data` for a service whose program says where its data is. It writes nothing, so it
+// does not change the run: a container has the data if it mounts a place in which the service has had it.
+
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import type { ServiceProgram } from '../../../simulation/model/images/service-program.ts';
+import type { Mount } from '../../../simulation/model/spec.ts';
+import { taskName } from '../../../simulation/model/task-name.ts';
+import { majority } from '../../../simulation/raft/quorum.ts';
+import { hasStarted } from '../../observe/programs.ts';
+import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
+import { lossText } from './keeps-data.ts';
+import type { Probe } from './probe.ts';
+
+/** The files of one container, or a volume or directory. A volume that is created anew is another place. */
+type DataPlace =
+  | { readonly task: string }
+  | { readonly machine: string; readonly source: string; readonly createdAt: number | undefined };
+
+export interface ProgramDataState {
+  readonly kind: 'program data';
+  /** The slots that have had a container. The first container of a slot brings its data. */
+  readonly slots: Set<string>;
+  /** Where the data is, by its path in the container. */
+  readonly places: Map<string, DataPlace[]>;
+  /** The tasks of its cluster that have a copy of the data that is in no mount. */
+  readonly holders: Set<string>;
+}
+
+/** A container that runs without the data. */
+export interface DataLoss {
+  readonly path: string;
+  readonly running: RunningContainer;
+}
+
+export interface DataProbe extends Probe {
+  readonly losses: () => readonly DataLoss[];
+}
+
+export function programDataProbe(
+  service: string,
+  { data, peers }: ServiceProgram,
+  swarm: Swarm,
+  saved?: ProgramDataState,
+): DataProbe {
+  const tracker = ContainerTracker.of(swarm);
+  const state: ProgramDataState = saved ?? {
+    kind: 'program data',
+    slots: new Set(),
+    places: new Map(data.map((path) => [path, []])),
+    holders: new Set(),
+  };
+  const { slots, places, holders } = state;
+  let version = -1;
+  let current: readonly DataLoss[] = [];
+
+  const lossesOf = (running: RunningContainer): readonly DataLoss[] => {
+    const slot = taskName(running.task, running.machine);
+    if (!slots.has(slot)) for (const [path, known] of places) known.push(placeOf(running, path, swarm));
+    slots.add(slot);
+    return data.flatMap((path) =>
+      places.get(path)?.some((place) => equalData(place, placeOf(running, path, swarm)))
+        ? []
+        : { path, running },
+    );
+  };
+
+  /** A member gets a copy if it runs beside one that has a copy, and is not being stopped. */
+  const copyAmongPeers = (): void => {
+    const members = peers.flatMap((peer) => tracker.list(peer));
+    if (
+      holders.size > 0 &&
+      !members.some(({ task, container }) => holders.has(task.id) && !container.stopping)
+    )
+      return;
+    for (const member of members) holders.add(member.task.id);
+  };
+
+  /** With volumes, a minority gets its data back from the others.  */
+  const isRestored = ({ running, path }: DataLoss, all: readonly DataLoss[]): boolean =>
+    namedMountAt(running, path) === undefined
+      ? holders.has(running.task.id)
+      : slots.size - all.filter((loss) => loss.path === path).length >= majority(slots.size);
+
+  const losses = (): readonly DataLoss[] => {
+    if (version !== tracker.version) current = tracker.list(service).flatMap(lossesOf);
+    version = tracker.version;
+    if (peers.length === 0) return current;
+    const isCopied = hasCopy();
+    return current.filter(
+      ({ running, path }) => !(namedMountAt(running, path) ? isMinority(path) : isCopied),
+    );
+  };
+
+  losses();
+  return {
+    state,
+    losses,
+    unavailable: () =>
+      losses().length === 0 && slots.size === 0 ? `no container of ${service} has run` : undefined,
+    holds: () => losses().length === 0,
+    found: () => {
+      const [loss] = losses();
+      return loss === undefined
+        ? `${service} has its data`
+        : lossText(loss.running, loss.path === '/' ? 'its container' : loss.path);
+    },
+    unconfirmed: () => {
+      if (tracker.list(service).length > 0) return undefined;
+      const [path] = [...places].find(([, known]) => known.every((place) => isGone(place, swarm))) ?? [];
+      return path && `the data that ${service} wrote to ${path} no longer exists`;
+    },
+  };
+}
+
+/** The innermost mount that contains a path, unless that ends with its container. */
+function namedMountAt({ container: { mounts, config } }: RunningContainer, path: string): Mount | undefined {
+  const [mount] = mounts
+    .filter(({ target }) => `${path}/`.startsWith(`${target.replace(/\/$/, '')}/`))
+    .sort((a, b) => b.target.length - a.target.length);
+  return mount?.source !== '' && config.mounts.some(({ source }) => source === mount?.source)
+    ? mount
+    : undefined;
+}
+
+function placeOf(running: RunningContainer, path: string, swarm: Swarm): DataPlace {
+  const { task, machine } = running;
+  const { source } = namedMountAt(running, path) ?? {};
+  return source === undefined
+    ? { task: task.id }
+    : { machine, source, createdAt: creationOf(machine, source, swarm) };
+}
+
+function creationOf(machine: string, volume: string, swarm: Swarm): number | undefined {
+  return swarm.memoryOf(machine)?.volumeInfo.get(volume)?.createdAt;
+}
+
+/** Whether a volume was removed, or its disk wiped. A machine that is off still has its volumes. */
+function isGone(place: DataPlace, swarm: Swarm): boolean {
+  if ('task' in place || swarm.memoryOf(place.machine) === undefined) return false;
+  return creationOf(place.machine, place.source, swarm) !== place.createdAt;
+}

@@ -1,0 +1,75 @@
+// A project: a user's stacks and settings, on one swarm. One stack file is the smallest, and an imported swarm another.
+
+import type { ClusterRequest } from '../../lab/api/cluster.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { type ClusterSetup, generateSetup, setupInSwarm } from './cluster/cluster.ts';
+import type { StackOptions } from './load/files.ts';
+import { withRepository } from './load/repository.ts';
+import type { Acceptance, Settings } from './load/settings.ts';
+import { type OpenStack, openStack, type StackFile } from './load/stack-file.ts';
+import { serviceCalled, serviceNamesIn } from './services/names.ts';
+
+/** Plain data, which a job can carry. */
+export interface Project {
+  /** The flags with which it was read. */
+  readonly options: StackOptions;
+  /** The text and the path of `swarmlab.yml`. */
+  readonly settings: readonly [text: string, path: string];
+  /** In the order of their deployment. Empty for the services that run in `cluster`. */
+  readonly stacks: readonly StackText[];
+  /** The user's real swarm. Default: one that is generated for the stacks. */
+  readonly cluster?: ClusterRequest;
+}
+
+export interface StackText extends Omit<StackFile, 'env'> {
+  /** Only the variables that its files use. */
+  readonly env: readonly (readonly [name: string, value: string])[];
+}
+
+export function stackFilesOf({ stacks }: Pick<Project, 'stacks'>): readonly StackFile[] {
+  return stacks.map((stack) => ({ ...stack, env: new Map(stack.env) }));
+}
+
+/** A project with its files parsed, and its swarm chosen. */
+export interface OpenProject<S extends Settings = Settings> {
+  readonly stacks: readonly OpenStack[];
+  /** With what the repository says about the images. */
+  readonly settings: S;
+  readonly setup: ClusterSetup;
+  /** Whether the swarm is a copy of the user's. */
+  readonly isReal: boolean;
+}
+
+/** @throws ScenarioFailure if docker rejects a file, or a stack has no services */
+export function openProject<S extends Settings>(
+  files: readonly StackFile[],
+  given: S,
+  cluster?: ClusterRequest,
+): OpenProject<S> {
+  const stacks = files.map(openStack);
+  const empty = stacks.find(({ config }) => config.services.size === 0);
+  if (empty !== undefined)
+    throw new ScenarioFailure(
+      `${stacks.length > 1 ? empty.path : 'it'} has no services, so there is nothing to check: name a stack file`,
+    );
+  const settings = stacks.length === 0 ? given : withServiceNames(withRepository(given, stacks), stacks);
+  const setup = cluster === undefined ? generateSetup(stacks, settings) : setupInSwarm(stacks, cluster);
+  return { stacks, settings, setup, isReal: cluster !== undefined };
+}
+
+/** Settings may name a service in either way. */
+function withServiceNames<S extends Settings>(settings: S, stacks: readonly OpenStack[]): S {
+  const { roles, zeroDowntime, accept } = settings;
+  const all = serviceNamesIn(stacks);
+  const nameOf = (given: string): string => serviceCalled(given, all)?.name ?? given;
+  const renamed = (entry: Acceptance): Acceptance =>
+    entry.service === undefined || entry.service === nameOf(entry.service)
+      ? entry
+      : { ...entry, service: nameOf(entry.service) };
+  return {
+    ...settings,
+    roles: new Map([...roles].map(([name, role]) => [nameOf(name), role])),
+    ...(Array.isArray(zeroDowntime) && { zeroDowntime: zeroDowntime.map(nameOf) }),
+    accept: accept.map(renamed),
+  };
+}

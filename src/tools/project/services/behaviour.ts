@@ -1,0 +1,39 @@
+// Turns what is concluded about a service into its program in the world, which every command then sees.
+
+import type { ProgramScript } from '../../../lab/api/program.ts';
+import { unkeptPath } from './persistence.ts';
+import { clusterOf, type StackService } from './services.ts';
+import { volumeSharers } from './sharing.ts';
+
+/** How long a job is assumed to run. */
+export const jobTime = '5s';
+
+export function programOf(service: StackService, all: readonly StackService[]): ProgramScript {
+  const { profile, storage, role, missingVariables } = service;
+  const data = storage.filter(({ holdsData }) => holdsData);
+  return {
+    listensAfter: profile.respondsAfter,
+    startsWhenReady: profile.hasHealthCheck === true && profile.healthCheck === undefined,
+    stop: profile.stopsIn,
+    ...(ends(service) && { endsAfter: jobTime }),
+    // A mount may have the data already, which the assumptions then state.
+    requires: data.length === 0 ? missingVariables : [],
+    alwaysWorks: profile.stated.alwaysWorks === true,
+    data: dataPaths(service, all),
+    sharedData: data.filter(({ scope }) => scope === 'shared').map(({ target }) => target),
+    peers: role === 'quorum member' ? clusterOf(service, all).map(({ fullName }) => fullName) : [],
+  };
+}
+
+/** A job that swarm starts again and again is left running, so that the swarm comes to rest. */
+export function ends({ role, spec: { mode, task } }: StackService): boolean {
+  return role === 'job' && (mode.kind.endsWith('-job') || (task.restart?.condition ?? 'any') !== 'any');
+}
+
+/** The paths whose files a service needs, and does not have on every machine. That includes those that it only reads. */
+export function dataPaths(service: StackService, all: readonly StackService[]): readonly string[] {
+  const local = service.storage.filter(
+    (mount) => mount.scope === 'local' && (mount.holdsData || volumeSharers(service, mount, all).length > 0),
+  );
+  return [unkeptPath(service) ?? [], local.map(({ target }) => target)].flat();
+}

@@ -1,0 +1,35 @@
+// The names of a project's services.
+
+import type { OpenStack } from '../load/stack-file.ts';
+import { namesIn } from '../load/written.ts';
+
+export interface ServiceNames {
+  /** The name in reports: `key` in a project of one stack, and otherwise `fullName`. */
+  readonly name: string;
+  /** The name in the stack file. */
+  readonly key: string;
+  /** The name in the swarm, such as `shop_web`. */
+  readonly fullName: string;
+}
+
+export type NamedService = ServiceNames & { readonly stack?: OpenStack };
+
+/** In the order of the files. */
+export function serviceNamesIn(stacks: readonly OpenStack[]): readonly NamedService[] {
+  return stacks.flatMap((stack) =>
+    namesIn(stack.contents, 'services').map((key) => {
+      const fullName = `${stack.stack}_${key}`;
+      return { name: stacks.length > 1 ? fullName : key, key, fullName, stack };
+    }),
+  );
+}
+
+/** A user may leave out the stack if only one stack has such a service. */
+export function serviceCalled<S extends ServiceNames>(given: string, all: readonly S[]): S | undefined {
+  const [only, other] = all.filter(({ key }) => key === given);
+  return (
+    all.find(({ name }) => name === given) ??
+    all.find(({ fullName }) => fullName === given) ??
+    (other === undefined ? only : undefined)
+  );
+}

@@ -1,0 +1,72 @@
+// Whether the data of a server outlives its container.
+
+import { rowOf } from './images.ts';
+import { lacksNodeName, type StackService } from './services.ts';
+import { isIn, type Storage } from './storage.ts';
+
+/** The mount for data that contains a path, or lies below it. Any such mount, if the path is not known. */
+export function mountNear({ storage }: StackService, path: string | undefined): Storage | undefined {
+  return storage.find(
+    ({ target, holdsData }) => holdsData && (path === undefined || isIn(path, target) || isIn(target, path)),
+  );
+}
+
+/** Whether a new container looks for its data under another name. */
+export function losesNodeName(service: StackService): boolean {
+  return lacksNodeName(service) && mountNear(service, undefined) !== undefined;
+}
+
+/** The data that no mount keeps, with its directory if that is known. Undefined if all is kept. */
+export function unkeptData(service: StackService): { readonly path: string | undefined } | undefined {
+  const { spec, profile, storage } = service;
+  const { data: paths, isDatabase, needsVolume } = profile;
+  // A tmpfs mount says that the data is disposable.
+  if (
+    !needsVolume ||
+    spec.task.container.mounts.some(({ type, target }) => type === 'tmpfs' && holdsAny(target, paths))
+  )
+    return undefined;
+  const { needsAllData } = rowOf(profile);
+  const isKept = (path: string): boolean =>
+    storage.some(({ target, holdsData }) => {
+      if (!holdsData) return false;
+      // Other servers often get a volume for just the part of their directory that matters.
+      return isIn(path, target)
+        ? hidingVolume(service, target, path) === undefined
+        : !isDatabase && isIn(target, path);
+    });
+  const isPersisted =
+    paths === undefined
+      ? storage.some(({ target, holdsData }) => holdsData && (!isDatabase || holdsAny(target, paths)))
+      : needsAllData
+        ? paths.every(isKept)
+        : paths.some(isKept);
+  if (isPersisted) return undefined;
+  const lost = paths?.filter((each) => !isKept(each)) ?? [];
+  return { path: lost.find((each) => mountNear(service, each) !== undefined) ?? lost[0] };
+}
+
+/** The anonymous volume, of the image or the file, that lies between a mount and a directory below it. */
+export function hidingVolume(
+  { profile, spec, storage }: StackService,
+  target: string,
+  path: string,
+): string | undefined {
+  const anonymous = spec.task.container.mounts.flatMap((mount) => (mount.source === '' ? mount.target : []));
+  return [...(profile.build?.volumes ?? []), ...anonymous].find(
+    (volume) =>
+      isIn(path, volume) &&
+      isIn(volume, target) &&
+      !storage.some((each) => isIn(each.target, volume) && isIn(volume, each.target)),
+  );
+}
+
+function holdsAny(target: string, paths: readonly string[] | undefined): boolean {
+  return paths?.some((path) => isIn(path, target)) ?? !/\/(?:tmp|run|shm)\b/.test(target);
+}
+
+/** The path of the data that ends with a container, as `lab program` takes it. */
+export function unkeptPath(service: StackService): string | undefined {
+  const unkept = losesNodeName(service) ? { path: undefined } : unkeptData(service);
+  return unkept && (unkept.path ?? '/');
+}

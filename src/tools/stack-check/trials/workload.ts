@@ -1,0 +1,127 @@
+// A trial as a workload: it types its commands in a copy of the deployed swarm, under light load.
+
+import { Quiescence, quietPeriod } from '../../../lab/observe/quiescence.ts';
+import type { Property } from '../../../lab/properties/conditions/condition.ts';
+import { createProbe } from '../../../lab/properties/conditions/probes.ts';
+import { leadLine } from '../../../lab/session/faults/schedule.ts';
+import type { Plan } from '../../../lab/session/plan/plan.ts';
+import type { Session } from '../../../lab/session/session.ts';
+import { Terminals } from '../../../lab/shell/terminals.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import { sampleInterval, settleTime } from '../../project/deploy/settle.ts';
+import type { StackService } from '../../project/services/services.ts';
+import { startupTime, updateTime } from '../../project/services/timing.ts';
+import type { Workload } from '../../run/workload.ts';
+import { Gauge } from './gauge.ts';
+import { hasUpdateEnded, type ServiceObservation, ServiceObserver } from './service-observer.ts';
+import type { Trial } from './trials.ts';
+
+/** The state that trials start from. */
+export interface TrialBase {
+  readonly session: Session;
+  /** The services to observe. */
+  readonly services: readonly StackService[];
+}
+
+export interface TrialRecord {
+  /** By name. */
+  readonly services: ReadonlyMap<string, ServiceObservation>;
+  /** Seconds without a leader; Infinity if a step ended without one. */
+  readonly leaderless: number;
+  /** The duration of the trial, in seconds. */
+  readonly took: number;
+  /** All commands since the world was created. */
+  readonly plan: Plan;
+}
+
+/** The longest time for one step, in addition to the startup time of the slowest image. */
+const stepTimeout = 300 * second;
+
+/** The check does not wait for an update that is configured to take longer than this. */
+const maxUpdateTime = 1800 * second;
+
+/** How long a bad image is observed after its update has ended. */
+const badImageTime = 15 * second;
+
+export function trialWorkload(
+  trial: Trial,
+  base: TrialBase,
+  properties: readonly Property[],
+  onEnd: (record: TrialRecord) => void,
+): Workload {
+  return {
+    setup: { cluster: { managers: 1 }, fresh: true },
+    start: (session) => ({
+      location: () => undefined,
+      run: async () => {
+        session.copy(base.session);
+        const terminals = new Terminals({ session, print: () => {} });
+        if (trial.leader !== undefined) {
+          terminals.type(trial.leader, leadLine(trial.leader));
+          await terminals.advance(session.swarm.world.now + quietPeriod, () => true);
+        }
+        for (const property of properties) session.properties.add(property);
+        onEnd(await playSteps(trial, { ...base, session }, terminals));
+        return undefined;
+      },
+    }),
+  };
+}
+
+/** Each step ends when the swarm has settled or stalled, or after a timeout. */
+async function playSteps(
+  { steps, touched, group }: Trial,
+  { session, services }: TrialBase,
+  terminals: Terminals,
+): Promise<TrialRecord> {
+  const { swarm } = session;
+  const { world } = swarm;
+  const began = world.now;
+  const names = swarm.machines.map(({ name }) => name);
+  const spared = touched.length === names.length ? names : names.filter((name) => !touched.includes(name));
+  const observers = services.map((service) => new ServiceObserver(swarm, service, services));
+  const leader = new Gauge(createProbe({ kind: 'leader' }, session, 'always'), swarm);
+  const updateTimes = /image|update/.test(group) ? services.map(updateTime) : [];
+  const timeout =
+    stepTimeout +
+    Math.max(0, ...services.map(startupTime), ...updateTimes.filter((time) => time <= maxUpdateTime));
+  let [unsettledAt, updatingAt, hadLeader] = [began, began, true];
+
+  const observe = async (): Promise<void> => {
+    await terminals.advance(world.now + sampleInterval, () => true);
+    leader.sample();
+    for (const observer of observers) observer.sample(spared);
+    if (!leader.isMet || observers.some(({ isHealthy }) => !isHealthy)) unsettledAt = world.now;
+    if (group !== 'bad image' || !areUpdatesOver(swarm, services)) updatingAt = world.now;
+  };
+  const isOver = (quiescence: Quiescence): boolean =>
+    quiescence.isReached() || world.now - unsettledAt > settleTime || world.now - updatingAt > badImageTime;
+
+  for (const step of steps) {
+    const start = world.now;
+    for (const { on = names[0] ?? '', type, after = 0 } of step) {
+      while (world.now < start + after * second) await observe();
+      terminals.type(on, type);
+    }
+    const quiescence = new Quiescence(swarm);
+    const deadline = world.now + timeout;
+    unsettledAt = world.now;
+    do await observe();
+    while ((!isOver(quiescence) || terminals.isBusy) && world.now < deadline);
+    hadLeader &&= leader.isMet;
+    for (const observer of observers) observer.endStep(swarm.state());
+  }
+  return {
+    services: new Map(observers.map((each) => [each.service.name, each.observed(swarm.state())])),
+    leaderless: hadLeader ? leader.outages.total : Number.POSITIVE_INFINITY,
+    took: (world.now - began) / second,
+    plan: session.plan,
+  };
+}
+
+function areUpdatesOver(swarm: Swarm, services: readonly StackService[]): boolean {
+  return services.every(({ id }) =>
+    hasUpdateEnded({ update: swarm.state()?.get('service', id)?.updateStatus?.state }),
+  );
+}

@@ -1,0 +1,60 @@
+// The properties of a search for which the user gives none.
+
+import { ContainerTracker } from '../../lab/observe/running.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { faultKindRecords, kindOf } from '../../simulation/faults/kinds.ts';
+import { TaskState } from '../../simulation/model/state.ts';
+import { quorumProperty, runningProperty } from '../project/properties.ts';
+import { isLongRunning, type StackService } from '../project/services/services.ts';
+import type { Deployments } from '../project/workload.ts';
+import { compareNames } from '../sweep/failure-sets.ts';
+import type { ToleranceFault } from './result.ts';
+
+/** Empty if `swarmlab.yml` has properties. */
+export async function defaultsOfProject(
+  deployments: Deployments,
+  fault: ToleranceFault,
+): Promise<readonly string[]> {
+  const defaults = await deployments.defaultProperties();
+  const services = (await deployments.services()).filter(isLongRunning);
+  return defaults.length === 0 ? [] : [...defaults, ...requestProperties(services, fault)];
+}
+
+/** @param session at the end of a run without faults */
+export function defaultsOfWorkload(session: Session, fault: ToleranceFault): readonly string[] {
+  const services = longRunningIn(session).toSorted((a, b) => compareNames(a.name, b.name));
+  return [
+    quorumProperty,
+    ...services.map(({ name }) => runningProperty(name)),
+    ...requestProperties(services, fault),
+  ];
+}
+
+type NamedSpec = Pick<StackService, 'name' | 'spec'>;
+
+function requestProperties(services: readonly NamedSpec[], fault: ToleranceFault): readonly string[] {
+  const published = services.filter(({ spec }) =>
+    spec.endpoint?.ports.some(({ protocol }) => protocol === 'tcp'),
+  );
+  return keepsContainers(fault) ? published.map(({ name }) => `${name} responds within 2m`) : [];
+}
+
+/** Whether a fault hits only the network, which counting containers does not show. */
+export function keepsContainers(fault: ToleranceFault): boolean {
+  return faultKindRecords[kindOf(fault)].links !== undefined || fault === 'closed-port';
+}
+
+/** Leaves out jobs, services without replicas, and those whose tasks have done their work. */
+function longRunningIn({ swarm }: Session): readonly NamedSpec[] {
+  const state = swarm.state();
+  return (state?.list('service') ?? []).flatMap(({ id, spec }) => {
+    const { name, mode, task } = spec;
+    const hasCompleted =
+      task.restart?.condition !== undefined &&
+      task.restart.condition !== 'any' &&
+      ContainerTracker.of(swarm).count(name).total === 0 &&
+      state?.tasksOfService(id).some(({ status }) => status.state === TaskState.Complete);
+    const wantsTasks = mode.kind === 'global' || (mode.kind === 'replicated' && mode.replicas > 0);
+    return wantsTasks && !hasCompleted ? { name, spec } : [];
+  });
+}
