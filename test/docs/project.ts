@@ -5,9 +5,9 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import process from 'node:process';
-import { runScript } from '../../src/tools/run/script.ts';
 import { root } from '../builds.ts';
 import { cli } from '../built.ts';
+import { runScript } from '../run-script.ts';
 
 export interface Result {
   readonly exitCode: number | null;

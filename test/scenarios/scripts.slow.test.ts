@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { runScript } from '../../src/tools/run/script.ts';
+import { runScript } from '../run-script.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios', import.meta.url));
 const scripts = readdirSync(folder).filter((name) => name.endsWith('.sh'));

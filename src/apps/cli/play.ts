@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import process from 'node:process';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
-import { recordFile } from '../../tools/run/record-file.ts';
+import { recordFile } from '../../tools/project/record-file.ts';
 import { rejectionReason } from '../serve/guard.ts';
 import { checkPage, servePage } from '../serve/page-files.ts';
 

@@ -7,11 +7,11 @@ import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
 import { literalOf } from '../../lab/base/literal.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import type { Seed } from '../../lab/base/validate.ts';
-import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
+import { boolean, checkedLater, seed as checkSeed, list, options, text } from '../../lab/base/validate.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { choices } from '../../tools/campaign/fault-options.ts';
 import { eventSections } from '../../tools/campaign/report-text.ts';
-import { printError } from '../../tools/io/output.ts';
+import { printErrorOnce } from '../../tools/io/output.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import { checkTest } from '../../tools/run/check-test.ts';
@@ -21,10 +21,14 @@ import { problemLines } from '../../tools/run/session-run.ts';
 import { judge } from '../../tools/sweep/judge.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
+import { fromProject } from './from-project.ts';
 import type { Schedule } from './schedule.ts';
 import { readSchedule } from './schedule.ts';
 
 export interface ScenarioOptions {
+  /** A stack file, a folder or its `swarmlab.yml`. It is deployed first, on its own swarm. */
+  readonly project?: string;
+
   /** The scenario runs once with each. Default: 1. */
   readonly seeds?: readonly Seed[];
   /** They apply from the start, in addition to those that the script states. */
@@ -45,6 +49,7 @@ const checkOptions = options<ScenarioOptions>({
   seeds: choices(checkSeed),
   properties: list(checkedLater),
   faults: checkedLater,
+  project: text,
   repair: boolean,
   keepGoing: boolean,
   strict: boolean,
@@ -62,9 +67,14 @@ export async function assertScenario(scenario: Scenario, given: ScenarioOptions 
   const { seeds = [1], repair = true, keepGoing = false, strict = false, invariants = false } = given;
   const schedule =
     given.faults === undefined ? undefined : readSchedule('assertScenario.faults', given.faults);
+  const workload = scenarioWorkload(scenario, inUserCode);
+  const properties = (given.properties ?? []).map((each) =>
+    typeof each === 'string' ? each : Lab.propertyOf(each),
+  );
   const test = {
-    workload: scenarioWorkload(scenario, inUserCode),
-    properties: given.properties?.map((each) => (typeof each === 'string' ? each : Lab.propertyOf(each))),
+    ...(given.project === undefined
+      ? { workload, properties }
+      : await fromProject(given.project, workload, properties)),
     faults: schedule && fromSchedule(schedule),
   };
   const isUnderFaults = schedule !== undefined && schedule.faults.length > 0;
@@ -79,9 +89,9 @@ export async function assertScenario(scenario: Scenario, given: ScenarioOptions 
   const { problems, notes } = judge({ runs, isUnderFaults }, outcomes);
   if (problems.length > 0)
     throw extended(verdictError, problems.map(({ message }) => `${message}.`).join('\n'));
-  for (const { message } of notes) warnOnce(`${scenario.title}: ${message}`);
+  for (const { message } of notes) printErrorOnce(`swarmlab: ${scenario.title}: ${message}`);
   for (const entry of notSimulatedIn(outcomes).notSimulated ?? [])
-    warnOnce(`${scenario.title}: not simulated: ${notSimulatedText(entry)}`);
+    printErrorOnce(`swarmlab: ${scenario.title}: not simulated: ${notSimulatedText(entry)}`);
 }
 
 function errorOf({ title }: Scenario, seed: string, { run }: CheckedRun, verdictError: Error): Error {
@@ -106,12 +116,4 @@ function extended(error: Error, text: string): Error {
   Object.defineProperty(error, 'message', { value: message + text, writable: true, configurable: true });
   error.stack = `${error.name}: ${error.message}${frames}`;
   return error;
-}
-
-/** A property test calls `assertScenario` many times. */
-const warnings = new Set<string>();
-
-function warnOnce(text: string): void {
-  if (!warnings.has(text)) printError(`swarmlab: ${text}`);
-  warnings.add(text);
 }

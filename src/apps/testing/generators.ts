@@ -137,7 +137,7 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
   const own =
     scenario !== undefined
       ? clusterShape(scenario.cluster).machines.length
-      : setup.file === undefined
+      : (setup.file ?? setup.project) === undefined
         ? 0
         : (concurrentOf(faultOptions) ?? 0);
   const parts = fc.record({

@@ -46,10 +46,12 @@ export interface PlanOptions extends ClusterOptions, ClientOptions {
   /** @deprecated Use `setup`. */
   readonly begin?: readonly string[];
   /**
-   * A file of the project. A stack file is deployed after `setup`, under the name of the file. A script, scenario,
+   * A stack file is deployed after `setup`, under the name of the file. A script, scenario,
    * plan or saved session takes the place of `setup`.
    */
   readonly file?: string;
+  /** A stack file, a folder or its `swarmlab.yml`. It is deployed first, on its own swarm. */
+  readonly project?: string;
   /** A function that talks to the swarm through the Docker Engine API, after the setup. Faults begin when it starts. */
   readonly client?: Client;
   /** A program of this computer, in place of `client`. */
@@ -63,6 +65,7 @@ export interface PlanOptions extends ClusterOptions, ClientOptions {
 
 /** A plan, which may have faults that run beside its lines or its file, and that only `holds` injects. */
 export interface TestPlan extends Plan, ClientOptions {
+  readonly project?: string;
   /** A workload that runs in place of the lines. */
   readonly file?: string;
   /** The same, in the plan's cluster. */
@@ -92,6 +95,7 @@ export const checkPlanOptions = options<PlanOptions>({
       throw new ScenarioFailure(`${what} must be a path: give a scenario object as \`scenario\``);
     text(what, value);
   },
+  project: text,
   client: callback,
   program: options<Program>({
     command: list(text),

@@ -4,15 +4,28 @@ import type { Lab } from '../../lab/api/lab.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { optionOrAlias } from '../../lab/base/option-alias.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
+import { isWholeProject } from '../../tools/project/load/files.ts';
 import { checkProgram } from '../client/options.ts';
 import type { PlanOptions, TestPlan } from './plan-options.ts';
 
 const stackFile = /\.ya?ml$/i;
 
+type Setup = Pick<TestPlan, 'file' | 'scenario' | 'project'> & { readonly lines: readonly string[] };
+
 /** What a plan runs before its first fault. */
-export function setupOf(
-  given: PlanOptions,
-): Pick<TestPlan, 'file' | 'scenario'> & { readonly lines: readonly string[] } {
+export function setupOf(given: PlanOptions): Setup {
+  const { file, ...withoutFile } = given;
+  const isWhole = given.project === undefined && file !== undefined && isWholeProject(file);
+  const project = isWhole ? file : given.project;
+  if (project === undefined) return ownSetupOf(given);
+  if ((given.managers ?? given.workers ?? given.nodes ?? given.cluster) !== undefined)
+    throw new ScenarioFailure(
+      'plans: a project has its own swarm: set managers, workers and labels in its swarmlab.yml',
+    );
+  return { ...ownSetupOf(isWhole ? withoutFile : given), project };
+}
+
+function ownSetupOf(given: PlanOptions): Setup {
   const { file, scenario } = given;
   const setup = optionOrAlias('plans', given, 'setup', 'begin') ?? [];
   const hasSetup = typeof setup === 'function' || setup.length > 0;

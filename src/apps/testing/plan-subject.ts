@@ -12,6 +12,7 @@ import { scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import type { Workload } from '../../tools/run/workload.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../tools/run/workload-file.ts';
 import { WorkloadFiles } from '../../tools/run/workload-files.ts';
+import { fromProject } from './from-project.ts';
 import type { TestPlan } from './plan-options.ts';
 
 export interface Expectations {
@@ -37,14 +38,19 @@ export async function subjectOf(
   plan: TestPlan,
   { lines, custom, invariants }: Expectations,
 ): Promise<PlanSubject> {
-  const { workload, needsTypeScript, ...rest } = setupOf(plan);
+  const { workload: own, needsTypeScript, ...rest } = setupOf(plan);
+  const all = [...lines, ...custom];
+  const { workload, properties } =
+    plan.project === undefined
+      ? { workload: own, properties: all }
+      : await fromProject(plan.project, plan.file ?? own, all);
   return {
     ...rest,
     workload: await withClient(workload, plan),
-    properties: [...lines, ...custom],
-    needsProperty: true,
+    properties,
+    needsProperty: plan.project === undefined,
     invariants,
-    needsTypeScript: needsTypeScript || hasClient(plan) || custom.length > 0,
+    needsTypeScript: needsTypeScript || hasClient(plan) || custom.length > 0 || plan.project !== undefined,
   };
 }
 

@@ -207,7 +207,7 @@ export class DockerClients {
         stdin: () => stdin,
         readFile: (path) => this.#readFile(path),
         env: new Map(Object.entries(env)),
-        cwd: scriptFolder,
+        cwd: this.#driver.context.cwd ?? scriptFolder,
         out: (text) => {
           stdout += text;
           both += text;

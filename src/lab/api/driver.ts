@@ -21,6 +21,8 @@ export interface LabContext {
    * @throws FileError
    */
   readonly readFile?: (path: string) => string;
+  /** The working directory of docker commands. Default: `/lab`. */
+  readonly cwd?: string | undefined;
   /** Wraps each call that changes the world, for a session that has other users too. */
   readonly around?: <R>(action: () => R, takesTime: boolean) => R;
 }

@@ -17,13 +17,20 @@ import {
 } from '../observe/traffic.ts';
 import { type Status, statusOf, whyNotSubject } from '../operations/questions.ts';
 import type { NewMachineOptions } from '../operations/setup.ts';
-import { addLoadBalancer, addMachine, defineImage, removeMachine } from '../operations/setup.ts';
+import {
+  addLoadBalancer,
+  addMachine,
+  defineImage,
+  defineProgram,
+  removeMachine,
+} from '../operations/setup.ts';
 import { fork, loadWorld } from '../operations/worlds.ts';
 import type { CustomProperty } from '../properties/properties.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { Session } from '../session/session.ts';
 import type { CheckedPull, ImageScript } from '../setup/image.ts';
 import type { LoadBalancer, LoadBalancerOptions } from '../setup/load-balancer.ts';
+import type { ProgramScript } from '../setup/program.ts';
 import { LabAssertions } from './assertions.ts';
 import type { LabProperty } from './custom-property.ts';
 import { customProperty } from './custom-property.ts';
@@ -157,6 +164,12 @@ export class Lab extends LabAssertions {
     checkOn('image', where);
     this.driver.call(defineImage, name, script, where.on);
     this.driver.context.recorder?.image(name, script, where.on);
+  }
+
+  /** Describes the program of a service, whatever image it runs. What `image` says takes precedence. */
+  program(service: string, script: ProgramScript): void {
+    this.driver.call(defineProgram, service, script);
+    this.driver.context.recorder?.program(service, script);
   }
 
   // Traffic.

@@ -2,6 +2,7 @@
 
 import { exactly } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
+import { defineProgram } from '../operations/setup.ts';
 import { argument, type LabCommand } from './command.ts';
 import { stopTime, time } from './flag-types.ts';
 
@@ -25,7 +26,7 @@ export const program: LabCommand = {
   ],
   run: (call) => {
     const { flags, session } = call;
-    session.lab.program(argument(call, 0), {
+    defineProgram(session, argument(call, 0), {
       listensAfter: flags.text('listens-after'),
       startsWhenReady: flags.on('starts-when-ready'),
       ...(flags.changed('stop') && { stop: flags.text('stop') }),

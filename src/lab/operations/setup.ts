@@ -13,6 +13,7 @@ import { imageBehaviour } from '../setup/image.ts';
 import { checkNewMachine } from '../setup/limits.ts';
 import type { LoadBalancerOptions } from '../setup/load-balancer.ts';
 import { balancerConfig, LoadBalancer } from '../setup/load-balancer.ts';
+import { type ProgramScript, serviceProgram } from '../setup/program.ts';
 import { crash, wipe } from './machine-faults.ts';
 import { checkPort } from './network-faults.ts';
 import type { Caller } from './wait.ts';
@@ -111,4 +112,9 @@ export function defineImage(
   if (on !== undefined) session.machine(on);
   parsed(`${JSON.stringify(name)} is not a valid image name, such as nginx:1.27`, name, parseImage);
   session.swarm.scriptImage(name, imageBehaviour(script), on);
+}
+
+export function defineProgram({ swarm }: Session, service: string, script: ProgramScript): void {
+  text('the name of a service', service);
+  swarm.setProgram(service, serviceProgram(script));
 }

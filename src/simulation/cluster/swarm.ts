@@ -43,8 +43,16 @@ export interface SavedSwarm {
 /** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    '48be664af89e',
-    ['5ffb87a854e1', 'c36358e7903c', '14e5069054ff', 'f53b12a60d53', '3b53f4cdf0e5', '835c540bf7e8'],
+    '2ca8a17debf1',
+    [
+      '48be664af89e',
+      '5ffb87a854e1',
+      'c36358e7903c',
+      '14e5069054ff',
+      'f53b12a60d53',
+      '3b53f4cdf0e5',
+      '835c540bf7e8',
+    ],
   ],
 ]);
 

@@ -84,3 +84,11 @@ export function print(text: string): void {
 export function printError(text: string): void {
   process.stderr.write(`${text}\n`);
 }
+
+const printed = new Set<string>();
+
+/** For what a property test would repeat in each of its runs. */
+export function printErrorOnce(text: string): void {
+  if (text !== '' && !printed.has(text)) printError(text);
+  printed.add(text);
+}

@@ -7,11 +7,15 @@ import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 
 /**
  * @param folder where a relative path is looked up before the current folder
+ * @param cwd where that folder is on the machines of a project
  * @throws FileError with Go's message
  */
-export function readScenarioFile(path: string, folder = '.'): string {
+export function readScenarioFile(given: string, folder = '.', cwd?: string): string {
   // Not imported, so that a scenario without files also runs in a browser.
   const { existsSync, readFileSync, statSync } = process.getBuiltinModule('node:fs');
+  const { posix } = process.getBuiltinModule('node:path');
+  const isInProject = cwd !== undefined && given.startsWith(`/${cwd.split('/')[1]}/`) && !existsSync(given);
+  const path = isInProject ? posix.relative(cwd, given) : given;
   const [found, other] =
     [folder, '.'].map((base) => candidates(path, base).filter(existsSync)).find(({ length }) => length > 0) ??
     [];

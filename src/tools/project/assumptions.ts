@@ -1,6 +1,5 @@
 // Lists what is assumed about a project because its files do not say it.
 
-import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';

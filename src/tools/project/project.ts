@@ -1,7 +1,7 @@
 // A project: a user's stacks and settings, on one swarm. One stack file is the smallest, and an imported swarm another.
 
-import type { ClusterRequest } from '../../lab/api/cluster.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { type ClusterSetup, generateSetup, setupInSwarm } from './cluster/cluster.ts';
 import type { StackOptions } from './load/files.ts';
 import { withRepository } from './load/repository.ts';
@@ -19,6 +19,8 @@ export interface Project {
   readonly stacks: readonly StackText[];
   /** The user's real swarm. Default: one that is generated for the stacks. */
   readonly cluster?: ClusterRequest;
+  /** The folder, on the first manager, of a scenario that starts from it. */
+  readonly cwd?: string;
 }
 
 export interface StackText extends Omit<StackFile, 'env'> {

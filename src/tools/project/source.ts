@@ -3,6 +3,7 @@
 import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import { readFolder } from '../io/folder.ts';
 import type { Subject } from '../run/check-test.ts';
+import type { Workload } from '../run/workload.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { isProject, rejectStackOptions, type StackOptions } from './load/files.ts';
@@ -50,7 +51,10 @@ export function readSource(
   const { root, path } = commonFolder(file, options.project);
   return {
     spec: {
-      project: readStart(options.project, options, root),
+      project: {
+        ...readStart(options.project, options, root),
+        cwd: `${folder}/${path}`.replace(/\/[^/]*$/, ''),
+      },
       workload: workload.kind === 'script' ? { ...workload, place: { folder, path } } : workload,
     },
     files: new WorkloadFiles(readFolder(root)),
@@ -62,11 +66,21 @@ export function readSource(
  * @throws ScenarioFailure if a scenario cannot be loaded
  */
 export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boolean): Source {
-  if (spec.project === undefined) {
-    const workload = workloadOf(spec.workload, files, watchdog);
-    return { subject: (properties) => ({ workload, properties }) };
-  }
-  const deployments = new Deployments(spec.project);
-  const next = spec.workload && workloadOf(spec.workload, files, watchdog);
+  if (spec.project === undefined) return sourceOfWorkload(workloadOf(spec.workload, files, watchdog), {});
+  return sourceOfProject(spec.project, spec.workload && workloadOf(spec.workload, files, watchdog));
+}
+
+/** For a workload that has no file, and reads those of the current folder. */
+export function sourceOfWorkload(workload: Workload, options: StackOptions): Source {
+  if (options.project === undefined) return { subject: (properties) => ({ workload, properties }) };
+  const { root, path } = commonFolder('.', options.project);
+  return sourceOfProject(
+    { ...readStart(options.project, options, root), cwd: path === '' ? folder : `${folder}/${path}` },
+    workload,
+  );
+}
+
+function sourceOfProject(project: Project, next: Workload | undefined): Source {
+  const deployments = new Deployments(project);
   return { deployments, subject: (properties) => ({ workload: deployments.workload(properties, next) }) };
 }

@@ -18,11 +18,13 @@ const maxKept = 32;
 /** Deploys once for each seed. Every run starts in a copy of that world. */
 export class Deployments {
   readonly #project: OpenProject;
+  readonly #cwd: string | undefined;
   readonly #bySeed = new Map<string, Promise<SettledSwarm>>();
   #described: Promise<readonly StackService[]> | undefined;
 
   /** @throws ScenarioFailure if a file has a mistake */
   constructor(project: Project) {
+    this.#cwd = project.cwd;
     this.#project = openProject(stackFilesOf(project), readSettings(...project.settings), project.cluster);
   }
 
@@ -49,7 +51,7 @@ export class Deployments {
             const converges = defaults.length > 0 ? ['all converged'] : [];
             await this.enter(session, [...given, ...defaults, ...converges], next !== undefined);
             const { swarm } = session;
-            execution = next?.start(session, io);
+            execution = next?.start(session, { ...io, cwd: this.#cwd });
             const failure = await execution?.run();
             if (session.swarm === swarm) return failure;
             throw new ScenarioFailure(

@@ -17,7 +17,7 @@ import type {
   ToleranceReport,
 } from '../tolerance/result.ts';
 import { certaintyText, scopeText, toleratesText, unitOf } from '../tolerance/text.ts';
-import { listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
+import { guessSection, listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 import { sectionLines } from './text.ts';
 
@@ -86,6 +86,7 @@ export function fileContent(file: FileTolerance): FileContent {
       answers(file),
       { heading: 'The slowest run that was survived', kind: 'runs', items: slowestRun(properties) },
       listed('Notes', [...file.notes, ...remarks(file)]),
+      guessSection(search.guesses),
       notSimulatedSection(file),
     ],
   };

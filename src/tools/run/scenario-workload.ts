@@ -59,7 +59,8 @@ function runScript(
   const lab = new Lab(session, {
     limits: limitsOf(scenario),
     recorder: new ScenarioRecorder(session, { isActive: () => isRunning, recordsWaits }),
-    readFile: (path) => readScenarioFile(path, folder),
+    readFile: (path) => readScenarioFile(path, folder, io.cwd),
+    cwd: io.cwd,
   });
   const handled = (): void => {
     if (isRunning && mustStop(session, io) && !session.faults.isActing) throw new Violation();

@@ -9,7 +9,6 @@ import { embeddedPlan } from '../../lab/session/export/embedded.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { isPlan, readPlan } from '../../lab/session/plan/read.ts';
 import { openSession } from '../../lab/session/saved-session.ts';
-import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { fileKindOf } from '../io/file-kind.ts';
 import { readFolder } from '../io/folder.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';

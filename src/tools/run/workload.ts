@@ -21,6 +21,8 @@ export interface Workload {
 export type Fill = (files: FileTree, folder?: string) => void;
 
 export interface WorkloadIo {
+  /** Where the folder of a scenario is on the machines, which matters for relative bind mounts. Default: `/lab`. */
+  readonly cwd?: string | undefined;
   readonly out?: (text: string) => void;
   readonly err?: (text: string) => void;
   /** Called for each command that fails, unless the workload handles the failure. */

@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
 import { deploy, describeServices } from '../project/deploy/deploy.ts';
 import { findingNames, type Severity } from '../project/load/finding-names.ts';

@@ -8,10 +8,10 @@ import process from 'node:process';
 import { afterAll, expect, test } from 'vitest';
 import { Session } from '../../../src/lab/session/session.ts';
 import { loadSession } from '../../../src/tools/io/session-file.ts';
-import { recordFile } from '../../../src/tools/run/record-file.ts';
-import { runScript } from '../../../src/tools/run/script.ts';
+import { recordFile } from '../../../src/tools/project/record-file.ts';
 import { cli } from '../../built.ts';
 import { type } from '../../released/typist.ts';
+import { runScript } from '../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));

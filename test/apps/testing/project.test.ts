@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { holds, planOf, plans } from 'swarmlab/testing';
 import { afterAll, expect, test } from 'vitest';
-import { runScript } from '../../../src/tools/run/script.ts';
+import { runScript } from '../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-project-'));
 afterAll(() => rmSync(folder, { recursive: true }));

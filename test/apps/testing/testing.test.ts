@@ -14,7 +14,7 @@ import {
   services,
 } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
-import { runScript } from '../../../src/tools/run/script.ts';
+import { runScript } from '../../run-script.ts';
 
 const web = 'docker service create --name web --replicas 3 nginx';
 const crash = planOf({ managers: 3, workers: 2 }, '1', [web, 'lab crash worker1 worker2; sleep 60']);

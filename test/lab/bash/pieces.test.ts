@@ -5,8 +5,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { runScript } from '../../../src/tools/run/script.ts';
 import { has } from '../../installed.ts';
+import { runScript } from '../../run-script.ts';
 
 /** Snippets are separated by a line that holds only a percent sign. */
 const pieces = readFileSync(new URL('pieces.txt', import.meta.url), 'utf8').split(/^%\n/m);

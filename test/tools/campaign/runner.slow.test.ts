@@ -19,9 +19,9 @@ import { counterexampleOf } from '../../../src/tools/campaign/counterexample.ts'
 import { runUnderFaults } from '../../../src/tools/campaign/random-run.ts';
 import { smallerSchedules } from '../../../src/tools/campaign/shrink-schedule.ts';
 import { checkSubject } from '../../../src/tools/run/check-test.ts';
-import { runScript } from '../../../src/tools/run/script.ts';
 import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../../src/tools/run/workload-file.ts';
+import { runScript } from '../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-runner-'));
 afterAll(() => rmSync(folder, { recursive: true }));

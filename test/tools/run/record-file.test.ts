@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
-import { recordFile } from '../../../src/tools/run/record-file.ts';
+import { recordFile } from '../../../src/tools/project/record-file.ts';
 import { captured } from '../../apps/cli/captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-record-'));

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { fileKindOf } from '../../../src/tools/io/file-kind.ts';
-import { runScript } from '../../../src/tools/run/script.ts';
 import { runWith } from '../../lab/shell/run.ts';
+import { runScript } from '../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-scripts-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -7,7 +7,6 @@ import type { ServiceProgram } from '../../../simulation/model/images/service-pr
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
-import { hasStarted } from '../../observe/programs.ts';
 import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
 import { lossText } from './keeps-data.ts';
 import type { Probe } from './probe.ts';
@@ -83,13 +82,12 @@ export function programDataProbe(
       : slots.size - all.filter((loss) => loss.path === path).length >= majority(slots.size);
 
   const losses = (): readonly DataLoss[] => {
-    if (version !== tracker.version) current = tracker.list(service).flatMap(lossesOf);
+    if (version === tracker.version) return current;
     version = tracker.version;
-    if (peers.length === 0) return current;
-    const isCopied = hasCopy();
-    return current.filter(
-      ({ running, path }) => !(namedMountAt(running, path) ? isMinority(path) : isCopied),
-    );
+    const all = tracker.list(service).flatMap(lossesOf);
+    copyAmongPeers();
+    current = peers.length === 0 ? all : all.filter((loss) => !isRestored(loss, all));
+    return current;
   };
 
   losses();

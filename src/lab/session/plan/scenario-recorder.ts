@@ -8,6 +8,7 @@ import type { Watcher, World } from '../../../simulation/sim/world.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { quoted } from '../../base/shell-words.ts';
 import type { ImageScript } from '../../setup/image.ts';
+import { type ProgramScript, programLine } from '../../setup/program.ts';
 import type { Session } from '../session.ts';
 import { isMutation } from './changes.ts';
 import type { CommandHistory } from './command-history.ts';
@@ -95,6 +96,10 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
 
   image(name: string, script: ImageScript, on: string | undefined): void {
     this.#lab(lineOfImage(name, script, on));
+  }
+
+  program(service: string, script: ProgramScript): void {
+    this.#lab(programLine(service, script));
   }
 
   converged(service: string | undefined, limit: string): void {

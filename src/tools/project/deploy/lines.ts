@@ -1,8 +1,8 @@
 // The commands that prepare and deploy a stack. They are complete, so that a user can replay them.
 
-import { programLine } from '../../../lab/api/program.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
+import { programLine } from '../../../lab/setup/program.ts';
 import type { Settings } from '../load/settings.ts';
 import { folder, type OpenStack, sourcesOf } from '../load/stack-file.ts';
 import type { OpenProject } from '../project.ts';

@@ -134,6 +134,11 @@ export function folderOf(path: string): string {
   return isFolder(path) ? path : dirname(path);
 }
 
-export function isSettingsName(name: string): boolean {
+/** As opposed to one stack file. */
+export function isWholeProject(path: string): boolean {
+  return isFolder(path) || isSettingsName(basename(path));
+}
+
+function isSettingsName(name: string): boolean {
   return /^swarmlab\.ya?ml$/i.test(name);
 }

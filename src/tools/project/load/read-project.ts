@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
-import { printError } from '../../io/output.ts';
+import { printErrorOnce } from '../../io/output.ts';
 import { clusterFromFile } from '../../io/swarm-file.ts';
 import { neededFrom, objectText } from '../cluster/externals.ts';
 import type { Project, StackText } from '../project.ts';
@@ -15,7 +15,7 @@ import {
   folderOf,
   isFolder,
   isProject,
-  isSettingsName,
+  isWholeProject,
   readText,
   type StackOptions,
   settingsBeside,
@@ -109,7 +109,7 @@ function realFiles(paths: readonly string[], root: string): NonNullable<StackFil
 }
 
 function stacksAt(paths: readonly string[], name: string | undefined, load: LoadStack): readonly StackFile[] {
-  const whole = paths.find((path) => isFolder(path) || isSettingsName(basename(path)));
+  const whole = paths.find(isWholeProject);
   if (whole === undefined) return paths.length === 0 ? [] : [load(paths, name)];
   if (paths.length > 1) throw new UsageError(`${whole} is a whole project: give it alone`);
   if (!existsSync(whole)) throw new ScenarioFailure('there is no such file');
@@ -173,6 +173,6 @@ function foundStacks(project: string, load: LoadStack): readonly StackFile[] {
     stacks = inDeploymentOrder(stacks, (stack) => openStack(loadFound(stack)));
     return stacks.map(loadFound);
   } finally {
-    for (const line of choiceLines({ ...choice, stacks }, settingsPath(project))) printError(line);
+    printErrorOnce(choiceLines({ ...choice, stacks }, settingsPath(project)).join('\n'));
   }
 }

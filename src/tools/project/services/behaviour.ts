@@ -1,6 +1,6 @@
 // Turns what is concluded about a service into its program in the world, which every command then sees.
 
-import type { ProgramScript } from '../../../lab/api/program.ts';
+import type { ProgramScript } from '../../../lab/setup/program.ts';
 import { unkeptPath } from './persistence.ts';
 import { clusterOf, type StackService } from './services.ts';
 import { volumeSharers } from './sharing.ts';

@@ -1,6 +1,6 @@
 // Checks a stack and proposes a fix for each finding. Every proposed fix is verified by another check.
 
-import type { ClusterRequest } from '../../../lab/api/cluster.ts';
+import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
 import { openStack, type StackFile, sourcesOf } from '../../project/load/stack-file.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../check.ts';
 import { occurrences } from '../finding.ts';

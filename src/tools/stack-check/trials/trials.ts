@@ -1,8 +1,8 @@
 // The built-in trials: common failures as command lines, the cheapest and likeliest first.
 
-import { programLine } from '../../../lab/api/program.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
+import { programLine } from '../../../lab/setup/program.ts';
 import { pushLine } from '../../project/deploy/lines.ts';
 import { programOf } from '../../project/services/behaviour.ts';
 import { type ImageProfile, tagOf, untagged } from '../../project/services/images.ts';

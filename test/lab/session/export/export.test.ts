@@ -14,8 +14,8 @@ import { bytesOfText } from '../../../../src/simulation/model/encoding/bytes.ts'
 import { mirrorFolder } from '../../../../src/tools/io/folder.ts';
 import { writePlan } from '../../../../src/tools/io/write-plan.ts';
 import { runPlan } from '../../../../src/tools/run/plan.ts';
-import { runScript } from '../../../../src/tools/run/script.ts';
 import type { ScriptOptions, ScriptOutcome } from '../../../../src/tools/run/session-run.ts';
+import { runScript } from '../../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-export-'));
 afterAll(() => rmSync(folder, { recursive: true }));
