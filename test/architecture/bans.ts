@@ -33,7 +33,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/run/client.ts',
   'src/tools/run/plan-workload.ts',
   'src/tools/run/plan.ts',
-  'test/run-script.ts',
+
   'src/tools/run/session-run.ts',
   'src/tools/run/test.ts',
   'src/tools/run/watched.ts',

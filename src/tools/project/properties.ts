@@ -1,10 +1,10 @@
 // The properties of a project: the user's own, or else the default ones.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { compareNames } from '../../lab/base/name-order.ts';
 import { nearestWord } from '../../lab/base/validate.ts';
 import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
-import { compareNames } from '../sweep/failure-sets.ts';
 import type { Settings } from './load/settings.ts';
 import { dataPaths } from './services/behaviour.ts';
 import { serviceCalled } from './services/names.ts';

@@ -1,6 +1,6 @@
 // What a search over sets of failures tries: the machines or zones that can fail, and who leads when they do.
 
-import { compareStrings } from '../../lab/base/wording.ts';
+import { compareNames } from '../../lab/base/name-order.ts';
 import { groupsBy, type Machine } from '../../lab/session/faults/layout.ts';
 
 /**
@@ -18,12 +18,6 @@ export function candidatesAmong(
       .sort(([one], [other]) => compareNames(one, other))
       .map(([name, members]) => [name, members.map((each) => each.name)]),
   );
-}
-
-/** Puts `worker2` before `worker10`. */
-export function compareNames(one: string, other: string): number {
-  const padded = (name: string): string => name.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
-  return compareStrings(padded(one), padded(other)) || compareStrings(one, other);
 }
 
 /**

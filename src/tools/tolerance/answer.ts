@@ -1,11 +1,11 @@
 // The answer of a search. The judge gives the verdict of each set, and the evidence of all sets together. This
 // finds the minimal sets among those verdicts.
 
+import { compareNames } from '../../lab/base/name-order.ts';
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { count } from '../../lab/base/wording.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
-import { compareNames } from '../sweep/failure-sets.ts';
 import { type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
 import { type Failure, isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { type RunIdentity, readRunName } from '../sweep/run-name.ts';

@@ -1,5 +1,6 @@
 // The properties of a search for which the user gives none.
 
+import { compareNames } from '../../lab/base/name-order.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { faultKindRecords, kindOf } from '../../simulation/faults/kinds.ts';
@@ -7,7 +8,6 @@ import { TaskState } from '../../simulation/model/state.ts';
 import { quorumProperty, runningProperty } from '../project/properties.ts';
 import { isLongRunning, type StackService } from '../project/services/services.ts';
 import type { Deployments } from '../project/workload.ts';
-import { compareNames } from '../sweep/failure-sets.ts';
 import type { ToleranceFault } from './result.ts';
 
 /** Empty if `swarmlab.yml` has properties. */

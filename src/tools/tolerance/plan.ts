@@ -1,10 +1,11 @@
 // What a search is to try, as plain data, and the runs that follow from it.
 
+import { compareNames } from '../../lab/base/name-order.ts';
 import { countSequences, countSets, sequencesOf, setsOf } from '../../lab/base/subsets.ts';
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { kindOf } from '../../simulation/faults/kinds.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
-import { compareNames, leadersFor } from '../sweep/failure-sets.ts';
+import { leadersFor } from '../sweep/failure-sets.ts';
 import { verdictIn } from '../sweep/judge.ts';
 import { type Failure, isFailure, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 import { type RunIdentity, runName } from '../sweep/run-name.ts';

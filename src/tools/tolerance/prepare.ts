@@ -1,6 +1,7 @@
 // Prepares a search: reads the user's file, runs it without faults, and plans what to try.
 
 import { asUsageError, inFile, ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
+import { compareNames } from '../../lab/base/name-order.ts';
 import { invalidChoice, type Seed } from '../../lab/base/validate.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { checkProperty, parseProperty } from '../../lab/properties/conditions/parse.ts';
@@ -12,7 +13,7 @@ import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { openSource, readSource, type Source, type SourceSpec } from '../project/source.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
-import { candidatesAmong, compareNames } from '../sweep/failure-sets.ts';
+import { candidatesAmong } from '../sweep/failure-sets.ts';
 import { outcomeOf } from '../sweep/outcome.ts';
 import type { Baseline } from './baseline.ts';
 import { looks } from './closer-look.ts';

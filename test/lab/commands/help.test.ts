@@ -34,7 +34,6 @@ test('lists all commands', () => {
       'fork',
       'heal',
       'image',
-      'program',
     ],
     ...[
       'isolate',
@@ -52,6 +51,7 @@ test('lists all commands', () => {
       'partition',
       'pause',
       'plan',
+      'program',
       'property',
     ],
     ...[

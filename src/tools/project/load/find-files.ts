@@ -4,8 +4,8 @@ import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { compareNames } from '../../../lab/base/name-order.ts';
 import { isRecord } from '../../../lab/base/validate.ts';
-import { compareNames } from '../../sweep/failure-sets.ts';
 import { readText } from './files.ts';
 
 export interface FoundFile {
