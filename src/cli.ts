@@ -106,6 +106,7 @@ const run = program
   .option('--trace <file>', 'write every event as a line of JSON')
   .option('--plan <file>', 'record the run as a plan, or as a script if the name ends in .sh')
   .option('--export <file>', 'write the test as a bash script that confirms its verdicts on a real swarm')
+  .option('--allow-unsafe', 'with --export: also export lines that can change the computer that runs them')
   .option(
     '--faults <schedule>',
     'inject faults as a campaign does, such as "crash worker1 at 10s for 2m; pause leader for 30s", or none',

@@ -30,6 +30,8 @@ export class Monitor {
   readonly #world: SwarmWorld;
   readonly #onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void;
   readonly state: MonitorState;
+  /** As `Properties.grace`. */
+  grace = 0;
 
   constructor(
     result: PropertyResult,
@@ -73,7 +75,7 @@ export class Monitor {
     // A service has to start before it can stay up, so `always` has no outage before it is first met or a fault comes.
     if (!this.isActive || this.state.metSince !== undefined || this.state.outage === undefined)
       return Number.POSITIVE_INFINITY;
-    return this.state.outage.from + this.result.within;
+    return this.state.outage.from + this.result.within + this.grace;
   }
 
   /** Whether the property has never been met although `within` has passed since the start. */
@@ -147,7 +149,7 @@ export class Monitor {
         this.fail('violated', `it was true at ${formatTime(metSince)}, but not for good: ${this.#found()}`);
     } else {
       this.state.outage = beginOutage(this.result, now);
-      if (within === 0) this.#violate(now);
+      if (within + this.grace === 0) this.#violate(now);
     }
   }
 

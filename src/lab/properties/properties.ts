@@ -94,6 +94,8 @@ export class Properties {
   readonly exposures: Exposures;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
+  /** For how long an outage may exceed its limit, in microseconds. Only for a run that measures outages and gives no verdict. */
+  grace = 0;
   /** Called at the moment of each failure. */
   onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
 
@@ -225,6 +227,7 @@ export class Properties {
         ),
       saved?.monitor,
     );
+    monitor.grace = this.grace;
     this.#abandoned.delete(property.text);
     const unknownSubject = () => condition && subjects.unknownIn(condition);
     this.#stated.push({

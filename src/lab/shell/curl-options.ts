@@ -54,7 +54,7 @@ const shortWithValue: ReadonlyMap<string, string> = new Map([
 ]);
 const longWithValue: ReadonlySet<string> = new Set(
   `request data data-raw data-binary json output write-out max-time connect-timeout header unix-socket retry retry-delay retry-max-time url
-  user user-agent referer cookie cookie-jar proxy cert key cacert resolve interface`.split(/\s+/),
+  user user-agent referer cookie cookie-jar proxy cert key cacert resolve interface max-redirs`.split(/\s+/),
 );
 const shortSwitches = 'sSfikLNgIvq#46';
 const longSwitches: ReadonlyMap<string, string> = new Map([

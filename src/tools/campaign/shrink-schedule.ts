@@ -7,6 +7,7 @@ import {
   type ScheduledFault,
   scheduleText,
 } from '../../lab/session/faults/schedule.ts';
+import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 
 /**
@@ -60,7 +61,8 @@ export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSched
   }
   yield* earlier(schedule);
   for (const fault of faults)
-    for (const duration of shorter(fault.duration ?? 0)) yield replaced(fault, { ...fault, duration });
+    for (const duration of shorter(fault.duration ?? 0, shortestOf(fault)))
+      yield replaced(fault, { ...fault, duration });
   for (const time of shorter(until ?? 0)) yield { faults, until: time };
   for (const fault of faults)
     for (const round of [Math.floor, Math.ceil]) {
@@ -68,10 +70,16 @@ export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSched
     }
 }
 
-/** Whole seconds: none, half, three quarters and so on, up to one less. */
-function* shorter(time: number): Generator<number, void, void> {
+/** A real machine has to boot after a crash. */
+function shortestOf({ kind, duration = 0 }: ScheduledFault): number {
+  return kind === 'crash' ? Math.min(duration, bootTime) : 0;
+}
+
+/** Whole seconds: the least, half way from there, three quarters and so on, up to one less. */
+function* shorter(time: number, least = 0): Generator<number, void, void> {
   const seconds = Math.ceil(time / second);
-  for (let less = seconds; less >= 1; less = Math.floor(less / 2)) yield (seconds - less) * second;
+  for (let less = seconds - Math.ceil(least / second); less >= 1; less = Math.floor(less / 2))
+    yield (seconds - less) * second;
 }
 
 /**
@@ -89,7 +97,11 @@ function* earlier(schedule: FaultSchedule): Generator<FaultSchedule, void, void>
     );
     if (start <= earliest) continue;
     // The faults that are in effect keep their end, relative to those that move.
-    const less = start - earliest;
+    const inEffect = before.filter((fault) => endOf(fault) > start);
+    const less = Math.min(
+      start - earliest,
+      ...inEffect.map((fault) => endOf(fault) - fault.start - shortestOf(fault)),
+    );
     const moved = faults.map((fault) => {
       if (fault.start >= start) return { ...fault, start: fault.start - less };
       const isCut = fault.duration !== undefined && endOf(fault) > start;

@@ -7,7 +7,7 @@ export function headerOf(
   origin: string,
   schedule: FaultSchedule,
   needed: readonly string[],
-  notes: readonly string[],
+  { notes, unsafeLines }: { readonly notes: readonly string[]; readonly unsafeLines: readonly string[] },
 ): readonly string[] {
   const lines = [
     `A test for a real swarm, exported by swarmlab from ${origin}.`,
@@ -17,8 +17,9 @@ export function headerOf(
     '  bash THIS_FILE SWARM_FILE --yes    runs the test. It takes machines down: never use a production swarm',
     '',
     'Exit code: 0 if everything held, 1 if not (or the status of a workload that fails), 2 if nothing was run.',
-    "It needs bash 5, GNU coreutils and the docker client. The workload's commands run on this computer, in the",
-    'current folder, and `docker` is connected to a manager.',
+    'It needs bash 5, GNU coreutils and the docker client. Run it in the folder of the exported file. The workload runs',
+    'on this computer, writes to a scratch folder, and has its `docker` connected to a manager.',
+    ...unsafeLines.map((line) => `UNSAFE: ${line}`),
     '',
     'SWARM_FILE is a bash file that you write. sim-scenarios/real-swarm/over-ssh.bash in the package is an example.',
     '  declare -A engines=([HOSTNAME]=ssh://USER@ADDRESS ...)    for docker -H, of every node',

@@ -15,12 +15,18 @@ export function machineLines(
   services: readonly string[],
 ): readonly string[] {
   // A name in `lab cluster` or in a comment ties no machine to a part.
-  const words = new Set(
-    texts
-      .join('\n')
-      .replace(/^\s*(?:#|lab cluster\b(?:.*\\\n)*).*/gm, '')
-      .match(/[\w.-]+/g),
-  );
+  const text = texts.join('\n').replace(/^\s*(?:#|lab cluster\b(?:.*\\\n)*).*/gm, '');
+  const words = new Set(text.match(/[\w.-]+/g));
+  // Such as `manager$i`, `"worker"${n}`, `worker{1,2}` or `${role}1` with `role=worker`.
+  const stems = new Set(text.match(/[\w.-]+(?=["']*[$`{%])/g));
+  const hasComputedStem = /\$\{\w+\}["']*[\d$]|\$\w+["']*\$/.test(text);
+  const computed = machines
+    .map(({ name }) => name)
+    .filter((name) =>
+      [name.replace(/\d+$/, ''), name.slice(0, -1)].some(
+        (stem) => stems.has(stem) || (hasComputedStem && words.has(stem)),
+      ),
+    );
   const named = machines.map(({ name }) => name).filter((name) => words.has(name));
   return [
     '# machine NAME ROLE AVAILABILITY LABEL...: the swarm must have one like each.',
@@ -41,6 +47,12 @@ export function machineLines(
       : [
           '# The workload names these. Their names are replaced by those of the real machines.',
           declaration('named', ...named),
+        ]),
+    ...(computed.length === 0
+      ? []
+      : [
+          '# It may compute these names. They are replaced in the arguments of docker, ssh and lab.',
+          declaration('computed', ...computed),
         ]),
   ];
 }

@@ -1,50 +1,51 @@
-// A real swarm is one more seed, so an export says how often other seeds give another verdict.
+// A real swarm is one more seed, so an export gives the range of the outages, and says how often other seeds give another verdict.
 
-import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
-import type { Test } from '../run/test.ts';
-import { outcomeOf, type PropertyOutcome } from '../sweep/outcome.ts';
+import { outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
+import { followOutages, type Outages, type ScheduledTest } from './outages.ts';
 import { type Prediction, predict } from './prediction.ts';
-import type { PredictedProperty } from './properties.ts';
 
 /** A long test gets fewer seeds, so that they have about this many events together. */
 const maxEvents = 1_000_000;
 
-export interface Variation {
-  readonly test: Omit<Test, 'faults'>;
-  readonly schedule: FaultSchedule | undefined;
-  readonly skipsRepair: boolean;
+export interface Variation extends ScheduledTest {
   /** How many other seeds to try at most. */
   readonly otherSeeds: number;
 }
 
-/**
- * @param hitsOf says what the faults of a run hit. The script looks for such targets, so only runs that had them count
- * @returns the verdicts of those runs
- */
-export async function verdictsOfOtherSeeds(
-  { test, schedule, skipsRepair, otherSeeds }: Variation,
+export interface OtherRun extends RunOutcome {
+  readonly outages: Outages;
+}
+
+/** @param hitsOf says what the faults of a run hit. The script looks for such targets, so only runs that had them count */
+export async function runsOfOtherSeeds(
+  variation: Variation,
   first: Prediction,
   hitsOf: (prediction: Prediction) => string,
-): Promise<readonly PropertyOutcome[]> {
+): Promise<readonly OtherRun[]> {
+  const { test, otherSeeds } = variation;
   const { beginning, swarm } = first.checked.run.session;
   const seeds = Array.from({ length: otherSeeds + 1 }, (_, i) => String(i + 1))
     .filter((seed) => seed !== beginning.seed)
     .slice(0, Math.min(otherSeeds, maxEvents / swarm.world.handled));
-  const verdicts: PropertyOutcome[] = [];
+  const runs: OtherRun[] = [];
   for (const seed of seeds) {
-    const other = await predict({ ...test, seed }, schedule, { skipsRepair });
-    if (hitsOf(other) === hitsOf(first)) verdicts.push(...outcomeOf(seed, other.checked).properties);
+    const varied = { ...variation, test: { ...test, seed } };
+    const other = await predict(varied);
+    const { session } = other.checked.run;
+    // A script can set its own seed.
+    if (session.beginning.seed !== seed) break;
+    if (hitsOf(other) === hitsOf(first))
+      runs.push({ ...outcomeOf(seed, other.checked), outages: await followOutages(varied, session) });
   }
-  return verdicts;
+  return runs;
 }
 
 /** Such as `violated with 3 of 8 other seeds`; undefined if none contradicts the prediction. */
 export function doubtAbout(
-  { text, verdict }: Pick<PredictedProperty, 'text' | 'verdict'>,
-  others: readonly PropertyOutcome[],
+  verdict: RunVerdict['verdict'],
+  others: readonly RunVerdict[],
 ): string | undefined {
-  const count = (wanted: string): number =>
-    others.filter((other) => other.property === text && other.verdict === wanted).length;
+  const count = (wanted: string): number => others.filter((other) => other.verdict === wanted).length;
   const opposite = verdict === 'held' ? 'violated' : 'held';
   if (verdict === 'not tested' || count(opposite) === 0) return undefined;
   return `${opposite} with ${count(opposite)} of ${count(opposite) + count(verdict)} other seeds`;

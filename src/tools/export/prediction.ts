@@ -6,13 +6,16 @@ import { type Layout, layoutOf } from '../../lab/session/faults/layout.ts';
 import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { sleepUntil } from '../../simulation/engine/fiber.ts';
-import { type CheckedRun, type CheckOptions, checkTest } from '../run/check-test.ts';
-import type { Test } from '../run/test.ts';
+import { millisecond, second } from '../../simulation/model/duration.ts';
+import { type CheckedRun, checkTest } from '../run/check-test.ts';
+import type { ScheduledTest } from './outages.ts';
+import { type UpdateProgress, updatesIn } from './updates.ts';
 
 /** The swarm just before a fault. */
 export interface Placement extends Layout {
   /** By machine: the service of each container that runs there. */
   readonly services: ReadonlyMap<string, readonly string[]>;
+  readonly updates: readonly UpdateProgress[];
 }
 
 export interface Prediction {
@@ -21,20 +24,30 @@ export interface Prediction {
   readonly labCalls: readonly (readonly string[])[];
   /** By the start of a fault. Absent if the run ended before. */
   readonly placements: ReadonlyMap<number, Placement>;
+  /** When a container last started or ended, in microseconds. */
+  readonly lastChange: number;
 }
 
+/** How exactly the steps of an update are dated. */
+const updateInterval = 100 * millisecond;
+
 /** Every property gets its verdict, as it does in the script. @throws as `checkTest` */
-export async function predict(
-  test: Omit<Test, 'faults'>,
-  schedule: FaultSchedule | undefined,
-  options: Pick<CheckOptions, 'skipsRepair'>,
-): Promise<Prediction> {
+export async function predict({ test, schedule, skipsRepair }: ScheduledTest): Promise<Prediction> {
   const labCalls: (readonly string[])[] = [];
   const placements = new Map<number, Placement>();
+  let lastChange = 0;
   const checked = await checkTest(
     { ...test, faults: schedule && watchedSource(schedule, placements) },
     {
-      ...options,
+      skipsRepair,
+      onSession: (session) => {
+        const watch = (): void =>
+          watchContainers(session, (time) => {
+            lastChange = time;
+          });
+        watch();
+        session.onWorldReplaced(watch);
+      },
       keepsGoing: true,
       skipsLab: (args) => {
         labCalls.push(args);
@@ -42,20 +55,43 @@ export async function predict(
       },
     },
   );
-  return { checked, labCalls, placements };
+  return { checked, labCalls, placements, lastChange };
+}
+
+function watchContainers({ swarm }: Session, onChange: (time: number) => void): void {
+  let last = { time: 0, tasks: '' };
+  const handled = (): void => {
+    const { now } = swarm.world;
+    if (now < last.time + second) return;
+    const tasks = swarm.machines
+      .flatMap(({ name }) =>
+        ContainerTracker.of(swarm)
+          .on(name)
+          .map(({ task }) => task.id),
+      )
+      .join();
+    if (tasks !== last.tasks) onChange(now);
+    last = { time: now, tasks };
+  };
+  swarm.watch({ handled });
 }
 
 function watchedSource(schedule: FaultSchedule, placements: Map<number, Placement>): FaultSource {
   return function* (injector, session) {
-    const { now } = session.swarm.world;
+    const { swarm } = session;
+    const { now } = swarm.world;
+    let updates = updatesIn(swarm, 0, []);
     placements.clear();
-    placements.set(0, placementIn(session));
+    placements.set(0, placementIn(session, updates));
     const starts = schedule.faults.map(({ start }) => start).filter((start) => start > 0);
     session.fibers.start(
       (function* () {
         for (const start of starts.sort((a, b) => a - b)) {
-          yield* sleepUntil(now + start - 1);
-          placements.set(start, placementIn(session));
+          while (swarm.world.now < now + start - 1) {
+            yield* sleepUntil(Math.min(swarm.world.now + updateInterval, now + start - 1));
+            updates = updatesIn(swarm, swarm.world.now - now, updates);
+          }
+          placements.set(start, placementIn(session, updates));
         }
       })(),
     );
@@ -65,14 +101,15 @@ function watchedSource(schedule: FaultSchedule, placements: Map<number, Placemen
 
 /** At the end of the run, if that came before the fault. */
 export function placementAt({ checked, placements }: Prediction, start: number): Placement {
-  return placements.get(start) ?? placementIn(checked.run.session);
+  return placements.get(start) ?? placementIn(checked.run.session, []);
 }
 
-function placementIn({ swarm }: Session): Placement {
+function placementIn({ swarm }: Session, updates: readonly UpdateProgress[]): Placement {
   const tracker = ContainerTracker.of(swarm);
   const servicesOn = (name: string) => tracker.on(name).map(({ task }) => task.serviceAnnotations.name);
   return {
     ...layoutOf(swarm),
+    updates,
     services: new Map(swarm.machines.map(({ name }) => [name, servicesOn(name)])),
   };
 }

@@ -2,18 +2,17 @@
 
 import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
-import type { PropertyResult } from '../../lab/properties/result.ts';
-import { second } from '../../simulation/model/duration.ts';
+import { minute } from '../../simulation/model/duration.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { judge, type Verdict } from '../sweep/judge.ts';
-import type { RunOutcome } from '../sweep/outcome.ts';
+import type { RunOutcome, RunVerdict } from '../sweep/outcome.ts';
+import { type OutageLength, outageText, rangeText } from './outages.ts';
 import type { Focus } from './targets.ts';
 import { conditionWords, declaration, secondsWord } from './words.ts';
 
 export interface PredictedProperty extends Property {
   readonly within: number;
   readonly verdict: Verdict;
-  readonly result: PropertyResult;
 }
 
 export function propertiesOf(
@@ -30,7 +29,7 @@ export function propertiesOf(
       // The properties of a stack name its services without the stack's name.
       const service = serviceOf(condition) && result.service;
       const named = service !== undefined && 'service' in condition ? { ...condition, service } : condition;
-      return { text, operator, condition: named, within: result.within, verdict, result };
+      return { text, operator, condition: named, within: result.within, verdict };
     },
   );
 }
@@ -40,28 +39,53 @@ export function whyUnmeasured({ condition, verdict }: PredictedProperty): string
   return verdict === 'not tested' ? 'this run has not tested it in swarmlab either' : undefined;
 }
 
-/** @param doubt how often other seeds give the opposite verdict */
-export function propertyLine(property: PredictedProperty, doubt: string | undefined): string {
-  const { text, operator, within, condition } = property;
-  const reason = whyUnmeasured(property);
-  return reason === undefined
-    ? declaration(
-        'property',
-        text,
-        predictionText(property) + (doubt === undefined ? '' : `; ${doubt}`),
-        operator,
-        secondsWord(within),
-        ...(conditionWords(condition) ?? []),
-      )
-    : declaration('unmeasured', text, predictionText(property), reason);
+/** What the runs of all seeds say about a property. */
+export interface Spread {
+  /** With the exported seed. */
+  readonly outage: OutageLength | undefined;
+  readonly otherOutages: readonly OutageLength[];
+  /** How often other seeds give the opposite verdict. */
+  readonly doubt: string | undefined;
 }
 
-/** The simulator stops following an outage at its limit. */
-function predictionText({ verdict, operator, within, result }: PredictedProperty): string {
-  const seconds = (time: number): string => `${(Math.floor((10 * time) / second) / 10).toFixed(1)} s`;
-  if (verdict === 'not tested' || operator === 'sometimes') return verdict;
-  if (verdict === 'violated') return `violated, outage over ${seconds(within)}`;
-  return `held, outage ${seconds(Math.max(0, ...result.outages.map(({ from, to = from }) => to - from)))}`;
+/** The script follows an outage for twice as long as predicted, and at least this long beyond its limit. */
+const followedBeyondLimit = minute;
+
+export function propertyLines(property: PredictedProperty, spread: Spread): readonly string[] {
+  const { text, operator, within, condition } = property;
+  const reason = whyUnmeasured(property);
+  const prediction = predictionText(property, spread);
+  if (reason !== undefined) return [declaration('unmeasured', text, prediction, reason)];
+  const ended = [spread.outage, ...spread.otherOutages].filter((length) => typeof length === 'number');
+  return [
+    declaration(
+      'property',
+      text,
+      prediction,
+      operator,
+      secondsWord(within),
+      ...(conditionWords(condition) ?? []),
+    ),
+    declaration(
+      'follow',
+      text,
+      secondsWord(Math.max(within + followedBeyondLimit, 2 * Math.max(0, ...ended))),
+    ),
+  ];
+}
+
+/** Such as `violated, outage 36.1 s (31.0 s to 44.2 s with 6 seeds)`. */
+export function predictionText(
+  { verdict }: Pick<RunVerdict, 'verdict'>,
+  { outage, otherOutages = [], doubt }: Partial<Spread>,
+): string {
+  let text: string = verdict;
+  if (outage !== undefined && verdict !== 'not tested') {
+    text += `, outage ${outageText(outage)}`;
+    if (otherOutages.length > 0)
+      text += ` (${rangeText([outage, ...otherOutages])} with ${otherOutages.length + 1} seeds)`;
+  }
+  return doubt === undefined ? text : `${text}; ${doubt}`;
 }
 
 /** The violated properties come first. @param running the services of the swarm */

@@ -10,7 +10,10 @@ export const runnerFiles = [
   'reports',
   'properties',
   'faults',
+  'updates',
   'workload',
+  'scratch',
+  'stand-ins',
   'main',
 ].map((name) => `runner/${name}.sh`);
 

@@ -2,34 +2,46 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
-import { emptySchedule, type FaultSchedule, timeText } from '../../lab/session/faults/schedule.ts';
+import {
+  emptySchedule,
+  type FaultSchedule,
+  scheduleText,
+  timeText,
+} from '../../lab/session/faults/schedule.ts';
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
-import type { FaultKind } from '../../simulation/faults/kinds.ts';
+import { type FaultKind, usualName } from '../../simulation/faults/kinds.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
-import type { CheckedRun } from '../run/check-test.ts';
+import { workloadSucceeds } from '../run/check-test.ts';
 import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
+import { allowedPrograms } from './audit/commands.ts';
+import { withRealCrashes } from './crashes.ts';
 import { kindLine, neededFor } from './fault-functions.ts';
 import { headerOf } from './header.ts';
 import { type LabStep, labStep, noHandOver } from './lab-steps.ts';
 import { machineLines, sizeNotes } from './machines.ts';
-import { doubtAbout, type Variation, verdictsOfOtherSeeds } from './other-seeds.ts';
+import { doubtAbout, runsOfOtherSeeds, type Variation } from './other-seeds.ts';
+import { followOutages } from './outages.ts';
 import { type Prediction, placementAt, predict } from './prediction.ts';
-import { focusOf, type PredictedProperty, propertiesOf, propertyLine, whyUnmeasured } from './properties.ts';
+import {
+  focusOf,
+  type PredictedProperty,
+  predictionText,
+  propertiesOf,
+  propertyLines,
+  type Spread,
+  whyUnmeasured,
+} from './properties.ts';
 import { runnerText } from './runner.ts';
 import { type Focus, faultLines, hitsOf } from './targets.ts';
 import { conditionWords, declaration, secondsWord } from './words.ts';
-import {
-  type Exportable,
-  hereDocument,
-  machineCommands,
-  scriptWorkload,
-  stackWorkload,
-} from './workloads.ts';
+import { type Exportable, hereDocument, scriptWorkload, stackWorkload } from './workloads.ts';
 
 export interface ExportRequest extends Variation {
   /** The name of the user's file. */
   readonly name: string;
   readonly source: Exportable;
+  /** Whether to export lines that are not known to be safe. Default: false. */
+  readonly allowsUnsafe?: boolean;
 }
 
 export interface ExportedTest {
@@ -38,6 +50,10 @@ export interface ExportedTest {
   readonly notes: readonly string[];
   /** The predictions that depend on the seed, one sentence each. */
   readonly doubts: readonly string[];
+  /** Those that `allowsUnsafe` has let through, each with its place. */
+  readonly unsafeLines: readonly string[];
+  /** Each property with its verdict and the range of its outages. */
+  readonly predictions: readonly string[];
   /** What the script gives as swarmlab's prediction. */
   readonly outcome: RunOutcome;
 }
@@ -45,17 +61,18 @@ export interface ExportedTest {
 /** A real swarm may be this much later with a violation than the simulated one. */
 const lateness = 30 * second;
 
-const restartingKinds: readonly FaultKind[] = ['reboot', 'daemon-restart', 'restart'];
+const restartingKinds: readonly FaultKind[] = ['reboot', 'daemon-restart'];
 const startTimeNote = `swarmlab's machines reboot in ${timeText(bootTime)} and its engines start at once: the real ones take their own time`;
 
 /** @throws ScenarioFailure if the test cannot be carried over */
-export async function exportTest(request: ExportRequest): Promise<ExportedTest> {
+export async function exportTest(original: ExportRequest): Promise<ExportedTest> {
+  const request = { ...original, schedule: original.schedule && withRealCrashes(original.schedule) };
   const { name, source, test, schedule = emptySchedule, skipsRepair } = request;
   if (schedule.requestFaults !== undefined || schedule.faults.some(({ request }) => request !== undefined))
     throw new ScenarioFailure(
       'the script cannot place a fault at a request, because it sees none: give a time, as in "crash leader at 10s"',
     );
-  const prediction = await predict(test, request.schedule, { skipsRepair });
+  const prediction = await predict(request);
   const { checked, labCalls } = prediction;
   const { session, workloadEnd } = checked.run;
   const { machines } = session.swarm;
@@ -63,7 +80,7 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
   const properties = propertiesOf(checked, outcome, schedule.faults.length > 0);
   const texts = properties.map(({ text }) => text);
   const workload =
-    source.kind === 'stack' ? stackWorkload(source.stacks, texts) : scriptWorkload(source.text);
+    source.kind === 'stack' ? stackWorkload(source.stacks, texts) : scriptWorkload(source, machines.map((each) => each.name), request);
   const context = { properties, outlastingTime: session.faults.outlastingTime };
   const steps = new Map(
     [...workload.labCalls, ...labCalls].map((args) => [args.join(' '), labStep(args, context)]),
@@ -76,6 +93,11 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
   ];
   requireSoundRun(prediction);
   const notes = [
+    ...(request.schedule === original.schedule
+      ? []
+      : [
+          `a real machine has to boot, so each crash lasts at least ${timeText(bootTime)}: the script and its prediction have "${scheduleText(schedule, usualName)}"`,
+        ]),
     ...workload.notes,
     ...[...steps.values()].flatMap(({ note }) => note ?? []),
     ...properties.flatMap((property) => {
@@ -92,9 +114,23 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
       ?.list('service')
       .map(({ spec }) => spec.name) ?? [];
   const focus = focusOf(properties, services);
-  const others = await verdictsOfOtherSeeds(request, prediction, (each) =>
+  const others = await runsOfOtherSeeds(request, prediction, (each) =>
     hitsOf(schedule.faults, (start) => placementAt(each, start), focus),
   );
+  const outages = await followOutages(request, session);
+  const spreadOf = ({ text, verdict }: PredictedProperty): Spread => ({
+    outage: outages.get(text),
+    otherOutages: others.flatMap((run) => run.outages.get(text) ?? []),
+    doubt: doubtAbout(
+      verdict,
+      others.flatMap((run) => run.properties.filter(({ property }) => property === text)),
+    ),
+  });
+  const workloadDoubt = doubtAbout(
+    outcome.workload.verdict,
+    others.map((run) => run.workload),
+  );
+  const { unsafeLines } = workload;
   const given = (test.properties ?? []).flatMap((each) =>
     typeof each === 'string' ? String(texts.indexOf(parseProperty(each).text)) : [],
   );
@@ -113,20 +149,26 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
     declaration('needs', ...needed),
     '',
     '# property TEXT PREDICTION OPERATOR LIMIT CONDITION...',
-    ...properties.map((property) => propertyLine(property, doubtAbout(property, others))),
+    ...properties.flatMap((property) => propertyLines(property, spreadOf(property))),
     ...(given.length > 0 ? [declaration('stated_from_the_start', ...given)] : []),
-    declaration('expect_workload', outcome.workload.verdict, secondsWord(2 * workloadEnd + 15 * minute)),
+    declaration(
+      'expect_workload',
+      predictionText(outcome.workload, { doubt: workloadDoubt }),
+      secondsWord(2 * workloadEnd + 15 * minute),
+    ),
     '',
     '# step COMMAND ACTION...: what a `lab` command of the workload does here.',
     ...[...steps].flatMap(([line, { action }]) =>
       action === undefined ? [] : declaration('step', line, ...action),
     ),
-    declaration('forbid', ...machineCommands),
+    '',
+    ...workload.guards,
+    declaration('allow', ...allowedPrograms),
   ];
   const text = [
     '#!/usr/bin/env bash',
     '# shellcheck disable=SC2016,SC2317,SC2329',
-    ...headerOf(`${name}, seed ${session.beginning.seed}`, schedule, needed, notes),
+    ...headerOf(`${name}, seed ${session.beginning.seed}`, schedule, needed, { notes, unsafeLines }),
     '',
     'the_test() {',
     ...declarations.map((line) => line && `  ${line}`),
@@ -139,13 +181,14 @@ export async function exportTest(request: ExportRequest): Promise<ExportedTest> 
     runnerText(),
     'main "$@"\n',
   ].join('\n');
-  const doubts = properties.flatMap((property) => {
-    const doubt = doubtAbout(property, others);
-    return doubt === undefined
-      ? []
-      : `"${property.text}" is ${doubt}, so a real swarm may give either verdict`;
-  });
-  return { text, notes, doubts, outcome };
+  const doubts = [
+    ...properties.map((each) => [each.text, spreadOf(each).doubt]),
+    [workloadSucceeds, workloadDoubt],
+  ].flatMap(([what, doubt]) =>
+    doubt === undefined ? [] : `"${what}" is ${doubt}, so a real swarm may give either verdict`,
+  );
+  const predictions = properties.map((each) => `${each.text}: ${predictionText(each, spreadOf(each))}`);
+  return { text, notes, doubts, unsafeLines, predictions, outcome };
 }
 
 function sendsRequests(properties: readonly PredictedProperty[], steps: readonly LabStep[]): boolean {
@@ -166,7 +209,7 @@ function scheduleLines(
     '# fault KIND TARGETS START DURATION FACT...: the facts say what the fault hit in swarmlab.',
     declaration('leads', first.leader ?? first.machines[0]?.name ?? ''),
     ...faultLines(faults, (start) => placementAt(prediction, start), focus),
-    declaration('watch_for', secondsWord(Math.max(until, horizonOf(prediction.checked)))),
+    declaration('watch_for', secondsWord(Math.max(until, horizonOf(prediction)))),
   ];
 }
 
@@ -185,10 +228,12 @@ function requireSoundRun({ checked: { run, workloadFailure }, labCalls }: Predic
     throw new ScenarioFailure(`there is no prediction to confirm: ${workloadFailure.found}`);
 }
 
-/** For how long the simulation went on after faults began, before the repair for `eventually` properties. */
-function horizonOf({ run }: CheckedRun): number {
-  const { faults, properties, swarm } = run.session;
+/** For how long something happened after faults began, before the repair for `eventually` properties. */
+function horizonOf({ checked: { run }, lastChange }: Prediction): number {
+  const { faults, properties } = run.session;
   const repairedAt = properties.results.find(({ operator }) => operator === 'eventually')?.outages[0]?.from;
-  const end = repairedAt ?? swarm.world.now + (properties.endsRun ? lateness : 0);
+  const outages = properties.results.flatMap((result) => result.outages.map(({ from, to = from }) => to));
+  const lastEvent = Math.max(lastChange, ...outages, ...properties.failures.map(({ at }) => at));
+  const end = Math.min(repairedAt ?? Number.POSITIVE_INFINITY, lastEvent + lateness);
   return Math.max(0, end - (faults.beganAt ?? run.workloadEnd));
 }

@@ -6,6 +6,7 @@ import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { lasts, type TargetedFault } from '../../simulation/faults/inject.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
 import type { Placement } from './prediction.ts';
+import type { UpdateProgress } from './updates.ts';
 import { declaration, secondsWord } from './words.ts';
 
 /** What the verdicts depend on. */
@@ -25,7 +26,7 @@ export function faultLines(
   const described = new Set<string>();
   return faults
     .toSorted((one, other) => one.start - other.start)
-    .flatMap((fault) => {
+    .flatMap((fault, i, sorted) => {
       const { kind, start, duration } = fault;
       const placement = placementAt(start);
       const { targets, service } = kind === 'kill' ? killed(fault, placement) : fault;
@@ -46,14 +47,44 @@ export function faultLines(
         ...fresh.map((machine) =>
           declaration('target', machine.name, ...traitsOf(machine, placement, about)),
         ),
+        ...(start === sorted[i - 1]?.start ? [] : aimOf(start, placement, about)),
         declaration('fault', what, targets.join(), secondsWord(start), length, ...facts),
       ];
     });
 }
 
-/** Equal for two runs whose faults hit as many managers, leaders and containers. */
-export function hitsOf(...args: Parameters<typeof faultLines>): string {
-  return faultLines(...args)
+/** The update that matters most. */
+function updateOf({ updates }: Placement, { services }: Focus): UpdateProgress | undefined {
+  return services.flatMap((name) => updates.filter(({ service }) => service === name))[0] ?? updates[0];
+}
+
+function aimOf(start: number, placement: Placement, focus: Focus): readonly string[] {
+  const update = updateOf(placement, focus);
+  return update === undefined
+    ? []
+    : [declaration('during_update', update.service, String(update.step), secondsWord(start - update.since))];
+}
+
+/** How many tasks the update is starting and stopping on some machines. */
+function changesOn(
+  machines: readonly Machine[],
+  update: UpdateProgress | undefined,
+): readonly (readonly [change: string, service: string, count: number])[] {
+  if (update === undefined) return [];
+  return (['starting', 'stopping'] as const).map((change) => [
+    change,
+    update.service,
+    update[change].filter((host) => machines.some(({ name }) => name === host)).length,
+  ]);
+}
+
+/** Equal for two runs whose faults hit as many managers, leaders and containers. A real fault can miss its step of an update. */
+export function hitsOf(
+  faults: readonly ScheduledFault[],
+  placementAt: (start: number) => Placement,
+  focus: Focus,
+): string {
+  return faultLines(faults, (start) => ({ ...placementAt(start), updates: [] }), focus)
     .filter((line) => line.startsWith('fault '))
     .join('\n');
 }
@@ -75,17 +106,19 @@ function countOn(machine: Machine, service: string, { services }: Placement): nu
 }
 
 /** The most important first. */
-function traitsOf(
-  machine: Machine,
-  placement: Placement,
-  { services, isAboutManagers }: Focus,
-): readonly string[] {
+function traitsOf(machine: Machine, placement: Placement, focus: Focus): readonly string[] {
+  const { services, isAboutManagers } = focus;
   const counts = services.map((service) => [service, countOn(machine, service, placement)] as const);
   const office = [
     `is a ${machine.role}`,
     ...(machine.role === 'manager' ? [machine.name === placement.leader ? 'leads' : 'does not lead'] : []),
   ];
-  const runs = counts.flatMap(([service, count]) => (count > 0 ? `runs ${service}` : []));
+  const runs = [
+    ...changesOn([machine], updateOf(placement, focus)).map(
+      ([change, service, count]) => `is ${change} ${count} of ${service}`,
+    ),
+    ...counts.flatMap(([service, count]) => (count > 0 ? `runs ${service}` : [])),
+  ];
   return [
     ...(isAboutManagers ? [...office, ...runs] : [...runs, ...office]),
     ...counts.map(([service, count]) => `runs ${count} of ${service}`),
@@ -93,12 +126,17 @@ function traitsOf(
   ];
 }
 
-function factsOf(hit: readonly Machine[], placement: Placement, { services }: Focus): readonly string[] {
+function factsOf(hit: readonly Machine[], placement: Placement, focus: Focus): readonly string[] {
   const sum = (count: (machine: Machine) => number) => hit.reduce((all, machine) => all + count(machine), 0);
   return [
     `:managers=${sum(({ role }) => Number(role === 'manager'))}`,
     `:leader=${sum(({ name }) => Number(name === placement.leader))}`,
-    ...services.map((service) => `${service}=${sum((machine) => countOn(machine, service, placement))}`),
+    ...changesOn(hit, updateOf(placement, focus)).map(
+      ([change, service, count]) => `${change}:${service}=${count}`,
+    ),
+    ...focus.services.map(
+      (service) => `${service}=${sum((machine) => countOn(machine, service, placement))}`,
+    ),
   ];
 }
 

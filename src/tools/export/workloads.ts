@@ -3,7 +3,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
-import { parseBash, type WordNode } from '../../lab/bash/syntax.ts';
+import { auditScript, guardLines, lineText, refusalOf, type Script } from './guards.ts';
 import { mappingsAt, stringAt } from '../../simulation/docker/compose/read.ts';
 import { externalsOf } from '../project/cluster/externals.ts';
 import { folder, type OpenStack, openStack, sourcesOf } from '../project/load/stack-file.ts';
@@ -13,7 +13,7 @@ import { declaration } from './words.ts';
 
 /** What can be exported. */
 export type Exportable =
-  | { readonly kind: 'script'; readonly text: string }
+  | ({ readonly kind: 'script' } & Script)
   | { readonly kind: 'stack'; readonly stacks: Project['stacks'] };
 
 export interface ExportedWorkload {
@@ -22,6 +22,9 @@ export interface ExportedWorkload {
   readonly labCalls: readonly (readonly string[])[];
   /** What is not carried over, or is needed. */
   readonly notes: readonly string[];
+  /** The declarations of its scratch folder. */
+  readonly guards: readonly string[];
+  readonly unsafeLines: readonly string[];
   readonly usesSsh: boolean;
 }
 
@@ -32,33 +35,28 @@ export function hereDocument(command: string, text: string, name: string): strin
   return `${command} <<'${end}'\n${text.replace(/\r\n?/g, '\n').replace(/\n*$/, '\n')}${end}`;
 }
 
-/** In the simulator these act on the first manager. In the script they would act on the user's own computer. */
-export const machineCommands: ReadonlySet<string> = new Set(
-  `systemctl service reboot shutdown poweroff halt ufw pkill killall docker-machine sudo su scp sysctl modprobe apt apt-get
-  yum dnf apk`.split(/\s+/),
-);
-const wrappers = new Set('timeout env nice nohup stdbuf command exec xargs watch'.split(' '));
-
-/** @throws ScenarioFailure if the script changes the machine on which it runs */
-export function scriptWorkload(text: string): ExportedWorkload {
-  const commands = commandsIn(parseBash(text));
-  const local = commands.find(changesItsMachine);
-  if (local !== undefined)
-    throw new ScenarioFailure(
-      `\`${local.join(' ')}\` would act on the computer that runs the exported script: name the machine, as in \`ssh manager1 ${local[0]} ...\``,
-    );
+/** @throws ScenarioFailure if a line is not known to be safe */
+export function scriptWorkload(
+  script: Script,
+  machines: readonly string[],
+  { name, allowsUnsafe }: { readonly name: string; readonly allowsUnsafe?: boolean },
+): ExportedWorkload {
+  const { text } = script;
+  const audit = auditScript(name, script, machines);
+  const { commands, unsafeLines, hiddenVariables } = audit;
+  if (unsafeLines.length > 0 && !allowsUnsafe) throw refusalOf(unsafeLines);
+  const hidden = `the workload does not get ${listOf([...hiddenVariables], hiddenVariables.size)} from your environment, as in swarmlab`;
   const notes = [
     [
-      /localhost|127\.0\.0\.1/,
-      '`localhost` in the workload is the computer that runs the script, not a manager',
+      /--with-registry-auth/,
+      'the workload does not have your logins: for a private registry, it must call `docker login`',
     ],
-    [
-      /(?<![\w.])\/lab\b/,
-      'there is no folder /lab: give paths relative to the folder in which you run the script',
-    ],
+    [/\bsudo\b/, 'on this computer, `sudo` runs its command without privileges'],
+    [/\blab restart\b/, 'after `lab restart`, a real machine first has to boot'],
+    [/(?<![\w.])\/lab\b/, 'there is no folder /lab: give paths relative to the folder of the script'],
     [
       /^\s*(?:source|\.|bash|sh) +\S|(?:^|[\s(;])\.\/\S+\.sh\b/m,
-      'the scripts that the workload calls are not included, and keep their names of machines',
+      'the scripts that the workload calls keep their names of machines',
     ],
     [/\bssh\b/, 'what the workload does over ssh is not repaired'],
     [
@@ -69,38 +67,14 @@ export function scriptWorkload(text: string): ExportedWorkload {
   return {
     text,
     labCalls: [],
-    notes: notes.flatMap(([pattern, note]) => (pattern.test(text) ? note : [])),
-    usesSsh: /\bssh\b/.test(text),
+    notes: [
+      ...notes.flatMap(([pattern, note]) => (pattern.test(text) ? note : [])),
+      ...(hiddenVariables.size > 0 ? [hidden] : []),
+    ],
+    guards: guardLines(name, audit),
+    unsafeLines: unsafeLines.map(lineText),
+    usesSsh: commands.has('ssh') || /\bssh\b/.test(text),
   };
-}
-
-function changesItsMachine([name = '', ...rest]: readonly string[]): boolean {
-  const program = wrappers.has(name) ? (rest.find((word) => /^[a-z/][\w/-]*$/.test(word)) ?? '') : name;
-  if (machineCommands.has(program.replace(/.*\//, ''))) return true;
-  const isRemote = ['ssh', 'docker', 'lab', 'echo'].includes(program);
-  return !isRemote && rest.some((word) => /^\/(?:var\/lib|etc)\/docker/.test(word));
-}
-
-/** The words of every simple command below a node of the syntax tree. What is known only at run time is left out. */
-function commandsIn(node: unknown): readonly (readonly string[])[] {
-  if (typeof node !== 'object' || node === null) return [];
-  const inner = Object.values(node).flatMap(commandsIn);
-  return isSimpleCommand(node) ? [[node.name, ...node.args].map(literalText), ...inner] : inner;
-}
-
-function isSimpleCommand(
-  node: object,
-): node is { readonly name: WordNode; readonly args: readonly WordNode[] } {
-  return 'type' in node && node.type === 'SimpleCommand' && 'name' in node && node.name !== null;
-}
-
-function literalText({ parts }: Pick<WordNode, 'parts'>): string {
-  return parts
-    .map((part) => {
-      if (part.type === 'DoubleQuoted') return literalText(part);
-      return part.type === 'Literal' || part.type === 'SingleQuoted' ? part.value : '';
-    })
-    .join('');
 }
 
 /** The values of variables and the files that the stack refers to may be secret, so they stay out of the script. */
@@ -131,6 +105,8 @@ export function stackWorkload(files: Project['stacks'], properties: readonly str
       'what swarmlab assumes about the images and host paths is left out: the real ones are used',
       ...needs.flatMap(([names, note]) => (names.length > 0 ? `${note} ${list(names)}` : [])),
     ],
+    guards: [],
+    unsafeLines: [],
     usesSsh: false,
   };
 }

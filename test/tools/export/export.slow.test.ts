@@ -35,14 +35,14 @@ test.each([
     'a.sh',
     `${web}timeout 1m systemctl restart docker`,
     {},
-    'as in `ssh manager1 timeout',
+    'as in `ssh manager1 ...`',
   ],
   [
     'a local removal of the state',
     'a.sh',
     `${web}true || rm -rf /var/lib/docker/swarm`,
     {},
-    'would act on the computer',
+    'could act on the computer',
   ],
   ['a torn write', 'a.sh', web, { faults: 'torn-write manager1 for 5s' }, 'cannot be made on real machines'],
   [
@@ -98,9 +98,9 @@ test.each([
   [
     24,
     /within 10s" is violated with [1-8] of \d other seeds/,
-    /'held, outage [\d.]+ s; violated with [1-8] of/,
+    /'held, outage [\d.]+ s \(.*\); violated with [1-8] of/,
   ],
-  [12, /^(?!.*other seeds)/s, /'violated, outage over 10.0 s' always/],
+  [12, /^(?!.*other seeds)/s, /'violated, outage [\d.]+ s \([\d.]+ s to [\d.]+ s with \d+ seeds\)' always/],
 ])(
   'says whether other seeds with such targets give another verdict: test %i',
   async (number, warning, prediction) => {

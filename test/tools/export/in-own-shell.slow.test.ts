@@ -32,7 +32,7 @@ test.each([
 ])('plays %s', async (faults, played) => {
   const folder = new Folder();
   const managers = 'lab cluster --managers 3 --workers 0\n';
-  const text = `${managers}docker service create -q --name db --constraint node.hostname==manager$((0 + 1)) postgres\n`;
+  const text = `${managers}docker service create -q --name db --constraint node.hostname==$(docker info -f '{{.Name}}') postgres\n`;
   await folder.export('a.sh', text, { faults });
   const { exitCode, output } = await folder.simulate(managers + confirm);
   expect(output).toMatch(played);
@@ -91,7 +91,7 @@ test('does not refute a finding with a fault that has missed the service', async
   const zoned = (a: string, b: string) =>
     `lab cluster --managers 1 --workers 2 --label ${a}:zone=a --label ${b}:zone=b\n`;
   const text = `${zoned('worker1', 'worker2')}docker service create -q --name db --constraint node.hostname==worker1 postgres\n`;
-  await folder.export('a.sh', text.replace('==worker1', '==worker$((0 + 1))'), {
+  await folder.export('a.sh', text.replace('==worker1', '==$(echo 1rekrow | rev)'), {
     faults: 'crash zone=a for 10s',
     property: [limit],
   });

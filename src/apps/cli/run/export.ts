@@ -19,7 +19,7 @@ const otherSeeds = 9;
 export async function withExport(
   { file, out }: { readonly file: string; readonly out: string },
   program: Program | undefined,
-  { seed = '1', faults, repair = true }: RunFlags,
+  { seed = '1', faults, repair = true, allowUnsafe = false }: RunFlags,
   run: () => Promise<number>,
 ): Promise<number> {
   if (program?.guesses && !program.source)
@@ -40,14 +40,19 @@ export async function withExport(
     schedule,
     skipsRepair: !repair,
     otherSeeds,
+    allowsUnsafe: allowUnsafe,
   };
-  const { text, notes, doubts } = await exportTest(request).catch((error: unknown) => {
-    throw error instanceof ScenarioFailure ? new UsageError(`--export: ${file}: ${error.message}`) : error;
-  });
+  const { text, notes, doubts, unsafeLines, predictions } = await exportTest(request).catch(
+    (error: unknown) => {
+      throw error instanceof ScenarioFailure ? new UsageError(`--export: ${file}: ${error.message}`) : error;
+    },
+  );
   const exitCode = await run();
   writeFileSync(out, text, { mode: 0o755 });
   printError(`\nWrote ${out}. Not carried over:`);
   for (const note of notes) printError(`  - ${note}`);
+  for (const prediction of predictions) printError(`Prediction: ${prediction}`);
+  for (const line of unsafeLines) printError(`warning: not known to be safe: ${line}`);
   for (const doubt of doubts) printError(`warning: ${doubt}`);
   printError(`To see what it would do to your swarm: bash ${quoted(out)} SWARM_FILE`);
   return exitCode;

@@ -14,6 +14,8 @@ export interface RunFlags extends Omit<ReplayFlags, 'seed'> {
   readonly plan?: string;
   /** The file to write the test to, as a script for a real swarm. Not with `seeds`. */
   readonly export?: string;
+  /** Also exports the lines that are not known to be safe. */
+  readonly allowUnsafe?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }

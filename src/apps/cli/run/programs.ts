@@ -71,7 +71,7 @@ async function programOf(file: string | undefined, name: string, flags: RunFlags
     test: () => ({ ...test, workload }),
     guesses: await deployments?.guesses(),
     ...(read?.kind === 'scenario' && { title: name }),
-    ...(read?.kind === 'script' && !project && { source: read }),
+    ...(read?.kind === 'script' && !project && { source: { ...read, files } }),
     ...(!read && project?.stacks[0] && { source: { kind: 'stack', stacks: project.stacks } }),
     ...(read?.kind === 'plan' && {
       seed: read.plan.seed,

@@ -4,7 +4,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
-import { asUsageError, inFile, ScenarioFailure } from '../../../lab/base/failure.ts';
+import { asUsageError, inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { formatTime } from '../../../lab/base/time.ts';
 import { wrapped } from '../../../lab/base/wrap.ts';
 import { explain } from '../../../lab/explain/explain.ts';
@@ -41,6 +41,8 @@ export function runCommand(path: string | undefined, flags: RunFlags): Promise<n
     const { property = [], faults = 'none', seeds, plan, trace, json, quiet } = flags;
     for (const text of property) asUsageError(() => checkProperty('--property', text));
     asUsageError(() => parseSchedule('--faults', faults));
+    if (flags.allowUnsafe && flags.export === undefined)
+      throw new UsageError('--allow-unsafe needs --export');
     const programs = await programsIn(path, flags).catch(naming);
     if (plan !== undefined && programs.length > 1)
       throw new ScenarioFailure(

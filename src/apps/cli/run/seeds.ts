@@ -3,7 +3,9 @@
 import { basename } from 'node:path';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
+import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
+import { followOutages, type Outages } from '../../../tools/export/outages.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { notSimulatedIn, notSimulatedLines } from '../../../tools/run/not-simulated.ts';
@@ -31,6 +33,8 @@ interface SeedsOutcome extends ProgramOutcome {
   readonly request: RunRequest;
   /** What a script that failed has written: the end of stdout, then stderr. */
   readonly output: string;
+  /** Only for `--json`. */
+  readonly outages: Outages | undefined;
 }
 
 /** @returns the exit code */
@@ -68,6 +72,14 @@ export async function runSeeds(
   const notSimulated = notSimulatedIn(outcomes);
   for (const line of [...remarksOn(judgement), ...notSimulatedLines(notSimulated)]) printError(line);
   const isScenario = programs.some(({ title }) => title !== undefined);
+  const outages = distinctRuns(outcomes).flatMap((run) =>
+    Array.from(run.outages ?? [], ([property, longest]) => ({
+      title: run.request.program.title,
+      seed: run.result.seed,
+      property,
+      longest,
+    })),
+  );
   const summary = {
     file,
     seeds: ran.length,
@@ -79,6 +91,7 @@ export async function runSeeds(
     events: outcomes.reduce((sum, { result }) => sum + result.events, 0),
     wallMilliseconds,
     verdict: judgement.verdict,
+    ...(outages.length > 0 && { outages }),
     ...notSimulated,
   };
   const verdict = painted(judgement.verdict, `${summary.passed} passed, ${failed.length} failed`);
@@ -99,9 +112,23 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
     stdout = (stdout + text).slice(-maxOutput);
   };
   const hasStory = request.program.title === undefined;
-  const { outcome } = await runProgram(request, flags, { sharesSometimes: true, hasStory, out, err });
+  const { outcome, checked } = await runProgram(request, flags, {
+    sharesSometimes: true,
+    hasStory,
+    out,
+    err,
+  });
   const output = [...stdout.trimEnd().split('\n').slice(-outputLines), stderr].join('\n').trim();
-  return { ...outcome, request, output: hasFailed(outcome) ? output : '' };
+  const { json, faults, repair = true } = flags;
+  const schedule = faults === undefined ? undefined : parseSchedule('--faults', faults);
+  const outages =
+    json && checked !== undefined
+      ? await followOutages(
+          { test: { ...request.program.test(), seed: request.seed }, schedule, skipsRepair: !repair },
+          checked.run.session,
+        )
+      : undefined;
+  return { ...outcome, request, outages, output: hasFailed(outcome) ? output : '' };
 }
 
 /** The first run of each program with each seed that was really used. */

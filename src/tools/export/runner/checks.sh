@@ -99,10 +99,14 @@ check_shape() {
     assign "$name" ||
       refuse "No node is left that is like $name (${shape[$name]}): give one that role, availability and labels."
   done
+  for name in "${computed_names[@]}"; do
+    [[ -z ${engine[$name]-} || ${real[$name]} == "$name" ]] ||
+      refuse "The workload computes the name $name, which here is another kind of machine: give it the role, availability and labels ${shape[$name]}."
+  done
 }
 
 print_plan() {
-  local name host each kind targets start duration text
+  local name host i kind targets start duration text place=$PWD step
   echo "Machines:"
   for name in "${machines[@]}"; do
     host=${real[$name]} text=''
@@ -114,11 +118,13 @@ print_plan() {
     echo "In swarmlab the leader is like ${real[$first_leader]} (${shape[$first_leader]}), but here $leader leads."
     echo "If the finding depends on that, restart Docker on the leader until ${real[$first_leader]} leads."
   fi
-  echo "Workload, which runs on this computer, in $PWD, with docker connected to ${real[${machines[0]}]}:"
+  if [[ -n $workload_name ]]; then place="a scratch folder${copies[0]:+ that has copies of ${copies[*]}}"; fi
+  echo "Workload, which runs on this computer, in $place, with docker connected to ${real[${machines[0]}]}:"
   while IFS= read -r text; do echo "  | $text"; done <<<"$workload_text"
   echo "Faults:"
-  for each in "${faults[@]}"; do
-    read -r kind targets start duration _ <<<"$each"
+  for i in "${!faults[@]}"; do
+    read -r kind targets start duration _ <<<"${faults[i]}"
+    if [[ -n ${aim[$i]-} ]]; then read -r name step _ <<<"${aim[$i]}"; start="step $step of the update of $name (about $start)"; fi
     text=''
     for name in ${targets//,/ }; do
       if [[ -n ${is_named[$name]-} ]]; then text+=" and ${real[$name]}"
@@ -135,4 +141,7 @@ print_plan() {
   done
   ((${#faults[@]} > 0)) || echo "  only those of the workload"
   ((${#needed[@]} == 0)) || echo "Functions of $swarm_file that it calls, for any of these machines: ${needed[*]}"
+  ((${#unsafe_lines[@]} > 0)) || return 0
+  echo "UNSAFE: these lines can change this computer, or act outside the swarm:"
+  printf '  %s\n' "${unsafe_lines[@]}"
 }

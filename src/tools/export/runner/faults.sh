@@ -103,6 +103,7 @@ has_trait() {
     'does not lead') [[ $1 != "$leader" ]] ;;
     'is a manager') [[ -n ${is_manager[$1]-} ]] ;;
     'is a worker') [[ -z ${is_manager[$1]-} ]] ;;
+    'is st'*) count_changing "$3" "$6" "$1"; ((total == $4)) ;;
     'has '*) [[ " ${node_shape[$1]} " == *" $3 "* ]] ;;
     'runs '*' of '*) count_containers "$5" "$1"; ((total == $3)) ;;
     'runs '*) count_containers "$3" "$1"; ((total > 0)) ;;
@@ -147,6 +148,7 @@ compare_targets() {
       case $what in
         :leader) if has_trait "$host" leads; then count=$((count + 1)); fi ;;
         :managers) if has_trait "$host" is a manager; then count=$((count + 1)); fi ;;
+        st*ing:*) count_changing "${what%:*}" "${what#*:}" "$host"; count=$((count + total)) ;;
         *) count_containers "$what" "$host"; count=$((count + total)) ;;
       esac
     done
@@ -165,6 +167,7 @@ describe_fact() {
     :leader=*) echo 'the leader' ;;
     :managers=1) echo '1 manager' ;;
     :managers=*) echo "$2 managers" ;;
+    st*ing:*) echo "${1%:*} $2 of ${1#*:}" ;;
     *) echo "$2 of $1" ;;
   esac
 }
@@ -175,6 +178,7 @@ play_faults() {
   local -a words chosen
   for i in "${!faults[@]}"; do
     [[ ${fault_state[$i]-} != over ]] || continue
+    if [[ -n ${aim[$i]-} ]]; then has_reached_aim "$i" || break; fi
     ((now >= began_at + due[i])) || continue
     read -ra words <<<"${faults[i]}"
     if [[ -n ${fault_state[$i]-} ]]; then

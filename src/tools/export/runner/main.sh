@@ -4,8 +4,9 @@
 tick() {
   local i pause=$short_interval
   clock
-  if [[ -z $workload_status ]]; then pause=220; fi
+  if [[ -z $workload_status || ${#aim[@]} != 0 ]]; then pause=220; fi
   for i in "${!due[@]}"; do
+    [[ -z ${aim[$i]-} ]] || break
     if [[ ${fault_state[$i]-} != over ]] && ((began_at + due[i] < now + pause)); then pause=$((began_at + due[i] - now)); fi
   done
   if ((pause > 0)); then printf -v pause '%d.%03d' $((pause / 1000)) $((pause % 1000)); sleep "$pause"; fi
@@ -40,7 +41,8 @@ run_test() {
   started_at=$now acted_at=$now
   until is_fresh 0 running && is_fresh 0 quorum; do tick; done
   for text in "${from_the_start[@]}"; do state_property "${properties[text]}"; done
-  start_workload
+  run_workload </dev/null &
+  workload_job=$!
   while kill -0 "$workload_job" 2>/dev/null; do tick; done
   tick
   wait "$workload_job"
@@ -88,7 +90,8 @@ clean_up() {
       status=$((status ? status : 1))
     fi
   done <"$dir/log"
-  rm -rf "$dir"
+  if [[ -n $workload_job ]]; then wait "$workload_job"; kill -KILL -- "-$workload_job"; fi 2>/dev/null
+  remove_scratch_folder
   exit "$status"
 }
 
@@ -139,6 +142,9 @@ finish() {
   for text in "${problems[@]}"; do echo "Problem: $text."; exit_code=1; done
   if ((agreed == count && ${#problems[@]} == 0)); then echo "Confirmed: $agreed of $count verdicts are as predicted."
   else echo "Not confirmed: $agreed of $count verdicts are as predicted."; fi
+  if ((agreed < count && ${#differences[@]} + ${#problems[@]} == 0)); then
+    echo "No fault hit anything else than in swarmlab. Compare the times above, and see what is not carried over at the top of $0."
+  fi
   echo "The workload's services and changes stay. To see them: docker -H ${engine[$leader]} service ls"
   if [[ ${workload_status:-0} != 0 ]]; then exit_code=$workload_status; fi
   exit "$exit_code"
@@ -164,6 +170,7 @@ main() {
   done
   unset DOCKER_HOST DOCKER_CONTEXT
   the_test
+  check_files
   read_swarm_file
   read_nodes
   check_shape
@@ -173,7 +180,7 @@ main() {
   [[ -z $services || -n $allows_services ]] ||
     refuse "The swarm already has services, which the faults would hit too: ${services//$'\n'/, }. Remove them, or pass --allow-other-services."
   [[ -n $is_confirmed ]] || refuse "Nothing was changed, and nothing was tested. To run the test on these machines, pass --yes."
-  dir=$(mktemp -d) || exit 2
+  dir=$(mktemp -d) && dir=$(realpath "$dir") || exit 2
   : >"$dir/log"
   trap 'clean_up $?' EXIT
   trap 'exit 130' INT
@@ -181,6 +188,7 @@ main() {
   trap 'exit 129' HUP
   trap 'exit 141' PIPE
   trap '' USR1
+  prepare_workload
   echo
   run_test
   finish

@@ -113,10 +113,10 @@ end_startups() {
   done
 }
 
-# Whether a property is met, or has been unmet for longer than its limit.
+# Whether a property is met, or has been unmet for longer than its limit and than it is followed.
 is_decided() {
   [[ ${state[$1]-} == watched && ${operator[$1]} != sometimes ]] || return 0
-  if [[ -n ${since[$1]-} ]]; then ((now > ${since[$1]} + ${within[$1]} + probe_delay))
+  if [[ -n ${since[$1]-} ]]; then ((now > ${since[$1]} + ${followed_for[$1]-${within[$1]}} + probe_delay))
   else [[ -n ${was_met[$1]-} ]] || ((now > acted_at + ${within[$1]})); fi
 }
 

@@ -138,6 +138,8 @@ read_log() {
       no-services) busy[services]='' ;;
       response) on_response "${words[@]:2}" ;;
       called) on_called "${words[@]:2}" ;;
+      update) on_update "${words[@]:2}" ;;
+      blocked) problems+=("the workload was stopped: ${words[*]:2}") ;;
       lab) on_lab "${words[2]}" ;;
     esac
     evaluate "$at"

@@ -10,12 +10,19 @@ readonly short_interval=1100 long_interval=3300
 readonly quiet_period=30000 longest_unrest=300000
 # A probe that fails says so only after its timeout, so an outage is dated back by up to this much.
 readonly probe_delay=3000
+# A fault waits at most this much longer than in swarmlab for its step of an update.
+readonly longest_aim=120000
 
 # The test, as the_test declares it. Properties are keyed by their text.
-declare -a machines=() faults=() properties=() from_the_start=() needed=() forbidden=()
+declare -a machines=() faults=() properties=() from_the_start=() needed=() computed_names=()
 declare -A shape=() is_named=() traits=() steps=() function_of=() repair_of=() wanted_ports=()
-declare -A operator=() within=() condition=() predicted=() why_not=()
+declare -A operator=() within=() condition=() predicted=() why_not=() followed_for=() aim=()
 first_leader='' needs_view='' needs_quorum='' repairs=yes horizon=0 workload_limit=0 predicted_workload=held
+
+# What the workload may use. Only a script has a $workload_name.
+declare -a allowed=() copies=() folders=() hidden=() unsafe_lines=()
+declare -A checksum=()
+workload_name=''
 
 # The real swarm, by host name. $real has the host that plays each simulated machine.
 declare -a hosts=()
@@ -24,7 +31,7 @@ swarm_file='' workload_text=''
 
 # What the probes have seen: by host, by service, by service and port, and by probe.
 declare -A containers=() containers_at=() stream=() is_off=() sees=() node_state=() is_manager=()
-declare -A desired=() tasks=() update=() ports=()
+declare -A desired=() tasks=() update=() ports=() update_step=() update_step_at=() changing=()
 declare -A responding=() series=() routes=() turns=()
 declare -A busy=() asked_at=() seen_at=()
 leader='' has_view='' is_dirty='' changed_at=0
@@ -45,9 +52,18 @@ machine() { machines+=("$1"); shape[$1]=${*:2}; }
 named() { local name; for name; do is_named[$name]=1; done; }
 target() { traits[$1]=$(printf '%s\n' "${@:2}"); }
 leads() { first_leader=$1; }
-forbid() { forbidden+=("$@"); }
+computed() { computed_names+=("$@"); named "$@"; }
+allow() { allowed+=("$@"); }
+in_scratch_folder() { workload_name=$1; }
+copy() { copies+=("$1"); }
+folder() { folders+=("$1"); }
+checked() { checksum[$1]=$2; }
+hide() { hidden+=("$@"); }
+unsafe() { unsafe_lines+=("$1"); }
 needs() { needed+=("$@"); }
 fault() { faults+=("$*"); }
+# during_update SERVICE STEP DELAY: when the next fault comes.
+during_update() { aim[${#faults[@]}]="$1 $2 $(milliseconds "$3")"; }
 # kind KIND INJECTION REPAIR: the functions of a kind of fault. A repair of `-` means that it is over at once.
 kind() { function_of[$1]=$2 repair_of[$2]=$3; }
 stated_from_the_start() { from_the_start+=("$@"); }
@@ -63,14 +79,20 @@ property() {
   case $5 in quorum | all-converged | node) needs_quorum=1 ;; esac
   if [[ $5 == responds ]]; then wanted_ports["$6 $7"]=1; fi
 }
+follow() { followed_for[$1]=$(milliseconds "$2"); }
 unmeasured() { properties+=("$1"); predicted[$1]=$2 why_not[$1]=$3; }
 
 ## Helpers
 
+# Of a duration such as 12.5s or 1m30s.
 milliseconds() {
-  local whole=${1%s} part=000
-  if [[ $whole == *.* ]]; then part=${whole#*.}000 whole=${whole%.*}; fi
-  echo $((whole * 1000 + 10#${part:0:3}))
+  local rest=$1 sum=0 part unit pattern='^([0-9]*)\.?([0-9]*)([^0-9.]+)(.*)'
+  while [[ $rest =~ $pattern ]]; do
+    part=${BASH_REMATCH[2]}000 rest=${BASH_REMATCH[4]}
+    case ${BASH_REMATCH[3]} in d) unit=86400000 ;; h) unit=3600000 ;; m) unit=60000 ;; s) unit=1000 ;; ms) unit=1 ;; *) unit=0 ;; esac
+    sum=$((sum + 10#${BASH_REMATCH[1]}${part:0:3} * unit / 1000))
+  done
+  echo "$sum"
 }
 seconds() { echo "$(($1 / 1000)).$(($1 % 1000 / 100)) s"; }
 clock() { now=${EPOCHREALTIME/[.,]/}; now=$((now / 1000)); }

@@ -1,0 +1,182 @@
+// Expands words to the values that they may have, and checks the commands inside them.
+
+import { isRecord } from '../../../lab/base/validate.ts';
+import { type Part, type PartOf, parseExpandableText, type WordNode } from '../../../lab/bash/syntax.ts';
+import { assign } from './builtins.ts';
+import type { Context } from './context.ts';
+import { includeNamed } from './files.ts';
+import {
+  anyName,
+  anyText,
+  anyWords,
+  combinations,
+  isKnown,
+  itemsOf,
+  plain,
+  quoteMark,
+  separator,
+  transformed,
+  union,
+  unknown,
+  type Values,
+} from './values.ts';
+
+/** Each alternative has all the arguments, for `itemsOf`. */
+export function expandArguments(words: readonly WordNode[], context: Context): Values {
+  return combinations(
+    words.map((word) => expandArgument(word, context)),
+    separator,
+  );
+}
+
+export function expandArgument({ parts }: WordNode, context: Context): Values {
+  const at = parts.findIndex(({ type }) => type === 'BraceExpansion');
+  const braces = parts[at];
+  if (braces?.type !== 'BraceExpansion') return combinations(parts.map((part) => splitPart(part, context)));
+  const words = braces.items.map((item): WordNode => {
+    const inner: readonly Part[] =
+      item.type === 'Word' ? item.word.parts : [{ type: 'Literal', value: anyName }];
+    return { type: 'Word', parts: parts.toSpliced(at, 1, ...inner) };
+  });
+  return expandArguments(words, context);
+}
+
+/** As in an assignment: the result is not split. */
+export function expandText({ parts }: Pick<WordNode, 'parts'>, context: Context): Values {
+  return combinations(parts.map((part) => expandPart(part, context))).map((value) =>
+    value.replaceAll(separator, ' '),
+  );
+}
+
+function splitPart(part: Part, context: Context): Values {
+  const values = expandPart(part, context);
+  if (part.type === 'SingleQuoted' || part.type === 'DoubleQuoted') {
+    const isList =
+      part.type === 'DoubleQuoted' &&
+      part.parts.some((each) => 'parameter' in each && each.parameter.includes('@'));
+    return isList ? values : values.map((value) => value + quoteMark);
+  }
+  if (part.type !== 'ParameterExpansion' && part.type !== 'CommandSubstitution') return values;
+  return context.variables
+    .get('IFS')
+    .flatMap((ifs) =>
+      values.map((value) =>
+        transformed(isKnown(ifs) ? value : anyText, (text) =>
+          [...ifs]
+            .reduce((rest, each) => rest.replaceAll(each, separator), text)
+            .replaceAll(anyText, anyWords),
+        ),
+      ),
+    );
+}
+
+function expandPart(part: Part, context: Context): Values {
+  switch (part.type) {
+    case 'Literal':
+    case 'SingleQuoted':
+    case 'Escaped':
+      return [part.value];
+    case 'Glob':
+      return /[$`]/.test(part.pattern)
+        ? expandText(parseExpandableText(part.pattern), context)
+        : [part.pattern];
+    case 'DoubleQuoted':
+      return combinations(part.parts.map((each) => expandPart(each, context)));
+    case 'TildeExpansion':
+      return part.user === null ? context.variables.get('HOME') : unknown;
+    case 'ParameterExpansion':
+      return expandParameter(part, context);
+    case 'CommandSubstitution':
+      return context.substitute(part.body);
+    case 'ProcessSubstitution':
+      context.substitute(part.body);
+      return [part.direction === 'output' ? '/dev/stdout' : '/dev/stdin'];
+    default:
+      checkInside(part, context);
+      return part.type === 'ArithmeticExpansion' ? [anyName] : unknown;
+  }
+}
+
+function expandParameter({ parameter, operation }: PartOf<'ParameterExpansion'>, context: Context): Values {
+  const values = valuesOf(parameter, context);
+  switch (operation?.type) {
+    case undefined:
+      return values;
+    case 'DefaultValue':
+    case 'AssignDefault': {
+      const defaults = expandText(operation.word, context);
+      const all = values.flatMap((value) =>
+        plain(value) === ''
+          ? [...defaults.map((each) => each + value), ...(operation.checkEmpty ? [] : [value])]
+          : value,
+      );
+      if (operation.type === 'AssignDefault') assign(parameter, all, context);
+      return all;
+    }
+    case 'UseAlternative':
+      return union([''], expandText(operation.word, context));
+    case 'ErrorIfUnset':
+      checkInside(operation, context);
+      return values;
+    case 'Length':
+      return [anyName];
+    case 'PatternRemoval':
+      return expandText(operation.pattern, context).flatMap((pattern) =>
+        values.map((value) =>
+          transformed(value, (text) => withoutPattern(text, operation.side, operation.greedy, pattern)),
+        ),
+      );
+    default:
+      checkInside(operation, context);
+      return [parameter.includes('@') ? anyWords : anyText];
+  }
+}
+
+/** Knows the usual ways to take a path apart. */
+function withoutPattern(text: string, side: string, isGreedy: boolean, pattern: string): string {
+  if (!isKnown(text)) return anyText;
+  if (side === 'prefix') return isGreedy && pattern === '*/' ? text.replace(/.*\//s, '') : anyText;
+  if (!isGreedy && pattern === '/*') return text.replace(/\/[^/]*$/, '');
+  if (!/^[\w./-]+$/.test(pattern)) return anyText;
+  return text.endsWith(pattern) ? text.slice(0, -pattern.length) : text;
+}
+
+function valuesOf(parameter: string, context: Context): Values {
+  const { variables } = context;
+  const [, name = parameter, subscript] = /^(\w+)\[(.*)\]$/s.exec(parameter) ?? [];
+  if (subscript !== undefined) expandText(parseExpandableText(subscript), context);
+  if (/^[1-9]\d*$/.test(name)) return variables.get('@').map((list) => itemAt(list, Number(name) - 1));
+  const values = variables.get(name === '*' ? '@' : name);
+  const index = subscript ?? (/^[@*]$/.test(name) ? name : '0');
+  if (index === '@') return values;
+  if (index === '*') return values.map((list) => list.replaceAll(separator, ' '));
+  if (index === '0') return values.map((list) => (list.includes(separator) ? itemAt(list, 0) : list));
+  return union(
+    [''],
+    values.flatMap((list) => list.split(separator)),
+  );
+}
+
+function itemAt(list: string, index: number): string {
+  const items = itemsOf(list).slice(0, index + 1);
+  if (items.some((item) => item.includes(anyWords))) return anyText;
+  return transformed(list, () => plain(items[index] ?? ''));
+}
+
+/** Checks the commands and assignments in a piece of syntax whose value does not matter. */
+export function checkInside(node: unknown, context: Context): void {
+  if (Array.isArray(node)) for (const each of node) checkInside(each, context);
+  else if (isWord(node)) for (const value of expandText(node, context)) includeNamed(value, context);
+  else if (isRecord(node)) {
+    const { type, command, content, variable } = node;
+    if (type === 'ArithCommandSubst') context.inSubshell(() => context.evaluate(String(command)));
+    if (type === 'ArithBracedExpansion') expandText(parseExpandableText(`\${${content}}`), context);
+    if (type === 'ArithAssignment')
+      context.variables.maybe(() => assign(String(variable), [anyName], context));
+    checkInside(Object.values(node), context);
+  }
+}
+
+function isWord(node: unknown): node is WordNode {
+  return isRecord(node) && node.type === 'Word' && 'parts' in node;
+}

@@ -1,0 +1,72 @@
+// The longest outage of each property. A run ends at a violation, so it is made again to see the end of that outage.
+
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { endOf, type FaultSchedule } from '../../lab/session/faults/schedule.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
+import { runTest, type Test } from '../run/test.ts';
+
+/** In microseconds. */
+export type OutageLength = number | 'endless';
+
+/** By the text of the property. One that was never met, or has no outages by nature, is absent. */
+export type Outages = ReadonlyMap<string, OutageLength>;
+
+export interface ScheduledTest {
+  readonly test: Omit<Test, 'faults'>;
+  readonly schedule: FaultSchedule | undefined;
+  readonly skipsRepair: boolean;
+}
+
+/** An outage is endless if it outlasts its limit and the schedule by this much. */
+const endlessAfter = 10 * minute;
+
+/** @param session at the end of the test's run */
+export async function followOutages(
+  { test, schedule, skipsRepair }: ScheduledTest,
+  session: Session,
+): Promise<Outages> {
+  const { hasFailed, results } = session.properties;
+  if (!hasFailed || results.every(({ outages }) => outages.every(({ to }) => to !== undefined)))
+    return outagesIn(session);
+  const grace = endlessAfter + Math.max(0, ...(schedule?.faults.map(endOf) ?? []));
+  const followed = await runTest(
+    { ...test, faults: schedule && fromSchedule(schedule, { mayMiss: true }) },
+    {
+      skipsRepair,
+      keepsGoing: true,
+      hasStory: false,
+      isOverdue: ({ properties }) => properties.endsRun,
+      onSession: ({ properties }) => {
+        properties.grace = grace;
+      },
+    },
+  );
+  return outagesIn(followed.session);
+}
+
+function outagesIn({ properties: { results, failures } }: Session): Outages {
+  const lengths = new Map<string, OutageLength>();
+  for (const { text, operator, isJudged } of results) {
+    const outages = results.flatMap((each) => (each.text === text ? each.outages : []));
+    const failure = failures.find(({ promise }) => promise === text);
+    if (failure !== undefined) {
+      if (failure.verdict !== 'not tested' && outages.some(({ to }) => to === undefined))
+        lengths.set(text, 'endless');
+    } else if (isJudged && operator !== 'sometimes')
+      lengths.set(text, Math.max(0, ...outages.map(({ from, to = from }) => to - from)));
+  }
+  return lengths;
+}
+
+export function outageText(length: OutageLength): string {
+  return length === 'endless' ? length : `${(Math.floor((10 * length) / second) / 10).toFixed(1)} s`;
+}
+
+/** Such as `12.0 s to endless`. */
+export function rangeText(lengths: readonly OutageLength[]): string {
+  const ended = lengths.filter((length) => length !== 'endless');
+  const shortest = ended.length > 0 ? Math.min(...ended) : 'endless';
+  const longest = ended.length < lengths.length ? 'endless' : Math.max(...ended);
+  return [...new Set([outageText(shortest), outageText(longest)])].join(' to ');
+}

@@ -1,0 +1,82 @@
+// What an exported script predicts, and when its faults come.
+
+import { expect, test } from 'vitest';
+import { runCommand } from '../../../src/apps/cli/run/run.ts';
+import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/schedule.ts';
+import { shrinkSchedule } from '../../../src/tools/campaign/shrink-schedule.ts';
+import { withRealCrashes } from '../../../src/tools/export/crashes.ts';
+import { captured } from '../../apps/cli/captured.ts';
+import { confirm, Folder } from './harness.ts';
+
+const pair = 'lab cluster --managers 1 --workers 1\n';
+const pinned = `${pair}docker service create -q --name db --constraint node.role==worker nginx
+lab property 'db.running >= 1 within 10s'\n`;
+
+test.each([
+  ['crash worker1 for 100s', /violated, outage 10\d\.\d s \(10\d\.\d s.* with 10 seeds\)/],
+  ['crash worker1', /violated, outage endless \(endless with 10 seeds\)/],
+  ['crash worker1 for 0s', /have "crash worker1 at 0s for 30s".*violated, outage 3\d\.\d s/s],
+])('follows the outage of %s to its end', async (faults, prediction) => {
+  const { err, script } = await new Folder().export('a.sh', pinned, { faults });
+  expect(err).toMatch(prediction);
+  expect(script).toMatch(prediction);
+});
+
+test('the script follows an outage beyond its limit too', async () => {
+  const folder = new Folder();
+  await folder.export('a.sh', pinned.replace('nginx', '--restart-delay 70s nginx'), { faults: 'kill db' });
+  expect((await folder.simulate(pair + confirm)).output).toMatch(/this swarm: +violated, outage 7\d\.\d s/);
+});
+
+test('`run --seeds --json` has the outage of each seed', async () => {
+  const file = new Folder().write('a.sh', pinned);
+  const { out } = await captured(() =>
+    runCommand(file, { seeds: ['1', '2'], json: true, faults: 'pause worker1 for 12s' }),
+  );
+  expect(JSON.parse(out).outages).toEqual(
+    ['1', '2'].map((seed) => ({ seed, property: 'db.running >= 1 within 10s', longest: 12e6 })),
+  );
+});
+
+test('a pass of a stack is not watched for idle minutes', async () => {
+  const stack = 'services:\n  web:\n    image: nginx\n    deploy: { mode: global }\n';
+  const flags = { faults: 'reboot worker1 at 30s', property: ['web.running >= 1 within 2m'] };
+  const { script = '' } = await new Folder().export('a.yml', stack, flags);
+  const seconds = Number(/watch_for ([\d.]+)s/.exec(script)?.[1]);
+  expect(seconds).toBeGreaterThan(60);
+  expect(seconds).toBeLessThan(120);
+});
+
+test('warns if the workload succeeds with only some seeds', async () => {
+  const { err } = await new Folder().export('a.sh', `${pair}((RANDOM % 2))`);
+  expect(err).toMatch(/warning: "the workload succeeds" is \w+ with \d of 9 other seeds/);
+});
+
+test.each(['8s', '25s'])(
+  'a fault hits the second task of an update whose tasks need %s instead of 15s',
+  async (time) => {
+    const folder = new Folder();
+    const setup = (start: string): string =>
+      `lab cluster --managers 1 --workers 2\nlab image web:2 --start ${start}\n`;
+    const text = `${setup('15s')}docker service create -q --name web --mode global --constraint node.role==worker web:1
+lab faults begin; docker service update -d --image web:2 web`;
+    const { script } = await folder.export('a.sh', text, { faults: 'pause worker1 at 21s for 1s' });
+    expect(script).toMatch(/during_update web 3 .*\n.*starting:web=1/);
+    const { output } = await folder.simulate(setup(time) + confirm, '2');
+    expect(output).toMatch(/the update of web is at step 3\n.*target: .*starting 1 of web/);
+    expect(output).not.toContain('Difference');
+  },
+);
+
+test('no crash is shrunk or exported to less than a boot', async () => {
+  const found = parseSchedule('', 'crash a at 5s for 2m; pause b at 110s for 1m');
+  const shrunk = await shrinkSchedule(
+    found,
+    async ({ faults }) => faults.length === 2,
+    () => true,
+  );
+  expect(scheduleText(shrunk)).toMatch(/^crash a at 0s for 30s; pause b at \S+ for 0s$/);
+  expect(
+    scheduleText(withRealCrashes(parseSchedule('', 'restart a; crash a at 5s for 10s; pause b at 20s'))),
+  ).toBe('crash a at 0s for 30s; crash a at 35s for 30s; pause b at 1m10s');
+});
