@@ -1,9 +1,9 @@
 // Audits a user's script, and tells the runner what it has to provide for the audit to hold.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { count } from '../../lab/base/wording.ts';
 import { FileTree } from '../../lab/bash/files.ts';
-import { scriptFolder } from '../../lab/shell/machine-files.ts';
 import { sha256 } from '../../simulation/model/encoding/sha256.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
 import { Audit, type UnsafeLine } from './audit/audit.ts';
@@ -56,7 +56,7 @@ export function guardLines(name: string, { files, hiddenVariables, unsafeLines }
     ...[...files.checked].map(([path, text]) =>
       declaration('checked', path, text === undefined ? 'absent' : sha256(text).slice(0, checksumDigits)),
     ),
-    declaration('hide', ...hiddenVariables),
+    ...(hiddenVariables.size > 0 ? [declaration('hide', ...hiddenVariables)] : []),
     ...unsafeLines.map((line) => declaration('unsafe', lineText(line))),
   ];
 }

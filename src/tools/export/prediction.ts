@@ -9,7 +9,7 @@ import { sleepUntil } from '../../simulation/engine/fiber.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { type CheckedRun, checkTest } from '../run/check-test.ts';
 import type { ScheduledTest } from './outages.ts';
-import { type UpdateProgress, updatesIn } from './updates.ts';
+import { followUpdates, type UpdateProgress } from './updates.ts';
 
 /** The swarm just before a fault. */
 export interface Placement extends Layout {
@@ -80,7 +80,8 @@ function watchedSource(schedule: FaultSchedule, placements: Map<number, Placemen
   return function* (injector, session) {
     const { swarm } = session;
     const { now } = swarm.world;
-    let updates = updatesIn(swarm, 0, []);
+    const sampleUpdates = followUpdates(swarm);
+    let updates = sampleUpdates();
     placements.clear();
     placements.set(0, placementIn(session, updates));
     const starts = schedule.faults.map(({ start }) => start).filter((start) => start > 0);
@@ -89,7 +90,7 @@ function watchedSource(schedule: FaultSchedule, placements: Map<number, Placemen
         for (const start of starts.sort((a, b) => a - b)) {
           while (swarm.world.now < now + start - 1) {
             yield* sleepUntil(Math.min(swarm.world.now + updateInterval, now + start - 1));
-            updates = updatesIn(swarm, swarm.world.now - now, updates);
+            updates = sampleUpdates();
           }
           placements.set(start, placementIn(session, updates));
         }

@@ -62,7 +62,15 @@ function aimOf(start: number, placement: Placement, focus: Focus): readonly stri
   const update = updateOf(placement, focus);
   return update === undefined
     ? []
-    : [declaration('during_update', update.service, String(update.step), secondsWord(start - update.since))];
+    : [
+        declaration(
+          'during_update',
+          update.service,
+          String(update.round),
+          String(update.step),
+          secondsWord(start - update.since),
+        ),
+      ];
 }
 
 /** How many tasks the update is starting and stopping on some machines. */

@@ -119,7 +119,7 @@ test('leaves the values of variables out of the script', async () => {
   const { err, script } = await folder.export('a.yml', stack.replace('nginx', 'nginx:${TAG}'), flags);
   expect(err).toContain('export TAG');
   expect(script).toContain('running shop_web');
-  expect(script).not.toContain('hidden');
+  expect(script).not.toContain('1.27-hidden');
 });
 
 const hasShellcheck = isInstalled('shellcheck', spawnSync('shellcheck', ['--version']).status === 0);

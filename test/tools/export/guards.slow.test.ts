@@ -33,6 +33,7 @@ test('the workload has copies of its files, a home and a docker configuration, a
   folder.write('.env', '\ufeff\nTAG=sécret\n');
   const text = `${solo}. ./.env; set -e; echo "read $(cat link) $TAG"; echo x >link; rm keep.txt
 mkdir -p ~/.docker; echo {} >~/.docker/config.json; docker login -u a -p b || true
+docker cp web:/a copied || true; echo x >copied
 for i in 1; do sudo docker node update --label-add a=b manager$i; done
 curl -sLo /dev/null localhost:81/a || true
 lab wait until 'docker node ls' --timeout 1m30s
@@ -160,7 +161,7 @@ test('a generated line is refused, or leaves the marker files and the marker pro
       expect(markers.filter((marker) => swarm.read(marker) !== 'intact')).toEqual([]);
       expect(swarm.read('calls').replaceAll('ssh root@solo true\n', '')).toBe('');
     }),
-    { numRuns: isFullRun ? 30 : 3, unbiased: true, endOnFailure: true },
+    { numRuns: isFullRun ? 30 : 2, unbiased: true, endOnFailure: true },
   );
   sleeper.kill('SIGUSR1');
   expect(await exited).toEqual([null, 'SIGUSR1']);

@@ -8,7 +8,7 @@ import process from 'node:process';
 import { onTestFinished } from 'vitest';
 import { needs } from '../../installed.ts';
 
-export const solo = 'lab cluster --managers 1 --workers 0\n';
+export const solo = 'lab cluster --managers 1 --workers 0 --seed 1\n';
 
 /** A swarm of one machine, `solo`. The mocks log every call but the runner's probes. */
 export class MockSwarm {
@@ -26,6 +26,7 @@ case "$3 $4" in
   'node inspect') echo 'id1 solo manager active ready true' ;;
   'node ls') if [[ $5 == -q ]]; then echo id1; else echo solo,Ready,Leader; fi ;;
   'ps --filter' | 'events --filter' | 'service ls') ;;
+  cp*) ln -s ${this.root}/home/.docker/config.json "$5" ;;
   login*) echo login >"\${DOCKER_CONFIG:-$HOME/.docker}/config.json" ;;
   *) ${log} ;;
 esac\n`,

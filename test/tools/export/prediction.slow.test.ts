@@ -6,6 +6,7 @@ import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/sch
 import { shrinkSchedule } from '../../../src/tools/campaign/shrink-schedule.ts';
 import { withRealCrashes } from '../../../src/tools/export/crashes.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { isFullRun } from '../../full-run.ts';
 import { confirm, Folder } from './harness.ts';
 
 const pair = 'lab cluster --managers 1 --workers 1\n';
@@ -22,7 +23,7 @@ test.each([
   expect(script).toMatch(prediction);
 });
 
-test('the script follows an outage beyond its limit too', async () => {
+test.runIf(isFullRun)('the script follows an outage beyond its limit too', async () => {
   const folder = new Folder();
   await folder.export('a.sh', pinned.replace('nginx', '--restart-delay 70s nginx'), { faults: 'kill db' });
   expect((await folder.simulate(pair + confirm)).output).toMatch(/this swarm: +violated, outage 7\d\.\d s/);
@@ -52,7 +53,7 @@ test('warns if the workload succeeds with only some seeds', async () => {
   expect(err).toMatch(/warning: "the workload succeeds" is \w+ with \d of 9 other seeds/);
 });
 
-test.each(['8s', '25s'])(
+test.each(isFullRun ? ['8s', '25s'] : ['8s'])(
   'a fault hits the second task of an update whose tasks need %s instead of 15s',
   async (time) => {
     const folder = new Folder();
@@ -61,12 +62,22 @@ test.each(['8s', '25s'])(
     const text = `${setup('15s')}docker service create -q --name web --mode global --constraint node.role==worker web:1
 lab faults begin; docker service update -d --image web:2 web`;
     const { script } = await folder.export('a.sh', text, { faults: 'pause worker1 at 21s for 1s' });
-    expect(script).toMatch(/during_update web 3 .*\n.*starting:web=1/);
+    expect(script).toMatch(/during_update web 1 3 .*\n.*starting:web=1/);
     const { output } = await folder.simulate(setup(time) + confirm, '2');
     expect(output).toMatch(/the update of web is at step 3\n.*target: .*starting 1 of web/);
     expect(output).not.toContain('Difference');
   },
 );
+
+test.runIf(isFullRun)('a fault during the second update lets the first one pass', async () => {
+  const folder = new Folder();
+  const setup = 'lab cluster --managers 1 --workers 0\nlab image web:3 --start 40s\n';
+  const text = `${setup}docker service create -q --name web web:1; lab faults begin
+docker service update -q --image web:2 web; echo first is done; docker service update -d --image web:3 web`;
+  await folder.export('a.sh', text, { faults: 'pause manager1 at 20s for 1s' });
+  const { output } = await folder.simulate(`${setup}lab image web:2 --start 25s; ${confirm}`);
+  expect(output).toMatch(/\nfirst is done\n.*the update of web is at step 1\n/s);
+});
 
 test('no crash is shrunk or exported to less than a boot', async () => {
   const found = parseSchedule('', 'crash a at 5s for 2m; pause b at 110s for 1m');

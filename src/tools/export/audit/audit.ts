@@ -14,7 +14,13 @@ import { checkCommand, hasRule } from './commands.ts';
 import { type Context, Unsafe } from './context.ts';
 import { followCompound, followStatements } from './control-flow.ts';
 import { includeNamed, type ScratchFiles } from './files.ts';
-import { argumentsOf, checkAssignment, checkRedirections, printedBy } from './simple-command.ts';
+import {
+  argumentsOf,
+  checkAssignment,
+  checkRedirections,
+  printedBy,
+  withArraysApart,
+} from './simple-command.ts';
 import {
   homeFolder,
   inheritedIn,
@@ -104,7 +110,7 @@ export class Audit implements Context {
       file === undefined
         ? { ...this.#place, isInString: true }
         : { file, lines: text.split('\n'), line: 1, isInString: false };
-    this.#at(place, () => followStatements(this, parseBash(text).statements));
+    this.#at(place, () => followStatements(this, parseBash(withArraysApart(text)).statements));
   }
 
   trap(text: string): void {

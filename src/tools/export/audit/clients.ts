@@ -21,6 +21,8 @@ export const docker: Rule = (args, context) => {
   const command = context.relyOn(first);
   const relied = (): readonly string[] => rest.map((arg) => context.relyOn(arg));
   if (engineCommands.includes(command) || (command === 'context' && rest[0] === 'use')) return;
+  // The engine pushes, so this registry is in the swarm.
+  if (command === 'push' && /^(?:localhost|127\.0\.0\.1)(?::\d+)?\//.test(relied().at(-1) ?? '')) return;
   if (command === 'run' || command === 'create') {
     const at = rest.findIndex((arg) => arg.startsWith('--cidfile'));
     if (at >= 0) checkWrite(context.relyOn(rest[at]?.split('=')[1] ?? rest[at + 1] ?? ''), context);

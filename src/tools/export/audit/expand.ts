@@ -77,8 +77,12 @@ function expandPart(part: Part, context: Context): Values {
     case 'Escaped':
       return [part.value];
     case 'Glob':
+      // The parser leaves `[$(command)]` as text. Without its first character it is no pattern.
       return /[$`]/.test(part.pattern)
-        ? expandText(parseExpandableText(part.pattern), context)
+        ? combinations([
+            [part.pattern.charAt(0)],
+            expandText(parseExpandableText(part.pattern.slice(1)), context),
+          ])
         : [part.pattern];
     case 'DoubleQuoted':
       return combinations(part.parts.map((each) => expandPart(each, context)));

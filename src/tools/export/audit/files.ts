@@ -1,8 +1,8 @@
 // The files that a workload names, writes and runs. Paths are absolute, as `resolved` makes them.
 
 import { decodeFile } from '../../../lab/base/file-text.ts';
+import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { FileSystemError, type FileTree } from '../../../lab/bash/files.ts';
-import { scriptFolder } from '../../../lab/shell/machine-files.ts';
 import { type Context, onMachine, Unsafe } from './context.ts';
 import { anyName, isWithin, ownProcess, plain, resolved, scratchFolder, startFolder } from './values.ts';
 

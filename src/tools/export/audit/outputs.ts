@@ -42,10 +42,10 @@ export function outputOf([name, ...args]: readonly string[], context: Context): 
   }
 }
 
-/** Whether a command only selects or joins lines, or strips their comments. */
+/** Whether a command only selects or joins lines, or strips their comments and spaces. */
 function keepsSettings([name, ...args]: readonly string[]): boolean {
   if (name === 'xargs') return args.every((arg) => /^-|^\\n$|\.env/.test(arg));
-  if (name === 'sed') return args.some((arg) => /\/d$|^s\/.*\/\/g?$/.test(arg));
+  if (name === 'sed') return args.some((arg) => /\/d$|^s\/.*\/=?\/g?$/.test(arg));
   return name === 'cat' || name === 'grep' || name === 'egrep' || (name === 'tr' && args[0] === '-d');
 }
 
@@ -66,7 +66,7 @@ export function settingsFrom(
       texts
         .flat()
         .join('\n')
-        .match(/(?<!\S)[A-Za-z_]\w*(?==)/g),
+        .match(/(?<!\S)[A-Za-z_]\w*(?= *=)/g),
     ),
   ];
 }

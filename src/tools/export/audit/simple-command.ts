@@ -1,13 +1,6 @@
 // Expands the assignments, arguments and redirections of one command.
 
-import {
-  type Assignment,
-  type Command,
-  type CommandNode,
-  parseBash,
-  type ScriptNode,
-  type WordNode,
-} from '../../../lab/bash/syntax.ts';
+import type { Assignment, Command, CommandNode, ScriptNode, WordNode } from '../../../lab/bash/syntax.ts';
 import { assign, declarations } from './builtins.ts';
 import { isHarmless } from './commands.ts';
 import { type Context, Unsafe } from './context.ts';
@@ -63,18 +56,21 @@ export function argumentsOf({ name, args }: SimpleCommand, context: Context): re
   });
 }
 
-/** An argument of `local` or its like. The parser leaves an array there as text. */
+const arrayDeclaration =
+  /((?:^|[;{]|\bthen|\bdo)[ \t]*(?:local|declare|typeset|readonly|export)(?: +-\w+)* +)(\w+)=\(/gm;
+
+/** The parser loses parts of `local list=(...)`, but not of `local list; list=(...)`. */
+export function withArraysApart(text: string): string {
+  return text.replace(arrayDeclaration, '$1$2; $2=(');
+}
+
+/** An argument of `local` or its like. */
 function declaredBy(word: WordNode, context: Context): Values {
   const [first] = word.parts;
   if (first?.type !== 'Literal' || !/^\w+\+?=/.test(first.value)) return expandArgument(word, context);
-  const [target] = /^\w+=(?=\(.*\)$)/s.exec(first.value) ?? [];
-  if (target === undefined)
-    return expandText(word, context).map((value) => value.replace(/^(\w+\+?=)[~(].*/s, `$1${anyWords}`));
-  const [assignment] = commandsOf(parseBash(first.value))?.[0]?.[0]?.assignments ?? [];
-  if (assignment === undefined) return unknown;
-  context.variables.makeLocal(assignment.name);
-  checkAssignment(assignment, context);
-  return [''];
+  if (/^\w+\+?=\((?!\))/.test(first.value))
+    throw new Unsafe('the export cannot read an array there: assign it on a line of its own');
+  return expandText(word, context).map((value) => value.replace(/^(\w+\+?=)[~(].*/s, `$1${anyWords}`));
 }
 
 /** The commands of each pipeline, if all are simple. */

@@ -124,7 +124,7 @@ print_plan() {
   echo "Faults:"
   for i in "${!faults[@]}"; do
     read -r kind targets start duration _ <<<"${faults[i]}"
-    if [[ -n ${aim[$i]-} ]]; then read -r name step _ <<<"${aim[$i]}"; start="step $step of the update of $name (about $start)"; fi
+    if [[ -n ${aim[$i]-} ]]; then read -r name _ step _ <<<"${aim[$i]}"; start="step $step of the update of $name (about $start)"; fi
     text=''
     for name in ${targets//,/ }; do
       if [[ -n ${is_named[$name]-} ]]; then text+=" and ${real[$name]}"

@@ -13,7 +13,7 @@ tick() {
   clock
   read_log
   serve_waiters
-  if [[ -n $began_at ]]; then play_faults; fi
+  if [[ -n $began_at ]]; then play_faults; probe_updates; fi
   start_probes
   ((${#problems[@]} == 0)) || finish
 }

@@ -57,7 +57,7 @@ connect() {
 }
 
 as_docker() {
-  local name=''
+  local name='' status
   while [[ ${1-} == -* && $# -gt 1 ]]; do
     case $1 in
       -c | --context | -H | --host) name=$2; shift 2 ;;
@@ -65,6 +65,13 @@ as_docker() {
       *) block_workload "docker $1 is not carried over to a real swarm" ;;
     esac
   done
+  # A symbolic link from a container could lead out of the scratch folder.
+  if [[ ${1-} == cp || "${1-} ${2-}" == 'container cp' ]]; then
+    (connect docker "$name" "$@")
+    status=$?
+    find "$dir/scratch" -type l -delete
+    return "$status"
+  fi
   [[ ${1-} == context ]] || connect docker "$name" "$@"
   [[ ${2-} == use ]] || block_workload "docker context ${2-} is not carried over to a real swarm"
   echo "${3-}" >"$dir/context"

@@ -31,7 +31,7 @@ swarm_file='' workload_text=''
 
 # What the probes have seen: by host, by service, by service and port, and by probe.
 declare -A containers=() containers_at=() stream=() is_off=() sees=() node_state=() is_manager=()
-declare -A desired=() tasks=() update=() ports=() update_step=() update_step_at=() changing=()
+declare -A desired=() tasks=() update=() ports=() update_round=() update_start=() update_step=() update_step_at=() changing=()
 declare -A responding=() series=() routes=() turns=()
 declare -A busy=() asked_at=() seen_at=()
 leader='' has_view='' is_dirty='' changed_at=0
@@ -62,8 +62,8 @@ hide() { hidden+=("$@"); }
 unsafe() { unsafe_lines+=("$1"); }
 needs() { needed+=("$@"); }
 fault() { faults+=("$*"); }
-# during_update SERVICE STEP DELAY: when the next fault comes.
-during_update() { aim[${#faults[@]}]="$1 $2 $(milliseconds "$3")"; }
+# during_update SERVICE ROUND STEP DELAY: when the next fault comes.
+during_update() { aim[${#faults[@]}]="$1 $2 $3 $(milliseconds "$4")"; }
 # kind KIND INJECTION REPAIR: the functions of a kind of fault. A repair of `-` means that it is over at once.
 kind() { function_of[$1]=$2 repair_of[$2]=$3; }
 stated_from_the_start() { from_the_start+=("$@"); }
