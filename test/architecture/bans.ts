@@ -22,6 +22,7 @@ export const mayAwait: readonly string[] = [
   'src/apps/client/search.ts',
   'src/apps/client/verify.ts',
   'src/tools/export/other-seeds.ts',
+  'src/tools/export/outages.ts',
   'src/tools/export/prediction.ts',
   'src/tools/export/script.ts',
   'src/tools/lessons/campaign-program.ts',

@@ -80,7 +80,13 @@ export async function exportTest(original: ExportRequest): Promise<ExportedTest>
   const properties = propertiesOf(checked, outcome, schedule.faults.length > 0);
   const texts = properties.map(({ text }) => text);
   const workload =
-    source.kind === 'stack' ? stackWorkload(source.stacks, texts) : scriptWorkload(source, machines.map((each) => each.name), request);
+    source.kind === 'stack'
+      ? stackWorkload(source.stacks, texts)
+      : scriptWorkload(
+          source,
+          machines.map((each) => each.name),
+          request,
+        );
   const context = { properties, outlastingTime: session.faults.outlastingTime };
   const steps = new Map(
     [...workload.labCalls, ...labCalls].map((args) => [args.join(' '), labStep(args, context)]),

@@ -1,14 +1,13 @@
 // A script or a stack file as the workload of an exported test.
 
-import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
-import { auditScript, guardLines, lineText, refusalOf, type Script } from './guards.ts';
 import { mappingsAt, stringAt } from '../../simulation/docker/compose/read.ts';
 import { externalsOf } from '../project/cluster/externals.ts';
 import { folder, type OpenStack, openStack, sourcesOf } from '../project/load/stack-file.ts';
 import { type Project, stackFilesOf } from '../project/project.ts';
 import { isIn } from '../project/services/storage.ts';
+import { auditScript, guardLines, lineText, refusalOf, type Script } from './guards.ts';
 import { declaration } from './words.ts';
 
 /** What can be exported. */

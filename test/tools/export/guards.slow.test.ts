@@ -8,6 +8,7 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { auditScript } from '../../../src/tools/export/guards.ts';
 import { isFullRun } from '../../full-run.ts';
+import { needs } from '../../installed.ts';
 import { Folder } from './harness.ts';
 import { MockSwarm, solo } from './mock-swarm.ts';
 
@@ -27,6 +28,7 @@ test('refuses a `cd` that can fail here, and with the flag lists it and still sp
 });
 
 test('the workload has copies of its files, a home and a docker configuration, and leaves nothing behind', async () => {
+  needs('symlinks');
   const [folder, swarm] = [new Folder(), new MockSwarm()];
   const keep = folder.write('keep.txt', 'intact');
   symlinkSync(keep, join(folder.path, 'link'));
@@ -133,6 +135,7 @@ function generatedLines(root: string, pid: number): fc.Arbitrary<string> {
 }
 
 test('a generated line is refused, or leaves the marker files and the marker process intact', async () => {
+  needs('posix');
   const [folder, swarm] = [new Folder(), new MockSwarm()];
   const sleeper = spawn('sleep', ['600']);
   const exited = once(sleeper, 'exit');
