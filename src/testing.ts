@@ -11,6 +11,8 @@ export type { SwarmCommand } from './apps/testing/model/steps.ts';
 export type { ClusterOptions, PlanOptions, TestPlan } from './apps/testing/plan-options.ts';
 export type { LinesReplay, Replay } from './apps/testing/replay.ts';
 export type { FaultEntry, Schedule } from './apps/testing/schedule.ts';
+export type { ToleranceOptions } from './apps/testing/tolerance.ts';
+export { tolerance } from './apps/testing/tolerance.ts';
 export type { LabProperty } from './lab/api/custom-property.ts';
 export type { Lab } from './lab/api/lab.ts';
 export type { Scenario } from './lab/api/scenario.ts';
@@ -21,9 +23,7 @@ export type { FaultOptions } from './tools/campaign/fault-options.ts';
 export { toleranceText } from './tools/report/tolerance-content.ts';
 export type { Client, ClientOptions, ClientRequest, Program, ServedSwarm } from './tools/run/client.ts';
 export type { FaultCounts } from './tools/run/fault-counts.ts';
-export type { ToleranceOptions } from './tools/tolerance/prepare.ts';
 export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tools/tolerance/result.ts';
-export { tolerance } from './tools/tolerance/tolerance.ts';
 
 /** @deprecated Use {@link LabProperty}. */
 export type LabPromise = LabProperty;

@@ -65,7 +65,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/tolerance/prepare.ts',
   'src/tools/tolerance/runs.ts',
   'src/tools/tolerance/search.ts',
-  'src/tools/tolerance/tolerance.ts',
+  'src/apps/testing/tolerance.ts',
   'src/apps/web/worker/branches.ts',
   'src/apps/web/worker/check.ts',
   'src/apps/web/worker/lesson-run.ts',

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RunOutcome } from '../../src/tools/sweep/outcome.ts';
 import { Sweep } from '../../src/tools/sweep/sweep.ts';
-import { prepareSearch, type ToleranceOptions } from '../../src/tools/tolerance/prepare.ts';
+import { prepareSearch, type SearchOptions } from '../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../src/tools/tolerance/search.ts';
 import { fromScratch } from '../tools/tolerance/naive.ts';
 import type { BenchRow } from './heap.ts';
@@ -19,7 +19,7 @@ docker service create --name db --constraint node.hostname==worker2 --mount src=
 const searches: readonly (readonly [
   name: string,
   workers: number,
-  options: ToleranceOptions,
+  options: SearchOptions,
   budget: number,
 ])[] = [
   ['all sets of up to 3 of 9 machines, 3 services, 5 seeds', 6, {}, 0.5],

@@ -13,7 +13,7 @@ import {
   defaultUpTo,
   type PreparedSearch,
   prepareSearch,
-  type ToleranceOptions,
+  type SearchOptions,
 } from '../../tools/tolerance/prepare.ts';
 import type { ToleranceReport } from '../../tools/tolerance/result.ts';
 import { searchResults } from '../../tools/tolerance/runs.ts';
@@ -25,7 +25,7 @@ import { runSweep, type SweepFlags, type SweepRuns } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';
 import { createStopControl, type StopControl } from './stop.ts';
 
-export interface ToleranceFlags extends Omit<ToleranceOptions, 'properties'>, HtmlFlags, SweepFlags {
+export interface ToleranceFlags extends Omit<SearchOptions, 'properties'>, HtmlFlags, SweepFlags {
   readonly property?: readonly string[];
   /** The exit code is 1 unless this many failures are tolerated. */
   readonly require?: number;

@@ -20,10 +20,7 @@ export async function fromProject(
   const { deployments, subject } =
     typeof next === 'string' ? sourceOfFile(next, project) : sourceOfWorkload(next, { project });
   printErrorOnce(guessLines(await deployments?.guesses()).join('\n'));
-  return {
-    ...subject(properties.filter((each) => typeof each === 'string')),
-    properties: properties.filter((each) => typeof each !== 'string'),
-  };
+  return subject(properties);
 }
 
 function sourceOfFile(file: string, project: string): Source {

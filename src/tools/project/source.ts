@@ -1,6 +1,7 @@
 // The one way from a user's file to a test: a workload, a project, or a workload that starts from a project.
 
 import { asUsageError, UsageError } from '../../lab/base/failure.ts';
+import type { CustomProperty } from '../../lab/properties/properties.ts';
 import { readFolder } from '../io/folder.ts';
 import type { Subject } from '../run/check-test.ts';
 import type { Workload } from '../run/workload.ts';
@@ -19,7 +20,7 @@ export type SourceSpec =
 
 export interface Source {
   /** The test with these properties besides the file's own. */
-  subject(properties: readonly string[]): Subject;
+  subject(properties: readonly (string | CustomProperty)[]): Subject;
   /** Absent without a project. */
   readonly deployments?: Deployments;
 }

@@ -1,6 +1,7 @@
 // A project as a workload, or as the start of another.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { CustomProperty } from '../../lab/properties/properties.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Execution, Workload } from '../run/workload.ts';
 import type { Assumption } from './assumptions.ts';
@@ -33,7 +34,7 @@ export class Deployments {
    * @param given properties in addition to those of `swarmlab.yml`. Without any, the default ones apply
    * @param next runs once the project is deployed
    */
-  workload(given: readonly string[], next?: Workload): Workload {
+  workload(given: readonly (string | CustomProperty)[], next?: Workload): Workload {
     return {
       setup: { cluster: { managers: 1 }, fresh: true },
       replacesWorld: true,
@@ -49,7 +50,9 @@ export class Deployments {
             const defaults = given.length > 0 ? [] : await this.defaultProperties();
             // The end of a run repairs all faults, after which no replica may be missing.
             const converges = defaults.length > 0 ? ['all converged'] : [];
-            await this.enter(session, [...given, ...defaults, ...converges], next !== undefined);
+            const lines = given.filter((each) => typeof each === 'string');
+            await this.enter(session, [...lines, ...defaults, ...converges], next !== undefined);
+            for (const each of given) if (typeof each !== 'string') session.properties.add(each);
             const { swarm } = session;
             execution = next?.start(session, { ...io, cwd: this.#cwd });
             const failure = await execution?.run();

@@ -40,7 +40,8 @@ export function toleranceText(
   return parts.flatMap((lines) => lines.join('\n') || []).join('\n\n');
 }
 
-export function toleranceHint({ properties }: ToleranceReport): string | undefined {
+export function toleranceHint({ files }: ToleranceReport): string | undefined {
+  const properties = files.flatMap((each) => (each.needsTypeScript ? [] : each.properties));
   const withRuns = properties.filter((each) => each.counterexamples.length > 0 || each.slowestRecovery);
   return exportHint(...withRuns.map(({ file }) => file));
 }

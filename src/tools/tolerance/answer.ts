@@ -1,9 +1,11 @@
 // The answer of a search. The judge gives the verdict of each set, and the evidence of all sets together. This
 // finds the minimal sets among those verdicts.
 
+import { literalOf } from '../../lab/base/literal.ts';
 import { compareNames } from '../../lab/base/name-order.ts';
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { count } from '../../lab/base/wording.ts';
+import type { ReplayFlags } from '../run/command-line.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
@@ -168,8 +170,7 @@ function propertyAnswer(
   readonly closer: readonly SetRuns[];
 } {
   const { text, within, baseline, flags } = property;
-  const replayOf = ({ seed, faults }: RunIdentity): string =>
-    runCommandLine(plan.file, { ...flags, seed, faults });
+  const replayOf = ({ seed, faults }: RunIdentity): string => replayLine(plan, { ...flags, seed, faults });
   const exampleOf = (set: FailureSet, run: Failure & RunIdentity) => {
     const { verdict, cause, causeKind, seed, faults, at, ownMachine } = run;
     return {
@@ -273,11 +274,16 @@ function propertyAnswer(
   };
 }
 
+function replayLine({ file, needsTypeScript }: SearchPlan, flags: ReplayFlags): string {
+  if (!needsTypeScript) return runCommandLine(file, flags);
+  return `replay: ${literalOf({ seed: flags.seed, faults: flags.faults })}, // an option of tolerance()`;
+}
+
 function failedCommandNotes(plan: SearchPlan, outcomes: readonly RunOutcome[]): readonly string[] {
   const commands = new Set(outcomes.flatMap(({ failedCommands = [] }) => failedCommands));
   return Array.from(commands, (command) => {
     const runs = outcomes.filter(({ failedCommands }) => failedCommands?.includes(command));
-    const replay = runCommandLine(plan.file, {
+    const replay = replayLine(plan, {
       ...plan.properties.at(-1)?.flags,
       ...readRunName(runs[0]?.run ?? ''),
       ...(runs[0]?.schedule !== undefined && { faults: runs[0].schedule }),

@@ -20,6 +20,8 @@ export interface SearchPlan
   > {
   /** For reports. */
   readonly name: string;
+  /** Set if a part of the search exists only in the user's test, so that no command can repeat its runs. */
+  readonly needsTypeScript?: true;
   /** For replay commands. Absent for a real swarm without a stack file. */
   readonly file?: string;
   readonly seeds: readonly SeedPlan[];

@@ -5,6 +5,7 @@ import { compareNames } from '../../lab/base/name-order.ts';
 import { invalidChoice, type Seed } from '../../lab/base/validate.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { checkProperty, parseProperty } from '../../lab/properties/conditions/parse.ts';
+import type { CustomProperty } from '../../lab/properties/properties.ts';
 import { type Layout, leadersOf } from '../../lab/session/faults/layout.ts';
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
@@ -31,7 +32,7 @@ import { type ToleranceFault, toleranceFaults } from './result.ts';
 import { Runner, type SearchSpec } from './runs.ts';
 import { withWorstPlacements } from './search.ts';
 
-export interface ToleranceOptions extends StackOptions {
+export interface SearchOptions extends StackOptions {
   /** Default: the file's own; without those, the quorum and one running task of each service. */
   readonly properties?: readonly string[] | undefined;
   /** The size of the largest sets. Default: 3. */
@@ -73,16 +74,9 @@ export interface PreparedSearch {
  */
 export async function prepareSearch(
   file: string | undefined,
-  options: ToleranceOptions,
+  options: SearchOptions,
   watchdog = false,
 ): Promise<PreparedSearch> {
-  for (const text of options.properties ?? []) {
-    asUsageError(() => checkProperty('--property', text));
-    if (parseProperty(text).operator === 'sometimes')
-      throw new UsageError(
-        `no failure can break ${JSON.stringify(text)}: remove "sometimes", or use swarmlab campaign`,
-      );
-  }
   const name = file ?? options.swarm ?? '';
   try {
     const { spec, files } = readSource(file, options);
@@ -99,22 +93,41 @@ export async function prepareSearch(
   }
 }
 
-async function planSearch(
+/** @throws UsageError for a property that is malformed, or that no failure can break */
+function checkProperties(lines: readonly string[], custom: readonly CustomProperty[]): void {
+  for (const text of lines) asUsageError(() => checkProperty('--property', text));
+  const unbreakable = [...lines.map((text) => parseProperty(text)), ...custom].find(
+    ({ operator }) => operator === 'sometimes',
+  );
+  if (unbreakable !== undefined)
+    throw new UsageError(
+      `no failure can break ${JSON.stringify(unbreakable.text)}: remove "sometimes", or use swarmlab campaign`,
+    );
+}
+
+/**
+ * @param spec empty for a scenario object
+ * @param custom properties in TypeScript, with which the search can run only in this process
+ */
+export async function planSearch(
   source: Source,
-  spec: SourceSpec,
-  options: ToleranceOptions,
+  spec: Partial<SourceSpec>,
+  options: SearchOptions,
+  custom: readonly CustomProperty[] = [],
 ): Promise<Omit<PreparedSearch, 'spec' | 'files'> & { readonly added: readonly string[] }> {
   const { by, momentSeeds = 1 } = options;
   const fault = asUsageError(() => toleranceFaultOf(options.fault ?? 'crash'));
   const given = [...new Set(options.properties)];
+  checkProperties(given, custom);
+  const isChosen = given.length + custom.length > 0;
   const { deployments } = source;
-  const stated = given.length === 0 && deployments ? await defaultsOfProject(deployments, fault) : given;
-  let runner = new Runner(source.subject(stated));
+  const stated = !isChosen && deployments ? await defaultsOfProject(deployments, fault) : given;
+  let runner = new Runner(source.subject([...stated, ...custom]));
   const wanted = [...new Set(options.seeds?.map(String) ?? defaultSeeds)];
   const isRecording = runner.subject.workload.seed !== undefined || spec.workload?.kind === 'session';
   const seeds = isRecording ? [runner.subject.workload.seed ?? '1'] : wanted;
   const first = await runner.baseline(seeds[0] ?? '1');
-  const hasNone = stated.length === 0 && ownProperties(first).length === 0;
+  const hasNone = !isChosen && stated.length === 0 && ownProperties(first).length === 0;
   const added = hasNone ? defaultsOfWorkload(first.checked.run.session, fault) : stated;
   const hasDefaultProperties = added.length > given.length;
   if (hasNone) runner = new Runner(source.subject(added));
@@ -137,7 +150,7 @@ async function planSearch(
   const baselines: (Baseline & { readonly seed: string })[] = [];
   for (const seed of seeds) baselines.push({ ...(await runner.baseline(seed)), seed });
   const scope = scopeOf(baselines);
-  const own = given.length > 0 ? [] : baselines.flatMap(ownProperties);
+  const own = isChosen ? custom.map(({ text }) => text) : baselines.flatMap(ownProperties);
   const hasWindow = baselines.some(({ moments }) => moments !== undefined);
   const hasMoments = hasWindow && !inTurn;
   const judged = [...new Set([...added, ...own, ...(hasMoments ? [workloadProperty] : [])])];
@@ -239,7 +252,7 @@ function ownProperties({ checked, outcome, first: { ended } }: Baseline): readon
 /** The running machines of each candidate. */
 function candidatesIn(
   layout: Layout,
-  { by, spare = [] }: ToleranceOptions,
+  { by, spare = [] }: SearchOptions,
 ): ReadonlyMap<string, readonly string[]> {
   asUsageError(() => checkTargets(layout, { spare, ...(by !== undefined && { by }) }));
   const machines = allowedMachines(layout, { spare }).filter(({ isAlive }) => isAlive);
@@ -250,7 +263,7 @@ function propertyPlan(
   text: string,
   baselines: readonly (Baseline & { readonly seed: string })[],
   added: readonly string[],
-  { project }: SourceSpec,
+  { project }: Partial<SourceSpec>,
   { inTurn }: Pick<SearchPlan, 'inTurn'>,
 ): PropertyPlan {
   const results = baselines.flatMap(({ checked }) => checked.run.session.properties.results);
@@ -289,7 +302,7 @@ function propertyPlan(
 function notesOn(
   { checked, first: { layout: before }, settled: { layout } }: Baseline,
   texts: readonly string[],
-  options: ToleranceOptions,
+  options: SearchOptions,
 ): readonly string[] {
   const stated = checked.run.session.properties.results.map(({ text }) => text);
   const leftOut = [...new Set(stated)]
@@ -319,7 +332,7 @@ function notesOn(
 /** @throws ScenarioFailure above the limit */
 function requireFewRuns(
   runs: number,
-  { maxRuns = defaultMaxRuns }: ToleranceOptions,
+  { maxRuns = defaultMaxRuns }: SearchOptions,
   hasMoments: boolean,
 ): void {
   if (runs <= maxRuns) return;

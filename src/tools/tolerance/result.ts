@@ -38,6 +38,8 @@ export interface ToleranceReport extends Answer {
 /** The answer for a file is the worst of those for its properties. */
 export interface FileTolerance extends Answer, WithNotSimulated {
   readonly file: string;
+  /** Set for a scenario object or a condition in TypeScript, whose runs no command can repeat. */
+  readonly needsTypeScript?: true;
   readonly search: SearchScope;
   readonly properties: readonly PropertyTolerance[];
   /** What a reader must know besides, as sentences: properties that were left out, runs that are missing. */
@@ -127,7 +129,7 @@ export interface Counterexample extends Omit<Cause, 'waitsFor'> {
   readonly faults: string;
   /** When the property was violated in that run. */
   readonly at: number;
-  /** The command that repeats the run. */
+  /** The command that repeats the run, or with `needsTypeScript` the option of `tolerance()`. */
   readonly replay: string;
 }
 

@@ -46,7 +46,7 @@ export class Runner {
   async run(name: string): Promise<RunOutcome> {
     const { seed, faults } = readRunName(name);
     const steps = readSteps(faults);
-    const checked = await (steps === undefined ? this.#runTimed(seed, faults) : this.runSteps(seed, steps));
+    const checked = await (steps === undefined ? this.runTimed(seed, faults) : this.runSteps(seed, steps));
     const { session } = checked.run;
     const outcome = {
       ...outcomeOf(name, checked),
@@ -61,7 +61,7 @@ export class Runner {
   }
 
   /** At some moments the workload itself has a machine off, which is then as good as lost. */
-  async #runTimed(seed: string, faults: string): Promise<CheckedRun> {
+  async runTimed(seed: string, faults: string): Promise<CheckedRun> {
     const limit = (await this.baseline(seed)).checked.run.workloadEnd + patience;
     return await checkSubject(
       { ...this.subject, isOverdue: ({ swarm }) => swarm.world.now > limit },

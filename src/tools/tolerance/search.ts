@@ -25,8 +25,10 @@ import type { FailureSet } from './result.ts';
 import type { Runner } from './runs.ts';
 import { WorstLosses } from './worst-placement.ts';
 
-export class EverySet implements Strategy<RunOutcome> {
-  readonly prepared: PreparedSearch;
+export class EverySet<Search extends Pick<PreparedSearch, 'plan' | 'runner'> = PreparedSearch>
+  implements Strategy<RunOutcome>
+{
+  readonly prepared: Search;
   readonly #shard: Shard;
   /** Two sets have the same run if a machine of one does not exist at its moment. */
   readonly #handedOut = new Map<string, FailureSet>();
@@ -35,7 +37,7 @@ export class EverySet implements Strategy<RunOutcome> {
   added = 0;
   readonly laterRuns = looks.map(() => (outcomes: readonly RunOutcome[]) => this.#closerRuns(outcomes));
 
-  constructor(prepared: PreparedSearch, shard = wholeSweep) {
+  constructor(prepared: Search, shard = wholeSweep) {
     this.prepared = prepared;
     this.#shard = shard;
   }

@@ -1,8 +1,10 @@
 // Plans with functions, scenarios and conditions in TypeScript, and their replays.
 
 import fc from 'fast-check';
-import { holds, type Lab, type PlanOptions, plans } from 'swarmlab/testing';
+import { holds, type Lab, type PlanOptions, plans, tolerance, toleranceText } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
+import type { LabProperty } from '../../../src/lab/api/custom-property.ts';
+import { formatTime } from '../../../src/lab/base/time.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const create = 'docker service create --name web --replicas 3 nginx';
@@ -113,3 +115,24 @@ test('the error of a setup is the cause of its report', async () => {
     cause: thrown,
   });
 });
+
+test.each([scenario, 'own.sh'])(
+  'a search of %j takes a condition in TypeScript, and its replay fails',
+  async (target) => {
+    const onWorker: LabProperty = {
+      name: 'worker1 works',
+      when: 'always',
+      within: '30s',
+      holds: (lab) => lab.containers('worker1').length > 0,
+    };
+    const options = { properties: [onWorker], upTo: 1, seeds: [1] };
+    const report = await tolerance(target, options);
+    expect(report).toMatchObject({ tolerates: 0, minimalFailures: [['worker1']], complete: true });
+    expect(toleranceText(report)).not.toMatch(/swarmlab run|--export/);
+    const { replay, at = 0 } = report.properties[0]?.counterexamples[0] ?? {};
+    const pasted = new Function(`return { ${replay}\n }`)();
+    await expect(tolerance(target, { ...options, ...pasted })).rejects.toThrow(
+      `at ${formatTime(at)}: the property "worker1 works" is violated`,
+    );
+  },
+);

@@ -1,0 +1,132 @@
+// `tolerance` of `swarmlab/testing`: the search of `swarmlab tolerance`, as a function.
+
+import type { LabProperty } from '../../lab/api/custom-property.ts';
+import { Lab } from '../../lab/api/lab.ts';
+import type { Scenario } from '../../lab/api/scenario.ts';
+import { inFile, ScenarioFailure } from '../../lab/base/failure.ts';
+import {
+  boolean,
+  type Check,
+  checkedLater,
+  isRecord,
+  list,
+  options,
+  seed,
+  text,
+} from '../../lab/base/validate.ts';
+import { parseFaultKind, timeText } from '../../lab/session/faults/schedule.ts';
+import { eventSections } from '../../tools/campaign/report-text.ts';
+import { printError } from '../../tools/io/output.ts';
+import { inUserCode } from '../../tools/io/source-location.ts';
+import { rejectStackOptions } from '../../tools/project/load/files.ts';
+import type { Source, SourceSpec } from '../../tools/project/source.ts';
+import { openSource, readSource, sourceOfWorkload } from '../../tools/project/source.ts';
+import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-workload.ts';
+import { problemLines } from '../../tools/run/session-run.ts';
+import { outcomeOf } from '../../tools/sweep/outcome.ts';
+import { Sweep } from '../../tools/sweep/sweep.ts';
+import { answerOf, reportOf } from '../../tools/tolerance/answer.ts';
+import { planSearch, type SearchOptions } from '../../tools/tolerance/prepare.ts';
+import type { FileTolerance, ToleranceReport } from '../../tools/tolerance/result.ts';
+import type { Runner } from '../../tools/tolerance/runs.ts';
+import { EverySet } from '../../tools/tolerance/search.ts';
+import type { Replay } from './replay.ts';
+import { checkReplay } from './replay.ts';
+
+export interface ToleranceOptions extends Omit<SearchOptions, 'properties'> {
+  /** Strings, or conditions in TypeScript. Default: the workload's own; without those, the default ones. */
+  readonly properties?: readonly (string | LabProperty)[] | undefined;
+  /** A run of a report, which is repeated before the search. If it fails, the call rejects with its last events. */
+  readonly replay?: Pick<Replay, 'seed' | 'faults'>;
+}
+
+function wholeNumber(least: number): Check {
+  return (what, value) => {
+    if (!Number.isInteger(value) || Number(value) < least)
+      throw new ScenarioFailure(`${what} must be a whole number from ${least}`);
+  };
+}
+
+const checkOptions = options<ToleranceOptions>({
+  properties: list(checkedLater),
+  replay: checkReplay,
+  upTo: wholeNumber(1),
+  by: text,
+  fault: parseFaultKind,
+  inTurn: boolean,
+  spare: list(text),
+  seeds: list(seed),
+  momentSeeds: wholeNumber(0),
+  maxRuns: wholeNumber(1),
+  swarm: text,
+  project: text,
+  name: text,
+  envFile: list(text),
+});
+
+/**
+ * Tries every set of failures up to a size, in this process (docs/guides/tolerance.md).
+ * @param targets scenario objects, or the paths of scripts, scenarios, plans, saved sessions or projects; none for the
+ * services of `given.swarm`
+ * @throws Error for a file or an option with which the search would test nothing, or take too long
+ */
+export async function tolerance(
+  targets: string | Scenario | readonly (string | Scenario)[],
+  given: ToleranceOptions = {},
+): Promise<ToleranceReport> {
+  const all = [targets].flat();
+  for (const each of all) (isRecord(each) ? checkScenario : text)('tolerance: a file or scenario', each);
+  checkOptions('tolerance', given);
+  if (given.seeds?.length === 0)
+    throw new ScenarioFailure('tolerance.seeds is empty: give at least one seed');
+  const answers: FileTolerance[] = [];
+  for (const target of all.length === 0 ? [undefined] : all) {
+    const name = typeof target === 'object' ? target.title : (target ?? given.swarm ?? '');
+    try {
+      answers.push(await search(target, name, given));
+    } catch (error) {
+      throw inFile(name, error);
+    }
+  }
+  return reportOf(answers);
+}
+
+async function search(
+  target: string | Scenario | undefined,
+  name: string,
+  { properties = [], replay, ...rest }: ToleranceOptions,
+): Promise<FileTolerance> {
+  const settings = { ...rest, properties: properties.filter((each) => typeof each === 'string') };
+  const custom = properties.flatMap((each) => (typeof each === 'string' ? [] : Lab.propertyOf(each)));
+  const { source, spec } = open(target, settings);
+  const { plan: unnamed, runner } = await planSearch(source, spec, settings, custom);
+  const mark = (typeof target === 'object' || custom.length > 0) && ({ needsTypeScript: true } as const);
+  const plan = { ...unnamed, ...mark, name, ...(typeof target === 'string' && { file: target }) };
+  if (replay !== undefined) await repeat(runner, replay);
+  return { ...answerOf(plan, await new Sweep(new EverySet({ plan, runner })).runAll()), ...mark };
+}
+
+function open(
+  target: string | Scenario | undefined,
+  settings: SearchOptions,
+): { readonly source: Source; readonly spec: Partial<SourceSpec> } {
+  if (typeof target === 'object') {
+    if (settings.project === undefined) rejectStackOptions(settings);
+    return { source: sourceOfWorkload(scenarioWorkload(target, inUserCode), settings), spec: {} };
+  }
+  const { spec, files } = readSource(target, settings);
+  return { source: openSource(spec, files, false), spec };
+}
+
+/** @throws ScenarioFailure if the run fails. Otherwise it prints the outages */
+async function repeat(runner: Runner, { seed, faults }: Pick<Replay, 'seed' | 'faults'>): Promise<void> {
+  const checked = await runner.runTimed(String(seed), faults);
+  const { broken, run } = checked;
+  if (broken !== undefined)
+    throw new ScenarioFailure(
+      [problemLines(run).join('\n'), ...eventSections(run.session, broken.subject)].join('\n\n'),
+    );
+  for (const each of outcomeOf(String(seed), checked).properties)
+    if (each.verdict === 'held')
+      printError(`${each.property}: held in the replay, with a longest outage of ${timeText(each.recovery)}`);
+}
