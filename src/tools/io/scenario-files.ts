@@ -14,8 +14,8 @@ export function readScenarioFile(given: string, folder = '.', cwd?: string): str
   // Not imported, so that a scenario without files also runs in a browser.
   const { existsSync, readFileSync, statSync } = process.getBuiltinModule('node:fs');
   const { posix } = process.getBuiltinModule('node:path');
-  const isInProject = cwd !== undefined && given.startsWith(`/${cwd.split('/')[1]}/`) && !existsSync(given);
-  const path = isInProject ? posix.relative(cwd, given) : given;
+  const inProject = cwd !== undefined && given.startsWith('/') ? posix.relative(cwd, given) : given;
+  const path = existsSync(`${folder}/${inProject}`) ? inProject : given;
   const [found, other] =
     [folder, '.'].map((base) => candidates(path, base).filter(existsSync)).find(({ length }) => length > 0) ??
     [];

@@ -36,6 +36,7 @@ export function guessesOf(project: OpenProject, services: readonly StackService[
     .flatMap(localData)
     .filter(({ isScopeGuessed }) => isScopeGuessed)
     .map(({ name }) => name);
+  const unset = project.stacks.flatMap((stack) => stack.unset.map(({ name }) => name));
   const final = running
     .filter(({ spec }) => spec.task.restart?.condition === 'on-failure')
     .map(({ name }) => name);
@@ -45,7 +46,10 @@ export function guessesOf(project: OpenProject, services: readonly StackService[
     ...guess('program', 'the stop signal leads to exit code 0 in', final),
     ...guess('volume', 'the files must be kept in', kept),
     ...guess('volume', 'each machine has its own', [...new Set(external)]),
+    ...guess('variable', 'stand-ins replace the unset variables', [...new Set(unset)]),
     // Only the stack check sends requests in the place of a proxy.
-    ...assumptionsOf(project, services).filter(({ about }) => about !== 'proxy'),
+    ...assumptionsOf(project, services).filter(
+      ({ about, isCondition }) => isCondition || (about !== 'proxy' && about !== 'variable'),
+    ),
   ];
 }

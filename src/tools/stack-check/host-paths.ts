@@ -6,7 +6,7 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
-import { settleTime } from '../project/deploy/settle.ts';
+import { millisecond } from '../../simulation/model/duration.ts';
 import type { TrialBase } from './trials/workload.ts';
 
 export interface SuppliedPaths {
@@ -36,8 +36,8 @@ export async function supplyPaths(base: TrialBase): Promise<SuppliedPaths> {
   const { session } = base;
   const terminals = new Terminals({ session, print: () => {} });
   for (const { on, type } of commands) terminals.type(on, type);
-  // The directories have to reach the disks.
-  if (commands.length > 0) await terminals.advance(swarm.world.now + settleTime, () => true);
+  // Just long enough for the disks, so that a fault comes at the same moment as in other commands.
+  if (commands.length > 0) await terminals.advance(swarm.world.now + 50 * millisecond, () => true);
   const without = (plan: Plan): Plan => ({
     ...plan,
     lines: plan.lines.toSpliced(before.lines.length, commands.length),

@@ -19,7 +19,7 @@ import { serviceProbe } from './recorded.ts';
 const syncTime = 100 * millisecond;
 
 /** A task and its machine. */
-type Reader = Pick<RunningContainer, 'task' | 'machine'>;
+export type Reader = Pick<RunningContainer, 'task' | 'machine'>;
 
 export interface MarkerState {
   readonly kind: 'markers';
@@ -218,6 +218,6 @@ function ownDataDirectory({ task, container: { mounts, config } }: RunningContai
   return unmountedData(image, [...config.cmd, ...config.env], targets);
 }
 
-export function lossText({ task, machine }: RunningContainer, target: string): string {
+export function lossText({ task, machine }: Reader, target: string): string {
   return `${taskName(task, machine)} on ${machine} does not have the data that was written to ${target}`;
 }

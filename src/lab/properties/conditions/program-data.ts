@@ -8,12 +8,12 @@ import type { Mount } from '../../../simulation/model/spec.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
-import { lossText } from './keeps-data.ts';
+import { lossText, type Reader } from './keeps-data.ts';
 import type { Probe } from './probe.ts';
 
 /** The files of one container, or a volume or directory. A volume that is created anew is another place. */
 type DataPlace =
-  | { readonly task: string }
+  | Reader
   | { readonly machine: string; readonly source: string; readonly createdAt: number | undefined };
 
 export interface ProgramDataState {
@@ -26,11 +26,13 @@ export interface ProgramDataState {
   readonly holders: Set<string>;
 }
 
-/** A container that runs without the data. */
+/** A container that runs without the data, or has ended with it. */
 export interface DataLoss {
   readonly path: string;
-  readonly running: RunningContainer;
+  readonly running: Reader;
 }
+
+type Lack = DataLoss & { readonly running: RunningContainer };
 
 export interface DataProbe extends Probe {
   readonly losses: () => readonly DataLoss[];
@@ -53,12 +55,18 @@ export function programDataProbe(
   let version = -1;
   let current: readonly DataLoss[] = [];
 
-  const lossesOf = (running: RunningContainer): readonly DataLoss[] => {
+  const lossesOf = (running: RunningContainer): readonly Lack[] => {
     const slot = taskName(running.task, running.machine);
     if (!slots.has(slot)) for (const [path, known] of places) known.push(placeOf(running, path, swarm));
     slots.add(slot);
     return data.flatMap((path) =>
-      places.get(path)?.some((place) => equalData(place, placeOf(running, path, swarm)))
+      places
+        .get(path)
+        ?.some((place) =>
+          'task' in place
+            ? place.task.id === running.task.id
+            : equalData(place, placeOf(running, path, swarm)),
+        )
         ? []
         : { path, running },
     );
@@ -76,10 +84,18 @@ export function programDataProbe(
   };
 
   /** With volumes, a minority gets its data back from the others.  */
-  const isRestored = ({ running, path }: DataLoss, all: readonly DataLoss[]): boolean =>
+  const isRestored = ({ running, path }: Lack, all: readonly DataLoss[]): boolean =>
     namedMountAt(running, path) === undefined
       ? holders.has(running.task.id)
       : slots.size - all.filter((loss) => loss.path === path).length >= majority(slots.size);
+
+  /** Such data does not wait for its machine. A frozen machine still has its containers. */
+  const endedWithContainers = (): readonly DataLoss[] =>
+    [...places].flatMap(([path, known]) =>
+      known.some(({ machine }) => swarm.world.isPaused(machine))
+        ? []
+        : known.flatMap((place) => ('task' in place ? { path, running: place } : [])),
+    );
 
   const losses = (): readonly DataLoss[] => {
     if (version === tracker.version) return current;
@@ -87,6 +103,7 @@ export function programDataProbe(
     const all = tracker.list(service).flatMap(lossesOf);
     copyAmongPeers();
     current = peers.length === 0 ? all : all.filter((loss) => !isRestored(loss, all));
+    if ([service, ...peers].every((name) => tracker.list(name).length === 0)) current = endedWithContainers();
     return current;
   };
 
@@ -125,7 +142,7 @@ function placeOf(running: RunningContainer, path: string, swarm: Swarm): DataPla
   const { task, machine } = running;
   const { source } = namedMountAt(running, path) ?? {};
   return source === undefined
-    ? { task: task.id }
+    ? { task, machine }
     : { machine, source, createdAt: creationOf(machine, source, swarm) };
 }
 

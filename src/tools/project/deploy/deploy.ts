@@ -111,7 +111,7 @@ async function typeDeployment(
     },
     fill: (files) => {
       for (const [path, text] of stacks.flatMap(({ realFiles = [] }) => realFiles)) {
-        files.makeFolder(path.slice(0, path.lastIndexOf('/') + 1), true);
+        files.makeFolder(path.slice(0, path.lastIndexOf('/')), true);
         files.write(path, text);
       }
     },

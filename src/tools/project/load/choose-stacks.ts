@@ -46,7 +46,9 @@ function nameOf({ path }: FoundFile, root: string): string {
     .map((part) => wordsOf(part).filter(isTelling))
     .findLast(({ length }) => length > 0);
   // Docker limits the names of a stack's objects.
-  return words?.join('-').slice(0, 24).replace(/-$/, '') ?? 'stack';
+  return (
+    words?.filter((_, i) => i === 0 || words.slice(0, i + 1).join('-').length <= 24).join('-') ?? 'stack'
+  );
 }
 
 /** Those that pass the test, or all if none does. */

@@ -63,7 +63,12 @@ export function readProject(paths: readonly string[], given: StackOptions, how: 
     const file = placed?.file ?? own;
     const { variables, files } = openStack(file);
     const env = [...variables].filter(([variable]) => file.env.has(variable));
-    stacks.push({ ...file, env, ...(isRedeployed && { realFiles: realFiles(files, root) }) });
+    stacks.push({
+      ...file,
+      env,
+      position: stacks.length,
+      ...(isRedeployed && { realFiles: realFiles(files, root) }),
+    });
   }
   return { options, settings, stacks, ...(cluster && { cluster }) };
 }

@@ -26,6 +26,8 @@ export interface StackFile extends Source {
   readonly isNameGuessed?: true;
   /** Further files, which docker merges into this one in order. */
   readonly overrides?: readonly Source[];
+  /** Among the stacks of its project. Default: 0. */
+  readonly position?: number;
   /** Its folder on the first manager. Default: that of the project. */
   readonly folder?: string;
   /** The real texts of its configs, secrets and env files, by their paths there. Default: placeholders. */
@@ -72,7 +74,12 @@ export function withTexts<F extends StackFile>(file: F, texts: readonly string[]
 export function openStack(file: StackFile): OpenStack {
   const sources = sourcesOf(file);
   const contents = sources.map(contentOf);
-  const { values, unset } = resolveVariables(contents, file.env, new Set(shellVariables.keys()));
+  const { values, unset } = resolveVariables(
+    contents,
+    file.env,
+    new Set(shellVariables.keys()),
+    file.position,
+  );
   const loadWith = (files: readonly Mapping[], variables: readonly UnsetVariable[]) => {
     const standIns = variables.map(({ name, standIn = placeholder }) => [name, standIn] as const);
     const open = (): OpenStack => ({

@@ -27,16 +27,18 @@ interface Use {
 /**
  * @param contents the files before interpolation
  * @param predefined variables that the simulated shell sets
+ * @param position that of the stack in its project. Each gets other ports
  */
 export function resolveVariables(
   contents: readonly Mapping[],
   env: ReadonlyMap<string, string>,
   predefined: ReadonlySet<string>,
+  position = 0,
 ): { readonly values: ReadonlyMap<string, string>; readonly unset: readonly UnsetVariable[] } {
   const { uses, text } = usesIn(contents);
   const services = new Set(namesIn(contents, 'services'));
   const taken = new Set([text, ...[...uses.keys()].map((name) => env.get(name))].join(' ').match(/\d+/g));
-  let port = 20_000;
+  let port = 20_000 + 101 * position;
   const freePort = (): string => {
     do port += 1;
     while (taken.has(String(port)));
