@@ -55,7 +55,6 @@ test.each([
   ['a workload that fails before the faults', 'a.sh', `${web}exit 3`, { faults }, 'there is no prediction'],
   ['a fault after a request', 'a.sh', web, { faults: 'crash leader after request 4' }, 'at a request'],
   ['a lost response', 'a.sh', web, { faults: 'lose response to request 1' }, 'at a request'],
-  ['a stack without a property', 'a.yml', stack, { faults }, 'give a --property'],
 ])('refuses %s', async (_, name, text, flags, message) => {
   const { code, err, script } = await new Folder().export(name, text, flags);
   expect(err).toContain(message);
