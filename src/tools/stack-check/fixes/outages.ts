@@ -11,6 +11,8 @@ export interface LongerOutage {
   readonly before: number;
   /** Infinity if the service stays down. */
   readonly after: number;
+  /** Without the fix, the update never ended. */
+  readonly wasStuck: boolean;
 }
 
 /** Requests are samples, so two runs of one stack differ by up to this many seconds. */
@@ -34,10 +36,15 @@ export function longerOutages(
     );
   return cellsOf(before).flatMap((old) => {
     const now = cellsOf(after).find(({ group }) => group === old.group);
-    // An update that hangs has replaced nothing, so its outage is no measure.
-    if (now === undefined || old.update === 'never ended' || outageIn(now) <= outageIn(old) + samplingError)
-      return [];
-    return [{ group: old.group, before: outageIn(old), after: outageIn(now) }];
+    if (now === undefined || outageIn(now) <= outageIn(old) + samplingError) return [];
+    return [
+      {
+        group: old.group,
+        before: outageIn(old),
+        after: outageIn(now),
+        wasStuck: old.update === 'never ended',
+      },
+    ];
   });
 }
 
@@ -46,13 +53,15 @@ const repeatable: readonly TrialGroup[] = ['new image', 'bad image', 'machine dr
 
 /** Whether the outage is longer because of the fix, and not by chance or by the wait for a new probe. */
 export function prohibitsFix(
-  { group, before, after }: LongerOutage,
+  { group, before, after, wasStuck }: LongerOutage,
   old: StackService,
   fixed: StackService,
 ): boolean {
+  // Each replica that a stuck update never replaced may now cost a request.
+  const replaced = wasStuck ? old.replicas : 0;
   const wait = hasHealthCheck(fixed) && !hasHealthCheck(old) ? probeInterval : 0;
   return repeatable.includes(group)
-    ? after > before + samplingError + wait
+    ? after > before + samplingError + wait + replaced
     : after === Number.POSITIVE_INFINITY;
 }
 
