@@ -197,7 +197,8 @@ test.each([
 });
 
 test.each([
-  ['lab crash worker1', 1],
+  ['lab crash worker1', 0],
+  ['lab wipe worker1', 1],
   ['lab crash worker1; sleep 60; lab restart worker1', 0],
   ['docker service scale db=0', 0],
 ])('after `%s`, `keeps its data` exits with %i', async (line, code) => {
