@@ -29,7 +29,7 @@ const mistaken: Record<string, readonly (string | undefined)[]> = {
   'healing-hurts.ts': [`check 4: ${stepDown}`, undefined],
   // The old member stays reachable, because a new manager responds at its address.
   'lost-disk.ts': [
-    'check 3: the managers of the swarm: expected ["manager1 ready in touch","manager2 ready in touch","manager3 down Unreachable"',
+    'check 3: the managers of the swarm: expected ["manager1 ready in touch", "manager2 ready in touch", "manager3 down Unreachable"',
   ],
   // A node for which the network has no address rejects the task.
   'new-for-ever.ts': ['check 6: timed out after 15s waiting for web to converge'],

@@ -46,7 +46,11 @@ export interface ScenarioOptions {
 }
 
 const checkOptions = options<ScenarioOptions>({
-  seeds: choices(checkSeed),
+  seeds: choices((what, value) => {
+    checkSeed(what, value);
+    if (/^\d+\.\.\d+$/.test(String(value)))
+      throw new ScenarioFailure(`${what} is one seed, not a range: list each, as in [1, 2, 3]`);
+  }),
   properties: list(checkedLater),
   faults: checkedLater,
   project: text,
@@ -84,6 +88,12 @@ export async function assertScenario(scenario: Scenario, given: ScenarioOptions 
   for (const seed of runs) {
     const checked = await checkTest({ ...test, seed }, settings);
     if (checked.broken !== undefined) throw errorOf(scenario, seed, checked, verdictError);
+    const { session } = checked.run;
+    if (isUnderFaults && !session.faults.isDuringWorkload && session.properties.results.length === 0)
+      throw extended(
+        verdictError,
+        'The faults came after the script, and nothing was checked then: state a property, or call lab.faults.begin() before the assertions.',
+      );
     outcomes.push(outcomeOf(seed, checked));
   }
   const { problems, notes } = judge({ runs, isUnderFaults }, outcomes);

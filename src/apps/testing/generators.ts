@@ -106,8 +106,14 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
   checkPlanOptions('plans', given);
   const faultOptions = optionOrAlias('plans', given, 'faults', 'trouble') ?? {};
   const { replay, scenario } = given;
-  if (replay !== undefined && 'lines' in replay) return fc.constant(planOfReplay(replay));
   const { lines, ...setup } = setupOf(given);
+  if (replay !== undefined && 'lines' in replay) {
+    if (Object.keys(setup).length > 0 || lines.some((line, i) => line !== (replay.lines[i] ?? line)))
+      throw new ScenarioFailure(
+        'plans.replay has another setup in its lines: change it there too, or remove the replay',
+      );
+    return fc.constant(planOfReplay(replay));
+  }
   const workload = { ...setup, ...clientOf(given) };
   const planIn = (cluster: ClusterRequest, seed: Seed): TestPlan => {
     const machines = chosenMachines(given, cluster);

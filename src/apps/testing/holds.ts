@@ -3,7 +3,8 @@
 import fc from 'fast-check';
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
-import { boolean, isRecord, options } from '../../lab/base/validate.ts';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { boolean, isRecord, options, rejectMisspelt } from '../../lab/base/validate.ts';
 import { count } from '../../lab/base/wording.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
@@ -84,6 +85,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
       '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).',
     );
   const assert: PlanPredicate['assert'] = async (plans, parameters) => {
+    checkParameters(parameters ?? {});
     const own: RunOutcome[] = [];
     let hasFaults = false;
     const property = fc.asyncProperty(plans, async (plan) => {
@@ -118,6 +120,18 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
     verdict: { get: () => judgeAll().verdict },
     summary: { get: () => summaryText(judgeAll(), notTested) },
   });
+}
+
+/** fast-check ignores the keys that it does not know, and each of its versions has others. */
+function checkParameters(parameters: object): void {
+  const misplaced = ['properties', 'invariants', 'faults', 'replay', 'setup', 'runs', 'strict'].find(
+    (key) => key in parameters,
+  );
+  if (misplaced !== undefined)
+    throw new ScenarioFailure(
+      `assert has no option ${misplaced}: it takes those of fc.assert, such as numRuns and seed`,
+    );
+  rejectMisspelt('assert', parameters, ['numRuns', 'seed', 'endOnFailure']);
 }
 
 function judgeRuns(outcomes: readonly RunOutcome[], isUnderFaults: boolean): Judgement {

@@ -23,7 +23,7 @@ export interface LabContext {
   readonly readFile?: (path: string) => string;
   /** The working directory of docker commands. Default: `/lab`. */
   readonly cwd?: string | undefined;
-  /** Wraps each call that changes the world, for a session that has other users too. */
+  /** Wraps each call that changes the world. It may refuse the call. */
   readonly around?: <R>(action: () => R, takesTime: boolean) => R;
 }
 

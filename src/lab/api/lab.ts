@@ -41,6 +41,7 @@ const checkOn = options<{ readonly on?: string }>({ on: text });
 /** Runs commands, injects faults, advances virtual time and checks assertions in one simulated swarm. */
 export class Lab extends LabAssertions {
   readonly #operators = new Map<string, Operator>();
+  readonly #traffic: Traffic[] = [];
 
   /**
    * A property that is stated from outside a workload. Its condition gets a lab object of its own.
@@ -185,7 +186,9 @@ export class Lab extends LabAssertions {
    * `lab.traffic({ from: 'web.1', to: 'db' })`.
    */
   traffic(options: TrafficOptions): Traffic {
-    return this.#requests.traffic(options);
+    const traffic = this.#requests.traffic(options);
+    this.#traffic.push(traffic);
+    return traffic;
   }
 
   /**
@@ -253,6 +256,10 @@ export class Lab extends LabAssertions {
 
   /** Continues in another world. @param world the name of a fork, or the text of a saved session */
   loadWorld(world: string): void {
+    if (this.#traffic.some(({ isSending }) => isSending))
+      throw new ScenarioFailure(
+        'traffic would count nothing in another world: stop it first, and start it again there',
+      );
     this.driver.call(loadWorld, world, () => {
       if (world.trimStart().startsWith('{')) return world;
       throw new ScenarioFailure(

@@ -202,6 +202,7 @@ export class Traffic {
   readonly #wait: () => void;
   readonly #byTask = new Map<string, number>();
   readonly #byNode = new Map<string, number>();
+  #isSending = true;
   #sent = 0;
   #answered = 0;
   #refused = 0;
@@ -286,7 +287,13 @@ export class Traffic {
 
   /** Stops sending, without waiting. */
   halt(): void {
+    this.#isSending = false;
     this.#halt();
+  }
+
+  /** False once it has been stopped. */
+  get isSending(): boolean {
+    return this.#isSending;
   }
 
   /** Whether no request is in flight. If the source machine crashed, its last requests have no result. */

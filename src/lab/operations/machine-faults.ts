@@ -63,6 +63,7 @@ export function restartGracefully(
   names: readonly string[],
   what: 'machine' | 'daemon',
 ): void {
+  if (names.length === 0) throw new ScenarioFailure('name at least one machine to restart');
   const machines = names.map((name) => session.machine(name));
   const silent = machines.find((machine) => !hasDaemon(session.swarm, machine));
   if (silent !== undefined)

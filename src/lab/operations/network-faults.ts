@@ -49,7 +49,7 @@ export function heal(session: Session, between?: Group, and?: Group): void {
 export function link(session: Session, between: Group, and: Group, given: LinkOptions): void {
   const settings = linkSettings(given);
   if (Object.keys(settings).length === 0)
-    throw new ScenarioFailure('specify at least one of latency, jitter, loss, duplicate, reorder or mtu');
+    throw new ScenarioFailure('specify at least one setting of the link, such as its latency');
   const [one, other] = endsOfLinks(session, between, and);
   inject(session, { kind: 'link', from: one, to: other, settings });
   inject(session, { kind: 'link', from: other, to: one, settings });

@@ -61,6 +61,7 @@ export function messages(session: Session): readonly RaftMessageViewModel[] {
 /** Makes the election timeouts of followers expire. */
 export function timeout(session: Session, names: readonly string[]): void {
   const { swarm } = session;
+  if (names.length === 0) throw new ScenarioFailure('name at least one manager to time out');
   for (const name of names) {
     requireManager(session, name);
     if (swarm.managerOf(name)?.raft.role === 'leader')

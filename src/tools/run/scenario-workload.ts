@@ -27,6 +27,8 @@ import type { Workload, WorkloadFailure, WorkloadIo } from './workload.ts';
 import { mustStop } from './workload.ts';
 
 interface ScenarioSettings extends SourcePlace {
+  /** The lab object can change the world after the script has ended, as `runScenario` has always allowed. */
+  readonly staysOpen?: true;
   /** As in `RunOptions`. */
   readonly recordsWaits?: boolean | undefined;
 }
@@ -51,7 +53,7 @@ export function scenarioWorkload(scenario: Scenario, place: ScenarioSettings): W
 
 function runScript(
   scenario: Scenario,
-  { locate, folder, recordsWaits }: ScenarioSettings,
+  { locate, folder, recordsWaits, staysOpen }: ScenarioSettings,
   session: Session,
   io: WorkloadIo,
 ): WorkloadFailure | undefined {
@@ -59,6 +61,12 @@ function runScript(
   const lab = new Lab(session, {
     limits: limitsOf(scenario),
     recorder: new ScenarioRecorder(session, { isActive: () => isRunning, recordsWaits }),
+    around: (action) => {
+      if (isRunning || staysOpen) return action();
+      throw new ScenarioFailure(
+        'the script has ended: call the lab only from synchronous code, such as fc.modelRun',
+      );
+    },
     readFile: (path) => readScenarioFile(path, folder, io.cwd),
     cwd: io.cwd,
   });
@@ -70,7 +78,7 @@ function runScript(
   const { stackTraceLimit } = Error;
   try {
     Error.stackTraceLimit = Math.max(stackTraceLimit, stackDepth);
-    requireSynchronous(scenario.script(lab));
+    checkResult(scenario.script(lab));
     return undefined;
   } catch (cause) {
     if (isSimulatorError(cause)) throw cause;
@@ -89,13 +97,19 @@ function runScript(
   }
 }
 
-function requireSynchronous(result: unknown): void {
+/** Refuses a result which shows that the script has not done what its author meant. */
+function checkResult(result: unknown): void {
   if (discardIfPromise(result))
     throw new ScenarioFailure(
       'the script is async, but virtual time passes in the calls of the lab: write it without async and await',
     );
   if (isRecord(result) && typeof result.throw === 'function')
     throw new ScenarioFailure('the script is a generator, which nothing runs: write it without * and yield');
+  if (result === false)
+    throw new ScenarioFailure('the script returned false, which checks nothing: pass it to lab.expect');
+  if (typeof result === 'function') throw new ScenarioFailure('the script returned a function: call it');
+  if ([result].flat().some((line) => typeof line === 'string' && line.startsWith('docker ')))
+    throw new ScenarioFailure('the script returned a command line: run it with lab.docker');
 }
 
 const checkLimits = options<NonNullable<Scenario['limits']>>({ time, events: number });

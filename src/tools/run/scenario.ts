@@ -69,7 +69,12 @@ export function runScenarioIn(folder: string, scenario: Scenario, given: RunOpti
   let run: TestRun | undefined;
   try {
     checkRun('runScenario', given);
-    const workload = scenarioWorkload(scenario, { locate: () => scenario.title, folder, recordsWaits });
+    const workload = scenarioWorkload(scenario, {
+      locate: () => scenario.title,
+      folder,
+      recordsWaits,
+      staysOpen: true,
+    });
     run = runTestSync(
       { workload, seed },
       {

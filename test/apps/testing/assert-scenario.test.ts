@@ -86,6 +86,7 @@ test('a typed schedule is the same as its text', async () => {
 
 test.each([
   [{ seed: 1 }, 'did you mean seeds?'],
+  [{ seeds: ['1..5'] }, 'not a range'],
   [{ seeds: [] }, 'is empty'],
   [{ faults: [{ kind: 'crsh', targets: ['worker1'] }] }, 'did you mean crash?'],
   [{ faults: [{ kind: 'crash' }] }, 'needs `targets`'],
@@ -158,4 +159,45 @@ test('a served swarm has the lab object', async () => {
     await swarm.close();
   }
   expect(() => lab.crash('worker1')).toThrow('closed');
+});
+
+test('faults that nothing checks are an error', async () => {
+  const faults = 'crash worker1';
+  await expect(assertScenario(pinned, { faults })).rejects.toThrow('nothing was checked then');
+  await assertScenario(
+    scenario((lab) => {
+      lab.faults.begin();
+      lab.until('node worker1 down');
+    }),
+    { faults },
+  );
+});
+
+test.each([false, () => {}, ['docker service create nginx']])(
+  'a script that returns %o has not done it',
+  async (result) => {
+    await expect(assertScenario(scenario(() => result))).rejects.toThrow('the script returned');
+  },
+);
+
+test('a call that comes after the script is an error', async () => {
+  let late = () => {};
+  await assertScenario(
+    scenario((lab) => {
+      late = () => lab.crash('worker1');
+    }),
+  );
+  expect(late).toThrow('the script has ended');
+});
+
+test('traffic has to be stopped before its world is left', async () => {
+  await assertScenario(
+    scenario((lab) => {
+      lab.fork('before');
+      const traffic = lab.traffic({ to: 'worker1:80' });
+      expect(() => lab.loadWorld('before')).toThrow('stop it first');
+      traffic.stop();
+      lab.loadWorld('before');
+    }),
+  );
 });

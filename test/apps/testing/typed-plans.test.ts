@@ -136,3 +136,9 @@ test.each([scenario, 'own.sh'])(
     );
   },
 );
+
+test('options that would be ignored are refused', async () => {
+  const replay = { seed: 1, cluster: { managers: 1 }, lines: [create, 'lab crash manager1'] };
+  expect(() => plans({ setup: [`${create}:1.27`], replay })).toThrow('has another setup');
+  await expect(holds().assert(plans(), Object({ properties: [] }))).rejects.toThrow('no option properties');
+});

@@ -86,7 +86,7 @@ describe('a failed command exits with 1', () => {
     ['partition worker1 worker1,worker2', 'worker1 is in two groups: list it in only one'],
     ['partition worker1, worker2', 'expected a comma-separated list of machines'],
     ['cut worker1 nosuch', nosuch],
-    ['link worker1 worker2', 'specify at least one of latency'],
+    ['link worker1 worker2', 'specify at least one setting'],
     ['link worker1 worker1 --loss 1', 'worker1 has no link to itself'],
     ['link , worker1 --loss 1', 'expected a comma-separated list of machines'],
     ['close-port worker1 99999', 'a port must be a number from 1 to 65535, not 99999'],
