@@ -2,7 +2,7 @@
 // each connection to this process. The program joins them with nsenter, which leaves its signals and exit status alone.
 
 import { spawn } from 'node:child_process';
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { lstatSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import process from 'node:process';
@@ -40,7 +40,8 @@ export async function openNamespaces(server: SwarmServer, machine: string | unde
     [{ path: defaultSocket }, address(machine).port],
   ];
   const command = [process.execPath, '-e', listener, JSON.stringify(addresses)];
-  const child = spawn(bwrap, ['--unshare-user', '--unshare-net', ...mounts(), '--', ...command], {
+  const sockets = knownSockets();
+  const child = spawn(bwrap, ['--unshare-user', '--unshare-net', ...mounts(sockets), '--', ...command], {
     env: { ...process.env, NODE_OPTIONS: '' },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     detached: true,
@@ -58,7 +59,7 @@ export async function openNamespaces(server: SwarmServer, machine: string | unde
     child.on('close', () =>
       reject(refusal(`${errors.trim().replace(/\.$/, '')}. Use a machine that allows user namespaces`)),
     );
-  });
+  }).finally(() => sockets.forEach(removeMountPoint));
   return {
     prefix: [nsenter, '--target', pid, '--user', '--mount', '--net', '--preserve-credentials', '--wd', '--'],
     hosts: [`unix://${defaultSocket}`, `unix://${realpathSync('/var/run')}/docker.sock`],
@@ -79,13 +80,13 @@ function requireProgram(name: string, packageName: string): string {
 }
 
 /** The computer's files, with an empty `/run`, and with the Unix sockets elsewhere covered. */
-function mounts(): readonly string[] {
+function mounts(sockets: readonly string[]): readonly string[] {
   const isIn = (folders: readonly string[], path: string): boolean =>
     folders.some((folder) => path.startsWith(`${folder}/`));
   const emptied = [...new Set(['/run', realpathSync('/var/run')])];
   // NixOS and some version managers keep programs there.
   const kept = [process.cwd(), tmpdir(), ...pathFolders()].filter((path) => isIn(emptied, path));
-  const covered = knownSockets().filter((path) => !isIn(emptied, path) || isIn(kept, path));
+  const covered = sockets.filter((path) => !isIn(emptied, path) || isIn(kept, path));
   return [
     ...['--dev-bind', '/', '/'],
     ...emptied.flatMap((path) => ['--tmpfs', path]),
@@ -93,6 +94,17 @@ function mounts(): readonly string[] {
     ...covered.flatMap((path) => ['--ro-bind', '/dev/null', path]),
     ...['--chdir', process.cwd()],
   ];
+}
+
+/** If a socket has just vanished, bubblewrap creates an empty, read-only file to mount over. That would keep its server from binding again. */
+function removeMountPoint(socket: string): void {
+  try {
+    const file = lstatSync(socket);
+    if (file.isFile() && file.size === 0 && (file.mode & 0o333) === 0 && file.uid === process.getuid?.())
+      rmSync(socket);
+  } catch {
+    // Nothing is there, or bubblewrap could not write there either.
+  }
 }
 
 /** Those that processes of this network have bound, those that are mounted into this container, and that of `DOCKER_HOST`. */

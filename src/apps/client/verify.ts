@@ -4,7 +4,7 @@ import type { Session } from '../../lab/session/session.ts';
 import { clearFaults } from '../../simulation/faults/repair.ts';
 import { hour } from '../../simulation/model/duration.ts';
 import { scriptWorkload } from '../../tools/run/script-workload.ts';
-import type { WorkloadFailure, WorkloadIo } from '../../tools/run/workload.ts';
+import type { WorkloadIo } from '../../tools/run/workload.ts';
 import { untilSteadyLeader } from './repair.ts';
 
 /**
@@ -17,30 +17,29 @@ export async function firstFailing(lines: readonly string[], session: Session): 
   const waiting = session.fibers.start(untilSteadyLeader(session.swarm));
   session.fibers.runUntil(() => waiting.end !== undefined, hour);
   for (const text of lines) {
-    const failure = await runLine(text, session);
-    if (failure === undefined) continue;
-    const values = /[$`]/.test(text) && !failure.wasStopped ? await traceOf(text, session) : '';
-    return `${JSON.stringify(text)} fails: ${failure.message.replace(`${text}: `, '')}${values}`;
+    const problem = await problemOf(text, session);
+    if (problem !== undefined) return `${JSON.stringify(text)} ${problem}`;
   }
   return undefined;
 }
 
-async function runLine(
-  text: string,
-  session: Session,
-  io: WorkloadIo = {},
-): Promise<WorkloadFailure | undefined> {
-  return await scriptWorkload({ file: 'verify', text }, () => {})
-    .start(session, io)
-    .run();
-}
-
 const maxTraceLength = 200;
 
-/** The last command of a line, with its values. The line is run again for it, because `set -x` can change its result. */
-async function traceOf(text: string, session: Session): Promise<string> {
-  const printed: string[] = [];
-  const failure = await runLine(`set -x; ${text}`, session, { err: (each) => printed.push(each) });
-  const last = failure && printed.findLast((each) => each.startsWith('+ '));
-  return last === undefined ? '' : ` (${last.trim().replaceAll('\n', '\\n').slice(0, maxTraceLength)})`;
+async function problemOf(text: string, session: Session): Promise<string | undefined> {
+  let lastCommand = '';
+  // After `!` or in `$(...)`, a command that cannot run may make the line succeed.
+  const missing: string[] = [];
+  const io: WorkloadIo = {
+    onTrace: (command) => {
+      lastCommand = command;
+    },
+    onNotFound: (message) => missing.push(message),
+  };
+  const failure = await scriptWorkload({ file: 'verify', text }, () => {})
+    .start(session, io)
+    .run();
+  if (failure === undefined) return missing.length > 0 ? `cannot be checked: ${missing[0]}` : undefined;
+  const hasValues = /[$`]/.test(text) && !failure.wasStopped && lastCommand !== '';
+  const values = hasValues ? ` (+ ${lastCommand.replaceAll('\n', '\\n').slice(0, maxTraceLength)})` : '';
+  return `fails: ${failure.message.replace(`${text}: `, '')}${values}`;
 }

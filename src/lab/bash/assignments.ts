@@ -1,6 +1,7 @@
 // Assignments: `x=1`, `x+=2`, `a=(1 2 [5]=6)`.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import type { Argument } from './array-arguments.ts';
 import { fieldsOf, textOf } from './expand.ts';
 import type { Shell } from './shell.ts';
 import type { Assignment, Part, WordNode } from './syntax.ts';
@@ -85,7 +86,8 @@ function mergeLiterals(parts: readonly Part[]): readonly Part[] {
 }
 
 /** Parses an argument of `declare` or `export`, such as `x=1` or `a=(1 2)`; undefined for a bare name. */
-export function assignmentIn({ parts }: WordNode): Assignment | undefined {
+export function assignmentIn({ parts, assignment }: Argument): Assignment | undefined {
+  if (assignment !== undefined) return assignment;
   const [first, ...others] = mergeLiterals(
     parts.map((part): Part => (part.type === 'Glob' ? { type: 'Literal', value: part.pattern } : part)),
   );
@@ -93,41 +95,11 @@ export function assignmentIn({ parts }: WordNode): Assignment | undefined {
   const [start, name = '', plus] = /^([A-Za-z_]\w*(?:\[[^\]]*\])?)(\+?)=/.exec(first.value) ?? [];
   if (start === undefined) return undefined;
   const rest: readonly Part[] = [{ type: 'Literal', value: first.value.slice(start.length) }, ...others];
-  const [open] = rest;
-  const last = rest.at(-1);
-  const isArray =
-    open?.type === 'Literal' &&
-    open.value.startsWith('(') &&
-    last?.type === 'Literal' &&
-    last.value.endsWith(')');
   return {
     type: 'Assignment',
     name,
     append: plus === '+',
-    value: isArray ? null : { type: 'Word', parts: [...rest] },
-    array: isArray ? wordsBetween(rest) : null,
+    value: { type: 'Word', parts: [...rest] },
+    array: null,
   };
-}
-
-/** Splits `(1 "2 3")` into words, at the whitespace in its literals. */
-function wordsBetween(parts: readonly Part[]): WordNode[] {
-  const words: WordNode[] = [];
-  let word: Part[] = [];
-  const finish = (): void => {
-    if (word.length > 0) words.push({ type: 'Word', parts: word });
-    word = [];
-  };
-  for (const [i, part] of parts.entries()) {
-    if (part.type !== 'Literal') {
-      word.push(part);
-      continue;
-    }
-    const text = part.value.slice(i === 0 ? 1 : 0, i === parts.length - 1 ? -1 : undefined);
-    for (const [j, piece] of text.split(/\s+/).entries()) {
-      if (j > 0) finish();
-      if (piece !== '') word.push({ type: 'Literal', value: piece });
-    }
-  }
-  finish();
-  return words;
 }

@@ -273,7 +273,7 @@ function* runCompound(
       return yield* runCase(shell, command);
     case 'ArithmeticCommand': {
       const text = command.expression.originalText ?? '';
-      if (shell.options.has('xtrace')) yield* trace(shell, `(( ${text.trim()} ))`);
+      if (shell.isTraced) yield* trace(shell, `(( ${text.trim()} ))`);
       return Number((yield* expandArithmetic(shell, text)) === 0n);
     }
     case 'ConditionalCommand':
@@ -283,6 +283,7 @@ function* runCompound(
 
 /** Prints a line of `set -x`. */
 export function* trace(shell: Shell, text: string): Fiber<void> {
+  shell.system.onTrace?.(text);
   if (shell.options.has('xtrace')) yield* shell.write(2, `${shell.variables.text('PS4') ?? '+ '}${text}\n`);
 }
 
@@ -317,7 +318,7 @@ function* runFor(shell: Shell, { variable, words, body }: Command<'For'>): Fiber
   const values = words === null ? shell.positional : yield* fieldsOf(shell, words);
   shell.status = 0;
   for (const value of values) {
-    if (shell.options.has('xtrace')) {
+    if (shell.isTraced) {
       yield* trace(shell, `for ${variable} in ${values.map(quoteIfNeeded).join(' ')}`);
     }
     shell.assign(variable, value);

@@ -27,14 +27,18 @@ export function locate(shell: Shell, name: string): Lookup {
     if ((node.mode & 0o111) === 0) return { problem: 'Permission denied', status: 126 };
     return { path, program: programAt(system, files.realPath(path) ?? path) };
   }
+  const path = findOnPath(shell, name);
+  if (path !== undefined) return { path, program: programAt(system, files.realPath(path) ?? path) };
+  return { problem: system.whyNotInstalled?.(name) ?? 'command not found', status: 127 };
+}
+
+export function findOnPath(shell: Shell, name: string): string | undefined {
   for (const folder of (shell.variables.text('PATH') ?? defaultPath).split(':')) {
     const path = shell.path(`${folder || '.'}/${name}`);
-    const node = files.find(path);
-    if (node?.kind === 'file' && (node.mode & 0o111) !== 0) {
-      return { path, program: programAt(system, files.realPath(path) ?? path) };
-    }
+    const node = shell.files.find(path);
+    if (node?.kind === 'file' && (node.mode & 0o111) !== 0) return path;
   }
-  return { problem: system.whyNotInstalled?.(name) ?? 'command not found', status: 127 };
+  return undefined;
 }
 
 /** Built-in programs are in `/usr/bin`. A script elsewhere may have the same name as one. */

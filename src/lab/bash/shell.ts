@@ -47,6 +47,8 @@ export interface System {
   readonly onFailure?: ((failure: CommandFailure) => void) | undefined;
   /** Receives the error message of a program that has failed, also if the script handles or hides it. */
   readonly onError?: ((failure: CommandFailure) => void) | undefined;
+  /** Receives what `set -x` would print, without the script noticing. */
+  readonly onTrace?: ((text: string) => void) | undefined;
 }
 
 export interface CommandFailure {
@@ -270,6 +272,10 @@ export class Shell {
   /** Reports the error message of a program. A trap runs because of another failure, so its own do not count. */
   reportError(failure: CommandFailure): void {
     if (!this.isInTrap) this.system.onError?.({ ...failure, place: this.place });
+  }
+
+  get isTraced(): boolean {
+    return this.options.has('xtrace') || this.system.onTrace !== undefined;
   }
 
   get isInFunction(): boolean {

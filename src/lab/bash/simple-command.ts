@@ -35,7 +35,7 @@ export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> 
     }
     return 0;
   }
-  const isTraced = shell.options.has('xtrace');
+  const { isTraced } = shell;
   if (isTraced && !isDeclaring && assignments.length === 0)
     yield* trace(shell, words.map(quoteIfNeeded).join(' '));
   if (redirections.length + assignments.length === 0 && !isDeclaring) {
@@ -70,7 +70,7 @@ export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> 
 function* assignAll(shell: Shell, assignments: SimpleCommand['assignments']): Fiber<number> {
   for (const assignment of assignments) {
     yield* assignTo(shell, assignment);
-    if (shell.options.has('xtrace')) yield* traceAssignment(shell, assignment.name);
+    if (shell.isTraced) yield* traceAssignment(shell, assignment.name);
   }
   return shell.substitutionStatus ?? 0;
 }

@@ -2,6 +2,7 @@
 // variable.
 
 import { parse, type ScriptNode, type StatementNode, serialize, type WordNode } from 'just-bash';
+import { restoreArrays, withArrayMarks, withoutArrayMarks } from './array-arguments.ts';
 
 export type { ScriptNode, StatementNode, WordNode };
 export type PipelineNode = StatementNode['pipelines'][number];
@@ -33,16 +34,21 @@ export class ShellSyntaxError extends Error {
 /** @throws ShellSyntaxError */
 export function parseBash(text: string): ScriptNode {
   // Normalise Windows line endings.
-  let source = text.replaceAll('\r\n', '\n');
+  const original = text.replaceAll('\r\n', '\n');
+  let source = withArrayMarks(original);
+  const hasArrays = source !== original;
   // The parser loops forever on such a word, which is invalid in bash too.
   if (/\}\S*\$\{\[/.test(source)) throw new ShellSyntaxError('bad substitution', 1, false);
   const guarded = source.includes(braceGuard) ? source : source.replace(beforeBraces, braceGuard);
   const isGuarded = guarded !== source;
+  const unmarked = (each: string): string =>
+    withoutArrayMarks(isGuarded ? each.replaceAll(braceGuard, '') : each);
   source = guarded;
   for (;;) {
     try {
       const script = parse(source);
-      if (isGuarded) removeBraceGuards(script);
+      if (hasArrays) restoreArrays(script, original, parseIfValid);
+      if (hasArrays || isGuarded) changeStrings(script, unmarked);
       return script;
     } catch (error) {
       if (!(error instanceof Error)) throw error;
@@ -50,9 +56,18 @@ export function parseBash(text: string): ScriptNode {
         withoutSelect(source, error.message) ??
         withoutLoneGroup(source, error.message) ??
         withoutFalseAssignment(source, error.message);
-      if (marked === undefined) throw problem(error.message.replaceAll(braceGuard, ''), source);
+      if (marked === undefined) throw problem(unmarked(error.message), source);
       source = marked;
     }
+  }
+}
+
+function parseIfValid(text: string): ScriptNode | undefined {
+  try {
+    return parseBash(text);
+  } catch (error) {
+    if (error instanceof ShellSyntaxError) return undefined;
+    throw error;
   }
 }
 
@@ -63,10 +78,10 @@ export function parseBash(text: string): ScriptNode {
 const braceGuard = '\ufdd0';
 const beforeBraces = /(?<=^|[\s;&|(<>`])(?=\{(?!\\\n)[^\s;&|<>]{0,200}[\\"'$`])/g;
 
-function removeBraceGuards(node: object): void {
+function changeStrings(node: object, change: (text: string) => string): void {
   for (const [key, value] of Object.entries(node)) {
-    if (typeof value === 'string') Reflect.set(node, key, value.replaceAll(braceGuard, ''));
-    else if (typeof value === 'object' && value !== null) removeBraceGuards(value);
+    if (typeof value === 'string') Reflect.set(node, key, change(value));
+    else if (typeof value === 'object' && value !== null) changeStrings(value, change);
   }
 }
 
@@ -136,13 +151,7 @@ function problem(message: string, source: string): ShellSyntaxError {
 
 /** The delimiter of a here-document that the text leaves open; undefined if there is none, or if the text does not parse. */
 export function openHeredoc(text: string): string | undefined {
-  if (!text.includes('<<')) return undefined;
-  try {
-    return openHeredocIn(parseBash(`${text}\n`));
-  } catch (error) {
-    if (error instanceof ShellSyntaxError) return undefined;
-    throw error;
-  }
+  return text.includes('<<') ? openHeredocIn(parseIfValid(`${text}\n`)) : undefined;
 }
 
 function openHeredocIn(node: unknown): string | undefined {

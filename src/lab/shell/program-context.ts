@@ -41,9 +41,12 @@ export interface ProgramContext {
   /** Other terminals may run commands at the same time. */
   readonly isShared?: true;
   readonly onFailure?: System['onFailure'];
+  readonly onTrace?: System['onTrace'];
   readonly onError?: System['onError'];
   /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
   readonly skipsLab?: ((args: readonly string[]) => boolean) | undefined;
+  /** The virtual time before which a `lab` command does not start. */
+  readonly holdsLabUntil?: ((args: readonly string[]) => number) | undefined;
   /** Additional programs, by name. */
   readonly programs?: readonly (readonly [string, Program])[];
   /** Records the commands of a script as a plan. */

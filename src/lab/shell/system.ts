@@ -58,6 +58,7 @@ export class LabSystem implements System {
   readonly evaluate = evaluate;
   readonly onFailure: System['onFailure'];
   readonly onError: System['onError'];
+  readonly onTrace: System['onTrace'];
   readonly #interrupt: Interrupt;
   readonly #history: () => readonly string[];
   readonly #programs: ReadonlyMap<string, Program>;
@@ -72,6 +73,7 @@ export class LabSystem implements System {
     this.session = session;
     this.onFailure = surroundings.onFailure;
     this.onError = surroundings.onError;
+    this.onTrace = surroundings.onTrace;
     this.processes = sibling?.processes ?? new Processes();
     this.#interrupt = interrupt;
     this.#recorder = surroundings.recorder;

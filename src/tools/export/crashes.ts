@@ -2,6 +2,7 @@
 
 import { endOf, type FaultSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
+import type { Workload } from '../run/workload.ts';
 
 function isTooShort({ kind, duration = bootTime }: ScheduledFault): boolean {
   return kind === 'restart' || (kind === 'crash' && duration < bootTime);
@@ -21,4 +22,22 @@ export function withRealCrashes(schedule: FaultSchedule): FaultSchedule {
     ),
     ...(schedule.leaders && { leaders: schedule.leaders.map(moved) }),
   });
+}
+
+/** After its own `lab crash`, its `lab restart` or `lab repair` waits for the rest of a boot. runner/workload.sh does the same. */
+export function waitingForBoots(workload: Workload): Workload {
+  return {
+    ...workload,
+    start: (session, io) => {
+      const offUntil = new Map<string, number>();
+      const holdsLabUntil = ([command, ...rest]: readonly string[]): number => {
+        const hosts = command === 'repair' ? [...offUntil.keys()] : rest.flatMap((each) => each.split(','));
+        if (command === 'crash')
+          for (const host of hosts) offUntil.set(host, session.swarm.world.now + bootTime);
+        if (command !== 'restart' && command !== 'repair') return 0;
+        return Math.max(0, ...hosts.map((host) => offUntil.get(host) ?? 0));
+      };
+      return workload.start(session, { ...io, holdsLabUntil });
+    },
+  };
 }

@@ -56,6 +56,7 @@ export function guardLines(name: string, { files, hiddenVariables, unsafeLines }
     ...[...files.checked].map(([path, text]) =>
       declaration('checked', path, text === undefined ? 'absent' : sha256(text).slice(0, checksumDigits)),
     ),
+    ...[...files.windowsScripts].map((path) => declaration('windows_script', path)),
     ...(hiddenVariables.size > 0 ? [declaration('hide', ...hiddenVariables)] : []),
     ...unsafeLines.map((line) => declaration('unsafe', lineText(line))),
   ];

@@ -14,7 +14,7 @@ import { minute, second } from '../../simulation/model/duration.ts';
 import { workloadSucceeds } from '../run/check-test.ts';
 import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 import { allowedPrograms } from './audit/commands.ts';
-import { withRealCrashes } from './crashes.ts';
+import { waitingForBoots, withRealCrashes } from './crashes.ts';
 import { kindLine, neededFor } from './fault-functions.ts';
 import { headerOf } from './header.ts';
 import { type LabStep, labStep, noHandOver } from './lab-steps.ts';
@@ -48,7 +48,7 @@ export interface ExportedTest {
   readonly text: string;
   /** What is not carried over. The top of the script says the same. */
   readonly notes: readonly string[];
-  /** The predictions that depend on the seed, one sentence each. */
+  /** Why a real swarm may not confirm the predictions, one sentence each. */
   readonly doubts: readonly string[];
   /** Those that `allowsUnsafe` has let through, each with its place. */
   readonly unsafeLines: readonly string[];
@@ -63,10 +63,17 @@ const lateness = 30 * second;
 
 const restartingKinds: readonly FaultKind[] = ['reboot', 'daemon-restart'];
 const startTimeNote = `swarmlab's machines reboot in ${timeText(bootTime)} and its engines start at once: the real ones take their own time`;
+const ownCrashNote = `a real machine has to boot, so in the script and its prediction, \`lab restart\` and \`lab repair\` wait until ${timeText(bootTime)} after \`lab crash\``;
+const failsAloneWarning =
+  'the workload fails without any fault, so the script can confirm nothing: make it pass in swarmlab first';
 
 /** @throws ScenarioFailure if the test cannot be carried over */
 export async function exportTest(original: ExportRequest): Promise<ExportedTest> {
-  const request = { ...original, schedule: original.schedule && withRealCrashes(original.schedule) };
+  const request = {
+    ...original,
+    test: { ...original.test, workload: waitingForBoots(original.test.workload) },
+    schedule: original.schedule && withRealCrashes(original.schedule),
+  };
   const { name, source, test, schedule = emptySchedule, skipsRepair } = request;
   if (schedule.requestFaults !== undefined || schedule.faults.some(({ request }) => request !== undefined))
     throw new ScenarioFailure(
@@ -104,6 +111,7 @@ export async function exportTest(original: ExportRequest): Promise<ExportedTest>
       : [
           `a real machine has to boot, so each crash lasts at least ${timeText(bootTime)}: the script and its prediction have "${scheduleText(schedule, usualName)}"`,
         ]),
+    ...(labCalls.some(([command]) => command === 'crash') ? [ownCrashNote] : []),
     ...workload.notes,
     ...[...steps.values()].flatMap(({ note }) => note ?? []),
     ...properties.flatMap((property) => {
@@ -152,6 +160,7 @@ export async function exportTest(original: ExportRequest): Promise<ExportedTest>
     '',
     '# kind KIND INJECTION REPAIR: the functions of each kind of fault.',
     ...kinds.map(kindLine),
+    declaration('boots_in', secondsWord(bootTime)),
     declaration('needs', ...needed),
     '',
     '# property TEXT PREDICTION OPERATOR LIMIT CONDITION...',
@@ -162,6 +171,7 @@ export async function exportTest(original: ExportRequest): Promise<ExportedTest>
       predictionText(outcome.workload, { doubt: workloadDoubt }),
       secondsWord(2 * workloadEnd + 15 * minute),
     ),
+    declaration('expect_services', String(services.length)),
     '',
     '# step COMMAND ACTION...: what a `lab` command of the workload does here.',
     ...[...steps].flatMap(([line, { action }]) =>
@@ -193,6 +203,7 @@ export async function exportTest(original: ExportRequest): Promise<ExportedTest>
   ].flatMap(([what, doubt]) =>
     doubt === undefined ? [] : `"${what}" is ${doubt}, so a real swarm may give either verdict`,
   );
+  if (checked.run.failure !== undefined && kinds.length === 0) doubts.push(failsAloneWarning);
   const predictions = properties.map((each) => `${each.text}: ${predictionText(each, spreadOf(each))}`);
   return { text, notes, doubts, unsafeLines, predictions, outcome };
 }

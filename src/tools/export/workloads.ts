@@ -51,7 +51,6 @@ export function scriptWorkload(
       'the workload does not have your logins: for a private registry, it must call `docker login`',
     ],
     [/\bsudo\b/, 'on this computer, `sudo` runs its command without privileges'],
-    [/\blab restart\b/, 'after `lab restart`, a real machine first has to boot'],
     [/(?<![\w.])\/lab\b/, 'there is no folder /lab: give paths relative to the folder of the script'],
     [
       /^\s*(?:source|\.|bash|sh) +\S|(?:^|[\s(;])\.\/\S+\.sh\b/m,
@@ -68,6 +67,9 @@ export function scriptWorkload(
     labCalls: [],
     notes: [
       ...notes.flatMap(([pattern, note]) => (pattern.test(text) ? note : [])),
+      ...[...audit.files.windowsScripts].map(
+        (path) => `the copy of ${path} has LF line endings and no byte order mark, as swarmlab reads it`,
+      ),
       ...(hiddenVariables.size > 0 ? [hidden] : []),
     ],
     guards: guardLines(name, audit),

@@ -41,6 +41,7 @@ const maxCommandsWithoutPause = 500_000;
 const minPause = second;
 /** A script is stopped once it has polled an unchanged swarm for more than both of these. */
 const pollingLimit = { time: hour, commands: 30_000 };
+const notFoundStatus = 127;
 
 export interface Script {
   /** Its path, for messages. */
@@ -87,7 +88,7 @@ class ScriptExecution implements Execution {
       recorder.onFailure(failure);
       this.#onFailure(failure);
     };
-    const { skipsLab } = io;
+    const { skipsLab, holdsLabUntil, onTrace } = io;
     this.system = new LabSystem({
       session,
       tools: this.#tools,
@@ -96,6 +97,8 @@ class ScriptExecution implements Execution {
       onFailure,
       onError: (failure) => this.#onError(failure),
       skipsLab,
+      holdsLabUntil,
+      onTrace,
       withRealFiles: withNoticeOfWrites,
     });
     this.jobs = jobsOf(session, this.system, this.#tools);
@@ -162,6 +165,7 @@ class ScriptExecution implements Execution {
 
   #onError({ status, words = [], message = '', place }: CommandFailure): void {
     const { faults, swarm } = this.#session;
+    if (status === notFoundStatus) this.#io.onNotFound?.(errorLine(message));
     if (faults.schedule.faults.length === 0 || (status >= firstSignalStatus && message === '')) return;
     const text = `${words.map(quoted).join(' ')}: ${errorLine(message) || `exit status ${status}`}`;
     this.#lastErrorUnderFaults = { location: this.location(place), message: text, at: swarm.world.now };

@@ -29,6 +29,12 @@ export interface WorkloadIo {
   readonly onFailure?: (failure: CommandError) => void;
   /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
   readonly skipsLab?: (args: readonly string[]) => boolean;
+  /** For a script: the virtual time before which a `lab` command does not start. */
+  readonly holdsLabUntil?: (args: readonly string[]) => number;
+  /** For a script: receives each command with its values, as `set -x` would print it. */
+  readonly onTrace?: (text: string) => void;
+  /** For a script: receives the error of each command that is not found, also if the script handles it. */
+  readonly onNotFound?: (message: string) => void;
   /** Abandons the workload once it is true, as when a command waits for ever because of a fault that lasts. */
   readonly isOverdue?: (session: Session) => boolean;
 }

@@ -112,6 +112,20 @@ describe.runIf(hasDocker && allowsNamespaces)('a confined program', { timeout: 6
     for (const seen of [requests, local.requests]) expect(seen.join()).toContain('DELETE');
   });
 
+  test('leaves no file in place of a socket that vanishes, and removes nothing else', async () => {
+    const { campaign, home, write } = scratch();
+    const paths = ['gone', 'replaced', 'kept'].map((name) => join(home, name));
+    for (const path of paths) await mockEngine(path);
+    const [gone, replaced] = paths;
+    write(
+      'bin/bwrap',
+      `#!/bin/sh\nrm '${gone}' '${replaced}'; : >'${replaced}'; exec '${findProgram('bwrap')}' "$@"`,
+    );
+    vi.stubEnv('PATH', `${home}/bin:${process.env.PATH}`);
+    expect((await campaign('docker service ls', { confine: true })).out).toContain('1 passed');
+    expect(paths.map(existsSync)).toEqual([false, true, true]);
+  });
+
   test('can be killed and run again, and its death by a signal is seen', async () => {
     scratch();
     const program = {

@@ -99,6 +99,10 @@ test.each<[Partial<ProgramFlags>, number, string]>([
   [{ verify: ['false'], faults: 'lose response to request 2', allowExit: [3] }, 0, 'is not verified'],
   [{ verify: [scaled.replace('= 3', '= 4')] }, 1, ' 3 = 4 '],
   [{ verify: ['[[ $(docker node ls -q | wc -l) -eq 4 ]]'] }, 1, '(+ [[ 3 -eq 4 ]])'],
+  [{ verify: ['docker network create n; [[ $? == 7 ]]'] }, 1, '(+ [[ 0 == 7 ]])'],
+  [{ verify: ['[[ $({ echo a; } 2>&1) == b ]]'] }, 1, '(+ [[ a == b ]])'],
+  [{ verify: ['! dokcer secret inspect pw 2>/dev/null'] }, 1, 'cannot be checked: dokcer: command not found'],
+  [{ verify: ['! docker secret inspect pw'] }, 0, '1 passed'],
   [{ verify: ['if'] }, 1, 'syntax error'],
 ])('a check of the final state with %j', async (flags, code, text) => {
   const result = await campaign(twoReads, { faults: 'none', ...flags });

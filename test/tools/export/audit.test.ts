@@ -7,6 +7,7 @@ import { WorkloadFiles } from '../../../src/tools/run/workload-files.ts';
 
 const texts = {
   '.env': '# settings\r\nTAG=1\r\nOUT=out\r\n',
+  'old-mac.env': 'TAG=1\rOUT=out\r',
   'path.env': 'PATH=/usr/bin\n',
   'data.env': 'OUT=/srv/data\n',
   'lib.sh': 'log() { echo "$*" >>deploy.log; }\n',
@@ -58,4 +59,8 @@ test('names the line in a function, a substitution, a trap and a called script',
 test("hides only those of the operator's variables that could make a line unsafe", () => {
   const text = `rm -f "\${LOG:-a.log}" $MORE; for f in $LIST; do rm "$f"; done; echo $NOTE; docker service update --image "web:$TAG" web`;
   expect(guardLines('a.sh', audit(text))).toContain('hide MORE LOG LIST');
+});
+
+test('names the path that a variable leads to', () => {
+  expect(audit('L=/var/log/$(date +%F).log; echo >$L').unsafeLines[0]?.reason).toContain('/var/log/*.log');
 });

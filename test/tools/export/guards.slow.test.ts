@@ -56,6 +56,25 @@ lab wait until 'docker node ls' --timeout 1m30s
   });
 });
 
+test('a sourced file from Windows has the values that were checked', async () => {
+  const [folder, swarm] = [new Folder(), new MockSwarm()];
+  const saved = '\ufeffA=1\r\nB=2\r\n';
+  const file = folder.write('a.env', saved);
+  const { script, err } = await folder.export('a.sh', `${solo}cp a.env b.env; source b.env; echo "[$A$B]"`);
+  expect(err).not.toContain('not installed');
+  expect(swarm.run(script, folder.path).output).toContain('[12]');
+  expect(readFileSync(file, 'utf8')).toBe(saved);
+});
+
+test('confirms nothing on a swarm that lacks the services of the workload', async () => {
+  const [folder, swarm] = [new Folder(), new MockSwarm()];
+  const { script } = await folder.export('a.sh', `${solo}docker service create -d --name web nginx`);
+  expect(swarm.run(script, folder.path)).toEqual({
+    status: 1,
+    output: expect.stringMatching(/fewer services than in swarmlab, 0 of 1.*\nNot confirmed/),
+  });
+});
+
 test('a change of PATH is refused, and with the flag does not switch the guards off', async () => {
   const [folder, swarm] = [new Folder(), new MockSwarm()];
   const text = `${solo}PATH=${swarm.root}/bin:$PATH\nssh manager1 hostname\ndocker --context prod service rm web\ntrue`;

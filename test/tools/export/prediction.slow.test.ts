@@ -91,3 +91,19 @@ test('no crash is shrunk or exported to less than a boot', async () => {
     scheduleText(withRealCrashes(parseSchedule('', 'restart a; crash a at 5s for 10s; pause b at 20s'))),
   ).toBe('crash a at 0s for 30s; crash a at 35s for 30s; pause b at 1m10s');
 });
+
+test.each(['lab restart worker1', 'sleep 20; lab repair'])(
+  "the workload's own crash lasts for a boot before `%s`",
+  async (end) => {
+    const folder = new Folder();
+    const { err } = await folder.export('a.sh', `${pinned}lab crash worker1; ${end}`);
+    expect(err).toMatch(/wait until 30s after.*violated, outage 3\d\.\d s/s);
+    expect((await folder.simulate(pair + confirm)).output).toMatch(
+      /this swarm: +violated, outage 3\d\.\d s.*\nConfirmed/s,
+    );
+  },
+);
+
+test('warns of a workload that fails by itself', async () => {
+  expect((await new Folder().export('a.sh', `${pair}false`)).err).toContain('can confirm nothing');
+});

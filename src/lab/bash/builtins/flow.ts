@@ -7,7 +7,7 @@ import { Exit, LoopControl, Return, ShellError } from '../errors.ts';
 import { FileSystemError } from '../files.ts';
 import { evaluateText, nested, runUntilReturn } from '../lifecycle.ts';
 import { signals } from '../processes.ts';
-import { locate, runText } from '../programs.ts';
+import { findOnPath, locate, runText } from '../programs.ts';
 import { quotedWord } from '../quote.ts';
 import { openInput } from '../redirect.ts';
 import type { Shell } from '../shell.ts';
@@ -56,8 +56,8 @@ export function* source(shell: Shell, args: readonly string[]): Fiber<number> {
   const { frames, name, positional: before, lineOffset } = shell;
   let text: string;
   try {
-    const found = file.includes('/') ? undefined : locate(shell, file);
-    text = yield* openInput(shell, found !== undefined && 'path' in found ? found.path : file).all();
+    const found = file.includes('/') ? undefined : findOnPath(shell, file);
+    text = yield* openInput(shell, found ?? file).all();
   } catch (error) {
     if (!(error instanceof FileSystemError)) throw error;
     yield* shell.printError(`${file}: ${error.message}`);

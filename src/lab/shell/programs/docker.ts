@@ -81,9 +81,11 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
 }
 
 export function labProgram(surroundings: ProgramContext): Program {
-  const { session, skipsLab, withRealFiles = (terminal) => terminal } = surroundings;
+  const { session, skipsLab, holdsLabUntil, withRealFiles = (terminal) => terminal } = surroundings;
   return reporting('lab', surroundings, function* (args, terminal) {
     if (skipsLab?.(args)) return 0;
+    const start = holdsLabUntil?.(args) ?? 0;
+    if (start > session.swarm.world.now) yield* sleepUntil(start);
     return yield* lab(args, session, withRealFiles(withWordWrap(terminal)));
   });
 }

@@ -9,18 +9,12 @@ import {
   type ScriptNode,
   ShellSyntaxError,
 } from '../../../lab/bash/syntax.ts';
-import { defaultIfs, guardedPath, setArguments } from './builtins.ts';
+import { assign, defaultIfs, guardedPath, setArguments } from './builtins.ts';
 import { checkCommand, hasRule } from './commands.ts';
 import { type Context, Unsafe } from './context.ts';
 import { followCompound, followStatements } from './control-flow.ts';
 import { includeNamed, type ScratchFiles } from './files.ts';
-import {
-  argumentsOf,
-  checkAssignment,
-  checkRedirections,
-  printedBy,
-  withArraysApart,
-} from './simple-command.ts';
+import { argumentsOf, arraysOf, assignedBy, checkRedirections, printedBy } from './simple-command.ts';
 import {
   homeFolder,
   inheritedIn,
@@ -110,7 +104,7 @@ export class Audit implements Context {
       file === undefined
         ? { ...this.#place, isInString: true }
         : { file, lines: text.split('\n'), line: 1, isInString: false };
-    this.#at(place, () => followStatements(this, parseBash(withArraysApart(text)).statements));
+    this.#at(place, () => followStatements(this, parseBash(text).statements));
   }
 
   trap(text: string): void {
@@ -200,13 +194,15 @@ export class Audit implements Context {
   #simple(command: Command<'SimpleCommand'>): void {
     const { variables } = this;
     const lines = argumentsOf(command, this);
+    const arrays = arraysOf(command, this);
     const temporary = command.name === null ? [] : command.assignments.map(({ name }) => name);
     const before = temporary
       .flatMap((name) => [name, `export ${name}`])
       .map((name) => [name, variables.get(name)] as const);
-    for (const each of command.assignments) checkAssignment(each, this);
+    for (const each of command.assignments) assign(each.name, assignedBy(each, this), this);
     for (const name of temporary) variables.markExported(name);
     variables.either(...lines.flatMap((args) => this.#calls(args)).map((call) => () => this.#attempt(call)));
+    for (const [name, values] of arrays) assign(name, values, this);
     for (const [name, values] of before) variables.set(name, values);
   }
 

@@ -100,6 +100,7 @@ export function runFile(file: string, context: Context): void {
       );
     if (texts.some((text) => /^#!(?!.*\b(?:ba|da)?sh\b)|\0/.test(text)))
       throw new Unsafe(`it runs a program that is no shell script: ${onMachine(context)}`);
+    for (const text of texts) files.markAsScript(text);
     return (texts.length === 0 ? [''] : texts).map(
       (text) => () => variables.catchJumps(() => context.evaluate(text, relative(path))),
     );

@@ -4,7 +4,16 @@ import { decodeFile } from '../../../lab/base/file-text.ts';
 import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { FileSystemError, type FileTree } from '../../../lab/bash/files.ts';
 import { type Context, onMachine, Unsafe } from './context.ts';
-import { anyName, isWithin, ownProcess, plain, resolved, scratchFolder, startFolder } from './values.ts';
+import {
+  anyName,
+  isWithin,
+  ownProcess,
+  plain,
+  resolved,
+  scratchFolder,
+  shown,
+  startFolder,
+} from './values.ts';
 
 const wildcard = new RegExp(`[*?[(${anyName}${ownProcess}].*`, 's');
 
@@ -14,6 +23,8 @@ export class ScratchFiles {
   readonly copies = new Map<string, 'copy' | 'folder'>();
   /** The files whose content the audit relies on, by relative path. Undefined for one that must not exist. */
   readonly checked = new Map<string, string | undefined>();
+  /** The scripts whose copies have to lose their carriage returns or byte order mark, by relative path. */
+  readonly windowsScripts = new Set<string>();
   /** What the workload may have put into each path: the texts, with undefined for an unknown one. */
   readonly #written = new Map<string, Set<string | undefined>>();
 
@@ -55,6 +66,16 @@ export class ScratchFiles {
     }
   }
 
+  /** Notes that a text of `textsOf` is run. The real bash has to read it as swarmlab's does. @throws Unsafe */
+  markAsScript(text: string): void {
+    for (const [path, saved] of this.checked) {
+      if (saved === undefined || decodeFile(saved) !== text) continue;
+      if (saved.replace(/^\ufeff/, '') !== text)
+        throw new Unsafe(`bash cannot read ${path}: save it as UTF-8, with LF or CRLF line endings`);
+      if (/^\ufeff|\r\n/.test(saved)) this.windowsScripts.add(path);
+    }
+  }
+
   #writesTo(path: string): readonly (string | undefined)[] {
     return [...this.#written].flatMap(([target, texts]) => {
       const isHit = wildcard.test(target)
@@ -91,9 +112,11 @@ export function requireInScratch(path: string, context: Context): readonly strin
   return (path === '' ? [] : pathsOf(path, context)).map((each) => {
     if (each !== undefined && isWithin(scratchFolder, each)) return each;
     const problem =
-      each === undefined ? 'is not known before the script runs' : 'can be outside the scratch folder';
+      each === undefined
+        ? 'is not known before the script runs'
+        : `${shown(path)} can be outside the scratch folder`;
     throw new Unsafe(
-      `its path ${problem}: use a fixed relative path or \`mktemp\`, or ${onMachine(context)}`,
+      `its path ${problem}: use a relative path, a pattern or \`mktemp\`, or ${onMachine(context)}`,
     );
   });
 }

@@ -4,6 +4,10 @@ import type { Context } from './context.ts';
 import { pathsOf } from './files.ts';
 import { anyName, anyText, isKnown, ownProcess, temporaryFolder, unknown, type Values } from './values.ts';
 
+/** The name of a service has neither dots nor slashes. */
+const listsServices =
+  /^(?:service (?:ls|list)|stack services)(?: \w\S*)? (?:-q|--quiet|--format[ =]\{\{ ?\.(?:Name|ID) ?\}\})(?: \w\S*)?$/;
+
 /** @param args a command that is no function */
 export function outputOf([name, ...args]: readonly string[], context: Context): Values {
   const operands = args.filter((arg) => !arg.startsWith('-'));
@@ -33,6 +37,11 @@ export function outputOf([name, ...args]: readonly string[], context: Context): 
       return args.some((arg) => /^\+(?:[\w:-]|%[YymdHMSsFTN])(?:[\w:.-]|%[YymdHMSsFTN])*$/.test(arg))
         ? [anyName]
         : unknown;
+    case 'hostname':
+    case 'whoami':
+      return args.every((arg) => name === 'hostname' && arg === '-s') ? [anyName] : unknown;
+    case 'docker':
+      return listsServices.test(args.join(' ')) ? ['', anyName, `${anyName}\n${anyName}`] : unknown;
     case 'seq':
       return operands.length === args.length ? [`${anyName} ${anyName}`] : unknown;
     case 'jobs':

@@ -1,5 +1,6 @@
 // Expands the assignments, arguments and redirections of one command.
 
+import type { Argument } from '../../../lab/bash/array-arguments.ts';
 import type { Assignment, Command, CommandNode, ScriptNode, WordNode } from '../../../lab/bash/syntax.ts';
 import { assign, declarations } from './builtins.ts';
 import { isHarmless } from './commands.ts';
@@ -27,14 +28,14 @@ import {
 
 type SimpleCommand = Command<'SimpleCommand'>;
 
-export function checkAssignment({ name, value, array, append }: Assignment, context: Context): void {
+export function assignedBy({ name, value, array, append }: Assignment, context: Context): Values {
   const values =
     array === null
       ? expandText(value ?? { parts: [] }, context)
       : expandArguments(array, context).map((list) => (list.includes(']=') ? anyWords : list));
   const old = context.variables.get(name);
   const both = append ? combinations([old, values], array === null ? '' : separator) : values;
-  assign(name, both.map(withoutRepeats), context);
+  return both.map(withoutRepeats);
 }
 
 /** @returns each list of arguments that the command may have, with its name */
@@ -56,20 +57,18 @@ export function argumentsOf({ name, args }: SimpleCommand, context: Context): re
   });
 }
 
-const arrayDeclaration =
-  /((?:^|[;{]|\bthen|\bdo)[ \t]*(?:local|declare|typeset|readonly|export)(?: +-\w+)* +)(\w+)=\(/gm;
-
-/** The parser loses parts of `local list=(...)`, but not of `local list; list=(...)`. */
-export function withArraysApart(text: string): string {
-  return text.replace(arrayDeclaration, '$1$2; $2=(');
+/** The names and values of arguments such as that of `local list=(...)`. */
+export function arraysOf({ args }: SimpleCommand, context: Context): readonly (readonly [string, Values])[] {
+  return args.flatMap(({ assignment }: Argument) =>
+    assignment === undefined ? [] : [[assignment.name, assignedBy(assignment, context)] as const],
+  );
 }
 
-/** An argument of `local` or its like. */
-function declaredBy(word: WordNode, context: Context): Values {
+/** An argument of `local` or its like. Of an array it has only the name. */
+function declaredBy(word: Argument, context: Context): Values {
+  if (word.assignment !== undefined) return [word.assignment.name];
   const [first] = word.parts;
   if (first?.type !== 'Literal' || !/^\w+\+?=/.test(first.value)) return expandArgument(word, context);
-  if (/^\w+\+?=\((?!\))/.test(first.value))
-    throw new Unsafe('the export cannot read an array there: assign it on a line of its own');
   return expandText(word, context).map((value) => value.replace(/^(\w+\+?=)[~(].*/s, `$1${anyWords}`));
 }
 

@@ -10,7 +10,7 @@ import { anyName, isKnown } from './values.ts';
 /** No argument makes them write a file, start a program or use the network. */
 export const harmlessTools =
   words(`base64 basename bc cat clear cmp column comm cut df diff dirname du egrep envsubst expand expr
-  fgrep fold free grep head id join jq ls md5sum nl nproc od paste printenv readlink realpath rev seq sha1sum sha256sum sha512sum
+  fgrep fold free grep head id join jq ls md5sum nl nproc od paste printenv ps readlink realpath rev seq sha1sum sha256sum sha512sum
   sleep stat strings tac tail tput tr uname unexpand uptime wc which whoami yes zcat`);
 
 /** For a tool that changes its operands, but not their content. */
@@ -125,6 +125,7 @@ export const tools: Readonly<Record<string, Rule>> = {
   touch: touching('a c m d,date= t='),
   chmod: touching('R,recursive f v,verbose r w x'),
   date: querying('u,utc d,date= r,reference= R,rfc-email I,iso-8601=? rfc-3339=', /^\+/),
+  flock: querying('n,nonblock s,shared x,e,exclusive u,unlock w,wait,timeout=', /^\d+$/),
   hostname: querying('f,fqdn s,short i,ip-address I,all-ip-addresses'),
   openssl: (args, context) =>
     querying('', /^(?:rand|\d+)$/)(

@@ -46,6 +46,13 @@ export function transformed(value: string, change: (text: string) => string): st
   return change(plain(value)) + [...new Set(inheritedIn(value))].map(inherited).join('');
 }
 
+/** For a message, with `*` for what is not known. */
+export function shown(value: string): string {
+  return plain(value)
+    .replaceAll(scratchFolder, 'SCRATCH')
+    .replace(/[\p{Co}\p{Cc}]/gu, '*');
+}
+
 export function isKnown(value: string): boolean {
   return !value.includes(anyText) && !value.includes(anyWords);
 }

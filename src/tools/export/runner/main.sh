@@ -31,7 +31,7 @@ settle() {
 }
 
 run_test() {
-  local text key is_needed=''
+  local text key existing is_needed=''
   local -a eventually=() words
   for key in "${steps[@]}"; do
     read -ra words <<<"$key"
@@ -53,7 +53,10 @@ run_test() {
     problems+=('the workload failed before any fault')
     finish
   fi
-  end_torn_down
+  if existing=$(docker_on "$leader" 3 service ls --format '{{.Name}}' 2>/dev/null); then
+    require_services "$existing"
+    end_torn_down "$existing"
+  fi
   begin_faults
   play_faults
   while is_playing; do tick; done

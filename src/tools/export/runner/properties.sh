@@ -120,10 +120,18 @@ is_decided() {
   else [[ -n ${was_met[$1]-} ]] || ((now > acted_at + ${within[$1]})); fi
 }
 
-# Removing a service as the last act is a teardown, which ends its properties.
+# require_services NAMES: a workload may ignore a failed deploy, and a verdict without its services would prove nothing.
+require_services() {
+  local count
+  count=$(grep -c . <<<"$1")
+  ((workload_status == 0 && count < predicted_services)) || return 0
+  problems+=("the workload has left fewer services than in swarmlab, $count of $predicted_services: see its output above")
+  finish
+}
+
+# end_torn_down NAMES: removing a service as the last act is a teardown, which ends its properties.
 end_torn_down() {
-  local text service existing
-  existing=$(docker_on "$leader" 3 service ls --format '{{.Name}}' 2>/dev/null) || return 0
+  local text service existing=$1
   for text in "${properties[@]}"; do
     [[ ${state[$text]-} == watched && ${condition[$text]} =~ ^(running|responds|converged)\  && -n ${was_met[$text]-} ]] || continue
     read -r _ service _ <<<"${condition[$text]}"

@@ -13,13 +13,17 @@ check_files() {
 
 # A symbolic link could lead out of the scratch folder, so its target is copied.
 fill_scratch_folder() {
-  local path start=$dir/scratch/lab
+  local path text start=$dir/scratch/lab
   mkdir -p "$start" "$dir/scratch/home" "$dir/scratch/tmp" || return
   for path in "${folders[@]}"; do mkdir -p "$start/$path" || return; done
   for path in "${copies[@]}"; do
     mkdir -p "$start/$(dirname "./$path")" && cp -RL "./$path" "$start/$(dirname "./$path")/" || return
   done
   for path in "${!checksum[@]}"; do if [[ ${checksum[$path]} == absent ]]; then rm -f "$start/$path"; fi; done
+  for path in "${windows_scripts[@]}"; do
+    text=$(cat "./$path"; echo .) text=${text%.} text=${text#$'\xef\xbb\xbf'}
+    chmod u+w "$start/$path" && printf %s "${text//$'\r\n'/$'\n'}" >"$start/$path" || return
+  done
   printf '%s\n' "$workload_text" >"$start/${workload_name:-workload.sh}"
 }
 

@@ -18,9 +18,10 @@ declare -a machines=() faults=() properties=() from_the_start=() needed=() compu
 declare -A shape=() is_named=() traits=() steps=() function_of=() repair_of=() wanted_ports=()
 declare -A operator=() within=() condition=() predicted=() why_not=() followed_for=() aim=()
 first_leader='' needs_view='' needs_quorum='' repairs=yes horizon=0 workload_limit=0 predicted_workload=held
+boot_time=0 predicted_services=0
 
 # What the workload may use. Only a script has a $workload_name.
-declare -a allowed=() copies=() folders=() hidden=() unsafe_lines=()
+declare -a allowed=() copies=() folders=() windows_scripts=() hidden=() unsafe_lines=()
 declare -A checksum=()
 workload_name=''
 
@@ -38,7 +39,7 @@ leader='' has_view='' is_dirty='' changed_at=0
 
 # The faults. Those in force are keyed by their call, such as `crash worker1`.
 declare -a due=()
-declare -A holders=() hold_id=() hold_job=() hit=() fault_state=()
+declare -A holders=() hold_id=() hold_job=() hit=() fault_state=() off_until=()
 jobs_started=0 has_faults='' began_at='' acted_at=0 repaired_at=0
 
 # The run, and its results.
@@ -58,6 +59,7 @@ in_scratch_folder() { workload_name=$1; }
 copy() { copies+=("$1"); }
 folder() { folders+=("$1"); }
 checked() { checksum[$1]=$2; }
+windows_script() { windows_scripts+=("$1"); }
 hide() { hidden+=("$@"); }
 unsafe() { unsafe_lines+=("$1"); }
 needs() { needed+=("$@"); }
@@ -70,6 +72,8 @@ stated_from_the_start() { from_the_start+=("$@"); }
 no_repair() { repairs=''; }
 watch_for() { horizon=$(milliseconds "$1"); }
 expect_workload() { predicted_workload=$1 workload_limit=$2; }
+expect_services() { predicted_services=$1; }
+boots_in() { boot_time=$(milliseconds "$1"); }
 step() { steps[$1]=${*:2}; }
 # property TEXT PREDICTION OPERATOR WITHIN CONDITION...
 property() {

@@ -34,7 +34,9 @@ on_lab() {
     sleep | sleep-to | await | assert | refute | end) waiters[$1]="$now ${words[*]}"; return ;;
     inject) inject "${words[@]:1}" ;;
     release) release "${words[@]:1}" ;;
-    fault) lab_fault "${args[0]}" "${words[@]}" ;;
+    fault)
+      if is_too_soon "${args[0]}" "${words[@]}"; then waiters[$1]="$now retry 0s"; return; fi
+      lab_fault "${args[0]}" "${words[@]}" ;;
     *)
       problems+=("\`lab ${args[*]}\` did not come up in swarmlab, so the script cannot do it")
       return ;;
@@ -42,8 +44,17 @@ on_lab() {
   reply "$1" 0
 }
 
+# Whether a command would end a crash of the workload sooner than a machine can boot.
+is_too_soon() {
+  local host
+  case $1 in restart) shift ;; repair) set -- "${hosts[@]}" ;; *) return 1 ;; esac
+  for host; do ((now >= ${off_until[$host]-0})) || return 0; done
+  return 1
+}
+
 lab_fault() {
   local host other one two key
+  if [[ $1 == crash ]]; then for host in "${@:2}"; do off_until[$host]=$((now + boot_time)); done; fi
   case $1 in
     crash | pause | isolate) for host in "${@:2}"; do [[ -n ${holders[$1 $host]-} ]] || inject "$1" "$host"; done ;;
     restart) for host in "${@:2}"; do release crash "$host"; done ;;
@@ -83,6 +94,7 @@ serve_waiters() {
     read -ra words <<<"${waiters[$id]}"
     asked=${words[0]} limit=$(milliseconds "${words[2]}") status=''
     case ${words[1]} in
+      retry) unset "waiters[$id]"; on_lab "$id" ;;
       sleep) if ((now >= asked + limit)); then status=0; fi ;;
       sleep-to) if ((now >= started_at + limit)); then status=0; fi ;;
       end)
