@@ -27,8 +27,8 @@ export type Part = string | Expression | Conditional;
 
 type Functions = Pick<ReadonlySet<string>, 'has'>;
 
-/** An action: its trim marks and what is between them. */
-const action = /\{\{(- )?\s*(.*?)\s*( -)?\}\}/gs;
+/** An action: its trim marks and what is between them. Braces in a string do not end it. */
+const action = /\{\{(- )?\s*((?:"(?:[^"\\]|\\.)*"|`[^`]*`|[^"`])*?|.*?)\s*( -)?\}\}/gs;
 const token = /"(?:[^"\\]|\\.)*"|`[^`]*`|[()]|[^\s()]+/g;
 const fieldChain = /^(?:\.|(?:\.[\p{L}_][\p{L}\p{Nd}_]*)+)$/u;
 
