@@ -3,6 +3,7 @@
 
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
+import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
 import { ScenarioFailure } from './failure.ts';
 
 /**
@@ -196,4 +197,12 @@ export function discardIfPromise(result: unknown): boolean {
   if (!isRecord(result) || typeof result.then !== 'function') return false;
   result.then(undefined, () => {});
   return true;
+}
+
+export function webAddress(given: string): WebAddress {
+  const address = parseWebAddress(given);
+  if (address !== undefined) return address;
+  throw new ScenarioFailure(
+    `an address must be like https://shop.example or http://shop.example:8080/api, not ${JSON.stringify(given)}`,
+  );
 }

@@ -14,7 +14,7 @@ export const load: LabCommand = {
   name: 'load',
   usage: 'TARGET [TARGET...]',
   short: 'Send requests to services and count the results',
-  long: `TARGET is a published port, such as worker2:8080. From a container it can also be a service name, such as db or tasks.db:5432. Multiple targets are loaded concurrently, each at the given rate, and reported separately.`,
+  long: `TARGET is a published port, such as worker2:8080, or an address of a proxy, such as https://shop.example. From a container it can also be a service name, such as db or tasks.db:5432. Multiple targets are loaded concurrently, each at the given rate, and reported separately.`,
   arity: atLeast(1),
   flags: [
     { name: 'rate', kind: integerRange(1, 10_000), usage: 'Requests per second', defaultValue: '10' },

@@ -2,9 +2,10 @@
 
 import { exactly } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
+import { productNames } from '../../simulation/model/proxy/types.ts';
 import { defineProgram } from '../operations/setup.ts';
 import { argument, type LabCommand } from './command.ts';
-import { stopTime, time } from './flag-types.ts';
+import { oneOf, stopTime, time } from './flag-types.ts';
 
 export const program: LabCommand = {
   name: 'program',
@@ -19,6 +20,17 @@ export const program: LabCommand = {
     { name: 'ends-after', kind: time, usage: 'It is a job, and exits with 0 after this time' },
     { name: 'requires', kind: string, usage: 'It exits unless one of these variables is set (repeatable)' },
     { name: 'needs', kind: string, usage: 'Service without which it exits at startup (repeatable)' },
+    {
+      name: 'starts-alone',
+      kind: bool,
+      usage: 'Without a service that it needs, it only fails its requests',
+    },
+    {
+      name: 'proxy',
+      kind: oneOf(...productNames),
+      usage: `It routes by labels, as ${productNames.join(', ')}`,
+    },
+    { name: 'route', kind: string, usage: 'ADDRESS=SERVICE that it routes by name (repeatable)' },
     { name: 'always-works', kind: bool, usage: 'Its command and health check count as working' },
     { name: 'data', kind: string, usage: 'Path in the container that holds its data (repeatable)' },
     { name: 'shared-data', kind: string, usage: 'The same, on storage that all machines share (repeatable)' },
@@ -26,6 +38,7 @@ export const program: LabCommand = {
   ],
   run: (call) => {
     const { flags, session } = call;
+    const proxy = productNames.find((name) => name === flags.text('proxy'));
     defineProgram(session, argument(call, 0), {
       listensAfter: flags.text('listens-after'),
       startsWhenReady: flags.on('starts-when-ready'),
@@ -33,6 +46,9 @@ export const program: LabCommand = {
       ...(flags.changed('ends-after') && { endsAfter: flags.text('ends-after') }),
       requires: flags.list('requires'),
       needs: flags.list('needs'),
+      startsAlone: flags.on('starts-alone'),
+      ...(proxy && { proxy }),
+      route: flags.list('route'),
       alwaysWorks: flags.on('always-works'),
       data: flags.list('data'),
       sharedData: flags.list('shared-data'),

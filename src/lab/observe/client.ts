@@ -5,6 +5,7 @@ import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { RequestOutcome, RequestsCommand, Target } from '../../simulation/cluster/traffic/requests.ts';
 import { second } from '../../simulation/model/duration.ts';
+import type { Hop, HttpRequest } from '../../simulation/model/networking/traffic.ts';
 import type { PortConfig } from '../../simulation/model/spec.ts';
 
 const requestTimeout = second;
@@ -16,8 +17,12 @@ export interface Route {
 }
 
 /** A request from outside the swarm to a published port of a machine. */
-export function publishedRoute(host: string, { publishedPort: port, protocol }: PortConfig): Route {
-  return { from: clientName, target: { kind: 'port', host, port, protocol } };
+export function publishedRoute(
+  host: string,
+  { publishedPort: port, protocol }: PortConfig,
+  http?: HttpRequest,
+): Route {
+  return { from: clientName, target: { kind: 'port', host, port, protocol, ...(http && { http }) } };
 }
 
 export function isFailedRequest(ending: RequestOutcome): boolean {
@@ -30,6 +35,8 @@ export interface RequestFailure {
   readonly ending: RequestOutcome;
   /** How long it took, microseconds. */
   readonly time: number;
+  /** Where it broke. Absent if it came no further than its target. */
+  readonly hop?: Hop;
 }
 
 /** Requests that were sent at the same moment. */
@@ -40,8 +47,8 @@ export interface Batch {
   readonly struck: number;
   /** Undefined if all requests succeeded. */
   failure: RequestFailure | undefined;
-  /** The streams of the requests in flight. */
-  readonly open: Map<number, Route>;
+  /** The streams of the requests in flight, each with its last hop. */
+  readonly open: Map<number, Route & { readonly hop?: Hop }>;
 }
 
 /** What a client remembers, as plain data. */
@@ -80,6 +87,7 @@ export class RequestClient {
     clients.set(swarm, open);
     swarm.watch({
       note: (_host, note) => {
+        if (note.kind === 'request.hop') for (const client of open) client.#advance(note.stream, note.hop);
         if (note.kind !== 'request.ended') return;
         for (const client of open) client.#end(note.stream, note.ending, note.time);
       },
@@ -145,10 +153,18 @@ export class RequestClient {
     this.#report();
   }
 
+  #advance(stream: number, hop: Hop): void {
+    for (const { open } of this.state.pending) {
+      const route = open.get(stream);
+      if (route !== undefined) open.set(stream, { ...route, hop });
+    }
+  }
+
   #end(stream: number, ending: RequestOutcome, time: number): void {
     const batch = this.state.pending.find(({ open }) => open.has(stream));
     if (batch === undefined) return;
-    if (isFailedRequest(ending)) batch.failure ??= { target: batch.open.get(stream)?.target, ending, time };
+    const { target, hop } = batch.open.get(stream) ?? {};
+    if (isFailedRequest(ending)) batch.failure ??= { target, ending, time, ...(hop && { hop }) };
     batch.open.delete(stream);
     this.#report();
   }

@@ -94,6 +94,7 @@ export class Quiescence {
     return (
       quietFor >= quietPeriod + pause &&
       now > this.#wakeAt + second &&
+      containers.every(({ proxy }) => quietFor > (proxy?.settings?.interval ?? 0) + 2 * second) &&
       containers.every(
         ({ healthCheck: check }) => check === undefined || quietFor >= check.interval + check.timeout,
       )

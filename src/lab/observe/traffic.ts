@@ -6,9 +6,12 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { RequestOutcome, RequestsNote, Target } from '../../simulation/cluster/traffic/requests.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import type { HttpRequest } from '../../simulation/model/networking/traffic.ts';
+import { isWebAddress, parseWebAddress } from '../../simulation/model/networking/web-address.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { boolean, duration, number, options, type Shape, text, time } from '../base/validate.ts';
+import { boolean, duration, number, options, type Shape, text, time, webAddress } from '../base/validate.ts';
 import { containersOn } from '../observe/views.ts';
+import { unknownAddressText } from './addresses.ts';
+import { entranceOf, requestTo, routesOf } from './request-routes.ts';
 
 export interface RequestOptions {
   /**
@@ -22,7 +25,8 @@ export interface RequestOptions {
 
 export interface TrafficOptions extends RequestOptions {
   /**
-   * A port of a machine, such as `worker2:8080`. From a container, also a name or address in its networks:
+   * A port of a machine, such as `worker2:8080`, or an address, such as `https://shop.example`.
+   * From a container, also a name or address in its networks:
    * `db`, `tasks.db:5432`, `10.0.1.2`.
    */
   readonly to: string;
@@ -146,6 +150,7 @@ export class RequestSender {
   }
 
   #origin(from: string | undefined, to: string): { readonly host: string; readonly target: Target } {
+    if (isWebAddress(to)) return this.#originOfAddress(from, to);
     const [, name = '', port = String(defaultPort), protocol] =
       /^([A-Za-z0-9_.-]+)(?::(\d+)(?:\/(tcp|udp|sctp))?)?$/.exec(to) ?? [];
     if (name === '') {
@@ -175,6 +180,22 @@ export class RequestSender {
     throw new ScenarioFailure(
       `there is no machine ${name}; there are ${hosts.join(', ')}. Service names resolve only inside containers: name one as the source (from: 'web.1')`,
     );
+  }
+
+  /** A client keeps the machine that its DNS server has named: a load balancer, or the first that takes requests now. */
+  #originOfAddress(from: string | undefined, to: string): { readonly host: string; readonly target: Target } {
+    const [swarm, address, path] = [this.#swarm, webAddress(to), { service: to }];
+    if (!swarm.world.hostNames().includes(clientName)) swarm.addClient(clientName);
+    const entrance = entranceOf(path, swarm);
+    const isMachine = swarm.world.hostNames().includes(address.host);
+    if (entrance === undefined && !isMachine) throw new ScenarioFailure(unknownAddressText(swarm, to));
+    const first = isMachine ? undefined : routesOf(path, entrance, swarm).routes[0]?.target;
+    const { host, port } =
+      first?.kind === 'port'
+        ? first
+        : { ...address, host: isMachine ? address.host : swarm.machines[0]?.name };
+    const origin = this.#origin(from, `${host}:${port}`);
+    return { ...origin, target: { ...origin.target, http: requestTo(address) } };
   }
 
   #running(host: string): string {
@@ -365,7 +386,10 @@ function replyOf({ ending, time }: EndedRequest, to: string): Reply {
 
 /** What `curl --fail` 7.88 prints to standard error. */
 export function errorText(ending: RequestOutcome, to: string, milliseconds: number): string {
-  const [host = '', port = String(defaultPort)] = to.replace(/\/.*$/, '').split(':');
+  const address = parseWebAddress(to);
+  const [host = '', port = defaultPort] = address
+    ? [address.host, address.port]
+    : to.replace(/\/.*$/, '').split(':');
   switch (ending.kind) {
     case 'response':
       return ending.status < 400 ? '' : `curl: (22) The requested URL returned error: ${ending.status}`;

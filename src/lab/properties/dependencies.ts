@@ -4,8 +4,9 @@ import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
 import { shouldRun } from '../observe/converged.ts';
+import { servicesOnPath } from '../observe/request-routes.ts';
 import { runningContainersOn } from '../observe/running.ts';
-import { type Condition, serviceOf } from './conditions/condition.ts';
+import { type Condition, isAboutRequests, serviceOf } from './conditions/condition.ts';
 
 /**
  * It may be called while an event is handled.
@@ -21,13 +22,20 @@ export function dependenciesOf(
   if (condition?.kind === 'node') return new Set([condition.node]);
   if (condition?.kind === 'has quorum' || condition?.kind === 'leader' || condition?.kind === 'managers')
     return managersOf(swarm);
-  const service = condition && serviceOf(condition);
-  if (condition === undefined || service === undefined) return new Set(swarm.world.hostNames());
-  const own = hostsOfService(service, swarm, waitedFor);
+  const services = condition && servicesBehind(condition, swarm);
+  if (condition === undefined || services === undefined) return new Set(swarm.world.hostNames());
+  const [own, ...further] = services.map((service) => hostsOfService(service, swarm, waitedFor));
   if (own === undefined) return undefined;
   const client =
     'from' in condition && condition.from !== undefined && hostsOfService(condition.from, swarm, waitedFor);
-  return new Set([...own, ...(client || []), registryHost]);
+  return new Set([...own, ...further.flatMap((hosts) => hosts ?? []), ...(client || []), registryHost]);
+}
+
+/** For requests, all on their route. Undefined for a condition that is not about services. */
+export function servicesBehind(condition: Condition, swarm: Swarm): readonly string[] | undefined {
+  if (isAboutRequests(condition)) return servicesOnPath(condition, swarm);
+  const service = serviceOf(condition);
+  return service === undefined ? undefined : [service];
 }
 
 /** Those that run, and the members of their Raft groups that do not. */

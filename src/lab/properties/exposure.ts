@@ -1,9 +1,10 @@
 // What the faults of a run mean for its properties: which of them they expose, and whose start-up they end.
 
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { type Hit, watchHits } from '../../simulation/faults/hits.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { type Condition, conditionOf, serviceOf } from './conditions/condition.ts';
-import { dependenciesOf, managersOf } from './dependencies.ts';
+import { type Condition, conditionOf } from './conditions/condition.ts';
+import { dependenciesOf, managersOf, servicesBehind } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
 import type { StatedProperty } from './properties.ts';
 
@@ -64,7 +65,7 @@ export class Exposures {
       if (impact.lasts !== undefined) this.#lasting.push(impact);
       // No service starts without its managers.
       const delaysAll = impact.service === undefined && impact.hosts.some((host) => managers.has(host));
-      for (const [stated, hosts] of open) apply(impact, stated, hosts, delaysAll);
+      for (const [stated, hosts] of open) apply(impact, stated, hosts, delaysAll, swarm);
     };
   }
 
@@ -73,7 +74,7 @@ export class Exposures {
     this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.());
     if (this.#lasting.length === 0) return;
     for (const [stated, hosts] of this.#open(second))
-      for (const impact of this.#lasting) apply(impact, stated, hosts, false);
+      for (const impact of this.#lasting) apply(impact, stated, hosts, false, this.#host.swarm);
   }
 
   /** The properties for which a fault may still change something, each with the hosts that it depends on. */
@@ -93,10 +94,14 @@ function apply(
   { monitor, property }: StatedProperty,
   dependencies: ReadonlySet<string>,
   delaysAll: boolean,
+  swarm: Swarm,
 ): void {
   const { result } = monitor;
   const condition = conditionOf(property);
-  const isOther = service !== undefined && service !== (result.service ?? service);
+  const isOther =
+    service !== undefined &&
+    condition !== undefined &&
+    servicesBehind(condition, swarm)?.includes(service) === false;
   const isHit = !isOther && hosts.some((host) => dependencies.has(host));
   if (endsStartup && (isHit || delaysAll) && countsStartup(condition)) monitor.endStartup();
   if (!isEvidence || result.exposure === 'exposed') return;
@@ -107,6 +112,6 @@ function apply(
 
 /** Whether a condition is about a service being up. */
 function countsStartup(condition: Condition | undefined): boolean {
-  if (condition === undefined || serviceOf(condition) === undefined) return false;
+  if (condition === undefined || !('service' in condition)) return false;
   return ['running', 'tasks', 'responds', 'success', 'converged'].includes(condition.kind);
 }

@@ -2,7 +2,7 @@
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
-import { type Probe, whyFalse } from './conditions/probe.ts';
+import { isTrue, type Probe, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
 import { beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
 
@@ -119,13 +119,16 @@ export class Monitor {
   sample(): void {
     if (!this.isActive) return;
     try {
-      if (this.#world.now > this.deadline) this.#violate(this.deadline);
+      // A probe that has waited for the start-up could not be read while the fault was applied.
+      const isFirstLook = this.state.isStartupOver && !this.state.wasEvaluated;
+      if (this.#world.now > this.deadline && !(isFirstLook && isTrue(this.probe)))
+        this.#violate(this.deadline);
       else {
         const isAvailable = this.probe.unavailable?.() === undefined;
-        const isTrue = isAvailable && this.probe.holds();
+        const value = isAvailable && this.probe.holds();
         this.state.wasEvaluated ||= isAvailable;
-        this.result.wasTrue ||= isTrue;
-        this.#record(isTrue !== (this.result.operator === 'never'));
+        this.result.wasTrue ||= value;
+        this.#record(value !== (this.result.operator === 'never'));
       }
     } catch (error) {
       if (!(error instanceof InvalidCondition)) throw error;

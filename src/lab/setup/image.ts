@@ -18,6 +18,7 @@ import {
   text,
   time,
 } from '../base/validate.ts';
+import { parseNeed } from './needs.ts';
 
 export const listenAddresses = ['0.0.0.0', '127.0.0.1', 'localhost'] as const;
 
@@ -180,7 +181,7 @@ export function imageBehaviour(script: ImageScript): ImageBehaviour {
       serves?.after !== undefined && { health: healthBehaviour({ after: serves.after }) }),
     ...(stop !== undefined && { stop: stopBehaviour(stop) }),
     ...(serves && { serves: serveBehaviour(serves) }),
-    ...(needs.length > 0 && { needs: { services: needs.map(neededService), without: without ?? 'exits' } }),
+    ...(needs.length > 0 && { needs: { services: needs.map(parseNeed), without: without ?? 'exits' } }),
     ...(usage && { usage: usageBehaviour(usage) }),
     ...(logs && { logs: logs.map(scriptedLine) }),
   };
@@ -257,16 +258,6 @@ function usageBehaviour({
     ...(cpuPerRequest !== undefined && { cpuPerRequest: duration('usage.cpuPerRequest', cpuPerRequest) }),
     ...(memory !== undefined && { memoryBytes: size('usage.memory', memory) }),
   };
-}
-
-const defaultPort = 80;
-
-function neededService(text: string): { readonly name: string; readonly port: number } {
-  const [, name, port = String(defaultPort)] = /^([\w.-]+)(?::(\d{1,5}))?$/.exec(text) ?? [];
-  if (name !== undefined && Number(port) >= 1 && Number(port) <= 65_535) return { name, port: Number(port) };
-  throw new ScenarioFailure(
-    `a service that an image needs must be like db:5432, not ${JSON.stringify(text)}`,
-  );
 }
 
 function size(what: string, text: string): number {

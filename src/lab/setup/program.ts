@@ -2,15 +2,23 @@
 
 import { parseDuration } from '../../simulation/model/duration.ts';
 import type { ServiceProgram } from '../../simulation/model/images/service-program.ts';
+import { type ProductName, productNames } from '../../simulation/model/proxy/types.ts';
 import { quoted } from '../base/shell-words.ts';
-import { boolean, list, options, text, time } from '../base/validate.ts';
+import { boolean, list, oneOf, options, text, time } from '../base/validate.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
+import { parseRoute } from './needs.ts';
 
 export interface ProgramScript extends Pick<ImageScript, 'stop' | 'needs'> {
   /** The time from its start to its first response. Default: `0s`. */
   readonly listensAfter?: string;
   /** Its task starts only when it responds, as with a `HEALTHCHECK` in the image. */
   readonly startsWhenReady?: boolean;
+  /** It starts without the services that it needs, and only fails its requests. */
+  readonly startsAlone?: boolean;
+  /** It is this reverse proxy, and routes requests by the labels of services. */
+  readonly proxy?: ProductName;
+  /** `ADDRESS=SERVICE`: it passes the requests for an address to a service, by name. */
+  readonly route?: readonly string[];
   /** It is a job, and exits with 0 after this time. */
   readonly endsAfter?: string;
   /** It exits at startup unless one of these variables is set. */
@@ -32,6 +40,9 @@ const check = options<ProgramScript>({
   endsAfter: time,
   requires: list(text),
   needs: list(text),
+  startsAlone: boolean,
+  proxy: oneOf(...productNames),
+  route: list(text),
   alwaysWorks: boolean,
   data: list(text),
   sharedData: list(text),
@@ -50,13 +61,19 @@ export function serviceProgram(script: ProgramScript): ServiceProgram {
     data = [],
     sharedData = [],
     peers = [],
+    startsAlone,
+    proxy,
+    route = [],
     ...common
   } = script;
   const { stop, needs } = imageBehaviour(common);
   return {
     startup: parseDuration(listensAfter),
     ...(stop && { stop }),
-    ...(needs && { needs }),
+    ...(needs && { needs: startsAlone ? { ...needs, without: 'starts' } : needs }),
+    ...((proxy !== undefined || route.length > 0) && {
+      proxy: { ...(proxy && { product: proxy }), routes: route.map(parseRoute) },
+    }),
     ...(endsAfter !== undefined && { endsAfter: parseDuration(endsAfter) }),
     startsWhenReady,
     alwaysWorks,

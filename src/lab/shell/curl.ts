@@ -9,9 +9,11 @@ import { second } from '../../simulation/model/duration.ts';
 import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { bodyOf } from '../../simulation/model/networking/traffic.ts';
+import { isWebAddress, usualPort } from '../../simulation/model/networking/web-address.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { lab } from '../commands/lab.ts';
+import { isSiteHost } from '../observe/addresses.ts';
 import { storyLines } from '../observe/story/story-text.ts';
 import { errorText } from '../observe/traffic.ts';
 import { connect } from '../session/connect.ts';
@@ -112,18 +114,22 @@ function* sendRequest(options: Options, session: Session, terminal: Terminal): F
   const { url, socket, method, headers, agent } = options;
   const here = machineAt(terminal, session);
   const host = machineOf(session, url.hostname, here);
-  if (host === undefined && url.hostname.includes('.')) {
+  const isSite = host === undefined && isWebAddress(url.origin) && isSiteHost(session.swarm, url.hostname);
+  if (host === undefined && !isSite && url.hostname.includes('.')) {
     const { place } = terminal;
     session.notSimulated.addMessage(
       `the internet is not simulated, so ${url.hostname} is unknown; give a machine's name or address, or let a shell function stand in for curl`,
       place && placeText(place),
     );
   }
-  if (host === undefined) return { code: 6, why: `Could not resolve host: ${url.hostname}` };
-  if (socket || enginePorts.has(url.port)) return yield* requestEngine(options, session, terminal, host);
+  if (host === undefined && !isSite) return { code: 6, why: `Could not resolve host: ${url.hostname}` };
+  if (host !== undefined && (socket || enginePorts.has(url.port)))
+    return yield* requestEngine(options, session, terminal, host);
   const seconds = Math.floor(options.timeout / 1_000);
-  const to = `${host}:${url.port || (url.protocol === 'https:' ? '443' : '80')}`;
-  const http = { method, path: url.pathname + url.search, agent: headers.get('user-agent') ?? agent };
+  const port = Number(url.port || usualPort(url.protocol === 'https:'));
+  const to = isSite ? url.origin + url.pathname : `${host}:${port}`;
+  const site = { host: (headers.get('host') ?? url.hostname).toLowerCase().replace(/:\d+$/, ''), port };
+  const http = { method, path: url.pathname + url.search, agent: headers.get('user-agent') ?? agent, site };
   const ended = session.outside.sendHttp(
     to,
     { from: here, timeout: `${seconds}ms` },

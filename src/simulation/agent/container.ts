@@ -22,6 +22,7 @@ import type { AgentContext, AgentRecord, ContainerMoment } from './context.ts';
 import { effectiveHealthCheck, type Health, type Probes } from './health.ts';
 import { imageIdOf } from './local-images.ts';
 import { resolveMounts } from './mounts.ts';
+import type { ProxyState } from './proxy/state.ts';
 import type { CpuMeter } from './usage.ts';
 
 /** The exit code of a killed program: 128 + SIGKILL. */
@@ -152,6 +153,8 @@ export interface ContainerRun {
   served?: number | undefined;
   /** Undefined while the CPU time follows from the start alone. */
   cpu?: CpuMeter | undefined;
+  /** Only the container of a task can be a proxy, and that runs once. */
+  proxy?: ProxyState;
 }
 
 /**
@@ -244,7 +247,7 @@ export function newRun({
     ports: [],
     commands: undefined,
     pid: 0,
-    lacks: behaviour.needs?.services[0]?.name,
+    lacks: behaviour.needs?.without === 'starts' ? undefined : behaviour.needs?.services[0]?.name,
     exitCode: 0,
     outOfMemory: false,
     startError: '',

@@ -1,6 +1,6 @@
 // The agent's interface to its host, and the types of its timers, events, notes and disk records.
 
-import type { ResourceCall } from '../model/calls.ts';
+import type { ControlQuery, ResourceCall } from '../model/calls.ts';
 import type { ImageBehaviour } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
 import type { ServiceProgram } from '../model/images/service-program.ts';
@@ -13,7 +13,7 @@ import type {
   PullReplyMessage,
   PullStartedMessage,
 } from '../model/messages.ts';
-import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
+import type { GossipMessage, Hop, TrafficMessage } from '../model/networking/traffic.ts';
 import type { Node, NodeDescription, Task } from '../model/objects.ts';
 import type { VolumeSettings } from '../model/volume-options.ts';
 import type { CommandNote } from './commands/state.ts';
@@ -62,6 +62,8 @@ export type NetworkTimer =
   | { readonly what: 'start'; readonly taskId: string }
   /** A program calls its dependencies for a request. */
   | { readonly what: 'asks'; readonly key: string }
+  /** The timer of a proxy. */
+  | { readonly what: 'poll'; readonly taskId: string }
   /** A call to a dependency has had no response yet. */
   | { readonly what: 'query'; readonly id: number };
 
@@ -96,6 +98,8 @@ export type ContainerMoment =
 /** What an agent reports to watchers. */
 export type AgentNote =
   | CommandNote
+  /** A client's request has come one step further. */
+  | { readonly kind: 'request.hop'; readonly stream: number; readonly id: number; readonly hop: Hop }
   /** Gossip has declared a peer failed, so it gets no more requests. */
   | { readonly kind: 'network.gave-up'; readonly node: string }
   /** The pull of a task's image has failed, which the engine only logs. */
@@ -147,8 +151,10 @@ export interface AgentContext {
   isDaemonKilled(): boolean;
   /** Sends a call to the manager on a host. It may be lost silently. */
   call(manager: string, call: DispatcherCall): void;
-  /** Sends a call for a standalone container to the manager on a host. It may be lost silently. */
-  callResourceApi(manager: string, call: ResourceCall): void;
+  /** Sends a call for a container to the manager on a host. It may be lost silently. */
+  callResourceApi(manager: string, call: ResourceCall | ControlQuery): void;
+  /** The sum of the versions of the services that this host's manager has; 0 without a manager. */
+  serviceVersions(): number;
   /** Sends a data plane message to a host. It may be lost silently. */
   send(host: string, message: GossipMessage | TrafficMessage): void;
   /** The machine that has an address; undefined if there is none. */

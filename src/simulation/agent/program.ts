@@ -46,6 +46,7 @@ export function adoptContainer(context: AgentContext, container: Container, kept
   if (kept.phase === 'exited') return;
   container.probes.isScripted = true;
   if (lacks !== undefined) scheduleDependencyCalls(context, container);
+  scheduleFirstPoll(context, container, 0);
   const uptime = context.now() - kept.startedAt;
   const next = outputDue(container);
   if (next !== undefined) setTimer(context, container, 'output', Math.max(next.at - uptime, 0));
@@ -220,6 +221,12 @@ function started(context: AgentContext, container: Container): void {
   if (run !== undefined && run.kind !== 'forever') setTimer(context, container, 'ended', run.after);
   if (container.healthCheck !== undefined) scheduleProbe(context, container, container.healthCheck);
   if (container.lacks !== undefined) scheduleDependencyCalls(context, container);
+  scheduleFirstPoll(context, container, container.behaviour.serves?.after ?? 0);
+}
+
+function scheduleFirstPoll(context: AgentContext, { key, behaviour }: Container, delay: number): void {
+  if (behaviour.proxy?.product !== undefined)
+    context.later(delay, { kind: 'agent.network', what: 'poll', taskId: key });
 }
 
 function scheduleDependencyCalls(context: AgentContext, { key }: Container): void {

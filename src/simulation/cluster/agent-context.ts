@@ -5,7 +5,7 @@ import { standalonePrefix } from '../agent/container.ts';
 import { findImage, imageIdOf, type LocalImage, withAlgorithm } from '../agent/local-images.ts';
 import type { MountFiles } from '../agent/mounts.ts';
 import type { LocalNetwork } from '../agent/network/local-network.ts';
-import type { ResourceCall } from '../model/calls.ts';
+import type { ControlQuery, ResourceCall } from '../model/calls.ts';
 import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
 import type { ServiceProgram } from '../model/images/service-program.ts';
@@ -16,6 +16,7 @@ import type { VolumeSettings } from '../model/volume-options.ts';
 import { assert } from '../sim/assert.ts';
 import type { Context } from '../sim/context.ts';
 import { extended } from '../sim/extended.ts';
+import { reader } from '../store/store.ts';
 import { storeImage } from './daemon/images.ts';
 import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './daemon/volumes.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
@@ -103,8 +104,17 @@ export class HostAgentContext implements AgentContext {
     this.#context.send(manager, { kind: 'call', route: [this.host], forwarded: false, call });
   }
 
-  callResourceApi(manager: string, call: ResourceCall): void {
+  callResourceApi(manager: string, call: ResourceCall | ControlQuery): void {
     this.#context.send(manager, { kind: 'call', route: [this.host], forwarded: false, call });
+  }
+
+  serviceVersions(): number {
+    const { manager } = this.#memory;
+    return manager === undefined
+      ? 0
+      : reader(manager.store)
+          .list('service')
+          .reduce((sum, { meta }) => sum + meta.version, 0);
   }
 
   pull(message: PullMessage): void {

@@ -3,10 +3,12 @@
 
 import { handleAgent, isStandaloneTimer } from '../agent/agent.ts';
 import { keepContainer } from '../agent/container.ts';
-import { isQuery } from '../agent/network/dependencies.ts';
 import { serveOnHostPort } from '../agent/network/forward.ts';
 import { handleNetworkMessage, type NodeTraffic } from '../agent/network/network.ts';
 import { requestFrom } from '../agent/network/outgoing.ts';
+import { isQuery } from '../agent/network/queries.ts';
+import { findPoller, pollAnswered } from '../agent/proxy/poll.ts';
+import { backendConnected } from '../agent/proxy/requests.ts';
 import { restartStandalone } from '../agent/standalone.ts';
 import { createAgentState } from '../agent/state.ts';
 import { expireElectionTimeout, handOverTo } from '../manager/experiments.ts';
@@ -288,6 +290,9 @@ export function handleNode(
     case 'gossip.dialed':
       if (memory.agent !== undefined) handleNetwork(context, config, memory, body);
       return;
+    case 'request.connected':
+      backendConnected(memory.daemon, body.id);
+      return;
     case 'request.answered':
       if (isQuery(body)) handleNetwork(context, config, memory, body);
       else handleRequests(nodeRequests(context, config, memory), memory, body);
@@ -302,7 +307,6 @@ export function handleNode(
     case 'registry.look-up':
     case 'registry.pull':
     case 'registry.done':
-    case 'request.connected':
     case 'balancer.check':
     case 'balancer.retry':
     case 'balancer.again':
@@ -329,7 +333,7 @@ function nodeRequests(context: NodeContext, config: NodeConfig, memory: NodeMemo
   return requestsContext(context, config.addr, (numbers, target) => {
     let address: string | undefined;
     withDaemon(context, config, memory, (agentContext, daemon) => {
-      address = requestFrom(agentContext, daemon, numbers, target);
+      address = requestFrom(agentContext, daemon, { ...numbers, http: target.http }, target);
     });
     return address;
   });
@@ -477,7 +481,10 @@ function handleReply(
   if (logsAnswered(context, memory, reply) || attachmentAnswered(context, config, memory, reply)) return;
   const waiting = memory.calls.get(reply.id);
   if (waiting === undefined) {
-    if (!renewalAnswered(context, config, memory, reply)) joinAnswered(context, config, memory, reply);
+    const poller = findPoller(memory.daemon, reply.id);
+    if (poller !== undefined)
+      withDaemon(context, config, memory, (agent) => pollAnswered(agent, poller, reply));
+    else if (!renewalAnswered(context, config, memory, reply)) joinAnswered(context, config, memory, reply);
     return;
   }
   memory.calls.delete(reply.id);

@@ -3,6 +3,7 @@
 import { isRecord } from '../../lab/base/validate.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import type { StackOptions } from '../project/load/files.ts';
+import type { ProjectAddress } from '../project/routes/addresses.ts';
 import { isShardRecord, type ShardRecord } from '../sweep/shard.ts';
 import type { Inventory } from './gaps.ts';
 
@@ -13,6 +14,7 @@ export interface RunRecord extends ShardRecord {
   readonly test?: TestRecord;
   /** Only for a project: what its files do not say. */
   readonly guesses?: readonly Assumption[];
+  readonly addresses?: readonly ProjectAddress[];
 }
 
 export interface TestRecord {

@@ -5,6 +5,7 @@ import { inFile } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import type { StackOptions } from '../project/load/files.ts';
+import type { ProjectAddress } from '../project/routes/addresses.ts';
 import { openSource, readSource, type SourceSpec } from '../project/source.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { runBaseline } from './baseline.ts';
@@ -19,6 +20,7 @@ export interface PreparedCampaign {
   /** Absent if whole swarms are generated. */
   readonly inventory?: Inventory;
   readonly guesses?: readonly Assumption[] | undefined;
+  readonly addresses?: readonly ProjectAddress[] | undefined;
 }
 
 /**
@@ -52,6 +54,7 @@ export async function prepareCampaign(
     id,
     inventory: baseline.inventory,
     guesses: await deployments?.guesses(),
+    addresses: await deployments?.addresses(),
   };
 }
 

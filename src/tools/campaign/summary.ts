@@ -18,7 +18,7 @@ export interface CampaignRuns {
   /** Why seeds are missing. */
   readonly problems: readonly Gap[];
   /** Its summary line; for a merge, what those of the shards have in common. Absent in files of release 0.2.0. */
-  readonly run: RunRecord | Pick<RunRecord, 'file' | 'test' | 'guesses'> | undefined;
+  readonly run: RunRecord | Pick<RunRecord, 'file' | 'test' | 'guesses' | 'addresses'> | undefined;
 }
 
 export interface CampaignSummary extends Judgement<SeedOutcome>, Pick<CampaignRuns, 'run'> {

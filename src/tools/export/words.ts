@@ -2,6 +2,7 @@
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import type { Condition } from '../../lab/properties/conditions/condition.ts';
+import { addressIn } from '../../lab/properties/conditions/condition.ts';
 import { millisecond } from '../../simulation/model/duration.ts';
 
 /** A call of one of the runner's functions, with every word quoted as needed. */
@@ -20,7 +21,7 @@ export function conditionWords(condition: Condition): readonly string[] | undefi
     case 'running':
       return ['running', condition.service, condition.comparison, String(condition.count)];
     case 'responds':
-      return (condition.via ?? condition.from) === undefined
+      return (condition.via ?? condition.from ?? addressIn(condition)) === undefined
         ? ['responds', condition.service, String(condition.port ?? 'first')]
         : undefined;
     case 'has quorum':

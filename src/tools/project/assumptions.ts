@@ -7,6 +7,7 @@ import { usableConstraints } from '../../simulation/model/constraint.ts';
 import type { Settings } from './load/settings.ts';
 import type { UnsetVariable } from './load/variables.ts';
 import type { OpenProject } from './project.ts';
+import { routingAssumptions } from './routes/routes.ts';
 import { ends, jobTime } from './services/behaviour.ts';
 import { rowOf, untagged } from './services/images.ts';
 import { definesHealthCheck, localData, type StackService } from './services/services.ts';
@@ -14,7 +15,16 @@ import { configuredScope } from './services/storage.ts';
 
 /** Something that the stack file does not say. */
 export interface Assumption {
-  readonly about: 'label' | 'path' | 'volume' | 'variable' | 'health check' | 'proxy' | 'program' | 'swarm';
+  readonly about:
+    | 'label'
+    | 'path'
+    | 'volume'
+    | 'variable'
+    | 'health check'
+    | 'proxy'
+    | 'route'
+    | 'program'
+    | 'swarm';
   readonly text: string;
   /** Whether a service that passes would fail if it were false. */
   readonly isCondition: boolean;
@@ -42,6 +52,7 @@ export function assumptionsOf(
   );
   return [
     ...(isReal ? [] : labelAssumptions(services, setup.cluster, settings)),
+    ...routingAssumptions(services),
     ...serviceAssumptions(services, settings),
     ...programAssumptions(services),
     ...variableAssumptions([...unset.values()]),
@@ -174,7 +185,9 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
   const withCheck = services.filter(
     ({ profile: { hasHealthCheck, stated } }) => hasHealthCheck && stated.isHealthCheckImplied,
   );
-  const proxied = services.filter(({ probe }) => probe?.kind === 'proxy').map(({ name }) => name);
+  const proxied = services
+    .filter(({ probe, routing }) => probe?.kind === 'proxy' && !routing?.link)
+    .map(({ name }) => name);
   const all: readonly Assumption[] = [
     ...mounts,
     ...services.filter(forgetsData).map(

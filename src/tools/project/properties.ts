@@ -6,6 +6,7 @@ import { nearestWord } from '../../lab/base/validate.ts';
 import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import type { Settings } from './load/settings.ts';
+import { addressesOf, isPlainPort } from './routes/addresses.ts';
 import { dataPaths } from './services/behaviour.ts';
 import { serviceCalled } from './services/names.ts';
 import type { StackService } from './services/services.ts';
@@ -17,7 +18,7 @@ export function runningProperty(service: string): string {
   return `${service}.running >= 1 within 2m`;
 }
 
-/** The managers have a quorum, each service comes back, and it has its data unless the user accepts the loss. */
+/** The managers have a quorum, each address and service comes back, and a service has its data unless the user accepts the loss. */
 export function projectProperties(
   services: readonly StackService[],
   { accept }: Settings,
@@ -33,6 +34,9 @@ export function projectProperties(
   );
   return [
     quorumProperty,
+    ...addressesOf(services).flatMap((each) =>
+      isPlainPort(each) ? [] : `${each.address} responds within 2m`,
+    ),
     ...running.map(({ name }) => runningProperty(name)),
     ...withData.map(({ name }) => `${name} keeps its data`),
   ];

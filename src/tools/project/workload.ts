@@ -11,6 +11,7 @@ import { guessesOf } from './guesses.ts';
 import { readSettings } from './load/settings.ts';
 import { type OpenProject, openProject, type Project, stackFilesOf } from './project.ts';
 import { projectProperties, userProperties } from './properties.ts';
+import { addressesOf, type ProjectAddress } from './routes/addresses.ts';
 import type { StackService } from './services/services.ts';
 
 /** A campaign has thousands of seeds, and returns to few. */
@@ -86,6 +87,10 @@ export class Deployments {
 
   async guesses(): Promise<readonly Assumption[]> {
     return guessesOf(this.#project, (await this.#deploy('1')).services);
+  }
+
+  async addresses(): Promise<readonly ProjectAddress[]> {
+    return addressesOf(await this.services());
   }
 
   /** As they are before any runs. */

@@ -10,6 +10,7 @@ import { exportHint } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { observedText, rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
+import { campaignAddresses } from './address-content.ts';
 import { guessSection, listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 
@@ -33,6 +34,7 @@ export function campaignContent(summary: CampaignSummary, replayOf: ReplayOf): C
   const [columns = [], ...counts] = gaps ? coverageCells(gaps.table) : [];
   return {
     sections: [
+      campaignAddresses(summary),
       { heading: 'Violations by cause', kind: 'runs', items: causes(failed, replayOf) },
       propertySection(properties, 'seed'),
       { heading: 'The slowest run that passed', kind: 'runs', items: slowest },

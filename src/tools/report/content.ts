@@ -2,6 +2,7 @@
 
 import type { Assumption } from '../project/assumptions.ts';
 import { guessesTitle } from '../project/guess-lines.ts';
+import type { AddressAnswer } from '../project/routes/answers.ts';
 import { notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
 import type { Verdict } from '../sweep/judge.ts';
 
@@ -10,6 +11,8 @@ export type Section = { readonly heading: string } & (
   | { readonly kind: 'list'; readonly items: readonly string[] }
   | { readonly kind: 'runs'; readonly items: readonly RunEntry[] }
   | { readonly kind: 'verdicts'; readonly items: readonly VerdictRow[] }
+  /** `faults` says what the addresses were tested under. */
+  | { readonly kind: 'addresses'; readonly faults: string; readonly items: readonly AddressAnswer[] }
   /** The cells of `counts` are numbers, or `-` for none. */
   | { readonly kind: 'table' | 'counts'; readonly columns: Row; readonly items: readonly Row[] }
 );

@@ -3,7 +3,7 @@
 import { groupsOf } from '../../lab/base/groups.ts';
 
 /** The service with which a user's property begins, after its operator. */
-const subject = /^((?:\w+ )?)([\w.-]+)((?:\.running|\.success| responds| keeps its data)\b.*)$/;
+const subject = /^((?:\w+ )?)([\w.:/*-]+)((?:\.running|\.success| responds| keeps its data)\b.*)$/;
 
 const maxServices = 8;
 

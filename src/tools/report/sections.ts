@@ -3,6 +3,7 @@
 import type { RunEntry, Section } from './content.ts';
 import { type Content, html } from './html.ts';
 import { badge, command, list, plate, scrolling, section, table } from './page.ts';
+import { addressesHtml } from './route-chart.ts';
 
 /** @param charts what is drawn for some of the runs */
 export function sectionHtml(content: Section, charts?: ReadonlyMap<RunEntry, Content>): Content {
@@ -31,6 +32,8 @@ function bodyHtml(content: Exclude<Section, { kind: 'runs' }>): Content {
           observed,
         ]),
       );
+    case 'addresses':
+      return addressesHtml(content.items, content.faults);
     case 'table':
       return table(
         content.columns,

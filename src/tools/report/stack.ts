@@ -1,5 +1,6 @@
 // The HTML report of a stack check.
 
+import { oneMachineLost } from '../project/routes/answers.ts';
 import type { FindingWithFix, ResultWithFixes } from '../stack-check/fixes/fixed-result.ts';
 import { headline, resultTable, sections, shownCells } from '../stack-check/report/content.ts';
 import { acceptRow, findingRows, type Row } from '../stack-check/report/finding-rows.ts';
@@ -19,6 +20,7 @@ import {
   signs,
   tones,
 } from './page.ts';
+import { sectionHtml } from './sections.ts';
 
 type Source = Pick<TextOptions, 'file' | 'args'>;
 
@@ -34,6 +36,12 @@ export function stackHtml(result: ResultWithFixes, source: Source): string {
       facts: [summary],
     },
     [
+      sectionHtml({
+        heading: 'Addresses',
+        kind: 'addresses',
+        faults: oneMachineLost,
+        items: result.addresses,
+      }),
       section('Results', plate(resultGrid(result))),
       findings.length > 0 && section('Findings', [findings, accept && plate(rowContent(accept))]),
       sections(result).map(({ title, lines }) => listSection(title, lines)),

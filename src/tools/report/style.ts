@@ -46,6 +46,13 @@ h2 + .note { margin-top: -4px; break-after: avoid; }
 .note:last-child { margin-bottom: 0; }
 .title, pre, code { font-family: ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace; font-size: .87em; }
 pre { white-space: pre-wrap; }
+.route { margin-top: 12px; break-inside: avoid; }
+.route ul { display: grid; gap: 6px; padding: 0; list-style: none; }
+.route li { display: flex; align-items: center; margin: 0; }
+.route li::before { content: "→"; padding: 0 8px; color: var(--ink-2); }
+.hop { display: inline-grid; padding: 4px 10px; border: 1px solid var(--edge); border-radius: 7px; }
+.hop.broken { border: 2px solid var(--bad); background: var(--bad-soft); }
+@media (max-width: 640px) { .route li { display: block; } .route li ul { margin: 6px 0 0 16px; } .hop { max-width: 85%; } }
 dd > pre { padding-top: 2px; }
 .command { padding: 8px 12px; border-radius: 7px; background: var(--sunk); user-select: all; -webkit-user-select: all; }
 .plate:has(> .columns) { padding-bottom: 4px; }

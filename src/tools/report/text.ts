@@ -1,6 +1,7 @@
 // The sections of a report, for a terminal.
 
 import { aligned } from '../../lab/base/wording.ts';
+import { addressRows } from '../project/routes/answers.ts';
 import { printable } from '../stack-check/report/format.ts';
 import type { Section } from './content.ts';
 
@@ -22,6 +23,8 @@ function bodyLines(section: Section): readonly string[] {
         title,
         ...indented(lines.concat(command ?? [])),
       ]);
+    case 'addresses':
+      return aligned(addressRows(section.items, section.faults), 2);
     case 'table':
     case 'counts':
       return aligned([section.columns, ...section.items], 2);

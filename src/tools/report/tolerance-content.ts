@@ -17,6 +17,7 @@ import type {
   ToleranceReport,
 } from '../tolerance/result.ts';
 import { certaintyText, scopeText, toleratesText, unitOf } from '../tolerance/text.ts';
+import { toleranceAddresses } from './address-content.ts';
 import { guessSection, listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 import { sectionLines } from './text.ts';
@@ -81,6 +82,7 @@ export function fileContent(file: FileTolerance): FileContent {
     ],
     causes,
     sections: [
+      toleranceAddresses(file),
       { heading: 'Without any fault', kind: 'runs', items: faultless },
       { heading: 'Single points of failure', kind: 'runs', items: single },
       { heading: `Failures of several ${unitOf(search)}s${omitted}`, kind: 'runs', items: larger },

@@ -32,6 +32,8 @@ export interface Cause {
   readonly causeKind?: keyof typeof causeKinds;
   /** Only for a service that has lost its data, or is down. */
   readonly harm?: Harm;
+  /** For requests: the service at which they broke. */
+  readonly hop?: string;
   /** For `no node`: the machines that the constraints of the service allow. */
   readonly waitsFor?: readonly string[];
 }
@@ -41,8 +43,9 @@ export function causeOf(
   probed: ProbedCondition | undefined,
   session: Session,
 ): Cause {
-  const cause = explained(failure, probed, session);
-  const service = probed && serviceOf(probed.condition);
+  const hop = probed?.probe.brokenAt?.();
+  const cause = { ...explained(failure, probed, session), ...(hop !== undefined && { hop }) };
+  const service = hop ?? (probed && serviceOf(probed.condition));
   if (cause.causeKind === 'data lost') return { ...cause, harm: 'data is lost' };
   const isDown =
     service !== undefined &&
@@ -57,7 +60,8 @@ function explained(
   probed: ProbedCondition | undefined,
   { swarm, properties, inspector }: Session,
 ): Cause {
-  const { service, within = 0 } = properties.results.find(({ text }) => text === promise) ?? {};
+  const { service: named, within = 0 } = properties.results.find(({ text }) => text === promise) ?? {};
+  const service = probed?.probe.brokenAt?.() ?? named;
   const quorum = quorumProbe(swarm);
   if (verdict === 'not tested') return { cause: found };
   const isAboutData = probed?.condition.kind === 'keeps its data';

@@ -39,7 +39,11 @@ export function byCause(
     const { name, service, promise, cause, why } = finding;
     const mount = mountOf(finding, services);
     if (mount !== undefined && aboutLocalFiles.includes(name)) return [{ key: `files ${mount}` }];
-    if (name === 'network-full' || (name === 'never-back' && cause.includes('condition')))
+    if (
+      name === 'network-full' ||
+      name === 'stale-addresses' ||
+      (name === 'never-back' && cause.includes('condition'))
+    )
       return [{ key: why }];
     // Keys that are missing for different reasons, as two data directories are, do not belong in one anchor.
     const reason = promise === 'change' ? '' : why.split(' ').filter((word) => word !== service);

@@ -18,7 +18,7 @@ export interface SuppliedPaths {
   readonly without: (plan: Plan) => Plan;
 }
 
-export async function supplyPaths(base: TrialBase): Promise<SuppliedPaths> {
+export async function supplyPaths(base: Omit<TrialBase, 'addresses'>): Promise<SuppliedPaths> {
   const { swarm, plan: before } = base.session;
   const mounts = base.services.flatMap(({ storage }) => storage);
   const paths = [...new Set(mounts.flatMap(({ type, source }) => (type === 'bind' ? source : [])))];

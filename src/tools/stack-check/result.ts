@@ -5,6 +5,7 @@ import type { Harm } from '../../lab/observe/harm.ts';
 import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
 import type { FindingName, Severity } from '../project/load/finding-names.ts';
 import type { Acceptance } from '../project/load/settings.ts';
+import type { AddressAnswer } from '../project/routes/answers.ts';
 import type { StackService } from '../project/services/services.ts';
 import type { Verdict } from '../sweep/judge.ts';
 import type { Finding } from './finding.ts';
@@ -116,6 +117,7 @@ export interface StackResult {
     | { readonly not: string; readonly waited: number };
   /** Every service as it was deployed, with its role. */
   readonly services: readonly StackService[];
+  readonly addresses: readonly AddressAnswer[];
   readonly cells: readonly Cell[];
   /** The findings that the user has not accepted, one for each cause: the errors first, then worst first. */
   readonly weaknesses: readonly Finding[];

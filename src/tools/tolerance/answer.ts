@@ -112,6 +112,7 @@ export function answerOf(
       }),
       hasDefaultProperties,
       ...(plan.guesses && { guesses: plan.guesses }),
+      ...(plan.addresses && { addresses: plan.addresses }),
     },
     properties,
     notes: [
@@ -172,12 +173,13 @@ function propertyAnswer(
   const { text, within, baseline, flags } = property;
   const replayOf = ({ seed, faults }: RunIdentity): string => replayLine(plan, { ...flags, seed, faults });
   const exampleOf = (set: FailureSet, run: Failure & RunIdentity) => {
-    const { verdict, cause, causeKind, seed, faults, at, ownMachine } = run;
+    const { verdict, cause, causeKind, hop, seed, faults, at, ownMachine } = run;
     return {
       set,
       verdict,
       cause,
       ...(causeKind && { causeKind }),
+      ...(hop && { hop }),
       seed,
       faults,
       at,

@@ -16,7 +16,7 @@ import { stepsText } from './steps.ts';
 export interface SearchPlan
   extends Pick<
     SearchScope,
-    'fault' | 'inTurn' | 'by' | 'candidates' | 'upTo' | 'hasDefaultProperties' | 'guesses'
+    'fault' | 'inTurn' | 'by' | 'candidates' | 'upTo' | 'hasDefaultProperties' | 'guesses' | 'addresses'
   > {
   /** For reports. */
   readonly name: string;
@@ -81,7 +81,14 @@ export function verdictFor(outcome: RunOutcome, text: string): RunVerdict {
 export function failureIn(outcome: RunOutcome, text: string): Failure | undefined {
   const verdict = verdictFor(outcome, text);
   if (verdict.verdict === 'not judged') return { verdict: 'not tested', at: 0, cause: verdict.cause };
-  return isFailure(verdict) ? { verdict: verdict.verdict, at: verdict.at, cause: verdict.cause } : undefined;
+  return isFailure(verdict)
+    ? {
+        verdict: verdict.verdict,
+        at: verdict.at,
+        cause: verdict.cause,
+        ...(verdict.hop && { hop: verdict.hop }),
+      }
+    : undefined;
 }
 
 export interface PlannedRun extends RunIdentity {

@@ -181,7 +181,7 @@ export async function planSearch(
     ...(by !== undefined && { by }),
     ...scope,
     hasDefaultProperties,
-    ...(deployments && { guesses: await deployments.guesses() }),
+    ...(deployments && { guesses: await deployments.guesses(), addresses: await deployments.addresses() }),
     seeds: baselines.map((each, i) => seedPlanOf(each.seed, each, hasMoments && i < momentSeeds)),
     closerSeeds: isRecording ? [] : numbers.filter((seed) => !seeds.includes(seed)).slice(0, closerSeeds),
     properties: judged.map((text) => propertyPlan(text, baselines, added, spec, scope)),

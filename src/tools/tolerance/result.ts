@@ -3,6 +3,7 @@
 
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Assumption } from '../project/assumptions.ts';
+import type { ProjectAddress } from '../project/routes/addresses.ts';
 import type { Cause } from '../run/cause.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
 
@@ -73,6 +74,7 @@ export interface SearchScope {
   readonly hasDefaultProperties: boolean;
   /** Only for a project: what its files do not say. */
   readonly guesses?: readonly Assumption[];
+  readonly addresses?: readonly ProjectAddress[];
 }
 
 export interface PropertyTolerance extends Answer {

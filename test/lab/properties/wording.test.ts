@@ -6,8 +6,8 @@ import { checkTest } from '../../../src/tools/run/check-test.ts';
 import { script } from '../../tools/campaign/harness.ts';
 
 test.each([
-  ['https://shop.example responds within 2m', 'address https://shop.example, name the service behind it'],
-  ['shop.example/cart.success = 100%', 'address shop.example/cart, name the service behind it'],
+  ['https://shop.example keeps its data', 'name the service behind https://shop.example'],
+  ['shop.example/cart.success = 100%', 'write an address as in'],
   ['web,api responds', 'write one such as'],
   ['db:5432 keeps its data', 'write one such as'],
 ])('%s is refused with a remedy', (text, remedy) => {

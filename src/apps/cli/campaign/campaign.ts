@@ -82,7 +82,7 @@ export function faultOptionsOf(flags: FaultFlags): FaultOptions {
 }
 
 async function runCampaign(
-  { spec, files, id: campaign, inventory, guesses }: PreparedCampaign,
+  { spec, files, id: campaign, inventory, guesses, addresses }: PreparedCampaign,
   flags: CampaignFlags,
   { name: file, ...outputs }: { readonly name: string | undefined } & Pick<ReportOptions, 'html' | 'savesTo'>,
 ): Promise<number> {
@@ -123,6 +123,7 @@ async function runCampaign(
       ...(project && { stack: project.options }),
     },
     ...(guesses && { guesses }),
+    ...(addresses && { addresses }),
     ...(saved.length > 0 && { saved }),
     ...(time === undefined && { requested: seedSetOf(requested) }),
     shard,

@@ -29,6 +29,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
       ...(first.file !== undefined && { file: first.file }),
       ...(first.test && { test: first.test }),
       ...(first.guesses && { guesses: first.guesses }),
+      ...(first.addresses && { addresses: first.addresses }),
     };
     const hasSchedules = outcomes.some(({ passed, schedule }) => !passed && schedule !== undefined);
     const subject = first && hasSchedules ? subjectIn(first) : undefined;

@@ -172,6 +172,9 @@ function clusterUpdateText({ rotate }: ClusterUpdate): string {
 
 /** Formats a request target like `db` or `worker1:8080`. */
 export function addressOf(target: Target): string {
+  const site = target.http?.site;
+  // A machine's name or IP address is no site.
+  if (site !== undefined && /\.[a-z]/.test(site.host)) return `${site.host}:${site.port}`;
   if (target.kind === 'port') return `${target.host}:${target.port}`;
   return target.port === 80 ? target.to : `${target.to}:${target.port}`;
 }

@@ -20,6 +20,7 @@ import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 import { convergedRule, explainService } from '../services/service.ts';
 import { explainStandalone, findStandalone } from '../tasks/container.ts';
+import { type BrokenHop, brokenHopOf } from './broken-hop.ts';
 import { nameRule, networkGap, serviceNamed } from './dependencies.ts';
 import { explainErrorResponse } from './error-response.ts';
 import { diagnoseNetworkFault, isSuccess, sendTestRequests } from './network-faults.ts';
@@ -34,9 +35,16 @@ const trials = 8;
 /** Returns undefined if no request has finished. */
 export function explainRequest(record: RunRecord): Diagnosis | undefined {
   const requests = requestsOf(record);
-  const request = requests.findLast(({ ending }) => !isSuccess(ending)) ?? requests.at(-1);
+  const request = requests.findLast((each) => hasFailed(record, each)) ?? requests.at(-1);
   if (request === undefined) return undefined;
   return explainIdle(record, request) ?? explainByRetrying(record, request);
+}
+
+/** A 404 is an answer, unless it comes from a proxy without a route. */
+function hasFailed(record: RunRecord, request: Request): boolean {
+  const { ending } = request;
+  const isNotFound = ending.kind === 'response' && ending.status === 404;
+  return isNotFound ? brokenHopOf(record, request) !== undefined : !isSuccess(ending);
 }
 
 /** The outcome as a clause, such as `was refused`. */
@@ -99,7 +107,9 @@ function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
   const { ending, target } = request;
   const outcome = msg('requestOutcome', addressOf(target), outcomeText(request));
   const base = { subject: 'request', chain: chainOf(ownLinks(request)) };
-  if (isSuccess(ending)) return { ...base, line: msg('sentence', outcome) };
+  if (!hasFailed(record, request)) return { ...base, line: msg('sentence', outcome) };
+  const broken = brokenHopOf(record, request);
+  if (broken !== undefined) return explainHop(record, request, broken, outcome);
   const service = serviceOf(record, target);
   const found =
     explainRefusal(record, request, outcome) ??
@@ -161,6 +171,27 @@ function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
     ...why,
     subject: 'request',
     line: fitLine(msg('lead', outcome, why.line), msg('sentence', outcome)),
+  };
+}
+
+/** Names the hop, and adds what is wrong with the service or the network there. */
+function explainHop(record: RunRecord, request: Request, broken: BrokenHop, outcome: Message): Diagnosis {
+  const { hop, reason, links, rule } = broken;
+  const service = serviceNamed(record, hop.service);
+  const state = service && explainService(record, service);
+  const why = state?.rule?.reference === convergedRule ? undefined : state;
+  const fault =
+    hop.problem === 'no answer'
+      ? diagnoseNetworkFault(record, [request], trials, worldWithClient(record, request))
+      : undefined;
+  const changes = service && hop.problem === 'stale address' ? changesBefore(record, service, request) : [];
+  const causes = why?.chain ?? fault?.causes.map((cause) => rootLink(record, cause)) ?? changes;
+  return {
+    ...(why ?? (fault && { rule: fault.rule, youCan: fault.youCan })),
+    ...(rule && { rule }),
+    subject: 'request',
+    line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
+    chain: chainOf([...causes, ...links, ...ownLinks(request)]),
   };
 }
 

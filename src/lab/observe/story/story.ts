@@ -183,6 +183,7 @@ export class Story implements Watcher<SwarmTypes> {
       case 'image':
       case 'pruned':
       case 'request.sent':
+      case 'request.hop':
       case 'request.ended':
       case 'lines':
         return;

@@ -1,21 +1,12 @@
 // The condition language as data. `lab wait`, `lab expect` and properties all use it (docs/reference/properties.md).
 
+import { isWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import type { NodeState, UpdateState } from '../../../simulation/model/state.ts';
+import type { RequestPath } from '../../observe/request-routes.ts';
 import type { Comparison } from './comparison.ts';
 
 /** 100%, in the millionths in which a share of requests is given. */
 export const allRequests = 1_000_000;
-
-/** How requests reach a service. */
-export interface RequestPath {
-  readonly service: string;
-  /** Default: its first published TCP port; from a service, the target of that port, or else 80. */
-  readonly port?: number;
-  /** A load balancer. Default: those that stand in front of the port, or else an ideal one. */
-  readonly via?: string;
-  /** The service whose containers send the requests. Default: a client outside the swarm. */
-  readonly from?: string;
-}
 
 /** A statement about a swarm that is true or false at each moment. */
 export type Condition =
@@ -72,7 +63,15 @@ export function conditionOf(
 }
 
 export function serviceOf(condition: Condition): string | undefined {
-  return 'service' in condition ? condition.service : undefined;
+  return 'service' in condition && addressIn(condition) === undefined ? condition.service : undefined;
+}
+
+export function isAboutRequests(condition: Condition): condition is ConditionOf<'responds' | 'success'> {
+  return condition.kind === 'responds' || condition.kind === 'success';
+}
+
+export function addressIn(condition: Condition): string | undefined {
+  return isAboutRequests(condition) && isWebAddress(condition.service) ? condition.service : undefined;
 }
 
 export function nodeOf(condition: Condition): string | undefined {

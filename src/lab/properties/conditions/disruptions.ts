@@ -4,8 +4,8 @@
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import type { Batch } from '../../observe/client.ts';
+import type { RequestPath } from '../../observe/request-routes.ts';
 import type { Outage } from '../result.ts';
-import type { RequestPath } from './condition.ts';
 import { listenToRequests } from './service-client.ts';
 
 /** The pace of `lab load`. */

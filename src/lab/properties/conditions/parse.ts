@@ -1,11 +1,12 @@
 // The parser of conditions and properties. It checks the syntax only: a service or node may be created later.
 
 import { hour, second } from '../../../simulation/model/duration.ts';
+import { formatWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
-import { duration, isNonNegativeInteger, nearestWord } from '../../base/validate.ts';
+import { duration, isNonNegativeInteger, nearestWord, webAddress } from '../../base/validate.ts';
 import { nodeStates, updateStates } from '../../observe/views.ts';
 import type { Comparison } from './comparison.ts';
-import { allRequests, type Condition, type Operator, type Property } from './condition.ts';
+import { allRequests, type Condition, isAboutRequests, type Operator, type Property } from './condition.ts';
 
 /** The syntax of conditions, for `--help`. */
 export const conditionHelp = `Conditions:
@@ -16,6 +17,7 @@ export const conditionHelp = `Conditions:
   SERVICE.success = 100%   no request is lost
   ... via BALANCER         the same three through a \`lab balancer\`
   ... from SERVICE         or from that service's containers; SERVICE:PORT names a port
+  https://HOST/PATH ...    an address of a proxy, in the place of SERVICE in those three
   SERVICE keeps its data   each task finds what its predecessor wrote
   has quorum               a leader reaches a majority of the managers
   converged [SERVICE]      all tasks run and no update is in progress
@@ -207,6 +209,9 @@ function splitProperty(text: string): PropertyParts {
 
 /** A condition about requests may end with their route, and may name a port after its service. */
 function parseWords(words: readonly string[]): Condition {
+  const [, address, predicate] =
+    /^(https?:\/\/\S*?)((?: responds| answers|\.success(?![\w./-])).*)$/i.exec(words.join(' ')) ?? [];
+  if (address !== undefined) return aboutAddress(address, parseWords(`ADDRESS${predicate}`.split(' ')));
   const [, service, port, rest = '', route] =
     /^([\w.-]+)(?::(\d+))?((?: responds| answers|\.success\b).*?)((?: (?:via|from) \S+)*)$/.exec(
       words.join(' '),
@@ -224,6 +229,14 @@ function parseWords(words: readonly string[]): Condition {
     ...(word === 'via' && { via: name }),
     ...(word === 'from' && { from: name }),
   };
+}
+
+function aboutAddress(address: string, condition: Condition): Condition {
+  if (!isAboutRequests(condition) || condition.from !== undefined)
+    throw new ScenarioFailure(
+      `requests to ${address} come from outside the swarm: remove "from", or name a service`,
+    );
+  return { ...condition, service: formatWebAddress(webAddress(address)) };
 }
 
 const maxPort = 65_535;
@@ -244,7 +257,7 @@ function parsePlain(words: readonly string[]): Condition {
   const address = /^\S*\w:?\/\S*?(?=\.success|\.running|\s|$)/.exec(text)?.[0];
   if (address !== undefined)
     throw new ScenarioFailure(
-      `${JSON.stringify(text)} is not a condition: in place of the address ${address}, name the service behind it, as in "web responds" or "web:8080 responds"`,
+      `${JSON.stringify(text)} is not a condition: write an address as in "https://shop.example responds" or "https://shop.example.success = 100%", or name the service behind ${address}`,
     );
   const meant = nearestWord(text, [
     ...phrases.keys(),

@@ -22,6 +22,8 @@ export interface Probe {
   readonly found: () => string;
   /** What `lab explain` should be asked about now, if the condition itself does not name it. */
   readonly subject?: () => string | undefined;
+  /** The service at which its last failed request broke. */
+  readonly brokenAt?: () => string | undefined;
   /** Why the condition cannot be evaluated now, for example while no manager runs. It is then not true. */
   readonly unavailable?: () => string | undefined;
   /** Why its value now is no evidence either way. A property that would fail now is not tested. */

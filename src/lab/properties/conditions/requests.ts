@@ -3,11 +3,15 @@
 import { clientName } from '../../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { formatDuration, millisecond, second } from '../../../simulation/model/duration.ts';
+import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import type { Batch, RequestFailure } from '../../observe/client.ts';
+import { brokenService, hopText } from '../../observe/hops.ts';
 import { quietPeriod } from '../../observe/quiescence.ts';
+import { entranceOf, type RequestPath } from '../../observe/request-routes.ts';
+import { ContainerTracker } from '../../observe/running.ts';
 import { errorText } from '../../observe/traffic.ts';
 import { isCertain, isPossible } from './comparison.ts';
-import { allRequests, type ConditionOf, type RequestPath } from './condition.ts';
+import { allRequests, type ConditionOf } from './condition.ts';
 import { Disruptions, type DisruptionsState } from './disruptions.ts';
 import { FailureSeries, type FailureSeriesState } from './failure-series.ts';
 import type { Probe, ProbeUse } from './probe.ts';
@@ -23,7 +27,47 @@ const gossipTime = second;
 const idealBalancer =
   'an ideal load balancer, which leaves out a lost machine at once (`lab balancer` adds a real one)';
 
-export interface RespondsState {
+/** What both probes remember of their requests. */
+interface RequestsState {
+  last?: Batch;
+  /** Of the last failure. */
+  error: string;
+  hop?: Hop | undefined;
+  wasIdeal: boolean;
+}
+
+function remember(state: RequestsState, batch: Batch, spread: Spread): void {
+  state.last = batch;
+  if (batch.failure !== undefined)
+    [state.error, state.hop] = [failureText(batch.failure, spread), batch.failure.hop];
+  // A load balancer may be added after the property.
+  if (spread.problem === undefined) state.wasIdeal = spread.isIdeal === true;
+}
+
+function commonProbe(state: RequestsState, path: RequestPath, swarm: Swarm): Partial<Probe> {
+  const brokenAt = () => brokenService(state.hop, entranceOf(path, swarm), swarm);
+  return {
+    assumes: () => (state.wasIdeal ? idealBalancer : undefined),
+    brokenAt,
+    subject: () => (state.hop === undefined ? brokenAt() : 'request'),
+  };
+}
+
+/** Whether its start-up is over: every service on the path has run, and a proxy has polled since. */
+function hasServed(path: RequestPath, swarm: Swarm): boolean {
+  const { entry = '', service = '' } = entranceOf(path, swarm) ?? {};
+  const proxies = entry === service ? [] : ContainerTracker.of(swarm).list(entry);
+  return (
+    hasRun(swarm, entry, gossipTime) &&
+    hasRun(swarm, service, gossipTime) &&
+    proxies.every(
+      ({ container: { behaviour, proxy } }) =>
+        behaviour.proxy?.product === undefined || proxy?.routes.some((route) => route.service === service),
+    )
+  );
+}
+
+export interface RespondsState extends RequestsState {
   readonly kind: 'responds';
   readonly series: FailureSeriesState;
   readonly disruptions: DisruptionsState | undefined;
@@ -32,9 +76,6 @@ export interface RespondsState {
    * first request, and the outage that it causes must not pass for a start-up.
    */
   readonly upAt: number | undefined;
-  last?: Batch;
-  error: string;
-  wasIdeal: boolean;
   /** How many more requests it takes until every machine has had one since the last fault. */
   untried: number;
 }
@@ -47,7 +88,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
     kind: 'responds',
     series: series.state,
     disruptions: disruptions?.state,
-    upAt: use === 'always' && hasRun(swarm, service, gossipTime) ? swarm.world.struck : undefined,
+    upAt: use === 'always' && hasServed(path, swarm) ? swarm.world.struck : undefined,
     error: '',
     wasIdeal: false,
     untried: 0,
@@ -55,9 +96,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
   const pace = { interval: second, width: use === 'command' ? commandWidth : 1 };
   const stop = listenToRequests(swarm, path, pace, (batch, spread) => {
     state.untried = (batch.struck === state.last?.struck ? state.untried : spread.machines) - 1;
-    state.last = batch;
-    if (batch.failure !== undefined) state.error = failureText(batch.failure, spread);
-    state.wasIdeal ||= spread.isIdeal === true;
+    remember(state, batch, spread);
     series.add(batch, spread);
     disruptions?.add(batch);
   });
@@ -72,7 +111,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
       disruptions?.update();
       return holds();
     },
-    assumes: () => (state.wasIdeal ? idealBalancer : undefined),
+    ...commonProbe(state, path, swarm),
     found: () => {
       if (holds()) return `${service} responds`;
       return series.isPersistent ? `${series.summary}: ${state.error}` : state.error;
@@ -93,17 +132,14 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
 /** One request per second would miss most of the losses of a rolling update. */
 const losslessInterval = 100 * millisecond;
 
-export interface SuccessState {
+export interface SuccessState extends RequestsState {
   readonly kind: 'success';
   /** A service has to start before it can lose requests. Virtual time; undefined until a request succeeds. */
   countsFrom: number | undefined;
   count: number;
   /** The positions of the failed requests of the window, oldest first. */
   readonly failed: number[];
-  last?: Batch;
   lastFailed?: Batch;
-  error: string;
-  wasIdeal: boolean;
 }
 
 export function successProbe(
@@ -112,12 +148,12 @@ export function successProbe(
   use: ProbeUse,
   saved?: SuccessState,
 ): Probe {
-  const { service, comparison, share, window } = condition;
+  const { comparison, share, window } = condition;
   const interval = share === allRequests ? losslessInterval : second;
   const size = Math.ceil(window / interval);
   const state: SuccessState = saved ?? {
     kind: 'success',
-    countsFrom: use === 'command' || hasRun(swarm, service, gossipTime) ? swarm.world.now : undefined,
+    countsFrom: use === 'command' || hasServed(condition, swarm) ? swarm.world.now : undefined,
     count: 0,
     failed: [],
     error: 'none has ended yet',
@@ -125,10 +161,9 @@ export function successProbe(
   };
   const { failed } = state;
   const stop = listenToRequests(swarm, condition, { interval, width: 1 }, (batch, spread) => {
-    state.last = batch;
-    state.wasIdeal ||= spread.isIdeal === true;
+    remember(state, batch, spread);
     if (batch.failure === undefined) state.countsFrom ??= batch.sentAt + gossipTime;
-    else [state.lastFailed, state.error] = [batch, failureText(batch.failure, spread)];
+    else state.lastFailed = batch;
     if (state.countsFrom === undefined || batch.sentAt < state.countsFrom) return;
     state.count += 1;
     if (batch.failure !== undefined) failed.push(state.count);
@@ -145,7 +180,7 @@ export function successProbe(
       const [least, most] = [Math.min(state.count, size) - failed.length, size - failed.length];
       return compare(comparison, least * allRequests, most * allRequests, share * size);
     },
-    assumes: () => (state.wasIdeal ? idealBalancer : undefined),
+    ...commonProbe(state, condition, swarm),
     endStartup: () => {
       state.countsFrom ??= swarm.world.now;
     },
@@ -175,8 +210,9 @@ function whyClientIsSilent({ world }: Swarm): string | undefined {
   return world.isUp(clientName) && !world.isPaused(clientName) ? undefined : 'the client is off or frozen';
 }
 
-function failureText({ target, ending, time }: RequestFailure, { problem }: Spread): string {
+function failureText({ target, ending, time, hop }: RequestFailure, { problem }: Spread): string {
   if (target === undefined) return problem ?? 'there was nowhere to send a request';
-  const host = target.kind === 'port' ? target.host : target.to;
-  return errorText(ending, `${host}:${target.port}`, Math.floor(time / millisecond));
+  const host = target.http?.site?.host ?? (target.kind === 'port' ? target.host : target.to);
+  const error = errorText(ending, `${host}:${target.port}`, Math.floor(time / millisecond));
+  return hop === undefined ? error : `${error} (${hopText(hop)})`;
 }

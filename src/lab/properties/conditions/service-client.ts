@@ -1,11 +1,15 @@
 // The client of the conditions `responds` and `success`: it sends requests to a service on each of its routes in turn.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import type { PortConfig } from '../../../simulation/model/spec.ts';
 import { type Batch, type ClientState, RequestClient, type Route } from '../../observe/client.ts';
+import {
+  type Entrance,
+  entranceOf,
+  type RequestPath,
+  type Routes,
+  routesOf,
+} from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
-import type { RequestPath } from './condition.ts';
-import { type Routes, routesOf } from './request-routes.ts';
 
 /** How a batch was spread over the swarm. */
 export interface Spread extends Omit<Routes, 'routes'> {
@@ -28,8 +32,8 @@ const goldenRatio = 0x9e3779b9;
 export interface ServiceClientState {
   readonly client: ClientState;
   readonly shifter: ClientState;
-  /** The last ports that the managers knew. A service responds without managers. */
-  ports?: readonly PortConfig[];
+  /** The last one that the managers knew. A service responds without managers. */
+  entrance?: Entrance | undefined;
   spread: Spread;
   turn: number;
 }
@@ -105,7 +109,7 @@ class ServiceClient {
     const { routes, version: _, ...spread } = this.#currentRoutes();
     this.state.spread = {
       ...spread,
-      containers: ContainerTracker.of(this.#swarm).list(this.#path.service).length,
+      containers: ContainerTracker.of(this.#swarm).list(this.state.entrance?.service ?? '').length,
     };
     // A load balancer takes its backends in turn. Beside another client with the same pace, this one would always
     // get the same backend, so it skips one at irregular intervals.
@@ -116,14 +120,13 @@ class ServiceClient {
   }
 
   #currentRoutes(): Routes & { readonly version: string } {
-    const [swarm, { service }] = [this.#swarm, this.#path];
+    const swarm = this.#swarm;
     const tracker = ContainerTracker.of(swarm);
     const version = `${swarm.changes} ${tracker.version}`;
     if (this.#routes?.version === version) return this.#routes;
-    const state = swarm.state();
-    if (state !== undefined) this.state.ports = state.findByName('service', service)?.endpoint?.ports ?? [];
-    const ports = this.state.ports ?? tracker.list(service)[0]?.task.endpoint?.ports ?? [];
-    this.#routes = { ...routesOf(this.#path, ports, swarm), version };
+    if (swarm.state() !== undefined || this.state.entrance?.port === undefined)
+      this.state.entrance = entranceOf(this.#path, swarm);
+    this.#routes = { ...routesOf(this.#path, this.state.entrance, swarm), version };
     return this.#routes;
   }
 }

@@ -5,7 +5,9 @@ import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import { nearestWord } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
-import { type Condition, nodeOf, serviceOf } from './condition.ts';
+import { unknownAddressText } from '../../observe/addresses.ts';
+import { entranceOf } from '../../observe/request-routes.ts';
+import { addressIn, type Condition, nodeOf, serviceOf } from './condition.ts';
 
 /** The most names that a message lists. */
 const maxListed = 10;
@@ -44,6 +46,11 @@ export class Subjects implements Watcher<SwarmTypes> {
 
   /** Says which name of a condition has never existed, and suggests the nearest one. */
   unknownIn(condition: Condition): string | undefined {
+    const address = addressIn(condition);
+    // The route may have gone with a service, or be unknown while no manager runs.
+    const isCertain = this.state.removed.size === 0 && this.#swarm.state() !== undefined;
+    if (address !== undefined && isCertain && entranceOf({ service: address }, this.#swarm) === undefined)
+      return unknownAddressText(this.#swarm, address);
     const service = serviceOf(condition);
     // A world that was loaded while its managers were off reveals its services later.
     for (const { spec } of this.#swarm.state()?.list('service') ?? []) this.state.services.add(spec.name);

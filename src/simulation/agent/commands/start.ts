@@ -51,7 +51,8 @@ export function unknownUserError({ user }: Pick<SessionSpec, 'user'>): string {
 export function startMainCommand(context: AgentContext, container: Container): string | undefined {
   const argv = argvOf(container);
   noteMissingVariables(context, container, argv);
-  if (argv.length === 0) return undefined;
+  // Flags go to the image's own entry point.
+  if (argv.length === 0 || (argv[0]?.startsWith('-') && hasUnknownEntrypoint(container))) return undefined;
   const { config, behaviour, hostname } = container;
   const spec = { ...specOf(container, argv), tty: config.tty, openStdin: config.openStdin };
   const files = fileSystemOf(context, container, false);
@@ -76,6 +77,10 @@ export function startMainCommand(context: AgentContext, container: Container): s
     });
   }
   return undefined;
+}
+
+function hasUnknownEntrypoint({ config, image }: Container): boolean {
+  return config.entrypoint.length === 0 && !image.commandKnown;
 }
 
 /**

@@ -1,30 +1,15 @@
-// Service dependencies (`needs` in an image's script): a program calls them before it starts listening, and
-// again for every request that it serves.
+// The services that a program needs: it calls them before it starts listening, and again for every request that it serves.
 
-import { second } from '../../model/duration.ts';
-import type { Answer, PortAnswer } from '../../model/networking/traffic.ts';
-import type { Container } from '../container.ts';
+import { hostsOfNeed, type Need, type NeededHost } from '../../model/images/needs.ts';
+import { type Answer, unloggedRequest } from '../../model/networking/traffic.ts';
+import { type Container, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { reportMissingDependency } from '../program.ts';
 import type { AgentState } from '../state.ts';
-import { requestFrom } from './outgoing.ts';
+import { resolveName } from './names.ts';
+import { isTooDeep, nextQueryId, noteHop, sendQuery, takeQuery } from './queries.ts';
 import { failRequest, startProcessing } from './serve.ts';
 import type { Query } from './state.ts';
-
-/** How long a program waits for a response. Lost packets are retransmitted meanwhile, as in TCP. */
-const queryTimeout = 5 * second;
-const firstRetransmission = second;
-/** The maximum depth of nested calls for one request. Without it, a dependency cycle would never end. */
-const maxCallDepth = 8;
-/**
- * Query IDs are negative, so that they never collide with a client's. Their multiple of this unit is the call
- * depth.
- */
-const depthUnit = 2 ** 40;
-
-export function isQuery({ id }: Pick<PortAnswer, 'id'>): boolean {
-  return id < 0;
-}
 
 /** Calls the first dependency of a program that does not listen yet. */
 export function callDependenciesAtStart(context: AgentContext, state: AgentState, taskId: string): void {
@@ -39,16 +24,12 @@ export function callDependenciesForRequest(context: AgentContext, state: AgentSt
   const container = serving && state.containers.get(serving.taskId);
   // The container has ended, and its requests with it.
   if (serving === undefined || container === undefined) return;
-  if (depthOf(serving.id) < maxCallDepth) callDependency(context, state, container, 0, key);
-  else startProcessing(context, state, key);
-}
-
-function depthOf(id: number): number {
-  return id < 0 ? Math.floor(-id / depthUnit) : 0;
+  if (isTooDeep(serving)) startProcessing(context, state, key);
+  else callDependency(context, state, container, 0, key);
 }
 
 /**
- * Calls the dependency at index `place`, or finishes if there are no more.
+ * Calls the dependency at index `place`, or finishes if there are no more. Its members are called at once.
  * @param key the request that the call is for; undefined at startup
  */
 function callDependency(
@@ -58,67 +39,83 @@ function callDependency(
   place: number,
   key?: string,
 ): void {
-  const service = container.behaviour.needs?.services[place];
-  if (service === undefined) {
+  const need = container.behaviour.needs?.services[place];
+  const served = key === undefined ? undefined : state.network.serving.get(key);
+  if (need === undefined) {
+    noteHop(context, served?.http, { service: ownerOf(container), problem: 'no answer' });
     if (key === undefined) container.lacks = undefined;
     else startProcessing(context, state, key);
     return;
   }
-  const { network } = state;
-  network.queries ??= { last: context.random(`needs/${context.host}`, 2 ** 30), pending: new Map() };
-  network.queries.last += 1;
-  const served = key === undefined ? undefined : network.serving.get(key);
-  const id = -((served === undefined ? 1 : depthOf(served.id) + 1) * depthUnit + network.queries.last);
-  const { name: to, port } = service;
-  send(context, state, id, { taskId: container.key, place, key, to, port, sentAt: context.now() });
-}
-
-function send(context: AgentContext, state: AgentState, id: number, query: Omit<Query, 'timer'>): void {
-  const address = requestFrom(context, state, { id }, query);
-  if (address === undefined) {
-    dependencyFailed(context, state, query);
+  const { atLeast: missing = 1 } = need;
+  if (missing === 0) {
+    callDependency(context, state, container, place + 1, key);
     return;
   }
-  const waited = context.now() - query.sentAt;
-  const wait = Math.min(waited + firstRetransmission, queryTimeout - waited);
-  const timer = context.later(wait, { kind: 'agent.network', what: 'query', id });
-  state.network.queries?.pending.set(id, { ...query, to: address, timer });
+  const isGroup = missing > 1 || need.others !== undefined;
+  noteHop(context, served?.http, {
+    from: ownerOf(container),
+    service: need.name,
+    problem: isGroup ? 'too few members' : 'no answer',
+  });
+  // The hops behind one member of a group do not decide the request.
+  const trace = isGroup ? undefined : served?.http?.trace;
+  const query = {
+    taskId: container.key,
+    place,
+    key,
+    sentAt: context.now(),
+    ...(trace && { http: { ...unloggedRequest, trace } }),
+    ...(isGroup && { group: { id: nextQueryId(context, state, served), missing } }),
+  };
+  const sent = membersOf(state, container, need).flatMap(({ name: to, port }) => {
+    const id = nextQueryId(context, state, served);
+    return sendQuery(context, state, id, { ...query, to, port }) ? id : [];
+  });
+  if (sent.length >= missing) return;
+  for (const id of sent) takeQuery(context, state, id);
+  dependencyFailed(context, state, query);
 }
 
-/** Handles a query without a response: retransmits it after 1 and 3 s (R-N13), then times out. */
-export function handleQueryTimer(context: AgentContext, state: AgentState, id: number): void {
-  const query = state.network.queries?.pending.get(id);
-  if (query === undefined) return;
-  state.network.queries?.pending.delete(id);
-  if (context.now() - query.sentAt < queryTimeout) send(context, state, id, query);
-  else dependencyFailed(context, state, query);
+/** Where several must answer, each container counts. */
+function membersOf(state: AgentState, container: Container, need: Need): readonly NeededHost[] {
+  if ((need.atLeast ?? 1) === 1) return hostsOfNeed(need);
+  const member = state.tasks.get(container.taskId)?.task ?? container;
+  return hostsOfNeed(need).flatMap(({ name, port }) =>
+    (resolveName(state, member, `tasks.${name}`)?.addresses ?? []).map((address) => ({
+      name: address,
+      port,
+    })),
+  );
 }
 
-export function handleQueryAnswer(
+/** @param answer undefined if the call has timed out */
+export function dependencyAnswered(
   context: AgentContext,
   state: AgentState,
-  { id, answer }: PortAnswer,
+  query: Query,
+  answer: Answer | undefined,
 ): void {
-  const query = state.network.queries?.pending.get(id);
-  // A late or duplicate response.
-  if (query === undefined) return;
-  context.cancel(query.timer);
-  state.network.queries?.pending.delete(id);
-  const container = state.containers.get(query.taskId);
+  const { taskId, place, key, group } = query;
+  const container = state.containers.get(taskId);
   if (container?.phase !== 'running') return;
-  if (isSuccess(answer)) callDependency(context, state, container, query.place + 1, query.key);
+  const pending = state.network.queries?.pending;
+  const open = group && pending ? [...pending].filter(([, each]) => each.group?.id === group.id) : [];
+  const missing = (group?.missing ?? 1) - Number(answer?.kind === 'response' && answer.status < 400);
+  if (group !== undefined && missing > 0 && open.length >= missing) {
+    for (const [id, each] of open) pending?.set(id, { ...each, group: { id: group.id, missing } });
+    return;
+  }
+  for (const [id] of open) takeQuery(context, state, id);
+  if (missing === 0) callDependency(context, state, container, place + 1, key);
   else dependencyFailed(context, state, query);
-}
-
-function isSuccess(answer: Answer): boolean {
-  return answer.kind === 'response' && answer.status < 400;
 }
 
 /** Handles a failed call to a dependency. */
 function dependencyFailed(
   context: AgentContext,
   state: AgentState,
-  { taskId, place, key }: Omit<Query, 'timer'>,
+  { taskId, place, key }: Pick<Query, 'taskId' | 'place' | 'key'>,
 ): void {
   const container = state.containers.get(taskId);
   const service = container?.behaviour.needs?.services[place];

@@ -169,7 +169,7 @@ export function sendToContainer(
 }
 
 /** The node that has a container with this address. */
-function hostOf({ network }: AgentState, networkId: string, address: string): string | undefined {
+export function hostOf({ network }: AgentState, networkId: string, address: string): string | undefined {
   for (const { host, state, endpoints } of recordsOf(network)) {
     if (state === 'failed') continue;
     if (endpoints.some((each) => each.networkId === networkId && each.address === address)) return host;

@@ -109,6 +109,21 @@ export function networkOfAddress(
   );
 }
 
+/** The endpoint with an address, on any network of a task. */
+export function endpointAt(
+  state: AgentState,
+  { networks }: NetworkMember,
+  address: string,
+): ServiceEndpoint | undefined {
+  const isWanted = (each: ServiceEndpoint): boolean =>
+    each.address === address && networks.some(({ networkId }) => networkId === each.networkId);
+  for (const record of recordsOf(state.network)) {
+    const found = record.state === 'failed' ? undefined : record.endpoints.find(isWanted);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
 /**
  * The task's networks in DNS search order: internal ones last, otherwise by name. Ingress has no service
  * discovery.

@@ -1,25 +1,23 @@
 // Event handlers of a node's data plane: gossip, incoming requests and responses, and requests of local
 // containers.
 
-import type { GossipMessage, PortConnected, TrafficMessage } from '../../model/networking/traffic.ts';
+import type { Answer, GossipMessage, PortConnected, TrafficMessage } from '../../model/networking/traffic.ts';
 import type { Network, Node } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import { unreachable } from '../../sim/assert.ts';
 import { isCommandRequest } from '../commands/listening.ts';
 import { handleCommandAnswer } from '../commands/network.ts';
 import type { AgentContext, NetworkTimer } from '../context.ts';
+import { handlePollTimer } from '../proxy/poll.ts';
+import { backendAnswered, passToBackend } from '../proxy/requests.ts';
 import type { AgentState } from '../state.ts';
-import {
-  callDependenciesAtStart,
-  callDependenciesForRequest,
-  handleQueryAnswer,
-  handleQueryTimer,
-} from './dependencies.ts';
+import { callDependenciesAtStart, callDependenciesForRequest, dependencyAnswered } from './dependencies.ts';
 import { endpointsAreCurrent, hasNetworkedContainer, localEndpoints, withoutPrefix } from './endpoints.ts';
 import { forwardAnswer, handleOverlayRequest, serveOnHostPort } from './forward.ts';
 import { announce, gossipRound, join, syncIfUnprobed } from './gossip.ts';
 import { declareFailed, handleGossip, probe, probeIndirectly, startProbing } from './members.ts';
 import { endInitialSync, sendToService } from './outgoing.ts';
+import { sendQuery, takeQuery } from './queries.ts';
 import { closeRequestsOfExited, finishServing, sendConnected } from './serve.ts';
 import { recordOf } from './state.ts';
 
@@ -113,7 +111,7 @@ export function handleNetworkMessage(
       return;
     case 'request.answered':
       if (isCommandRequest(message.id)) handleCommandAnswer(context, state, message);
-      else handleQueryAnswer(context, state, message);
+      else handleQuery(context, state, message.id, message.answer);
       return;
     default:
       handleGossip(context, state, from, message);
@@ -149,12 +147,23 @@ export function handleNetworkTimer(context: AgentContext, state: AgentState, mom
       callDependenciesAtStart(context, state, moment.taskId);
       return;
     case 'asks':
-      callDependenciesForRequest(context, state, moment.key);
+      if (!passToBackend(context, state, moment.key)) callDependenciesForRequest(context, state, moment.key);
+      return;
+    case 'poll':
+      handlePollTimer(context, state, moment.taskId);
       return;
     case 'query':
-      handleQueryTimer(context, state, moment.id);
+      handleQuery(context, state, moment.id, undefined);
       return;
     default:
       unreachable(moment);
   }
+}
+
+/** @param answer undefined for the timer of the query, which retransmits it until its time is over */
+function handleQuery(context: AgentContext, state: AgentState, id: number, answer: Answer | undefined): void {
+  const query = takeQuery(context, state, id);
+  if (query === undefined || (answer === undefined && sendQuery(context, state, id, query))) return;
+  if (query.upstream === undefined) dependencyAnswered(context, state, query, answer);
+  else backendAnswered(context, state, query, answer);
 }

@@ -59,7 +59,7 @@ export interface Destination {
 export function requestFrom(
   context: AgentContext,
   state: AgentState,
-  { id, connection, http }: Pick<PortRequest, 'id' | 'connection' | 'http'>,
+  { id, connection, http, confirm }: Pick<PortRequest, 'id' | 'connection' | 'http' | 'confirm'>,
   { taskId, to, port }: Destination,
 ): string | undefined {
   const container = state.containers.get(taskId);
@@ -90,7 +90,8 @@ export function requestFrom(
       virtualIp: address,
       port,
       http,
+      confirm,
     });
-  } else sendToContainer(context, state, { id, route, client, networkId, address, port, http });
+  } else sendToContainer(context, state, { id, route, client, networkId, address, port, http, confirm });
   return address;
 }

@@ -3,7 +3,7 @@
 
 import { millisecond } from '../../model/duration.ts';
 import { isLoopback } from '../../model/networking/ip.ts';
-import { type Answer, defaultMtu, vxlanOverhead } from '../../model/networking/traffic.ts';
+import { type Answer, defaultMtu, serverPing, vxlanOverhead } from '../../model/networking/traffic.ts';
 import { taskName } from '../../model/task-name.ts';
 import { assert } from '../../sim/assert.ts';
 import { runsSimulatedCommand } from '../commands/listening.ts';
@@ -73,7 +73,8 @@ function begin(
   // A hung program accepts connections and never responds.
   const hangs = health.hungAt !== undefined || container.paused !== undefined || hasHung(context, container);
   if (!hangs) countRequest(context, state, container);
-  const hasDependencies = behaviour.needs !== undefined && !hangs;
+  const callsOthers = behaviour.needs !== undefined || behaviour.proxy !== undefined;
+  const hasDependencies = callsOthers && !hangs && arrival.http?.path !== serverPing.path;
   const timer = hangs || hasDependencies ? undefined : startProcessingTimer(context, container, key);
   // Copied field by field: this runs for every request, and a spread is several times slower.
   const { id, route, overlay, client, mtu, http } = arrival;
@@ -131,15 +132,34 @@ function hasHung(context: AgentContext, { behaviour: { health }, startedAt }: Co
 /** Sends the response when the processing time has passed. */
 export function finishServing(context: AgentContext, state: AgentState, key: string): void {
   assert(state.network.serving.has(key), 'a request is served once');
-  respond(context, state, key, false);
+  respond(context, state, key, undefined);
 }
 
 /** Responds with an error, because a dependency call has failed. */
-export function failRequest(context: AgentContext, state: AgentState, key: string): void {
-  if (state.network.serving.has(key)) respond(context, state, key, true);
+export function failRequest(
+  context: AgentContext,
+  state: AgentState,
+  key: string,
+  status = internalServerError,
+): void {
+  respond(context, state, key, status);
 }
 
-function respond(context: AgentContext, state: AgentState, key: string, lacks: boolean): void {
+/** Ends a request to a proxy with the answer of its backend. */
+export function relayAnswer(context: AgentContext, state: AgentState, key: string, answer: Answer): void {
+  const serving = state.network.serving.get(key);
+  if (serving === undefined) return;
+  state.network.serving.delete(key);
+  const took = context.now() - (serving.askedAt ?? 0);
+  finish(context, state, serving, answer.kind === 'response' ? { ...answer, took } : answer);
+}
+
+function respond(
+  context: AgentContext,
+  state: AgentState,
+  key: string,
+  errorStatus: number | undefined,
+): void {
   const serving = state.network.serving.get(key);
   if (serving === undefined) return;
   state.network.serving.delete(key);
@@ -147,12 +167,12 @@ function respond(context: AgentContext, state: AgentState, key: string, lacks: b
   assert(container?.phase === 'running', 'only a container that runs answers');
   const { fails, time = defaultServeTime } = container.behaviour.serves ?? {};
   const failed =
-    lacks ||
+    errorStatus !== undefined ||
     (fails !== undefined && fails.num > 0 && context.random(`serve/${context.host}`, fails.den) < fails.num);
   const task = state.tasks.get(serving.taskId)?.task;
   const response = {
     kind: 'response',
-    status: failed ? internalServerError : ok,
+    status: failed ? (errorStatus ?? internalServerError) : ok,
     took: serving.askedAt === undefined ? time : context.now() - serving.askedAt,
     packet: Math.min(responseSize(container), (serving.mtu ?? defaultMtu) - vxlanOverhead),
     by: {
@@ -167,7 +187,9 @@ function respond(context: AgentContext, state: AgentState, key: string, lacks: b
     context,
     state,
     serving,
-    http === undefined ? response : handleHttp(context, state, container, http, response),
+    http === undefined || http.agent === ''
+      ? response
+      : handleHttp(context, state, container, http, response),
   );
 }
 

@@ -64,7 +64,7 @@ export interface NetworkState {
   unprobedSince: number | undefined;
 }
 
-/** A program's call to one of its dependencies. */
+/** A program's call to one of its dependencies, or a proxy's to a backend. */
 export interface Query {
   readonly taskId: string;
   /** The index of the dependency in `needs.services`. */
@@ -77,6 +77,11 @@ export interface Query {
   /** When it was first sent, by this host's clock. */
   readonly sentAt: number;
   readonly timer: number;
+  readonly http?: PortRequest['http'];
+  /** Set if it is one of several calls, of which `missing` more must succeed. */
+  readonly group?: { readonly id: number; readonly missing: number };
+  /** Set for a proxy: for how many microseconds it waits, and its status afterwards. */
+  readonly upstream?: { readonly timeout: number; readonly status: number };
 }
 
 /** The state of the failure detector. */

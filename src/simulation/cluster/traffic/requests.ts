@@ -26,7 +26,13 @@ export type Target =
       readonly http?: HttpRequest;
     }
   /** A name or address in the networks of a container here. */
-  | { readonly kind: 'container'; readonly taskId: string; readonly to: string; readonly port: number };
+  | {
+      readonly kind: 'container';
+      readonly taskId: string;
+      readonly to: string;
+      readonly port: number;
+      readonly http?: HttpRequest;
+    };
 
 /** A stream of requests. */
 export interface Stream {
@@ -97,6 +103,7 @@ export type RequestsNote =
   | {
       readonly kind: 'request.ended';
       readonly stream: number;
+      readonly id: number;
       readonly ending: RequestOutcome;
       /** Microseconds it took. */
       readonly time: number;
@@ -195,14 +202,19 @@ function sendNext(context: RequestsContext, requests: Requests, number: number):
   requests.last += 1;
   const id = requests.last;
   context.note({ kind: 'request.sent', stream: number });
-  const { target, timeout } = stream;
+  const { timeout } = stream;
+  const { http } = stream.target;
+  const target =
+    http === undefined
+      ? stream.target
+      : { ...stream.target, http: { ...http, trace: { stream: number, id } } };
   const now = context.now();
   if (stream.keepAlive) stream.connection ??= id;
   const { connection } = stream;
   const numbers = { id, connection };
   const address = transmit(context, numbers, target);
   if (address === undefined) {
-    context.note({ kind: 'request.ended', stream: number, ending: { kind: 'unknown' }, time: 0 });
+    context.note({ kind: 'request.ended', stream: number, id, ending: { kind: 'unknown' }, time: 0 });
     return;
   }
   const retransmits =
@@ -294,5 +306,5 @@ function end(
     if (stream !== undefined) stream.connection = undefined;
   }
   const time = context.now() - pending.sentAt + handshake;
-  context.note({ kind: 'request.ended', stream: pending.stream, ending, time });
+  context.note({ kind: 'request.ended', stream: pending.stream, id, ending, time });
 }

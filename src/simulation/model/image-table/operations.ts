@@ -25,12 +25,14 @@ const gitlab: Build = {
 export const operations: Rows = {
   exporter: {
     names: '*exporter',
+    isOptional: true,
     sources: ['prometheus/node_exporter/Dockerfile'],
     respondsAfter: '1s',
     data: [],
   },
   collector: {
     names: 'promtail fluentd fluent-bit telegraf alloy filebeat metricbeat',
+    isOptional: true,
     sources: [
       'fluent/fluentd-docker-image',
       'influxdata/influxdata-docker/telegraf',
@@ -44,6 +46,7 @@ export const operations: Rows = {
   },
   prometheus: {
     names: 'prometheus *-prometheus',
+    isOptional: true,
     sources: ['prometheus/prometheus/Dockerfile', 'stefanprodan/swarmprom/prometheus'],
     respondsAfter: '8s',
     writer: 'own',
@@ -65,6 +68,7 @@ export const operations: Rows = {
   },
   alertmanager: {
     names: 'alertmanager *-alertmanager',
+    isOptional: true,
     sources: ['prometheus/alertmanager/Dockerfile', 'stefanprodan/swarmprom/alertmanager'],
     respondsAfter: '1s',
     data: ['/alertmanager'],
@@ -77,6 +81,7 @@ export const operations: Rows = {
   },
   grafana: {
     names: 'grafana grafana-oss grafana-enterprise *-grafana',
+    isOptional: true,
     sources: [
       'grafana/grafana/Dockerfile',
       'grafana/grafana/packaging/docker',
@@ -91,6 +96,7 @@ export const operations: Rows = {
   },
   loki: {
     names: 'loki',
+    isOptional: true,
     sources: ['grafana/loki/cmd/loki/Dockerfile'],
     respondsAfter: '45s',
     data: ['/loki'],
@@ -103,6 +109,7 @@ export const operations: Rows = {
   },
   cadvisor: {
     names: 'cadvisor',
+    isOptional: true,
     sources: ['google/cadvisor/deploy/Dockerfile'],
     respondsAfter: '3s',
     data: [],
@@ -110,6 +117,7 @@ export const operations: Rows = {
   },
   'swarm tool': {
     names: 'swarm-cronjob shepherd gantry docker-flow-swarm-listener dockersamples/visualizer',
+    isOptional: true,
     sources: [
       'crazy-max/swarm-cronjob/Dockerfile',
       'containrrr/shepherd/Dockerfile',
@@ -138,6 +146,7 @@ export const operations: Rows = {
   },
   swarmpit: {
     names: 'swarmpit/swarmpit',
+    isOptional: true,
     sources: ['swarmpit/swarmpit/Dockerfile'],
     respondsAfter: '20s',
     data: [],
@@ -152,12 +161,14 @@ export const operations: Rows = {
   },
   kibana: {
     names: 'kibana kibana-oss opensearch-dashboards',
+    isOptional: true,
     sources: ['elastic/dockerfiles/kibana/Dockerfile', 'opensearch-project/opensearch-build/docker/release'],
     respondsAfter: '30s',
     data: [],
   },
   'database console': {
     names: 'adminer phpmyadmin mongo-express redis-commander',
+    isOptional: true,
     sources: [
       'TimWolla/docker-adminer',
       'phpmyadmin/docker',
@@ -170,18 +181,21 @@ export const operations: Rows = {
   },
   'portainer/agent': {
     names: 'portainer/agent',
+    isOptional: true,
     sources: ['portainer/agent/build/linux/Dockerfile'],
     respondsAfter: '3s',
     data: [],
   },
   agent: {
     names: 'swarmpit/agent dozzle',
+    isOptional: true,
     sources: ['swarmpit/agent/Dockerfile', 'amir20/dozzle/Dockerfile'],
     respondsAfter: '3s',
     data: [],
   },
   portainer: {
     names: 'portainer portainer-ce portainer-ee',
+    isOptional: true,
     sources: ['portainer/portainer/build/linux/Dockerfile'],
     respondsAfter: '3s',
     data: ['/data'],

@@ -64,6 +64,7 @@ export const queues: Rows = {
   },
   memcached: {
     names: 'memcached',
+    isOptional: true,
     sources: ['docker-library/memcached/1'],
     respondsAfter: '1s',
     data: [],

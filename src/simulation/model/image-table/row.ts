@@ -3,6 +3,7 @@
 // variables of a container, joined by spaces.
 
 import { second } from '../duration.ts';
+import type { ProductName } from '../proxy/types.ts';
 import type { HealthCheck } from '../spec.ts';
 
 /**
@@ -120,7 +121,18 @@ export interface ImageKind {
 
   readonly isProxy?: true;
   /** How a service asks this proxy for requests. The patterns are for its labels and variables, one in each line. */
-  readonly routes?: { readonly by: RegExp; readonly unless?: RegExp; readonly port?: RegExp };
+  readonly routes?: {
+    readonly by: RegExp;
+    readonly unless?: RegExp;
+    readonly port?: RegExp;
+    readonly hosts?: RegExp;
+  };
+  /** Its row among the simulated proxies, by a pattern for the tag. The first match wins. */
+  readonly products?: readonly (readonly [tag: RegExp, product: ProductName | undefined])[];
+  /** A mount at such a path may replace its options. */
+  readonly settingsFile?: RegExp;
+  /** Its clients answer without it: it monitors, administers or only caches. */
+  readonly isOptional?: true;
 
   /** By the path of the repository, such as `library/nginx`. */
   readonly builds?: Readonly<Record<string, Build>>;

@@ -50,7 +50,19 @@ export const webServers: Rows = {
     needsManager: [/providers[._]swarm|swarmmode(?!=false)/i, /endpoint=(?:tcp|http)/i],
     hasReadOnlySettings: true,
     oneOffTools: 'storeconfig',
-    routes: { by: /^traefik\./m, unless: /^traefik\.enable=false$/m, port: /^\S*\.port=(\d+)/m },
+    routes: {
+      by: /^traefik\./m,
+      unless: /^traefik\.enable=false$/m,
+      port: /^\S*\.port=(\d+)/m,
+      hosts: /frontend\.rule=Host: ?([^;\n]+)/,
+    },
+    products: [
+      [/^v?1\b/, undefined],
+      [/^v?2\b/, 'traefik-2'],
+      [/^v?3\.(?:[01]|2\.[01])\b/, 'traefik-3.0'],
+      [/^/, 'traefik-3'],
+    ],
+    settingsFile: /^\/etc\/traefik\/?$|^(?:\/etc\/traefik)?\/?traefik\.(?:toml|ya?ml)$/,
     builds: {
       'library/traefik': {
         entrypoint: ['/entrypoint.sh'],
@@ -73,6 +85,7 @@ export const webServers: Rows = {
     hasReadOnlySettings: true,
     needsManager: [/^/, /DOCKER_HOST=|MODE=server/],
     routes: { by: /^caddy(?:_\d+)?[.=]/m, port: /upstreams (?:\w+ )?(\d+)/ },
+    products: [[/^/, 'caddy-docker-proxy']],
   },
   caddy: {
     names: 'caddy',
@@ -109,7 +122,7 @@ export const webServers: Rows = {
     respondsAfter: '1s',
     data: [],
     isProxy: true,
-    routes: { by: /^VIRTUAL_HOST=/m, port: /^VIRTUAL_PORT=(\d+)/m },
+    routes: { by: /^VIRTUAL_HOST=/m, port: /^VIRTUAL_PORT=(\d+)/m, hosts: /^VIRTUAL_HOST=(.+)/m },
   },
   'docker-flow-proxy': {
     names: 'docker-flow-proxy',
@@ -117,7 +130,7 @@ export const webServers: Rows = {
     respondsAfter: '1s',
     data: [],
     isProxy: true,
-    routes: { by: /^com\.df\./m, port: /^\S*\.port=(\d+)/m },
+    routes: { by: /^com\.df\./m, hosts: /^com\.df\.serviceDomain=(.+)/m, port: /^\S*\.port=(\d+)/m },
     builds: {
       'dockerflow/docker-flow-proxy': {
         healthCheck: healthCheck('check.sh', { interval: 5, timeout: 10, startPeriod: 3 }),

@@ -5,8 +5,10 @@
 import { millisecond, second } from '../duration.ts';
 import { hexOf } from '../encoding/hex.ts';
 import type { LogStream } from '../messages.ts';
+import type { ProxyProgram } from '../proxy/types.ts';
 import type { HealthCheck, Platform } from '../spec.ts';
 import { familiarImage, parseImage, withDefaultTag } from './image.ts';
+import type { Need } from './needs.ts';
 import type { ServiceProgram } from './service-program.ts';
 
 /**
@@ -75,12 +77,13 @@ export interface ImageBehaviour {
   /**
    * Services that the program depends on. It calls them one after another before it starts listening, and
    * again for each request, which fails if one of them is unavailable. `without` is what it does if one is
-   * unavailable at startup: exit with 1, or retry every second.
+   * unavailable at startup: exit with 1, or retry every second. With `starts` it does not call them at startup.
    */
   readonly needs?: {
-    readonly services: readonly { readonly name: string; readonly port: number }[];
-    readonly without: 'exits' | 'waits';
+    readonly services: readonly Need[];
+    readonly without: 'exits' | 'waits' | 'starts';
   };
+  readonly proxy?: ProxyProgram;
   /** What the program's stats show. Defaults: no CPU time, and 4 MiB. */
   readonly usage?: {
     /** Thousandths of a CPU that it uses all the time. */

@@ -2,6 +2,7 @@
 // the service runs, and it leaves the result to a command or a health check that can be run.
 
 import { second } from '../duration.ts';
+import type { ProxyProgram } from '../proxy/types.ts';
 import type { ImageBehaviour } from './image-behaviour.ts';
 
 /** Durations are microseconds. */
@@ -16,6 +17,7 @@ export interface ServiceProgram {
   /** It exits at startup unless one of these variables is set. Empty if it needs none. */
   readonly requires: readonly string[];
   readonly needs?: NonNullable<ImageBehaviour['needs']>;
+  readonly proxy?: ProxyProgram;
   /** Its command and health check count as working, and it requires no variable. */
   readonly alwaysWorks: boolean;
   /** The paths in its container whose files it needs later. `/` stands for the container's own files. */
@@ -42,7 +44,7 @@ export function programBehaviour(
   invocation: ProgramInput,
   script: ImageBehaviour,
 ): ImageBehaviour {
-  const { startup, stop, needs, alwaysWorks } = program;
+  const { startup, stop, needs, proxy, alwaysWorks } = program;
   const delaysStart = program.startsWhenReady && script.serves?.after === undefined;
   const after = delaysStart ? 0 : startup;
   const run = runOf(program, invocation);
@@ -52,6 +54,7 @@ export function programBehaviour(
     ...((alwaysWorks || !canRunHealthTest(invocation)) && { health: { kind: 'passes', after } }),
     ...(stop && { stop }),
     ...(needs && { needs }),
+    ...(proxy && { proxy }),
     ...script,
     serves: { after, ...script.serves },
   };

@@ -94,9 +94,38 @@ export interface HttpRequest {
   readonly method: string;
   /** With the query. */
   readonly path: string;
-  /** The `User-Agent`. */
+  /** The `User-Agent`. A request without one is not logged. */
   readonly agent: string;
   readonly body?: string;
+  /** The `Host` header and the published port, by which a proxy routes it. */
+  readonly site?: { readonly host: string; readonly port: number };
+  /** The client's request that it is made for. */
+  readonly trace?: { readonly stream: number; readonly id: number };
+}
+
+/** What conditions and `lab load` ask for. */
+export const unloggedRequest: HttpRequest = { method: 'GET', path: '/', agent: '' };
+
+/** `OPTIONS *` is about the server itself, so it answers without the services that it needs. */
+export const serverPing: HttpRequest = { method: 'OPTIONS', path: '*', agent: '' };
+
+/** A step on the route of a request, and what is wrong if the request ends there. */
+export interface Hop {
+  /** The service that sends it. Absent if `service` has the request already, or gets it from the client. */
+  readonly from?: string;
+  readonly service: string;
+  readonly problem:
+    | 'no answer'
+    /** Of the group that begins with `service`. */
+    | 'too few members'
+    /** The proxy has the address of a task that has stopped. */
+    | 'stale address'
+    /** The proxy has an address on a network that it is not on. */
+    | 'other network'
+    /** The last poll of the proxy gave no backend for the request. */
+    | 'no route'
+    /** The same, because that poll failed. */
+    | 'no manager';
 }
 
 /** A request in transit. */

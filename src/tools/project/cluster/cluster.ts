@@ -15,7 +15,7 @@ import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { profileOf, settingsOfImage } from '../services/images.ts';
+import { profileOf, rowOf, settingsOfImage } from '../services/images.ts';
 import { isDataTarget, pathScope, volumeScope } from '../services/storage.ts';
 import { externalsOf } from './externals.ts';
 import { labelsFor } from './labels.ts';
@@ -109,8 +109,14 @@ function placementOf(service: Mapping, volumes: ReadonlyMap<string, Mapping>, se
   const hasHostPort = mappingsAt(service, 'ports').some(
     (port) => stringAt(port, 'mode') === 'host' && numberAt(port, 'published') !== undefined,
   );
+  const constraints = stringsAt(placement, 'constraints');
+  // The label or hostname that places a proxy with the Docker socket is that of a manager.
+  const isOnManager =
+    rowOf(profile).products !== undefined &&
+    constraints.length > 0 &&
+    mappingsAt(service, 'volumes').some((mount) => stringAt(mount, 'source').endsWith('/docker.sock'));
   return {
-    constraints: usableConstraints(stringsAt(placement, 'constraints')),
+    constraints: usableConstraints([...constraints, ...(isOnManager ? ['node.role == manager'] : [])]),
     isBound,
     isSingle: /^[^{]+$/.test(stringAt(service, 'hostname')) || (profile.isDatabase && !profile.isClustered),
     cluster: profile.isClustered ? profile.kind : undefined,

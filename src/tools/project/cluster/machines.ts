@@ -89,7 +89,9 @@ export function machinesFor(
   const named = new Set(
     constraints.flat().flatMap(({ field, value }) => (field === 'hostname' ? [value] : [])),
   );
-  for (const all of constraints) {
+  // A service that needs a role decides that of the machine that it shares with others.
+  const hasRole = (all: readonly Constraint[]): number => Number(all.some(({ field }) => field === 'role'));
+  for (const all of constraints.toSorted((a, b) => hasRole(b) - hasRole(a))) {
     for (const { field, operator, value } of all) {
       const isName = namesMachine(field) && operator === '==' && isMachineName(value);
       if (!isName || machines.some(({ name }) => name === value)) continue;

@@ -10,8 +10,9 @@ import { emitYaml } from '../../../simulation/docker/compose/yaml/emit.ts';
 import { StackRejection, searchCause } from '../load/rejection.ts';
 import { type OpenStack, sourcesOf, withTexts } from '../load/stack-file.ts';
 import type { OpenProject } from '../project.ts';
+import { routedServices } from '../routes/routes.ts';
 import { serviceNamesIn } from '../services/names.ts';
-import { type StackService, servicesOf } from '../services/services.ts';
+import type { StackService } from '../services/services.ts';
 import { boundDevice, type Storage } from '../services/storage.ts';
 import { type Directories, setUpLines, stackLines } from './lines.ts';
 import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
@@ -25,7 +26,7 @@ export async function describeServices(project: OpenProject): Promise<readonly S
     typeDeployment({ ...project, stacks }, [], '1', () => []);
   const { session, rejected } = await typeStacks(project.stacks.map(({ realFiles, ...stack }) => stack));
   if (rejected === undefined) {
-    const services = servicesOf(session.swarm, project.settings, project.stacks);
+    const services = routedServices(session.swarm, project);
     if (services.length === 0) throw new ScenarioFailure('no service runs in this swarm');
     return services;
   }
@@ -52,9 +53,7 @@ export async function deploy(
   const deployWith = async (pathsOn: PathsOn): Promise<SettledSwarm> => {
     const { session, terminals, rejected } = await typeDeployment(project, described, seed, pathsOn);
     if (rejected !== undefined) throw new ScenarioFailure(rejected.error);
-    return await settle(session, terminals, () =>
-      servicesOf(session.swarm, project.settings, project.stacks),
-    );
+    return await settle(session, terminals, () => routedServices(session.swarm, project));
   };
   const paths = [...new Set(project.stacks.flatMap(hostPaths))];
   const first = await deployWith(() => paths);

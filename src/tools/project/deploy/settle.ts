@@ -1,5 +1,6 @@
 // Waits until the services of a swarm have settled, or until it is clear that some never will.
 
+import { hasPolledSince } from '../../../lab/observe/addresses.ts';
 import { ConvergenceCache, isConverged } from '../../../lab/observe/converged.ts';
 import { hasStarted } from '../../../lab/observe/programs.ts';
 import { Quiescence } from '../../../lab/observe/quiescence.ts';
@@ -69,6 +70,11 @@ export async function settle(
     if (open.length > 0) unsettledAt = world.now;
     if (quiescence.isReached() || (open.length > 0 && open.every(isLooping))) break;
   }
+  const upAt = world.now;
+  const areRouted = (): boolean =>
+    awaited.every(({ fullName }) => hasPolledSince(swarm, fullName, upAt - settleTime));
+  while (!areRouted() && world.now < upAt + startupTimeout)
+    await terminals.advance(world.now + sampleInterval, () => true);
   const all = services();
   const hasFailed = (service: StackService): boolean =>
     isLongRunning(service) ? !isDone(service) : hasJobFailed(tasksOf(service));

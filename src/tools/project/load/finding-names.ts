@@ -6,6 +6,10 @@ export const findingNames = [
   'network-full',
   'no-shared-network',
   'needs-manager',
+  'proxy-ignores-labels',
+  'proxy-cannot-reach',
+  'proxy-wrong-network',
+  'address-fails',
   'data-not-in-volume',
   'two-writers',
   'volume-split',
@@ -21,6 +25,7 @@ export const findingNames = [
   'update-stuck',
   'bad-image-spreads',
   'update-loses',
+  'stale-addresses',
   'loss-silences',
 ] as const;
 

@@ -22,10 +22,15 @@ import type { PathScope, StorageSettings } from '../services/storage.ts';
 import { type FindingName, findingNames, type Severity } from './finding-names.ts';
 import { type KeyPath, locator } from './locate.ts';
 import { invisibleMistake, StackRejection } from './rejection.ts';
+import { checkAddresses, type NeedSetting, readNeed } from './route-settings.ts';
 
 export interface Settings {
   /** The files of each stack, relative to `swarmlab.yml`, in the order of deployment. */
   readonly stacks?: Readonly<Record<string, string | readonly string[]>>;
+  /** What each service needs, in the place of what is inferred. */
+  readonly needs?: ReadonlyMap<string, readonly NeedSetting[]>;
+  /** The service behind each further address. */
+  readonly addresses?: Readonly<Record<string, string>>;
   readonly managers?: number;
   readonly workers?: number;
   /** The subnet of the ingress network, such as `10.11.0.0/16`. Default: docker's, a /24. */
@@ -71,7 +76,8 @@ interface AcceptanceYaml extends Partial<Acceptance> {
   readonly weakness?: Acceptance['finding'];
 }
 
-interface SettingsYaml extends Pick<Settings, 'stacks'> {
+interface SettingsYaml extends Pick<Settings, 'stacks' | 'addresses'> {
+  readonly needs?: Readonly<Record<string, readonly unknown[]>>;
   readonly managers?: number;
   readonly workers?: number;
   readonly ingress?: string;
@@ -130,6 +136,8 @@ const stacks: Check = (place, value) => {
 
 const check = options<SettingsYaml>({
   stacks,
+  needs: mapOf(list(readNeed)),
+  addresses: checkAddresses,
   managers: number,
   workers: number,
   ingress: subnet,
@@ -229,10 +237,15 @@ function assertSettings(yaml: unknown, file: string): asserts yaml is SettingsYa
 }
 
 function settingsFrom(yaml: SettingsYaml, file: string): Settings {
-  const { images = {}, properties = [], promises = [], accept = [], survive = [], ...rest } = yaml;
+  const { images = {}, properties = [], promises = [], accept = [], survive = [], needs, ...rest } = yaml;
   const { roles: roleByService = {}, storage = {}, labels = {}, zero_downtime: zeroDowntime, ...size } = rest;
   return {
     ...size,
+    ...(needs && {
+      needs: new Map(
+        Object.entries(needs).map(([name, own]) => [name, own.map((need) => readNeed(name, need))]),
+      ),
+    }),
     ...(zeroDowntime && { zeroDowntime }),
     roles: new Map(Object.entries(roleByService)),
     storage: new Map(Object.entries(storage)),

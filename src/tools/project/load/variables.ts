@@ -68,7 +68,18 @@ function redacted(value: string, services: ReadonlySet<string>): string {
   return hosts.length === 0 ? placeholder : hosts.map((host) => `//${host}`).join(',');
 }
 
-function isContainerOnly({ path }: Use): boolean {
+/** The text before a variable, with the key of its mapping. */
+function settingBefore({ path, before }: Use): string {
+  return `${path.at(-1)}=${before}`.replace(/^(?:labels|command|environment)=/, '');
+}
+
+/** The labels and options by which a proxy routes. Its middlewares may hold passwords, and so may a rule for headers. */
+const routeSetting =
+  /^(?:traefik\.(?:enable|docker\.|swarm\.|constraint|frontend\.rule|http\.(?:routers|services)\.)|caddy(?:_\d+|_ingress_network)?=|VIRTUAL_HOST=|--(?:providers\.(?:docker|swarm)\.(?:network|constraints|exposed)|entrypoints\.)(?!.* --))(?!.*(?:header|query))/i;
+
+function isContainerOnly(use: Use): boolean {
+  const { path } = use;
+  if (routeSetting.test(settingBefore(use))) return false;
   return /^(?:environment|command|entrypoint|(?:deploy\.)?labels|healthcheck\.test|logging\.options|build)(?:\.|$)/.test(
     path.slice(2).join('.'),
   );
@@ -132,6 +143,7 @@ function typedStandIn(name: string, word: string, use: Use, freePort: () => stri
   const withUnit = (amount: string, unit: string): string => (after === '' ? amount + unit : amount);
   const typed = typedFields.find(([pattern]) => pattern.test(path));
   if (typed !== undefined) return typed[1];
+  if (/^traefik\.(?:enable|.*\.tls)=$/.test(settingBefore(use))) return 'true';
   if (/\.ports(?:\.published|\.target)?$|\.expose$/.test(path))
     return /IP|ADDR|HOST|BIND/i.test(name) && !/PORT/i.test(name) ? '0.0.0.0' : freePort();
   if (/\.(?:memory|size|shm_size)$/.test(path)) return withUnit('128', 'M');

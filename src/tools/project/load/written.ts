@@ -15,7 +15,7 @@ export function namesIn(contents: readonly Mapping[], section: string): readonly
 }
 
 /** What each file says about a service, the last file first, because it overrides the others. */
-function definitionsOf(contents: readonly Mapping[], service: string): readonly Mapping[] {
+export function definitionsOf(contents: readonly Mapping[], service: string): readonly Mapping[] {
   return contents
     .flatMap((content) => mappingAt(mappingAt(content, 'services') ?? new Map(), service) ?? [])
     .reverse();

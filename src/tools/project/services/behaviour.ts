@@ -1,6 +1,7 @@
 // Turns what is concluded about a service into its program in the world, which every command then sees.
 
 import type { ProgramScript } from '../../../lab/setup/program.ts';
+import { routingScript } from '../routes/routes.ts';
 import { unkeptPath } from './persistence.ts';
 import { clusterOf, type StackService } from './services.ts';
 import { volumeSharers } from './sharing.ts';
@@ -19,6 +20,7 @@ export function programOf(service: StackService, all: readonly StackService[]): 
     // A mount may have the data already, which the assumptions then state.
     requires: data.length === 0 ? missingVariables : [],
     alwaysWorks: profile.stated.alwaysWorks === true,
+    ...routingScript(service, all),
     data: dataPaths(service, all),
     sharedData: data.filter(({ scope }) => scope === 'shared').map(({ target }) => target),
     peers: role === 'quorum member' ? clusterOf(service, all).map(({ fullName }) => fullName) : [],

@@ -1,6 +1,7 @@
 // Infers which services of a stack use each other. Swarm ignores `depends_on`, but the programs still have
 // these dependencies.
 
+import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { ServiceNames } from './names.ts';
 
@@ -9,6 +10,8 @@ export interface Dependency {
   readonly service: string;
   /** The keys of the stack file that name it, such as `environment`, `DATABASE_URL`. */
   readonly cause: readonly string[];
+  /** The name by which it is called. */
+  readonly host: string;
   readonly sharesNetwork: boolean;
 }
 
@@ -47,7 +50,7 @@ export function dependencyFinder(
       // A short name such as `db` says nothing about a service of another stack that is out of reach.
       const other = reachable ?? own[0] ?? named.find(({ fullName }) => host.endsWith(fullName));
       if (other === undefined || other.spec === spec || found.has(other.name)) continue;
-      found.set(other.name, { service: other.name, cause, sharesNetwork: reachable !== undefined });
+      found.set(other.name, { service: other.name, host, cause, sharesNetwork: reachable !== undefined });
     }
     return [...found.values()];
   };
@@ -69,10 +72,6 @@ export function hostsIn(value: string, key = ''): readonly string[] {
     const isHost = prefix !== undefined || port !== undefined || hostVariable.test(key);
     return host !== undefined && isHost ? [host] : [];
   });
-}
-
-export function shareNetwork(one: ServiceSpec, other: ServiceSpec): boolean {
-  return one.task.networks.some(({ target }) => other.task.networks.some((each) => each.target === target));
 }
 
 function stackOf({ labels }: ServiceSpec): string | undefined {

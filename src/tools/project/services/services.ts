@@ -13,6 +13,7 @@ import type { Reader } from '../../../simulation/store/reader.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { writtenSource } from '../load/written.ts';
+import type { Routing } from '../routes/routes.ts';
 import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder } from './dependencies.ts';
 import { columnOf, type ImageProfile, profileOf, rowOf, settingsOfImage } from './images.ts';
@@ -43,6 +44,8 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly storage: readonly Storage[];
   /** The services of the stack that it names. */
   readonly dependencies: readonly Dependency[];
+  /** It follows from the other members of all services, and is added by `routedServices`. */
+  readonly routing?: Routing;
   /** The machine of each running task. */
   readonly hosts: readonly string[];
   /** The machines that its constraints allow. */
@@ -174,14 +177,19 @@ export function clusterOf<S extends Pick<StackService, 'profile' | 'spec'>>(
 
 const proxyRoutes = columnOf('routes');
 
-/** @param isNeeded whether another service names it */
-function internalProbe(state: Reader, { labels, task }: ServiceSpec, isNeeded: boolean): Probe | undefined {
-  if (!task.networks.some(({ target }) => state.get('network', target)?.spec.driver === 'overlay'))
-    return undefined;
-  const settings = [
+/** Its labels and variables, one in each line. */
+export function labelLines({ labels, task }: ServiceSpec): string {
+  return [
     ...[...labels, ...task.container.labels].map(([key, value]) => `${key}=${value}`),
     ...task.container.env,
   ].join('\n');
+}
+
+/** @param isNeeded whether another service names it */
+function internalProbe(state: Reader, spec: ServiceSpec, isNeeded: boolean): Probe | undefined {
+  if (!spec.task.networks.some(({ target }) => state.get('network', target)?.spec.driver === 'overlay'))
+    return undefined;
+  const settings = labelLines(spec);
   const route = proxyRoutes.find(({ by, unless }) => by.test(settings) && !unless?.test(settings));
   if (route === undefined) return isNeeded ? { kind: 'dependency' } : undefined;
   const [, port] = route.port?.exec(settings) ?? [];

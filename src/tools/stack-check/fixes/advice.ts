@@ -71,6 +71,15 @@ export function adviceFor(
       return cause[0] === 'ports'
         ? 'publish fewer services, or recreate the ingress network with a larger subnet and set ingress in swarmlab.yml'
         : 'give the network a larger subnet, or divide the services among several networks';
+    case 'proxy-ignores-labels':
+      return 'put all labels for the proxy under deploy, with the port of the container, and with one of the prefixes traefik.docker and traefik.swarm';
+    case 'proxy-cannot-reach':
+    case 'proxy-wrong-network':
+      return 'attach it to a network of the proxy, and give the full name of that network in its labels';
+    case 'address-fails':
+      return 'check that the proxy runs on a manager, that no two services define a router of one name, and that each service shares a network with what it needs';
+    case 'stale-addresses':
+      return 'let the proxy use the virtual IP (lbswarm, without sticky sessions) or retry, or keep serving after the stop signal until its next poll';
     case 'no-room':
       return 'add a machine, or lower the reservations or placement limits if they are higher than needed';
     case 'no-shared-network':

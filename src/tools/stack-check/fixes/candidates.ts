@@ -25,6 +25,7 @@ import type { Content } from './change.ts';
 import { combined, type Fix } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';
 import { probeInterval } from './outages.ts';
+import { proxyFixes } from './proxy-fixes.ts';
 
 export interface FixContext {
   /** As deployed with the fixes that were chosen so far. */
@@ -59,6 +60,11 @@ function optionsFor(
       return [cause.includes('order') && stopFirst(service)];
     case 'two-writers':
       return [cause.includes('order') ? stopFirst(service) : separateMembers(context)];
+    case 'proxy-ignores-labels':
+    case 'proxy-cannot-reach':
+    case 'proxy-wrong-network':
+    case 'stale-addresses':
+      return proxyFixes(name, context);
     case 'needs-manager':
       return [onManagers(service)];
     case 'data-left-behind':

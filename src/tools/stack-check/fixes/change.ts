@@ -9,7 +9,7 @@ export interface Change {
   readonly value: Content;
   /** Appends the value to the list at that path, which is created if needed. */
   readonly adds?: true;
-  /** Removes the mount whose target is the value from the list at that path. */
+  /** Removes the value, or the mount with that target, from the list at that path. */
   readonly removes?: true;
   /** The path of the stack file to change, if there are several. */
   readonly file?: string;

@@ -18,6 +18,8 @@ const flags: ReadonlyMap<string, string> = new Map([
   ['healthcheck.test', '--health-cmd'],
   ['healthcheck.interval', '--health-interval'],
   ['healthcheck.start_period', '--health-start-period'],
+  ['deploy.labels', '--label-add'],
+  ['networks', '--network-add'],
   ['hostname', '--hostname'],
 ]);
 

@@ -9,9 +9,11 @@ import { isFailure } from '../../sweep/outcome.ts';
 import type { Finding } from '../finding.ts';
 import type { Cell, TrialGroup } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
+import { failingAddress } from './addresses.ts';
 import { cellOf } from './cells.ts';
 import { dataLost, splitVolume, twoWriters } from './data.ts';
 import { missingPath, pathOnSeveralMachines } from './paths.ts';
+import { ignoredLabels, proxyNetwork, staleAddresses } from './proxy.ts';
 import { recovery } from './recovery.ts';
 import { divergingReplicas, swappedData } from './replicas.ts';
 import { membersApart, needsManager, neverUp, unreachableDependency } from './start.ts';
@@ -30,6 +32,8 @@ import {
 const judges: readonly ((subject: Subject) => Judgement)[] = [
   unreachableDependency,
   needsManager,
+  ignoredLabels,
+  proxyNetwork,
   membersApart,
   pathOnSeveralMachines,
   missingPath,
@@ -66,10 +70,34 @@ export function evaluate(
   swarm: Surroundings,
 ): Evaluation {
   const groups = new Set<TrialGroup>(results.map(({ trial }) => trial.group));
+  const judged = base.services.map((service) => ({
+    service,
+    trials: withRootCauses(
+      results.flatMap((result) =>
+        result.trial.isRelease ? judgeRelease(service, result) : judgeService(service, result, base, swarm),
+      ),
+    ),
+  }));
+  const isDeployment = ({ result }: JudgedTrial): boolean => result.trial.group === 'deploy';
+  const explained = new Set(
+    judged.flatMap(({ service, trials }) =>
+      trials
+        .find(isDeployment)
+        ?.judgements.some(
+          (each) => isViolation(each) && each.promise !== 'data' && each.name !== 'machine-tied',
+        )
+        ? service.name
+        : [],
+    ),
+  );
   const rows = [
-    ...base.services.map((service) => ({
+    ...judged.map(({ service, trials }) => ({
       name: service.name,
-      trials: withRootCauses(results.map((result) => judgeService(service, result, base, swarm))),
+      trials: trials.map((trial) =>
+        isDeployment(trial) && trial.subject
+          ? { ...trial, judgements: [...trial.judgements, failingAddress(service, trial.result, explained)] }
+          : trial,
+      ),
     })),
     {
       name: '',
@@ -92,6 +120,11 @@ export function evaluate(
     cells,
     findings: findings.sort((a, b) => findingNames.indexOf(a.name) - findingNames.indexOf(b.name)),
   };
+}
+
+function judgeRelease(service: StackService, result: TrialResult): readonly JudgedTrial[] {
+  const violation = staleAddresses(service, result.observed.addresses);
+  return violation === undefined ? [] : [{ result, judgements: [violation] }];
 }
 
 function judgeService(

@@ -8,7 +8,7 @@ import type { Subject, Violation } from './violation.ts';
 
 /** Whether a machine has the source of a mount outside the simulation too. */
 export function hasMountSource(
-  { swarm }: Subject,
+  { swarm }: Pick<Subject, 'swarm'>,
   { type, scope, source }: Storage,
   machine: string,
 ): boolean {

@@ -1,8 +1,8 @@
 // Violations of recovery: whether a service runs and responds again after machines fail.
 
+import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
 import { isOutOfAddresses } from '../../project/deploy/task-error.ts';
-import { shareNetwork } from '../../project/services/dependencies.ts';
 import { seconds } from '../report/format.ts';
 import type { TrialGroup } from '../result.ts';
 import { hasUpdateEnded } from '../trials/service-observer.ts';

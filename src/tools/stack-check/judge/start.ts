@@ -1,10 +1,10 @@
 // Violations that show without any failure: a service does not come up, or cannot reach what it needs.
 
+import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import { isIngressFull, isOutOfAddresses } from '../../project/deploy/task-error.ts';
 import { programOf } from '../../project/services/behaviour.ts';
 import { settingsOf } from '../../project/services/data-directory.ts';
-import { shareNetwork } from '../../project/services/dependencies.ts';
 import { rowOf } from '../../project/services/images.ts';
 import { definesHealthCheck, type StackService } from '../../project/services/services.ts';
 import { healthTimeout } from '../../project/services/timing.ts';

@@ -185,10 +185,12 @@ export function sections(result: StackResult): readonly Section[] {
   return all.filter(({ lines }) => lines.length > 0);
 }
 
-function roleText({ role, roleReason, probe }: StackService): string {
+function roleText({ role, roleReason, probe, routing }: StackService): string {
   const observed = {
     'published port': 'probed at its published port',
-    proxy: 'probed as its proxy would',
+    proxy: routing?.link
+      ? `probed by name and through ${routing.link.proxy}`
+      : 'probed by name, because no proxy here has an address for it',
     dependency: 'probed by name',
     none: 'replicas counted',
   };

@@ -130,7 +130,10 @@ function fixSteps({ commands, changes, label }: Fix, { stack, isNameGuessed }: S
     ...changes
       .filter(({ removes }) => removes)
       .flatMap(({ at, value, file }) =>
-        row('', `remove the bind mount at ${String(value)} from ${at[1]}${file ? ` in ${file}` : ''}`),
+        row(
+          '',
+          `remove the ${at.at(-1) === 'labels' ? 'label' : 'bind mount at'} ${String(value)} from ${at[1]}${file ? ` in ${file}` : ''}`,
+        ),
       ),
   ];
 }

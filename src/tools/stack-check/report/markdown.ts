@@ -1,5 +1,6 @@
 // The report of a stack check as Markdown, for a merge request or a ticket.
 
+import { addressRows, oneMachineLost } from '../../project/routes/answers.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { headline, resultTable, sections } from './content.ts';
 import { acceptRow, findingRows, type Row } from './finding-rows.ts';
@@ -14,6 +15,7 @@ export function reportMarkdown(result: ResultWithFixes, file: string): string {
   return [
     `## ${escapeMarkdown(verdict)}`,
     summary,
+    result.addresses.length === 0 ? '' : tableText(addressRows(result.addresses, oneMachineLost)),
     ...result.weaknesses.flatMap((finding, i) => [
       `### ${i + 1}. ${finding.severity}: ${escapeMarkdown(finding.breaks)} (\`${finding.name}\`)`,
       findingRows(finding, result, file)
@@ -22,9 +24,7 @@ export function reportMarkdown(result: ResultWithFixes, file: string): string {
     ]),
     accept === undefined ? '' : rowText(accept),
     '### Results',
-    [heading, heading.map(() => '---'), ...rows]
-      .map((cells) => `| ${cells.map(escapeMarkdown).join(' | ')} |`)
-      .join('\n'),
+    tableText([heading, ...rows]),
     escapeMarkdown(legend),
     ...sections(result).map(
       ({ title, lines }) => `**${title}**\n\n${lines.map((line) => `- ${escapeMarkdown(line)}`).join('\n')}`,
@@ -37,4 +37,10 @@ export function reportMarkdown(result: ResultWithFixes, file: string): string {
 function rowText({ label, text, code }: Row): string {
   const block = code === undefined ? '' : `\n${fenced(code.language, code.lines.map(printable).join('\n'))}`;
   return `${label === '' ? '' : `**${label}:** `}${escapeMarkdown(text)}${block}`;
+}
+
+function tableText([heading = [], ...rows]: readonly (readonly string[])[]): string {
+  return [heading, heading.map(() => '---'), ...rows]
+    .map((cells) => `| ${cells.map(escapeMarkdown).join(' | ')} |`)
+    .join('\n');
 }

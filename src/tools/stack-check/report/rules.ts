@@ -21,6 +21,23 @@ export const ruleTexts: Readonly<Record<Rule, readonly [summary: string, remedy:
     'A program that needs the API of a manager can run on a worker',
     'Add the constraint node.role == manager',
   ],
+  'proxy-ignores-labels': [
+    'The proxy does not read the labels of a service',
+    'Put them under deploy, and name the port',
+  ],
+  'proxy-cannot-reach': [
+    'The proxy is not on the network of a service',
+    'Attach the service to a network of the proxy, and name that in its labels',
+  ],
+  'proxy-wrong-network': [
+    'The proxy may pick a network that it is not on',
+    'Give the full name of the shared network in the labels of the service',
+  ],
+  'address-fails': ['An address fails even without a fault', 'Correct the hop that the message names'],
+  'stale-addresses': [
+    'The proxy sends requests to stopped tasks during an update',
+    'Let the proxy use the virtual IP of the service',
+  ],
   'data-not-in-volume': [
     'Data is written outside the volume, or under a different name each time',
     'Back up the data, mount a volume at the data directory, and pin the service to the machine that has it',

@@ -1,8 +1,10 @@
 // The report of a stack check as plain text.
 
 import { noColour, type Paint } from '../../../lab/base/screen.ts';
+import { aligned } from '../../../lab/base/wording.ts';
 import { wrapped } from '../../../lab/base/wrap.ts';
 import { alignColumns } from '../../../simulation/docker/output/table.ts';
+import { type AddressAnswer, addressRows, oneMachineLost } from '../../project/routes/answers.ts';
 import type { Finding } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { type StackResult, verdictOf } from '../result.ts';
@@ -26,6 +28,7 @@ export interface TextOptions {
 const maxLines = 100;
 /** The lines of each section in a shortened report. */
 const maxSectionLines = 4;
+const maxAddresses = 10;
 
 /** How much of each finding a report shows, worst first. Findings beyond these two numbers get only their title. */
 interface Detail {
@@ -63,6 +66,7 @@ function layout(result: ResultWithFixes, options: TextOptions, detail?: Detail):
   });
   return [
     prose([paint(verdictOf(result) === 'held' ? 'green' : 'red', printable(verdict)), summary]),
+    addressTable(result, detail !== undefined),
     findings.join('').trim(),
     detail === undefined ? nextSteps(result, options) : prose(shortenedSteps(result, options)),
     alignColumns(table.join('\n'), { minWidth: 0, padding: 2 }).replace(/^ *\n| +$/gm, ''),
@@ -76,6 +80,19 @@ function layout(result: ResultWithFixes, options: TextOptions, detail?: Detail):
   ]
     .filter((part) => part !== '' && part !== paint('dim', ''))
     .join('\n\n');
+}
+
+/** A shortened report keeps the addresses that go down. */
+function addressTable({ addresses }: StackResult, isShortened: boolean): string {
+  const isDown = ({ faults }: AddressAnswer): number => Number('at' in faults);
+  const isCut = isShortened && addresses.length > maxAddresses;
+  const shown = isCut
+    ? addresses.toSorted((a, b) => isDown(b) - isDown(a)).slice(0, maxAddresses - 1)
+    : addresses;
+  const lines = shown.length === 0 ? [] : aligned(addressRows(shown, oneMachineLost));
+  return [...lines, ...(isCut ? [`and ${addresses.length - shown.length} more`] : [])]
+    .map(printable)
+    .join('\n');
 }
 
 function shortened(all: readonly Section[]): readonly Section[] {

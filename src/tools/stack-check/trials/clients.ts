@@ -4,6 +4,7 @@ import { type Batch, publishedRoute, RequestClient, type Route } from '../../../
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { serverPing } from '../../../simulation/model/networking/traffic.ts';
 import { sampleInterval } from '../../project/deploy/settle.ts';
 import type { Probe, StackService } from '../../project/services/services.ts';
 import type { RequestStats } from '../result.ts';
@@ -54,7 +55,9 @@ export class Clients {
     this.#sentAt = now;
     const route = this.#route(spared);
     this.#turn += 1;
-    this.#client.send(route === undefined ? [] : [route]);
+    // The outage of a service that it needs is judged there, and at their addresses.
+    const ping = this.#service.routing?.needs.length ? { http: { ...serverPing } } : {};
+    this.#client.send(route === undefined ? [] : [{ ...route, target: { ...route.target, ...ping } }]);
   }
 
   #count({ failure }: Batch): void {

@@ -6,18 +6,20 @@ import { layoutOf } from '../../../lab/session/faults/layout.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { eachSetting, type Settings } from '../../project/load/settings.ts';
 import { userProperties } from '../../project/properties.ts';
+import { addressesOf, isPlainPort } from '../../project/routes/addresses.ts';
 import { isLongRunning } from '../../project/services/services.ts';
 import { judge } from '../../sweep/judge.ts';
 import { isFailure, type PropertyOutcome } from '../../sweep/outcome.ts';
 import { Sweep } from '../../sweep/sweep.ts';
 import { supplyPaths } from '../host-paths.ts';
+import { addressAnswers } from '../judge/addresses.ts';
 import { factsOf, sizeFacts } from '../judge/facts.ts';
 import type { Evaluation } from '../judge/judge.ts';
 import { evaluate } from '../judge/judge.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import { EveryTrial, type TrialResult } from './strategy.ts';
 import { survivalTrials } from './survive.ts';
-import { deployTrial, type Topology, trialsOf } from './trials.ts';
+import { deployTrial, releases, type Topology, trialsOf } from './trials.ts';
 import type { TrialBase } from './workload.ts';
 
 export interface TrialOptions {
@@ -29,7 +31,7 @@ export interface TrialOptions {
 
 /** The findings have no place yet, and none is accepted. */
 export type Trials = Evaluation &
-  Pick<StackResult, 'managers' | 'workers' | 'tried' | 'comesUp' | 'services' | 'facts'>;
+  Pick<StackResult, 'managers' | 'workers' | 'tried' | 'comesUp' | 'services' | 'facts' | 'addresses'>;
 
 /** @param isReal whether the swarm is a copy of the user's */
 export async function runTrials(
@@ -46,7 +48,11 @@ export async function runTrials(
     without,
   } = await supplyPaths({ session: settled.session, services: observed });
   const { machines } = session.swarm;
-  const base: TrialBase = { session, services: observed };
+  const base: TrialBase = {
+    session,
+    services: observed,
+    addresses: addressesOf(services).filter((each) => !isPlainPort(each)),
+  };
   const topology: Topology = {
     machines: machines.map(({ name }) => name),
     managers: machines.filter(({ role }) => role === 'manager').map(({ name }) => name),
@@ -56,6 +62,7 @@ export async function runTrials(
   const isWanted = (group: TrialGroup): boolean => settings.groups?.has(group) ?? true;
   const trials = [
     ...trialsOf(topology),
+    ...releases(topology, base.addresses),
     ...eachSetting(settings.survive, (line) => survivalTrials(line, layoutOf(session.swarm))),
   ].filter(({ group }) => isWanted(group) && observed.length > 0);
   const properties = eachSetting(settings.properties, (line) => userProperties([line], up));
@@ -84,6 +91,7 @@ export async function runTrials(
     workers,
     tried: results.length - 1,
     comesUp: down === undefined ? { after: took } : { not: `${down.breaks}: ${down.why}`, waited: took },
+    addresses: addressAnswers(services, results, cells, swarm),
     services,
     cells,
     findings: findings.map((finding) =>

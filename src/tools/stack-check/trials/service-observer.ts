@@ -1,6 +1,7 @@
 // Collects what the rules for findings need to know about one service in a trial. Outages and data are judged by the
 // probes of the project's default properties.
 
+import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { ConvergenceCache } from '../../../lab/observe/converged.ts';
 import { type Harm, outageHarm } from '../../../lab/observe/harm.ts';
 import { servicePrograms, startedContainers } from '../../../lab/observe/programs.ts';
@@ -18,7 +19,6 @@ import { majority } from '../../../simulation/raft/quorum.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { isUp, sampleInterval } from '../../project/deploy/settle.ts';
 import { taskError } from '../../project/deploy/task-error.ts';
-import { shareNetwork } from '../../project/services/dependencies.ts';
 import { needsExclusiveAccess, type StackService, startsFirst } from '../../project/services/services.ts';
 import type { Storage } from '../../project/services/storage.ts';
 import type { RequestStats } from '../result.ts';

@@ -3,7 +3,9 @@
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
 import { programLine } from '../../../lab/setup/program.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import { pushLine } from '../../project/deploy/lines.ts';
+import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import { programOf } from '../../project/services/behaviour.ts';
 import { type ImageProfile, tagOf, untagged } from '../../project/services/images.ts';
 import type { StackService } from '../../project/services/services.ts';
@@ -21,6 +23,8 @@ export interface Trial {
   readonly leader?: string;
   /** It is not judged, and the later trials start from its end. */
   readonly isPreparation?: true;
+  /** Only the services that answer addresses are updated, and only those addresses are judged. */
+  readonly isRelease?: true;
 }
 
 /** A command line, which runs `after` seconds from the start of its step. */
@@ -97,6 +101,29 @@ function newImage(topology: Topology): Trial {
     steps: [updateLines(topology.services, goodTag)],
     touched: [],
   };
+}
+
+/**
+ * An ordinary deploy, which leaves the proxies and databases alone. Trials begin just after a proxy's poll. The next
+ * poll may come at just the right time, so the deploy is also tried halfway between two.
+ */
+export function releases({ services }: Topology, addresses: readonly ProjectAddress[]): readonly Trial[] {
+  const answering = services.filter(
+    ({ name, routing, profile }) =>
+      addresses.some(({ service }) => service === name) &&
+      !profile.isDatabase &&
+      !routing?.sites.some(({ service }) => service !== name),
+  );
+  const halfway = answering.map(({ routing }) =>
+    Math.floor((routing?.link?.labels?.interval ?? 0) / 2 / second),
+  );
+  return [...new Set(answering.length === 0 ? [] : [0, ...halfway])].map((after) => ({
+    name: `the sites get new images${after === 0 ? '' : ' between two polls'}`,
+    group: 'new image',
+    isRelease: true,
+    steps: [updateLines(answering, goodTag).map((line) => ({ ...line, after }))],
+    touched: [],
+  }));
 }
 
 function badImage(topology: Topology): Trial {
@@ -211,7 +238,7 @@ function powerCut({ machines, services }: Topology): Trial {
     const names = services.filter(({ name }) => stores.includes(name)).map(({ fullName }) => fullName);
     return names.length === 0
       ? []
-      : programLine(service.fullName, { ...programOf(service, services), needs: names });
+      : programLine(service.fullName, { ...programOf(service, services), needs: names, startsAlone: false });
   });
   const gap = (boots.last - boots.first) / Math.max(1, machines.length - 1);
   return {

@@ -10,9 +10,11 @@ import { Terminals } from '../../../lab/shell/terminals.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { sampleInterval, settleTime } from '../../project/deploy/settle.ts';
+import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { startupTime, updateTime } from '../../project/services/timing.ts';
 import type { Workload } from '../../run/workload.ts';
+import { type AddressObservation, AddressObserver } from './address-observer.ts';
 import { Gauge } from './gauge.ts';
 import { hasUpdateEnded, type ServiceObservation, ServiceObserver } from './service-observer.ts';
 import type { Trial } from './trials.ts';
@@ -22,11 +24,15 @@ export interface TrialBase {
   readonly session: Session;
   /** The services to observe. */
   readonly services: readonly StackService[];
+  /** Those that the requests to single services do not cover. */
+  readonly addresses: readonly ProjectAddress[];
 }
 
 export interface TrialRecord {
   /** By name. */
   readonly services: ReadonlyMap<string, ServiceObservation>;
+  /** Empty in the trials that the table of addresses does not show. */
+  readonly addresses: readonly AddressObservation[];
   /** Seconds without a leader; Infinity if a step ended without one. */
   readonly leaderless: number;
   /** The duration of the trial, in seconds. */
@@ -71,8 +77,8 @@ export function trialWorkload(
 
 /** Each step ends when the swarm has settled or stalled, or after a timeout. */
 async function playSteps(
-  { steps, touched, group }: Trial,
-  { session, services }: TrialBase,
+  { steps, touched, group, isRelease }: Trial,
+  { session, services, addresses }: TrialBase,
   terminals: Terminals,
 ): Promise<TrialRecord> {
   const { swarm } = session;
@@ -80,7 +86,12 @@ async function playSteps(
   const began = world.now;
   const names = swarm.machines.map(({ name }) => name);
   const spared = touched.length === names.length ? names : names.filter((name) => !touched.includes(name));
-  const observers = services.map((service) => new ServiceObserver(swarm, service, services));
+  const observers = services.map(
+    (service) => new ServiceObserver(swarm, isRelease ? { ...service, probe: undefined } : service, services),
+  );
+  const byName = new Map(observers.map((each) => [each.service.name, each]));
+  const isInTable = isRelease || group === 'deploy' || group === 'machine lost';
+  const visitors = isInTable ? addresses.map((address) => new AddressObserver(swarm, address)) : [];
   const leader = new Gauge(createProbe({ kind: 'leader' }, session, 'always'), swarm);
   const updateTimes = /image|update/.test(group) ? services.map(updateTime) : [];
   const timeout =
@@ -92,7 +103,9 @@ async function playSteps(
     await terminals.advance(world.now + sampleInterval, () => true);
     leader.sample();
     for (const observer of observers) observer.sample(spared);
-    if (!leader.isMet || observers.some(({ isHealthy }) => !isHealthy)) unsettledAt = world.now;
+    for (const visitor of visitors) visitor.sample((name) => byName.get(name)?.isHealthy ?? true);
+    if (!leader.isMet || [...observers, ...visitors].some(({ isHealthy }) => !isHealthy))
+      unsettledAt = world.now;
     if (group !== 'bad image' || !areUpdatesOver(swarm, services)) updatingAt = world.now;
   };
   const isOver = (quiescence: Quiescence): boolean =>
@@ -114,6 +127,7 @@ async function playSteps(
   }
   return {
     services: new Map(observers.map((each) => [each.service.name, each.observed(swarm.state())])),
+    addresses: visitors.map(({ observed }) => observed),
     leaderless: hadLeader ? leader.outages.total : Number.POSITIVE_INFINITY,
     took: (world.now - began) / second,
     plan: session.plan,

@@ -1,5 +1,7 @@
 // English messages for requests, DNS and network faults.
 
+import { hopText } from '../../../observe/hops.ts';
+
 export const network = {
   noOverlayNetwork: () => 'no overlay network',
   noSharedNetwork: (task: string, networks: string, service: string, serviceNetworks: string) =>
@@ -66,6 +68,15 @@ export const network = {
   imageIsFaulty: () => 'its image fails requests',
   imageFailsRequests: (name: string, image: string, percent: number) =>
     `${name} runs image ${image}, which answers ${percent} % of requests with an error.`,
+  hopCalls: (from: string, service: string) => `${from} calls ${service}.`,
+  hopUnanswered: (from: string, service: string) => hopText({ from, service, problem: 'no answer' }),
+  hopTooFew: (from: string, service: string) => hopText({ from, service, problem: 'too few members' }),
+  hopStale: (from: string, service: string) => hopText({ from, service, problem: 'stale address' }),
+  hopOtherNetwork: (from: string, service: string) => hopText({ from, service, problem: 'other network' }),
+  hopNoRoute: (from: string, service: string) => hopText({ from, service, problem: 'no route' }),
+  hopNoManager: (from: string, service: string) => hopText({ from, service, problem: 'no manager' }),
+  ruleProxyPolls: () =>
+    'A proxy sends requests to the task addresses that it found in its last poll of a manager.',
   ruleErrorsAreNotSeen: () =>
     'A load balancer passes requests to all running tasks in turn, whatever they answer.',
   noTaskInHostMode: (host: string) => `the port is in host mode, and ${host} has no task`,

@@ -1,0 +1,54 @@
+// Explains a request that failed behind the service that accepted it: at a proxy's backend, or at a needed service.
+
+import type { Hop } from '../../../simulation/model/networking/traffic.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { linkAt } from '../causes/links.ts';
+import type { CitedRule, Step } from '../diagnosis.ts';
+import type { RunRecord } from '../record.ts';
+import type { Request } from './recorded-requests.ts';
+
+export interface BrokenHop {
+  readonly hop: Hop;
+  /** A clause. */
+  readonly reason: Message;
+  /** One for each step of the request. */
+  readonly links: readonly Step[];
+  readonly rule?: CitedRule;
+}
+
+/** Undefined if the first service itself has failed the request. */
+export function brokenHopOf(record: RunRecord, { ended }: Request): BrokenHop | undefined {
+  const { note: end } = ended;
+  if (end.kind !== 'request.ended') return undefined;
+  const hops = record.notes.flatMap((noted) => {
+    const { note, at } = noted;
+    const isOwn =
+      note.kind === 'request.hop' && note.stream === end.stream && note.id === end.id && at <= ended.at;
+    return isOwn ? { noted, ...note.hop } : [];
+  });
+  const hop = hops.at(-1);
+  if (hop === undefined || (hop.from === undefined && hop.problem === 'no answer')) return undefined;
+  const { from = '', service, problem } = hop;
+  const reason = msg(reasons[problem], from, service);
+  const passed = hops
+    .slice(0, -1)
+    .flatMap((each) =>
+      each.from ? linkAt(each.noted, each.from, msg('hopCalls', each.from, each.service)) : [],
+    );
+  const isAboutProxy = problem !== 'no answer' && problem !== 'too few members';
+  return {
+    hop,
+    reason,
+    links: [...passed, linkAt(hop.noted, from || service, msg('sentence', reason))],
+    ...(isAboutProxy && { rule: { text: msg('ruleProxyPolls'), tag: 'src', reference: 'R-N23' } }),
+  };
+}
+
+const reasons = {
+  'no answer': 'hopUnanswered',
+  'too few members': 'hopTooFew',
+  'stale address': 'hopStale',
+  'other network': 'hopOtherNetwork',
+  'no route': 'hopNoRoute',
+  'no manager': 'hopNoManager',
+} as const;

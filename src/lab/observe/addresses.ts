@@ -1,0 +1,198 @@
+// The addresses that the proxies of a swarm are asked to serve. Whether they do shows only in a request.
+
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { hostsOfNeed } from '../../simulation/model/images/needs.ts';
+import { makeLabels } from '../../simulation/model/labels.ts';
+import { anyHost, formatWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
+import { type Product, products } from '../../simulation/model/proxy/products.ts';
+import { findRoute, fixedRoute, type RouteRule, ruleOf } from '../../simulation/model/proxy/table.ts';
+import type {
+  EntryPoint,
+  Exposure,
+  ProxyInput,
+  ProxySettings,
+  Router,
+} from '../../simulation/model/proxy/types.ts';
+import type { PortConfig, ServiceSpec } from '../../simulation/model/spec.ts';
+import { groupsOf } from '../base/groups.ts';
+import { listOf } from '../base/wording.ts';
+import { servicePrograms } from './programs.ts';
+import { ContainerTracker, runningContainersOn } from './running.ts';
+
+type Spec = Pick<ServiceSpec, 'name' | 'labels' | 'task' | 'endpoint'>;
+
+/** An address, the service that publishes its port, and the one that should answer. */
+export interface Site {
+  readonly address: WebAddress;
+  readonly entry: string;
+  readonly service: string;
+}
+
+export function proxyInputOf({ task: { container } }: Spec): ProxyInput {
+  return { argv: [...container.command, ...container.args], env: container.env };
+}
+
+export function tcpPortsOf({
+  endpoint,
+}: {
+  readonly endpoint?: { readonly ports: readonly PortConfig[] };
+}): readonly PortConfig[] {
+  return (
+    endpoint?.ports.filter(({ protocol, publishedPort }) => protocol === 'tcp' && publishedPort > 0) ?? []
+  );
+}
+
+export function shareNetwork(one: Spec, other: Spec): boolean {
+  return one.task.networks.some(({ target }) => other.task.networks.some((each) => each.target === target));
+}
+
+/** What the labels of a service ask for, even if they are on its containers. */
+export function wantedExposure(
+  product: Product,
+  settings: ProxySettings,
+  { name, labels, task }: Spec,
+): (Exposure & { readonly isOnContainers: boolean }) | undefined {
+  const own = product.exposure(settings, name, labels);
+  const exposure = own ?? product.exposure(settings, name, makeLabels([...task.container.labels, ...labels]));
+  return exposure && { ...exposure, isOnContainers: own === undefined };
+}
+
+/** On the entry point that a visitor would use. Empty if the proxy publishes none of them. */
+export function addressesOfRouter({ matches, entryPoints }: Router, proxy: Spec): readonly WebAddress[] {
+  const rank = ({ isTls, port }: EntryPoint): number =>
+    isTls ? 2 + Number(port === 443) : Number(port === 80);
+  const [entry] = entryPoints
+    .filter(({ redirectsTo }) => redirectsTo === undefined)
+    .sort((one, other) => rank(other) - rank(one))
+    .flatMap(({ isTls, port }) =>
+      tcpPortsOf(proxy).flatMap((each) =>
+        each.targetPort === port ? { isTls, port: each.publishedPort } : [],
+      ),
+    );
+  return entry === undefined ? [] : matches.map(({ host, path }) => ({ ...entry, host, path }));
+}
+
+/** One for each host and path of a service. HTTP beside HTTPS usually only redirects. */
+export function distinctSites<S extends Site>(sites: readonly S[]): readonly S[] {
+  return groupsOf(sites, ({ address: { host, path }, service }) => [host, path, service]).map(
+    (alike) => alike.find(({ address }) => address.isTls) ?? alike[0],
+  );
+}
+
+interface WantedRoute extends RouteRule {
+  readonly proxy: Spec;
+  readonly sites: readonly Site[];
+  readonly service: string;
+}
+
+const known = new WeakMap<object, { readonly programs: object; readonly routes: readonly WantedRoute[] }>();
+
+function wantedRoutes(swarm: Swarm): readonly WantedRoute[] {
+  const programs = servicePrograms(swarm.world);
+  if (programs.size === 0) return [];
+  const services = swarm.state()?.list('service');
+  const cached = services && known.get(services);
+  if (cached?.programs === programs) return cached.routes;
+  const specs = services?.map(({ spec }) => spec) ?? specsOfContainers(swarm);
+  const proxies = specs.filter(({ name }) => programs.get(name)?.proxy !== undefined);
+  const routes = proxies.flatMap((proxy): readonly WantedRoute[] => {
+    const { product: name, routes: fixed = [] } = programs.get(proxy.name)?.proxy ?? {};
+    const entry = proxy.name;
+    const given = fixed.map((each) => ({ ...fixedRoute(each, entry), proxy, sites: [{ ...each, entry }] }));
+    // Of several proxies, a service means one that it shares a network with.
+    const meant = specs.filter(
+      (spec) => shareNetwork(spec, proxy) || !proxies.some((each) => shareNetwork(spec, each)),
+    );
+    return name === undefined ? given : [...given, ...labelledRoutes(products[name], proxy, meant)];
+  });
+  if (services !== undefined) known.set(services, { programs, routes });
+  return routes;
+}
+
+function labelledRoutes(product: Product, proxy: Spec, specs: readonly Spec[]): readonly WantedRoute[] {
+  const settings = product.settings(proxyInputOf(proxy));
+  return specs.flatMap((spec) =>
+    (wantedExposure(product, settings, spec)?.routers ?? []).map((router) => {
+      const service = router.pool === undefined ? proxy.name : spec.name;
+      const sites = addressesOfRouter(router, proxy).map((address) => ({
+        address,
+        entry: proxy.name,
+        service,
+      }));
+      return { ...ruleOf(router, settings), proxy, service, sites };
+    }),
+  );
+}
+
+/** A site responds without managers. */
+function specsOfContainers({ machines, world }: Swarm): readonly Spec[] {
+  const tasks = machines.flatMap(({ name }) => runningContainersOn(world, name).map(({ task }) => task));
+  return groupsOf(tasks, ({ serviceId }) => serviceId).map(([{ serviceAnnotations, spec, endpoint }]) => ({
+    ...serviceAnnotations,
+    task: spec,
+    ...(endpoint && { endpoint: endpoint.spec }),
+  }));
+}
+
+/** @param service default: all */
+export function sitesOf(swarm: Swarm, service?: string): readonly Site[] {
+  return distinctSites(
+    wantedRoutes(swarm).flatMap((each) => (each.service === (service ?? each.service) ? each.sites : [])),
+  );
+}
+
+/** Undefined if no proxy has a route for its host. For another path or port, the site's service is the proxy. */
+export function siteAt(swarm: Swarm, address: WebAddress): Site | undefined {
+  const { host, path, port } = address;
+  const all = wantedRoutes(swarm);
+  for (const proxy of new Set(all.map((each) => each.proxy))) {
+    const target = tcpPortsOf(proxy).find(({ publishedPort }) => publishedPort === port)?.targetPort;
+    const route =
+      target &&
+      findRoute(
+        all.filter((each) => each.proxy === proxy),
+        host,
+        path,
+        target,
+      );
+    if (route) return { address, entry: proxy.name, service: route.service };
+  }
+  const entry = all.find(({ matches }) => matches.some((each) => each.host === host))?.proxy.name;
+  return entry === undefined ? undefined : { address, entry, service: entry };
+}
+
+/** Whether a route names the host. One for any host does not make the whole internet resolve. */
+export function isSiteHost(swarm: Swarm, host: string): boolean {
+  const names = (pattern: string): boolean =>
+    pattern === host || (pattern.startsWith(`${anyHost}.`) && host.endsWith(pattern.slice(1)));
+  return wantedRoutes(swarm).some(({ matches }) => matches.some((each) => names(each.host)));
+}
+
+export function unknownAddressText(swarm: Swarm, text: string): string {
+  const all = sitesOf(swarm).map(({ address }) => formatWebAddress(address));
+  const remedy =
+    all.length === 0
+      ? 'add it under addresses: in swarmlab.yml, or in a script name the proxy with `lab program SERVICE --proxy traefik-3`'
+      : `the addresses are ${listOf(all, 10)}`;
+  return `no proxy has a route for ${text}; ${remedy}`;
+}
+
+/** These services, and all that their programs need, directly or not. */
+export function withNeeds({ world }: Swarm, services: readonly string[]): readonly string[] {
+  const found = new Set(services);
+  for (const service of found) {
+    const needs = servicePrograms(world).get(service)?.needs?.services ?? [];
+    for (const { name } of needs.filter(({ atLeast }) => atLeast !== 0).flatMap(hostsOfNeed)) found.add(name);
+  }
+  return [...found];
+}
+
+/** Whether each container of a proxy has polled the swarm since a time. True for any other service. */
+export function hasPolledSince(swarm: Swarm, service: string, time: number): boolean {
+  return ContainerTracker.of(swarm)
+    .list(service)
+    .every(
+      ({ container: { behaviour, proxy } }) =>
+        behaviour.proxy?.product === undefined || (proxy?.polledAt ?? -1) > time,
+    );
+}

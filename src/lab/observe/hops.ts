@@ -1,0 +1,42 @@
+// The hop at which a request broke.
+
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { hostsOfNeed } from '../../simulation/model/images/needs.ts';
+import type { Hop } from '../../simulation/model/networking/traffic.ts';
+import { servicePrograms, startedContainers } from './programs.ts';
+import type { Entrance } from './request-routes.ts';
+
+/** A clause, such as `shop_web gets no answer from data_db`. */
+export function hopText({ from, service, problem }: Hop): string {
+  switch (problem) {
+    case 'no answer':
+      return from === undefined
+        ? `${service} fails the request`
+        : `${from} gets no good answer from ${service}`;
+    case 'too few members':
+      return `${from} reaches too few of ${service} and its peers`;
+    case 'stale address':
+      return `${from} still has the address of a lost task of ${service}`;
+    case 'other network':
+      return `${from} is not on the network that it chose for ${service}`;
+    case 'no route':
+      return `the last poll of ${service} found no backend for it`;
+    case 'no manager':
+      return `${service} cannot read the services from a manager`;
+  }
+}
+
+/** The service to blame. A proxy that has dropped the route of a service without tasks is not. */
+export function brokenService(
+  hop: Hop | undefined,
+  entrance: Entrance | undefined,
+  swarm: Swarm,
+): string | undefined {
+  if (hop === undefined) return entrance?.entry;
+  if (hop.problem !== 'too few members') return hop.problem === 'no route' ? entrance?.service : hop.service;
+  const need = servicePrograms(swarm.world)
+    .get(hop.from ?? '')
+    ?.needs?.services.find(({ name }) => name === hop.service);
+  const lost = need && hostsOfNeed(need).find(({ name }) => startedContainers(swarm, name).length === 0);
+  return lost?.name ?? hop.service;
+}

@@ -1,0 +1,78 @@
+// The requests that a program sends for itself: to the services that it needs, or as a proxy to its backends.
+
+import { second } from '../../model/duration.ts';
+import type { Hop, HttpRequest, PortAnswer } from '../../model/networking/traffic.ts';
+import type { AgentContext } from '../context.ts';
+import type { AgentState } from '../state.ts';
+import { requestFrom } from './outgoing.ts';
+import type { Query, Serving } from './state.ts';
+
+/** How long a program waits for a response. Lost packets are retransmitted meanwhile, as in TCP. */
+const queryTimeout = 5 * second;
+const firstRetransmission = second;
+/** The maximum depth of nested calls for one request. Without it, a dependency cycle would never end. */
+const maxCallDepth = 8;
+/**
+ * Query IDs are negative, so that they never collide with a client's. Their multiple of this unit is the call
+ * depth.
+ */
+const depthUnit = 2 ** 40;
+
+export function isQuery({ id }: Pick<PortAnswer, 'id'>): boolean {
+  return id < 0;
+}
+
+function depthOf(id: number): number {
+  return id < 0 ? Math.floor(-id / depthUnit) : 0;
+}
+
+export function isTooDeep({ id }: Serving): boolean {
+  return depthOf(id) >= maxCallDepth;
+}
+
+/** @param served the request that the query is for; undefined at startup */
+export function nextQueryId(
+  context: AgentContext,
+  { network }: AgentState,
+  served: Serving | undefined,
+): number {
+  network.queries ??= { last: context.random(`needs/${context.host}`, 2 ** 30), pending: new Map() };
+  network.queries.last += 1;
+  return -((served === undefined ? 1 : depthOf(served.id) + 1) * depthUnit + network.queries.last);
+}
+
+/**
+ * Sends a query, for the first time or after 1, 3, 7... seconds (R-N13).
+ * @returns false if its time is over, or its name does not resolve
+ */
+export function sendQuery(
+  context: AgentContext,
+  state: AgentState,
+  id: number,
+  query: Omit<Query, 'timer'>,
+): boolean {
+  const { http, upstream, sentAt } = query;
+  const waited = Math.max(0, context.now() - sentAt);
+  const left = (upstream?.timeout ?? queryTimeout) - waited;
+  // A proxy has to tell a slow backend from one to which it cannot connect.
+  const confirm = upstream && waited > 0;
+  const address = left > 0 ? requestFrom(context, state, { id, http, confirm }, query) : undefined;
+  if (address === undefined) return false;
+  const wait = Math.min(waited + firstRetransmission, left);
+  const timer = context.later(wait, { kind: 'agent.network', what: 'query', id });
+  state.network.queries?.pending.set(id, { ...query, to: address, timer });
+  return true;
+}
+
+/** Ends a query. Undefined if it has ended before, as with a late or duplicate response. */
+export function takeQuery(context: AgentContext, { network }: AgentState, id: number): Query | undefined {
+  const query = network.queries?.pending.get(id);
+  if (query !== undefined) context.cancel(query.timer);
+  network.queries?.pending.delete(id);
+  return query;
+}
+
+/** Reports how far a client's request has come. If it fails, its last hop is the one that broke. */
+export function noteHop(context: AgentContext, http: HttpRequest | undefined, hop: Hop): void {
+  if (http?.trace !== undefined) context.note({ kind: 'request.hop', ...http.trace, hop });
+}

@@ -1,0 +1,108 @@
+// A proxy passes a request to a backend from its last poll, and turns a failure into a status.
+
+import { minute, second } from '../../model/duration.ts';
+import { randomDuration } from '../../model/images/image-behaviour.ts';
+import type { Answer, Hop } from '../../model/networking/traffic.ts';
+import { findRoute, type ProxyBackend } from '../../model/proxy/table.ts';
+import { type Container, ownerOf } from '../container.ts';
+import type { AgentContext } from '../context.ts';
+import { endpointAt } from '../network/names.ts';
+import { isTooDeep, nextQueryId, noteHop, sendQuery } from '../network/queries.ts';
+import { failRequest, relayAnswer } from '../network/serve.ts';
+import type { Query } from '../network/state.ts';
+import type { AgentState } from '../state.ts';
+import { productOf, proxyStateOf } from './poll.ts';
+
+const badGateway = 502;
+/** That of nginx, for a proxy without a row. It also ends the wait for a backend that has accepted the connection. */
+const longWait = { timeout: minute, status: 504 };
+/** The kernel gives up on an address of its network after three unanswered ARP requests. */
+const arpTimeout = 3 * second;
+/** It asks only once its entry has expired: after 15 to 45 s without an answer, and 8 s of probes (arp(7)). */
+const neighbourTime = { min: 23 * second, spread: 30 * second };
+/** The last SYN within a timeout of 30 s, since Linux 6.5. */
+const lastRetransmission = 19 * second;
+
+/** @returns false if the container answers the request itself */
+export function passToBackend(context: AgentContext, state: AgentState, key: string): boolean {
+  const serving = state.network.serving.get(key);
+  const container = serving && state.containers.get(serving.taskId);
+  if (serving?.http?.site === undefined || container?.behaviour.proxy === undefined || isTooDeep(serving))
+    return false;
+  const { site, ...http } = serving.http;
+  const [product, { routes, turns, failures }, from] = [
+    productOf(container),
+    proxyStateOf(container),
+    ownerOf(container),
+  ];
+  const published = state.tasks.get(container.taskId)?.task.endpoint?.ports;
+  const port = published?.find(({ publishedPort }) => publishedPort === site.port)?.targetPort;
+  const route = findRoute(routes, site.host, http.path, port);
+  if (route === undefined ? product === undefined : route.backends === undefined) return false;
+  const { name = '', backends = [] } = route ?? {};
+  const turn =
+    product?.balancing === 'random'
+      ? context.random(`proxy/${context.host}`, 2 ** 30)
+      : (turns.get(name) ?? 0);
+  const backend = backends[turn % backends.length];
+  if (backend === undefined) {
+    const status = route === undefined ? product?.noRoute : product?.noBackend;
+    noteHop(context, http, { service: from, problem: failures > 0 ? 'no manager' : 'no route' });
+    if (status === undefined) relayAnswer(context, state, key, { kind: 'closed' });
+    else failRequest(context, state, key, status);
+    return true;
+  }
+  turns.set(name, turn + 1);
+  const problem = problemOf(state, container, backend);
+  noteHop(context, http, { from, service: backend.service, problem });
+  const upstream = dialOf(context, container, backend);
+  const query = { taskId: container.key, place: 0, key, to: backend.to, port: backend.port, http, upstream };
+  if (!sendQuery(context, state, nextQueryId(context, state, serving), { ...query, sentAt: context.now() }))
+    failRequest(context, state, key, badGateway);
+  return true;
+}
+
+/** How a connection ends that is not accepted: as a timeout or, once the kernel has forgotten the address, as "no route to host". */
+function dialOf(
+  context: AgentContext,
+  proxy: Container,
+  { to, isTask, isReachable }: ProxyBackend,
+): NonNullable<Query['upstream']> {
+  const { timeout, status } = productOf(proxy)?.dial ?? longWait;
+  const knownFor = Math.max(0, (proxyStateOf(proxy).neighbours.get(to) ?? 0) - context.now());
+  return isTask && isReachable && knownFor <= lastRetransmission
+    ? { timeout: Math.min(timeout, knownFor + arpTimeout), status: badGateway }
+    : { timeout, status };
+}
+
+/** What is to blame if the backend does not answer. */
+function problemOf(
+  state: AgentState,
+  proxy: Container,
+  { to, isTask, isReachable }: ProxyBackend,
+): Hop['problem'] {
+  if (!isReachable) return 'other network';
+  return isTask && endpointAt(state, proxy, to)?.disabled !== false ? 'stale address' : 'no answer';
+}
+
+export function backendConnected({ network: { queries } }: AgentState, id: number): void {
+  const query = queries?.pending.get(id);
+  if (query?.upstream !== undefined) queries?.pending.set(id, { ...query, upstream: { ...longWait } });
+}
+
+/** @param answer undefined if the request has timed out */
+export function backendAnswered(
+  context: AgentContext,
+  state: AgentState,
+  { key = '', upstream, taskId, to }: Query,
+  answer: Answer | undefined,
+): void {
+  if (answer !== undefined) {
+    const time = randomDuration(neighbourTime, (bound) =>
+      context.random(`neighbours/${context.host}`, bound),
+    );
+    state.containers.get(taskId)?.proxy?.neighbours.set(to, context.now() + time);
+  }
+  if (answer?.kind === 'response') relayAnswer(context, state, key, answer);
+  else failRequest(context, state, key, answer === undefined ? upstream?.status : badGateway);
+}

@@ -1,0 +1,95 @@
+// The options and labels of caddy-docker-proxy (caddy-docker-proxy: cmd.go, generator/).
+
+import { second } from '../duration.ts';
+import { lookupLabel } from '../labels.ts';
+import { anyHost, isWebAddress, parseWebAddress, type WebAddress } from '../networking/web-address.ts';
+import type { Labels } from '../spec.ts';
+import { flagsIn, intervalIn, isTrue, listIn, variablesIn } from './options.ts';
+import type { Exposure, ProxyInput, ProxySettings, Router } from './types.ts';
+
+export function caddySettings({ argv, env }: ProxyInput): ProxySettings {
+  const options = new Map([
+    ...flagsIn(argv),
+    ...variablesIn(env, 'CADDY_', '-'),
+    ...variablesIn(env, 'CADDY_DOCKER_', '-'),
+  ]);
+  const unread = [
+    (options.get('mode') ?? 'standalone') !== 'standalone' && 'a controller configures it',
+    (options.has('docker-sockets') || env.some((entry) => entry.startsWith('DOCKER_HOST=tcp'))) &&
+      'it watches another engine',
+    (options.get('label-prefix') ?? 'caddy') !== 'caddy' && 'its labels have another prefix',
+    options.has('envfile') && 'its settings are in a file',
+  ].find(Boolean);
+  return {
+    interval: intervalIn(options.get('polling-interval'), 30 * second),
+    entryPoints: [],
+    exposesByDefault: true,
+    networks: listIn(options.get('ingress-networks')),
+    usesVirtualIps: !isTrue(options.get('proxy-service-tasks'), true),
+    ...(unread && { unread }),
+  };
+}
+
+/** Undefined if the labels have no `reverse_proxy`. */
+export function caddyExposure(
+  settings: ProxySettings,
+  service: string,
+  labels: Labels,
+): Exposure | undefined {
+  const directives = labels.filter(([key]) =>
+    /^caddy(?:_\d+)?\.(?:.*\.)?(?:\d+_)?reverse_proxy(?:_\d+)?$/.test(key),
+  );
+  if (directives.length === 0) return undefined;
+  const network = lookupLabel(labels, 'caddy_ingress_network');
+  return {
+    routers: directives.flatMap(([key, value]) => routersOf(`${service}/${key}`, key, value, labels)),
+    pools: directives.map(([key, value]) => ({
+      name: `${service}/${key}`,
+      port: Number(/upstreams (?:\w+ )?(\d+)/.exec(value)?.[1] ?? 80),
+    })),
+    networks: network === undefined ? settings.networks : [network],
+    usesVirtualIp: settings.usesVirtualIps,
+  };
+}
+
+function routersOf(pool: string, key: string, value: string, labels: Labels): readonly Router[] {
+  const [label = ''] = key.split('.');
+  const parent = key.slice(0, key.lastIndexOf('.'));
+  // The matcher of the directive, or of the `handle` or `route` around it.
+  const matcher = /^[/@]\S*/.exec(value)?.[0] ?? ((parent !== label && lookupLabel(labels, parent)) || '/*');
+  const [, path = '/', star] = /^(\/[^*\s]*)(\*?)$/.exec(matcher) ?? [];
+  const unread = [
+    star === undefined && 'its matcher',
+    !/\{\{-?\s*upstreams\b/.test(value) && 'its backend',
+    labels.some(
+      ([each]) => each.startsWith(`${key}.`) && /lb_try|lb_retries|health_|fail_duration/.test(each),
+    ) && 'its retry or health check',
+  ].find(Boolean);
+  const matchedHost = lookupLabel(labels, `${label}.${matcher}.host`);
+  const sites = (matchedHost ?? lookupLabel(labels, label) ?? '')
+    .split(/[,\s]+/)
+    .flatMap((each) => siteOf(each) ?? []);
+  return sites.map(({ host, port, isTls }) => ({
+    name: `${pool}/${host}:${port}`,
+    label,
+    matches: [{ host, path, isPrefix: star !== '' }],
+    // Caddy redirects HTTP to HTTPS.
+    entryPoints: [
+      { name: 'site', port, isTls, isDefault: true },
+      ...(isTls ? [{ name: 'http', port: 80, isTls: false, isDefault: true, redirectsTo: 'site' }] : []),
+    ],
+    priority: (host.startsWith(anyHost) ? 0 : namedHostPriority) + path.length,
+    pool,
+    ...(unread && { unread }),
+  }));
+}
+
+/** More than the length of any path. */
+const namedHostPriority = 10_000;
+
+/** A site with a host name has HTTPS, unless its scheme or port says otherwise. */
+function siteOf(text: string): WebAddress | undefined {
+  if (isWebAddress(text)) return parseWebAddress(text);
+  if (text.startsWith(':')) return parseWebAddress(`http://${anyHost}${text}`);
+  return parseWebAddress(`${text.endsWith(':80') ? 'http' : 'https'}://${text}`);
+}

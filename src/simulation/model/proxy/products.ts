@@ -1,0 +1,58 @@
+// The proxies that are simulated, one row for each product. docs/reference/addresses.md names their sources.
+
+import { second } from '../duration.ts';
+import type { Labels } from '../spec.ts';
+import { caddyExposure, caddySettings } from './caddy.ts';
+import { type TraefikVersion, traefikExposure, traefikSettings } from './traefik.ts';
+import type { Exposure, ProductName, ProxyInput, ProxySettings } from './types.ts';
+
+export interface Product {
+  readonly settings: (input: ProxyInput) => ProxySettings;
+  readonly exposure: (settings: ProxySettings, service: string, labels: Labels) => Exposure | undefined;
+  /** It also reads the labels of the containers on its own machine. */
+  readonly readsContainers: boolean;
+  /** It also polls when a service or a container on its machine changes. */
+  readonly watchesEvents: boolean;
+  /** A failed poll leaves its routes as they are, and is repeated with a backoff. Otherwise it removes them. */
+  readonly keepsRoutes: boolean;
+  /** The networks of a task that it uses if none is named: one at random, or those that the proxy is on. */
+  readonly defaultNetwork: 'random' | 'shared';
+  readonly balancing: 'in turn' | 'random';
+  /** The status for a service without a running task. Absent: such a service has no route. */
+  readonly noBackend?: number;
+  /** The status without a route. Absent: the connection is closed, as in a failed TLS handshake. */
+  readonly noRoute?: number;
+  /** For how many microseconds it tries to connect, and its status afterwards. */
+  readonly dial: { readonly timeout: number; readonly status: number };
+}
+
+function traefik(version: TraefikVersion): Product {
+  return {
+    settings: (input) => traefikSettings(version, input),
+    exposure: (settings, service, labels) => traefikExposure(version, settings, service, labels),
+    readsContainers: false,
+    watchesEvents: false,
+    keepsRoutes: true,
+    defaultNetwork: 'random',
+    balancing: 'in turn',
+    noRoute: 404,
+    dial: { timeout: 30 * second, status: 504 },
+  };
+}
+
+export const products: Readonly<Record<ProductName, Product>> = {
+  'traefik-2': traefik({ major: 2, prefixes: ['docker'] }),
+  'traefik-3.0': traefik({ major: 3, prefixes: ['docker'] }),
+  'traefik-3': traefik({ major: 3, prefixes: ['swarm', 'docker'] }),
+  'caddy-docker-proxy': {
+    settings: caddySettings,
+    exposure: caddyExposure,
+    readsContainers: true,
+    watchesEvents: true,
+    keepsRoutes: false,
+    defaultNetwork: 'shared',
+    balancing: 'random',
+    noBackend: 503,
+    dial: { timeout: 3 * second, status: 502 },
+  },
+};

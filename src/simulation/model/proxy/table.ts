@@ -1,0 +1,190 @@
+// The routing table that a proxy builds from one poll of the swarm, and the route that a request takes in it.
+
+import type { RecordTables } from '../calls.ts';
+import { anyHost } from '../networking/web-address.ts';
+import type { Service, Task } from '../objects.ts';
+import { TaskState } from '../state.ts';
+import type { Product } from './products.ts';
+import type { Exposure, Match, ProxyProgram, ProxySettings, Router } from './types.ts';
+
+export interface ProxyBackend {
+  readonly service: string;
+  /** An IP address, or the name of the service. */
+  readonly to: string;
+  readonly port: number;
+  /** Whether it is the address of one task. */
+  readonly isTask: boolean;
+  /** Whether the proxy is on the network of that address. The ingress network does not count. */
+  readonly isReachable: boolean;
+}
+
+/** What selects a route. */
+export interface RouteRule extends Pick<Router, 'matches' | 'priority'> {
+  /** In the proxy's container. Absent: all. */
+  readonly ports?: readonly number[];
+}
+
+export interface ProxyRoute extends RouteRule {
+  readonly name: string;
+  /** The service that defines it. */
+  readonly service: string;
+  /** Absent if the proxy answers itself. */
+  readonly backends?: readonly ProxyBackend[];
+}
+
+/** A proxy that polls. */
+export interface Poller {
+  readonly product: Product;
+  readonly settings: ProxySettings;
+  readonly nodeId: string;
+  readonly networkIds: readonly string[];
+  /** A uniform integer in [0, bound). */
+  readonly random: (bound: number) => number;
+}
+
+/**
+ * The networks of a service that the proxy chooses from, by name.
+ * @param own the proxy's networks, without ingress
+ */
+export function candidateNetworks(
+  { defaultNetwork }: Product,
+  { networks: named }: Exposure,
+  attached: readonly string[],
+  own: readonly string[],
+): readonly string[] {
+  const chosen = attached.filter((name) => named.includes(name));
+  if (defaultNetwork === 'random') return chosen.length > 0 ? chosen : attached;
+  return named.length > 0 ? chosen : attached.filter((name) => own.includes(name));
+}
+
+export function buildRoutes(poller: Poller, tables: RecordTables): readonly ProxyRoute[] {
+  const { product, settings, nodeId } = poller;
+  const backendsOf = backendFinder(poller, tables);
+  const running = new Map<string, Task[]>();
+  for (const task of tables.task ?? []) {
+    if (task.desiredState === TaskState.Running && task.status.state === TaskState.Running)
+      append(running, task.serviceId, task);
+  }
+  const pools = new Map<string, ProxyBackend[]>();
+  const routers = new Map<string, { readonly router: Router; readonly service: string }[]>();
+  const add = (service: Service, exposure: Exposure | undefined, tasks: readonly Task[]): void => {
+    if (exposure === undefined || exposure.mistake !== undefined) return;
+    const backends = backendsOf(service, exposure, tasks);
+    for (const { name, port } of exposure.pools)
+      for (const each of backends) append(pools, name, { ...each, port });
+    for (const router of exposure.routers) {
+      if (backends.length > 0 || product.noBackend !== undefined)
+        append(routers, router.name, { router, service: service.spec.name });
+    }
+  };
+  for (const service of tables.service ?? []) {
+    const { name, labels, task } = service.spec;
+    const tasks = running.get(service.id) ?? [];
+    add(service, product.exposure(settings, name, labels), tasks);
+    const local = product.readsContainers ? tasks.filter((each) => each.nodeId === nodeId) : [];
+    if (local.length > 0) add(service, product.exposure(settings, name, task.container.labels), local);
+  }
+  return [...routers].flatMap(([name, [first, ...others]]): readonly ProxyRoute[] => {
+    if (
+      first === undefined ||
+      others.some((each) => JSON.stringify(each.router) !== JSON.stringify(first.router))
+    )
+      return [];
+    const { router, service } = first;
+    const route = { ...ruleOf(router, settings), name, service };
+    if (router.pool === undefined) return [route];
+    const backends = router.unread === undefined ? pools.get(router.pool) : [byName(service)];
+    return backends === undefined && product.noBackend === undefined
+      ? []
+      : [{ ...route, backends: backends ?? [] }];
+  });
+}
+
+function backendFinder(
+  { product, networkIds, random }: Poller,
+  { network: networks = [] }: RecordTables,
+): (service: Service, exposure: Exposure, tasks: readonly Task[]) => readonly Omit<ProxyBackend, 'port'>[] {
+  const names = new Map(networks.map(({ id, spec }) => [id, spec.name]));
+  const own = networks
+    .filter(({ id, spec }) => networkIds.includes(id) && !spec.ingress)
+    .map(({ spec }) => spec.name);
+  return ({ spec, endpoint }, exposure, tasks) => {
+    const members = exposure.usesVirtualIp
+      ? [endpoint?.virtualIps ?? []]
+      : tasks.map((task) =>
+          task.networks.map(({ networkId, addresses: [addr = ''] }) => ({ networkId, addr })),
+        );
+    return members.flatMap((attachments) => {
+      const addresses = new Map(
+        attachments
+          .filter(({ addr }) => addr !== '')
+          .map(({ networkId, addr }) => [names.get(networkId) ?? '', addr.replace(/\/.*/, '')]),
+      );
+      const all = candidateNetworks(product, exposure, [...addresses.keys()], own);
+      const chosen =
+        product.defaultNetwork === 'random' && all.length > 1 ? [firstOfGoMap(all, random)] : all;
+      return chosen.map((name = '') => ({
+        service: spec.name,
+        to: addresses.get(name) ?? '',
+        isTask: !exposure.usesVirtualIp,
+        isReachable: own.includes(name),
+      }));
+    });
+  };
+}
+
+/** Go starts to iterate over a small map at one of its eight slots, so the first entry is the likeliest. */
+function firstOfGoMap(keys: readonly string[], random: Poller['random']): string | undefined {
+  return keys[random(Math.max(8, keys.length))] ?? keys[0];
+}
+
+function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
+}
+
+/** A simulated container listens on every port. */
+function byName(service: string): ProxyBackend {
+  return { service, to: service, port: 80, isTask: false, isReachable: true };
+}
+
+/** Clients are taken to follow the redirection of an entry point. */
+export function ruleOf({ matches, priority, entryPoints }: Router, settings: ProxySettings): RouteRule {
+  const redirecting = settings.entryPoints.filter(({ redirectsTo }) =>
+    entryPoints.some(({ name, port }) => redirectsTo === name || redirectsTo === `:${port}`),
+  );
+  return { matches, priority, ports: [...entryPoints, ...redirecting].map(({ port }) => port) };
+}
+
+/** The route for an address that a proxy was given. It takes precedence over those from labels. */
+export function fixedRoute({ address, service }: ProxyProgram['routes'][number], proxy: string): ProxyRoute {
+  const { host, path } = address;
+  return {
+    name: `${host}${path}`,
+    service,
+    matches: [{ host, path, isPrefix: true }],
+    priority: (host === anyHost ? 1 : 2) * 2 ** 32 + path.length,
+    ...(service !== proxy && { backends: [byName(service)] }),
+  };
+}
+
+/** @param port in the proxy's container; undefined if it is not known */
+export function findRoute<R extends RouteRule>(
+  routes: readonly R[],
+  host: string,
+  path: string,
+  port: number | undefined,
+): R | undefined {
+  const [plain = ''] = path.split('?');
+  const fits = (match: Match): boolean =>
+    (match.host === host || (match.host[0] === anyHost && host.endsWith(match.host.slice(1)))) &&
+    (match.isPrefix ? plain.startsWith(match.path) : plain === match.path);
+  let best: R | undefined;
+  for (const route of routes) {
+    if (best !== undefined && best.priority >= route.priority) continue;
+    if (route.matches.some(fits) && (port === undefined || (route.ports?.includes(port) ?? true)))
+      best = route;
+  }
+  return best;
+}

@@ -1,0 +1,67 @@
+// Parses the rule of a Traefik router, as far as it consists of hosts and paths (traefik: pkg/rules, pkg/muxer/http).
+
+import { anyHost } from '../networking/web-address.ts';
+import type { Match } from './types.ts';
+
+/** Bounds the depth of the recursion, and the number of alternatives. */
+const maxSize = 500;
+const everything: Match = { host: anyHost, path: '/', isPrefix: true };
+const token = /\w+\((?:\s*(?:`[^`]*`|"[^"]*")\s*,?)*\)|&&|\|\||\w+|\S/g;
+
+/**
+ * @param takesLists a matcher may have several values, as in Traefik 2
+ * @returns the alternatives; undefined for a rule with anything else
+ */
+export function parseRule(rule: string, takesLists: boolean): readonly Match[] | undefined {
+  const tokens: string[] = rule.match(token) ?? [];
+  const take = (wanted: string): boolean => tokens[0] === wanted && tokens.shift() !== undefined;
+
+  function either(): readonly Match[] | undefined {
+    const left = both();
+    if (!take('||')) return left;
+    const right = either();
+    return left && right && [...left, ...right];
+  }
+  function both(): readonly Match[] | undefined {
+    const left = operand();
+    if (!take('&&')) return left;
+    const right = both();
+    if (!left || !right || left.length * right.length > maxSize) return undefined;
+    return left.flatMap((one) => right.flatMap((other) => intersection(one, other) ?? []));
+  }
+  function operand(): readonly Match[] | undefined {
+    if (!take('(')) return matcher(tokens.shift() ?? '', takesLists);
+    const inner = either();
+    return take(')') ? inner : undefined;
+  }
+
+  const matches = tokens.length > maxSize ? undefined : either();
+  return tokens.length === 0 ? matches : undefined;
+}
+
+/** The hosts that a rule names, whatever else it says. */
+export function hostsInRule(rule: string): readonly Match[] {
+  return (rule.match(token) ?? [])
+    .flatMap((each) => matcher(each, true) ?? [])
+    .filter(({ host }) => host !== anyHost);
+}
+
+function matcher(text: string, takesLists: boolean): readonly Match[] | undefined {
+  const name = text.split('(')[0]?.toLowerCase();
+  const values = (text.match(/`[^`]*`|"[^"]*"/g) ?? []).map((each) => each.slice(1, -1));
+  if (values.length === 0 || (values.length > 1 && !takesLists)) return undefined;
+  if (name === 'host' && values.every((host) => /^[\w.-]+$/.test(host)))
+    return values.map((host) => ({ ...everything, host: host.toLowerCase() }));
+  if ((name === 'path' || name === 'pathprefix') && values.every((path) => /^\/[^\s{]*$/.test(path)))
+    return values.map((path) => ({ host: anyHost, path, isPrefix: name === 'pathprefix' }));
+  return undefined;
+}
+
+function intersection(one: Match, other: Match): Match | undefined {
+  const host = one.host === anyHost ? other.host : one.host;
+  if (other.host !== anyHost && other.host !== host) return undefined;
+  if (one.isPrefix && other.path.startsWith(one.path)) return { ...other, host };
+  return (other.isPrefix ? one.path.startsWith(other.path) : one.path === other.path)
+    ? { ...one, host }
+    : undefined;
+}

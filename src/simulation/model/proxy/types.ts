@@ -1,0 +1,83 @@
+// What a reverse proxy reads from its own options and from the labels of services. All of it is plain data.
+
+import type { WebAddress } from '../networking/web-address.ts';
+
+/** `traefik-3.0` is Traefik 3 before 3.2.2, which lacks the labels `traefik.swarm.*`. */
+export const productNames = ['traefik-2', 'traefik-3.0', 'traefik-3', 'caddy-docker-proxy'] as const;
+export type ProductName = (typeof productNames)[number];
+
+/** The part of a service's program that makes it a proxy. */
+export interface ProxyProgram {
+  /** Absent if it reads no labels. */
+  readonly product?: ProductName;
+  /** Addresses that it sends to a service by name. It answers those that name its own service. */
+  readonly routes: readonly { readonly address: WebAddress; readonly service: string }[];
+}
+
+export interface EntryPoint {
+  readonly name: string;
+  /** In the proxy's container. */
+  readonly port: number;
+  readonly isTls: boolean;
+  /** Routes that name no entry point use it. */
+  readonly isDefault: boolean;
+  /** The name of the one to which it redirects all requests. */
+  readonly redirectsTo?: string;
+}
+
+export interface ProxySettings {
+  /** Microseconds between two polls. */
+  readonly interval: number;
+  readonly entryPoints: readonly EntryPoint[];
+  readonly exposesByDefault: boolean;
+  /** A label that services must have. */
+  readonly constraint?: readonly [key: string, value: string];
+  /** The names of the networks to use, unless a label names one. */
+  readonly networks: readonly string[];
+  readonly usesVirtualIps: boolean;
+  /** A second provider, which is not simulated, reads the labels of containers. */
+  readonly hasContainerProvider?: true;
+  /** The host name of the Engine API, if that is not the local socket. */
+  readonly apiHost?: string;
+  /** Why these may not be its real settings, as a clause. */
+  readonly unread?: string;
+}
+
+export interface Match {
+  /** It may be `anyHost`, or start with `*.`. */
+  readonly host: string;
+  readonly path: string;
+  readonly isPrefix: boolean;
+}
+
+export interface Router {
+  /** Two services that define one name differently both lose it. */
+  readonly name: string;
+  /** The label with its rule. */
+  readonly label: string;
+  readonly matches: readonly Match[];
+  readonly entryPoints: readonly EntryPoint[];
+  /** The highest wins. */
+  readonly priority: number;
+  /** The name of its backends; undefined if the proxy answers itself. */
+  readonly pool: string | undefined;
+  /** What is not simulated about it, as a noun. Its requests then go to the name of its service. */
+  readonly unread?: string;
+}
+
+/** What the labels of one service ask for. */
+export interface Exposure {
+  readonly routers: readonly Router[];
+  /** The pools that its tasks join. */
+  readonly pools: readonly { readonly name: string; readonly port: number }[];
+  readonly networks: readonly string[];
+  readonly usesVirtualIp: boolean;
+  /** Why the proxy skips the service. */
+  readonly mistake?: 'no port' | 'both prefixes';
+}
+
+/** The command line and the variables of a proxy's container. */
+export interface ProxyInput {
+  readonly argv: readonly string[];
+  readonly env: readonly string[];
+}

@@ -1,0 +1,60 @@
+// The addresses of a project, each with its route. Every report leads with them.
+
+import { formatWebAddress } from '../../../simulation/model/networking/web-address.ts';
+import type { NeedSetting } from '../load/route-settings.ts';
+import { isLongRunning, type StackService } from '../services/services.ts';
+import { withRequired } from './needs.ts';
+
+/** Part of the JSON of the commands, so the keys are fixed. */
+export interface ProjectAddress {
+  /** As a condition names it: `https://shop.example`, or `web:8080` for a published port. */
+  readonly address: string;
+  /** The published port, the service that has it, and the one that answers. */
+  readonly port: number;
+  readonly entry: string;
+  readonly service: string;
+  /** All services that a request needs, in that order. */
+  readonly route: readonly RouteStop[];
+}
+
+export interface RouteStop extends Pick<StackService, 'name' | 'key' | 'fullName' | 'replicas'> {
+  readonly needs: readonly NeedSetting[];
+}
+
+export function addressesOf(all: readonly StackService[]): readonly ProjectAddress[] {
+  const stops = new Map(
+    all.map(({ name, key, fullName, replicas, routing }) => [
+      name,
+      { name, key, fullName, replicas, needs: routing?.needs ?? [] },
+    ]),
+  );
+  const withRoute = (address: string, port: number, entry: string, service: string): ProjectAddress => {
+    const names = new Set([entry, ...withRequired([service], (name) => stops.get(name)?.needs)]);
+    return { address, port, entry, service, route: [...names].flatMap((name) => stops.get(name) ?? []) };
+  };
+  const sites = all.flatMap(({ routing }) => routing?.sites ?? []);
+  return [
+    ...sites.map(({ address, entry, service }) =>
+      withRoute(formatWebAddress(address), address.port, entry, service),
+    ),
+    ...all
+      .filter((service) => isLongRunning(service) && !service.routing?.sites.length)
+      .flatMap(({ name, port }) =>
+        port?.protocol === 'tcp'
+          ? withRoute(`${name}:${port.publishedPort}`, port.publishedPort, name, name)
+          : [],
+      ),
+  ];
+}
+
+/** Whether it is only a published port of a service that needs no other. What is measured of that service covers it. */
+export function isPlainPort({ address, service, port, route }: ProjectAddress): boolean {
+  return route.length === 1 && address === `${service}:${port}`;
+}
+
+/** The services on its route for which no other can stand in. */
+export function indispensable({ entry, service, route }: ProjectAddress): readonly string[] {
+  const needsOf = (name: string) =>
+    route.find((each) => each.name === name)?.needs.filter(({ services }) => services.length === 1);
+  return [entry, ...withRequired([service], needsOf)];
+}

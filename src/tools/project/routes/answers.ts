@@ -1,0 +1,93 @@
+// What a command has found out about an address, and the table in which every report shows it.
+
+import { groupsOf } from '../../../lab/base/groups.ts';
+import { listOf } from '../../../lab/base/wording.ts';
+import { serviceCalled } from '../services/names.ts';
+import type { ProjectAddress } from './addresses.ts';
+
+/** An address in one run. */
+export interface Episode {
+  /** It did not come back, or not in time. */
+  readonly isDown: boolean;
+  /** For how long requests failed. */
+  readonly seconds: number;
+  /** The service at which they broke. */
+  readonly hop?: string | undefined;
+  /** What failed, such as a machine. */
+  readonly machine?: string | undefined;
+  readonly isFaultless?: boolean;
+}
+
+/** The worst of some runs. Part of the JSON of the stack check. */
+export type Availability =
+  | { readonly state: 'not tested' }
+  | { readonly state: 'up'; readonly failsFor: number }
+  /** `broken`: even without a fault. */
+  | {
+      readonly state: 'down' | 'broken';
+      readonly at: readonly { readonly hop: string; readonly with: readonly string[] }[];
+    };
+
+export interface AddressAnswer extends ProjectAddress {
+  readonly faults: Availability;
+  /** When its service gets a new image. Only the stack check tries that. */
+  readonly deploy?: Availability;
+  /** The services on its route that lose data. Absent if the data of none was watched. */
+  readonly dataLost?: readonly string[];
+}
+
+export function availabilityOf(
+  { route, service }: ProjectAddress,
+  episodes: readonly Episode[],
+): Availability {
+  if (episodes.length === 0) return { state: 'not tested' };
+  const down = episodes.filter(({ isDown }) => isDown);
+  if (down.length === 0)
+    return { state: 'up', failsFor: Math.ceil(Math.max(...episodes.map(({ seconds }) => seconds))) };
+  const hopOf = ({ hop = service }: Episode): string => serviceCalled(hop, route)?.name ?? hop;
+  return {
+    state: down.some(({ isFaultless }) => isFaultless) ? 'broken' : 'down',
+    at: groupsOf(down, hopOf).map((alike) => ({
+      hop: hopOf(alike[0]),
+      with: [...new Set(alike.flatMap(({ machine }) => machine ?? []))],
+    })),
+  };
+}
+
+export const oneMachineLost = 'any 1 machine lost';
+
+/** The headings, and a row for each address. @param faults the heading of that column */
+export function addressRows(
+  answers: readonly AddressAnswer[],
+  faults: string,
+): readonly (readonly string[])[] {
+  const hasDeploy = answers.some(({ deploy }) => deploy !== undefined);
+  return [
+    ['address', faults, ...(hasDeploy ? ['deploy'] : []), 'data'],
+    ...answers.map(({ address, faults: underFaults, deploy, dataLost }) => [
+      address,
+      availabilityText(underFaults, 'back within'),
+      ...(deploy ? [deploy.state === 'broken' ? '-' : availabilityText(deploy, 'fails for')] : []),
+      dataLost === undefined ? '-' : dataLost.length === 0 ? 'kept' : `lost (${listOf(dataLost)})`,
+    ]),
+  ];
+}
+
+function availabilityText(availability: Availability, verb: string): string {
+  switch (availability.state) {
+    case 'not tested':
+      return 'not tested';
+    case 'up':
+      return availability.failsFor === 0 ? 'no outage' : `${verb} ${availability.failsFor} s`;
+    case 'broken':
+      return `fails without a fault (${listOf(availability.at.map(({ hop }) => hop))})`;
+    case 'down': {
+      const parts = availability.at.map(({ hop, with: all }) =>
+        all.length === 0
+          ? `(${hop})`
+          : `with ${all.slice(0, 3).join(', ')}${all.length > 3 ? ', ...' : ''} (${hop})`,
+      );
+      return `down ${parts.join(' or ')}`;
+    }
+  }
+}

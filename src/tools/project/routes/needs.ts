@@ -1,0 +1,116 @@
+// Infers what each service needs in order to answer a request, or takes it from `needs:` in `swarmlab.yml`.
+
+import { groupsOf } from '../../../lab/base/groups.ts';
+import { listOf } from '../../../lab/base/wording.ts';
+import { majority } from '../../../simulation/raft/quorum.ts';
+import type { NeedSetting } from '../load/route-settings.ts';
+import type { Dependency } from '../services/dependencies.ts';
+import { rowOf, untagged } from '../services/images.ts';
+import { clusterOf, isLongRunning, type StackService } from '../services/services.ts';
+import { serviceInSettings } from './setting-names.ts';
+
+export interface ServiceNeed extends NeedSetting {
+  /** The variable or key that it was inferred from. Absent if the settings give it. */
+  readonly inferredFrom?: string;
+}
+
+/** By the name of the service. An inferred need never closes a cycle. */
+export function needsOf(
+  all: readonly StackService[],
+  given: ReadonlyMap<string, readonly NeedSetting[]> = new Map(),
+): ReadonlyMap<string, readonly ServiceNeed[]> {
+  const nameOf = (name: string): string => serviceInSettings('needs', name, all).name;
+  const needs = new Map<string, readonly ServiceNeed[]>(
+    [...given].map(([name, own]) => [
+      nameOf(name),
+      own.map((need) => ({ ...need, services: need.services.map(nameOf) })),
+    ]),
+  );
+  const byName = new Map(all.map((service) => [service.name, service]));
+  // Of two services that name each other, the one that gets requests is the client.
+  const getsRequests = ({ probe }: StackService): number =>
+    Number(probe !== undefined && probe.kind !== 'dependency');
+  for (const service of all.toSorted((one, other) => getsRequests(other) - getsRequests(one))) {
+    if (needs.has(service.name)) continue;
+    const isAcyclic = ({ services }: ServiceNeed): boolean =>
+      !withRequired(services, (name) => needs.get(name)).includes(service.name);
+    needs.set(service.name, inferredNeeds(service, all, byName).filter(isAcyclic));
+  }
+  return needs;
+}
+
+/** These services, and all that they need. Optional needs do not count. */
+export function withRequired(
+  services: readonly string[],
+  needsOfService: (name: string) => readonly NeedSetting[] | undefined,
+): readonly string[] {
+  const found = new Set(services);
+  for (const name of found)
+    for (const need of needsOfService(name) ?? [])
+      for (const each of need.kind === 'optional' ? [] : need.services) found.add(each);
+  return [...found];
+}
+
+function inferredNeeds(
+  service: StackService,
+  all: readonly StackService[],
+  byName: ReadonlyMap<string, StackService>,
+): readonly ServiceNeed[] {
+  if (!isLongRunning(service) || service.usesHostNetwork || rowOf(service.profile).routes) return [];
+  const named = service.dependencies.flatMap(({ service: name, cause, sharesNetwork }) => {
+    const other = byName.get(name);
+    if (other === undefined || !sharesNetwork || !isLongRunning(other) || rowOf(other.profile).routes)
+      return [];
+    // A replica or a member of a cluster answers without its peers.
+    if (service.profile.writer !== 'any' && other.profile.kind === service.profile.kind) return [];
+    const members = other.role === 'quorum member' ? clusterOf(other, all) : [];
+    return {
+      other,
+      cause,
+      members: members.map((each) => each.name),
+      isOptional: isOptional(service, other, cause),
+    };
+  });
+  // Servers of one image in one variable are alternatives.
+  const groups = groupsOf(named, ({ other, cause, members }) =>
+    members.length > 0 ? members : [cause, untagged(other.image)],
+  );
+  return groups.map((group): ServiceNeed => {
+    const [{ cause, members, isOptional }] = group;
+    return {
+      kind: isOptional ? 'optional' : members.length > 0 ? 'majority' : 'any',
+      services: members.length > 0 ? members : group.map(({ other }) => other.name),
+      inferredFrom: (cause[0] === 'environment' ? cause[1] : cause[0]) ?? '',
+    };
+  });
+}
+
+/** Words in the names of images and services that only monitor, back up, administer or send mail. */
+const toolName =
+  /backup|admin|monitor|metrics|exporter|jaeger|zipkin|otel|tempo\b|sentry|statsd|logstash|smtp|mail|postfix/;
+
+function isOptional(service: StackService, other: StackService, [key]: Dependency['cause']): boolean {
+  const isStore = other.profile.writer !== 'any';
+  const words = `${other.key} ${untagged(other.image).replace(/.*\//, '')}`;
+  if (rowOf(other.profile).isOptional || (!isStore && toolName.test(words))) return true;
+  // `depends_on` may only state an order. It counts towards a store, and from a web server to what is behind it.
+  const isFront =
+    service.role === 'proxy' || service.profile.kind === 'nginx' || service.profile.kind === 'httpd';
+  return key === 'depends_on' && !isStore && !isFront;
+}
+
+/** As `lab program --needs` takes it. */
+export function needArgument({ kind, services }: NeedSetting, all: readonly StackService[]): string {
+  const members = all.filter(({ name }) => services.includes(name));
+  const names = members.map(({ fullName }) => fullName).join(' ');
+  if (kind === 'optional') return `optional ${names}`;
+  if (kind === 'any') return members.length === 1 ? names : `any of ${names}`;
+  return `${majority(members.reduce((sum, { replicas }) => sum + replicas, 0))} of ${names}`;
+}
+
+/** Such as `a majority of etcd1, etcd2 and etcd3`. */
+export function needText({ kind, services }: NeedSetting): string {
+  const names = listOf(services, 6);
+  if (kind === 'any') return services.length === 1 ? names : `any of ${names}`;
+  return kind === 'optional' ? `${names} only optionally` : `a majority of ${names}`;
+}

@@ -1,0 +1,195 @@
+// Finds the proxies of a project, and what each service asks of them.
+
+import {
+  addressesOfRouter,
+  proxyInputOf,
+  shareNetwork,
+  tcpPortsOf,
+  wantedExposure,
+} from '../../../lab/observe/addresses.ts';
+import { parseWebAddress, type WebAddress } from '../../../simulation/model/networking/web-address.ts';
+import { listIn } from '../../../simulation/model/proxy/options.ts';
+import { products } from '../../../simulation/model/proxy/products.ts';
+import { candidateNetworks } from '../../../simulation/model/proxy/table.ts';
+import type {
+  EntryPoint,
+  Exposure,
+  ProductName,
+  ProxySettings,
+} from '../../../simulation/model/proxy/types.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
+import type { OpenStack } from '../load/stack-file.ts';
+import { rowOf, tagOf } from '../services/images.ts';
+import { isLongRunning, labelLines, type StackService } from '../services/services.ts';
+
+export interface ProjectProxy {
+  readonly service: StackService;
+  /** Absent for a product without a row. */
+  readonly reads?: { readonly product: ProductName; readonly settings: ProxySettings };
+  /** Why it routes everything by name, as a clause. */
+  readonly unread?: string;
+}
+
+/** A service behind a proxy. Networks have their names in the swarm. */
+export interface ProxyLink {
+  /** The name of the proxy's service. */
+  readonly proxy: string;
+  /** `isOwn`: the proxy answers it itself. */
+  readonly addresses: readonly { readonly address: WebAddress; readonly isOwn: boolean }[];
+  /** Why requests go to the name of the service, as a clause. */
+  readonly byName?: string;
+  readonly proxyNetworks: readonly string[];
+  readonly sharedNetworks: readonly string[];
+  /** Absent if the simulated proxy does not read its labels. */
+  readonly labels?: {
+    readonly product: ProductName;
+    /** Microseconds between two polls. */
+    readonly interval: number;
+    readonly exposure: Exposure & { readonly isOnContainers: boolean };
+    /** The networks that the proxy chooses from. */
+    readonly candidates: readonly string[];
+  };
+}
+
+export function proxiesOf(all: readonly StackService[]): readonly ProjectProxy[] {
+  return all
+    .filter(
+      (service) =>
+        isLongRunning(service) && rowOf(service.profile).routes && tcpPortsOf(service.spec).length > 0,
+    )
+    .map((service) => {
+      const product = productOf(service);
+      if (product === undefined) return { service, unread: 'it is not one of the simulated proxies' };
+      const settings = products[product].settings(proxyInputOf(service.spec));
+      const unread = whyUnread(service, settings);
+      if (unread === undefined) return { service, reads: { product, settings } };
+      const entryPoints = [...settings.entryPoints, ...guessedEntryPoints(all, settings)];
+      return { service, reads: { product, settings: { ...settings, entryPoints } }, unread };
+    });
+}
+
+function productOf({ image, profile, spec }: StackService): ProductName | undefined {
+  const rows = rowOf(profile).products ?? [];
+  const byTag = rows.find(([tag]) => tag.test(tagOf(image)))?.[1];
+  if (/^v?\d/.test(tagOf(image))) return byTag;
+  // Without a version in the tag, the options show which one the file was written for.
+  const fits = (name: ProductName | undefined) => name && !products[name].settings(proxyInputOf(spec)).unread;
+  return [byTag, ...rows.map(([, name]) => name)].find(fits) ?? byTag;
+}
+
+function whyUnread(
+  { spec, profile, dependencies }: StackService,
+  { unread, apiHost }: ProxySettings,
+): string | undefined {
+  const { mounts, configs, secrets } = spec.task.container;
+  if ([...mounts, ...configs, ...secrets].some(({ target }) => rowOf(profile).settingsFile?.test(target)))
+    return 'its settings are in a file';
+  const isApiKnown =
+    apiHost === undefined
+      ? mounts.some(({ source }) => /docker\.sock|\/run\/?$/.test(source))
+      : dependencies.some(({ host, sharesNetwork }) => host === apiHost && sharesNetwork);
+  return unread ?? (isApiKnown ? undefined : 'the project does not show how it reaches a manager');
+}
+
+/** Those that labels name and the options lack. */
+function guessedEntryPoints(
+  all: readonly StackService[],
+  { entryPoints }: ProxySettings,
+): readonly EntryPoint[] {
+  const named = all.flatMap(({ spec }) =>
+    [...spec.labels, ...spec.task.container.labels].flatMap(([key, value]) =>
+      /\.entrypoints$/i.test(key) ? listIn(value.toLowerCase()) : [],
+    ),
+  );
+  const missing = [...new Set(named)].filter((name) => entryPoints.every((each) => each.name !== name));
+  return [
+    { name: '', port: 443, isTls: false, isDefault: true },
+    ...missing.map((name) => {
+      const isTls = /(?<!in|un)secure|https|443|tls|ssl/.test(name);
+      return { name, port: isTls ? 443 : 80, isTls, isDefault: false };
+    }),
+  ];
+}
+
+/** To the first proxy that has an address for it, and preferably shares a network with it. */
+export function linkOf(
+  service: StackService,
+  proxies: readonly ProjectProxy[],
+  state: Reader,
+  stacks: readonly OpenStack[],
+): ProxyLink | undefined {
+  const near = proxies.filter((proxy) => shareNetwork(proxy.service.spec, service.spec));
+  return (near.length > 0 ? near : proxies)
+    .map((proxy) => linkTo(proxy, service, state, stacks))
+    .find(({ addresses }) => addresses.length > 0);
+}
+
+function linkTo(
+  { service: proxy, reads, unread }: ProjectProxy,
+  service: StackService,
+  state: Reader,
+  stacks: readonly OpenStack[],
+): ProxyLink {
+  const networksOf = ({ spec }: StackService): readonly string[] =>
+    spec.task.networks.map(({ target }) => state.get('network', target)?.spec.name ?? target);
+  const [proxyNetworks, own] = [networksOf(proxy), networksOf(service)];
+  const link = {
+    proxy: proxy.name,
+    proxyNetworks,
+    sharedNetworks: own.filter((name) => proxyNetworks.includes(name)),
+  };
+  const exposure = reads && wantedExposure(products[reads.product], reads.settings, service.spec);
+  if (reads === undefined || exposure === undefined)
+    return {
+      ...link,
+      addresses: unread ? plainAddresses(proxy, service) : [],
+      ...(unread && { byName: unread }),
+    };
+  const { product, settings } = reads;
+  const addresses = exposure.routers.flatMap((router) =>
+    addressesOfRouter(router, proxy.spec).map((address) => ({ address, isOwn: router.pool === undefined })),
+  );
+  const byName = [
+    unread,
+    exposure.isOnContainers &&
+      settings.hasContainerProvider &&
+      'its provider for containers is not simulated',
+    exposure.networks.some((name) => !own.includes(name) && mayBeOwn(name, own, stacks)) &&
+      'the real name of the network is not known',
+  ].find(Boolean);
+  if (byName) return { ...link, addresses, byName };
+  const ingress = service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'ingress')
+    ? ['ingress']
+    : [];
+  const candidates = candidateNetworks(products[product], exposure, [...ingress, ...own], proxyNetworks);
+  const part = exposure.routers.find((router) => router.unread !== undefined)?.unread;
+  return {
+    ...link,
+    addresses,
+    ...(part && { byName: `${part} is not simulated` }),
+    labels: { product, interval: settings.interval, exposure, candidates },
+  };
+}
+
+/** Whether a network may be one of these under the real name of a stack, or with the real value of a variable. */
+function mayBeOwn(name: string, own: readonly string[], stacks: readonly OpenStack[]): boolean {
+  return stacks.some(
+    ({ stack, isNameGuessed, unset }) =>
+      (isNameGuessed &&
+        own.some((each) => each.startsWith(`${stack}_`) && name.endsWith(each.slice(stack.length)))) ||
+      unset.some(({ standIn }) => standIn && [name, ...own].some((each) => each.includes(standIn))),
+  );
+}
+
+/** The hosts in the labels or variables of a proxy without a row, such as `VIRTUAL_HOST`. */
+function plainAddresses(proxy: StackService, { spec }: StackService): ProxyLink['addresses'] {
+  const { hosts, unless } = rowOf(proxy.profile).routes ?? {};
+  const ports = tcpPortsOf(proxy.spec);
+  const secure = ports.find(({ targetPort }) => targetPort === 443);
+  const port = secure ?? ports.find(({ targetPort }) => targetPort === 80);
+  if (port === undefined || unless?.test(labelLines(spec))) return [];
+  return listIn(hosts?.exec(labelLines(spec))?.[1]).flatMap((host) => {
+    const address = parseWebAddress(`http${secure ? 's' : ''}://${host}:${port.publishedPort}`);
+    return address === undefined ? [] : { address, isOwn: false };
+  });
+}

@@ -1,0 +1,133 @@
+// Candidate fixes for the findings about a proxy. They change only the service behind it.
+
+import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
+import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import { isMapping, isSequence, type Value } from '../../../simulation/docker/compose/value.ts';
+import type { OpenStack } from '../../project/load/stack-file.ts';
+import { definitionsOf } from '../../project/load/written.ts';
+import type { ProxyLink } from '../../project/routes/proxies.ts';
+import type { FixContext } from './candidates.ts';
+import type { Change } from './change.ts';
+import type { Fix } from './fixed-result.ts';
+
+export function proxyFixes(
+  finding: 'proxy-cannot-reach' | 'proxy-wrong-network' | 'proxy-ignores-labels' | 'stale-addresses',
+  context: FixContext,
+): readonly Fix[] {
+  const link = context.service.routing?.link;
+  if (link === undefined) return [];
+  if (finding === 'proxy-ignores-labels') return [{ changes: readableLabels(context, link), commands: [] }];
+  if (finding === 'stale-addresses') return virtualIp(context, link);
+  const isShared = link.sharedNetworks.length > 0;
+  return (isShared ? link.sharedNetworks : link.proxyNetworks).map((network) => ({
+    changes: [...(isShared ? [] : attach(context, network)), ...networkLabel(context, link, network)],
+    commands: [],
+    ...(!isShared && { price: `every service on ${network} can reach ${context.service.name}` }),
+  }));
+}
+
+function networkLabel(context: FixContext, link: ProxyLink, network: string): readonly Change[] {
+  if (link.labels === undefined || link.labels.exposure.networks.includes(network)) return [];
+  const isCaddy = link.labels.product === 'caddy-docker-proxy';
+  return setLabel(
+    context,
+    isCaddy ? 'caddy_ingress_network' : `${traefikPrefix(context, link)}.network`,
+    network,
+  );
+}
+
+/** Traefik refuses a service that has labels with both. */
+function traefikPrefix({ service: { spec } }: FixContext, { labels }: ProxyLink): string {
+  const hasOld = [...spec.labels, ...spec.task.container.labels].some(([key]) =>
+    /^traefik\.docker\./i.test(key),
+  );
+  return labels?.product === 'traefik-3' && !hasOld ? 'traefik.swarm' : 'traefik.docker';
+}
+
+function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
+  const { spec, key: name, fullName } = context.service;
+  // Sticky sessions need the addresses of the tasks.
+  if (spec.endpoint?.mode === 'dnsrr' || spec.labels.some(([key]) => /\.sticky|lb_policy/.test(key)))
+    return [];
+  const changes =
+    link.labels?.product === 'caddy-docker-proxy'
+      ? spec.labels.flatMap(([key, value]) => {
+          const byName = value.replace(
+            /\{\{\s*upstreams\s*(\d*)\s*\}\}/,
+            (_, port: string) => `${fullName}:${port || 80}`,
+          );
+          return byName === value ? [] : setLabel(context, key, byName);
+        })
+      : setLabel(context, `${traefikPrefix(context, link)}.lbswarm`, 'true');
+  return [
+    {
+      changes,
+      commands: [],
+      price: `swarm balances connections instead of requests, so the replicas of ${name} may get uneven load`,
+    },
+  ];
+}
+
+/** Repeats the labels of the containers under `deploy`, and adds the port if the image has only one. */
+function readableLabels(context: FixContext, { labels }: ProxyLink): readonly Change[] {
+  const { service, stack } = context;
+  const { isOnContainers, mistake, pools = [] } = labels?.exposure ?? {};
+  const own = stack === undefined ? service.spec.task.container.labels : pairsIn(written(context, 'labels'));
+  const [port, another] = service.profile.build?.ports ?? [];
+  const lacking = mistake === 'no port' && port !== undefined && another === undefined ? pools : [];
+  return [
+    ...own.flatMap(([key, value]) =>
+      isOnContainers && /^(?:traefik|caddy)/i.test(key) ? setLabel(context, key, value) : [],
+    ),
+    ...lacking.flatMap(({ name }) =>
+      setLabel(context, `traefik.http.services.${name}.loadbalancer.server.port`, String(port)),
+    ),
+  ];
+}
+
+/** Labels are written as a list or as a mapping. */
+function setLabel(context: FixContext, key: string, value: string): readonly Change[] {
+  const at = ['services', context.service.key, 'deploy', 'labels'];
+  const labels = written(context, 'labels', 'deploy');
+  if (isMapping(labels)) return [{ at: [...at, key], value }];
+  const old = pairsIn(labels).filter(([each]) => each === key);
+  return [
+    ...old.map((pair): Change => ({ at, value: pair.join('='), removes: true })),
+    { at, value: `${key}=${value}`, adds: true },
+  ];
+}
+
+/** @param network its name in the swarm */
+function attach(context: FixContext, network: string): readonly Change[] {
+  const { service, stack } = context;
+  const at = ['services', service.key, 'networks'];
+  if (stack === undefined) return [{ at, value: network, adds: true }];
+  const key = keyOfNetwork(stack, network);
+  const declared = key === undefined ? [{ at: ['networks', network, 'external'], value: true }] : [];
+  const own = written(context, 'networks');
+  if (isMapping(own)) return [{ at: [...at, key ?? network], value: {} }, ...declared];
+  const names = [...(own === undefined ? ['default'] : []), key ?? network];
+  return [...names.map((value): Change => ({ at, value, adds: true })), ...declared];
+}
+
+function keyOfNetwork({ stack, config: { networks } }: OpenStack, name: string): string | undefined {
+  return [...networks.keys(), 'default'].find((key) => {
+    const network = networks.get(key) ?? new Map();
+    return name === (stringAt(network, 'name') || (isExternal(network) ? key : `${stack}_${key}`));
+  });
+}
+
+/** A value of the service, in the last file that has it. */
+function written({ service, stack }: FixContext, key: string, parent?: string): Value | undefined {
+  return definitionsOf(stack?.contents ?? [], service.key)
+    .map((definition) => (parent === undefined ? definition : mappingAt(definition, parent))?.get(key))
+    .find((value) => value !== undefined);
+}
+
+function pairsIn(labels: Value | undefined): readonly (readonly [string, string])[] {
+  if (isMapping(labels)) return [...labels].map(([key, value]) => [key, String(value ?? '')]);
+  return (isSequence(labels) ? labels : []).map((label) => {
+    const [key = '', value = ''] = String(label).split(/=(.*)/s);
+    return [key, value];
+  });
+}

@@ -1,0 +1,137 @@
+// What the trials of the stack check say about each address.
+
+import { hopText } from '../../../lab/observe/hops.ts';
+import {
+  addressesOf,
+  indispensable,
+  isPlainPort,
+  type ProjectAddress,
+} from '../../project/routes/addresses.ts';
+import {
+  type AddressAnswer,
+  type Availability,
+  availabilityOf,
+  type Episode,
+} from '../../project/routes/answers.ts';
+import type { StackService } from '../../project/services/services.ts';
+import type { Cell } from '../result.ts';
+import type { TrialResult } from '../trials/strategy.ts';
+import { acceptedGuess } from './guesses.ts';
+import { hasMountSource } from './paths.ts';
+import type { Surroundings, Violation } from './violation.ts';
+
+export function addressAnswers(
+  services: readonly StackService[],
+  results: readonly TrialResult[],
+  cells: readonly Cell[],
+  swarm: Surroundings,
+): readonly AddressAnswer[] {
+  const withData = cells.filter(({ data }) => data !== undefined);
+  return addressesOf(services).map((address) => {
+    const episodes = (group: Cell['group']): readonly Episode[] =>
+      results.flatMap(
+        (result) =>
+          (result.trial.group === group &&
+            (tiedEpisode(address, result, services, swarm) ?? episodeOf(address, result))) ||
+          [],
+      );
+    const neverUp = address.route.find(({ name }) => !results[0]?.observed.services.has(name));
+    const [start = { isDown: true, seconds: 0, hop: neverUp?.name }] = episodes('deploy');
+    const under = (group: Cell['group']): Availability =>
+      availabilityOf(
+        address,
+        start.isDown || start.seconds > 0 ? [{ ...start, isDown: true, isFaultless: true }] : episodes(group),
+      );
+    const own = withData.filter(({ service }) => address.route.some(({ name }) => name === service));
+    // A service that a host path keeps on its machine waits there with its data.
+    const tied = results.map((result) => tiedEpisode(address, result, services, swarm)?.hop);
+    const lost = [
+      ...new Set(
+        own.flatMap(({ service, data }) => (data === 'lost' && !tied.includes(service) ? service : [])),
+      ),
+    ];
+    return {
+      ...address,
+      faults: under('machine lost'),
+      deploy: under('new image'),
+      ...(own.length > 0 && { dataLost: lost }),
+    };
+  });
+}
+
+function episodeOf(address: ProjectAddress, { trial, observed }: TrialResult): Episode | undefined {
+  const [machine] = trial.touched;
+  // The proxy's own addresses have no part in a release.
+  if (trial.isRelease && observed.services.get(address.service)?.update === undefined) return undefined;
+  if (!isPlainPort(address)) {
+    const seen = observed.addresses.find((each) => each.address === address.address);
+    return seen && { machine, isDown: seen.staysDown, seconds: seen.failsFor, hop: seen.hop };
+  }
+  const seen = observed.services.get(address.service);
+  return (
+    seen && {
+      machine,
+      isDown: seen.readyImages.length === 0,
+      seconds: seen.requests?.lostSeconds ?? 0,
+      hop: address.service,
+    }
+  );
+}
+
+/** The trials give every machine every host path. Without that, a service that needs one stays down with its machine. */
+function tiedEpisode(
+  address: ProjectAddress,
+  {
+    trial: {
+      touched: [machine],
+    },
+    observed,
+  }: TrialResult,
+  services: readonly StackService[],
+  swarm: Surroundings,
+): Episode | undefined {
+  if (machine === undefined) return undefined;
+  const hop = indispensable(address).find((name) => {
+    const { storage = [] } = services.find((each) => each.name === name) ?? {};
+    const others = observed.services.get(name)?.machines.filter((each) => each !== machine) ?? [];
+    return (
+      others.length > 0 &&
+      others.every((each) => storage.some((mount) => !hasMountSource({ swarm }, mount, each)))
+    );
+  });
+  return hop === undefined ? undefined : { machine, isDown: true, seconds: 0, hop };
+}
+
+/**
+ * An address that fails without a fault must not pass, whatever the reason.
+ * @param explained the services that have another finding in the deployment
+ */
+export function failingAddress(
+  service: StackService,
+  { observed }: TrialResult,
+  explained: ReadonlySet<string>,
+): Violation | undefined {
+  const failing = observed.addresses.find(
+    (each) =>
+      each.service === service.name &&
+      each.failsFor > 0 &&
+      !each.route.some(({ name }) => explained.has(name)),
+  );
+  if (failing === undefined) return undefined;
+  return {
+    name: 'address-fails',
+    promise: 'answers',
+    breaks: `${failing.address} fails without a fault`,
+    why:
+      failing.lastHop === undefined
+        ? `${failing.entry} does not answer on port ${failing.port}`
+        : hopText(failing.lastHop),
+    cause: [],
+    guesses: acceptedGuess(
+      service,
+      'address-fails',
+      'the project shows the whole route',
+      'it is routed in another way',
+    ),
+  };
+}

@@ -1,0 +1,179 @@
+// Addresses and needs as a project infers them, their table, and the findings about proxies.
+
+import { expect, test } from 'vitest';
+import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import { tolerance } from '../../../src/testing.ts';
+import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
+import { readSettings } from '../../../src/tools/project/load/settings.ts';
+import { openProject } from '../../../src/tools/project/project.ts';
+import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
+import { addressRows } from '../../../src/tools/project/routes/answers.ts';
+import { routingAssumptions } from '../../../src/tools/project/routes/routes.ts';
+import { stackHtml } from '../../../src/tools/report/stack.ts';
+import { toleranceText } from '../../../src/tools/report/tolerance-content.ts';
+import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
+import { captured } from '../../apps/cli/captured.ts';
+import { check, fileOf, graded, postgres } from '../stack-check/checks.ts';
+import { folderWith } from './folders.ts';
+
+const edge = (keys: string, mount = '') =>
+  `edge: { ${keys}, ports: ['80:80', '443:443'], volumes: [/var/run/docker.sock:/var/run/docker.sock${mount}], deploy: { placement: { constraints: [node.role == manager] } } }`;
+const entries = "'--entrypoints.web.address=:80', '--entrypoints.tls.address=:443'";
+const traefik = edge(`image: traefik:v3.7, command: [--providers.swarm, ${entries}]`);
+const caddy = edge('image: lucaslorentz/caddy-docker-proxy');
+const port = 'traefik.http.services.w.loadbalancer.server.port=80';
+const rule = (text = 'Host(`a.test`)') => `'traefik.http.routers.w.rule=${text}'`;
+const labels = `${rule()}, ${port}`;
+const web = (own = labels, keys = '', deploy = '') =>
+  `web: { image: nginx, deploy: { labels: [${own}], ${deploy} }, ${keys} }`;
+const stack = (...services: string[]) =>
+  `services:\n  ${services.join('\n  ')}\nnetworks: { back: {} }\nvolumes: { rows: {} }\n`;
+
+async function inferred(text: string, settings = ''): Promise<readonly string[]> {
+  const services = await describeServices(
+    openProject([fileOf(text)], readSettings(`managers: 1\nworkers: 0\n${settings}`, 'swarmlab.yml')),
+  );
+  return [
+    ...addressesOf(services).map(({ address, route }) =>
+      [address, ...route.map(({ name }) => name)].join(' '),
+    ),
+    ...routingAssumptions(services).map(({ text }) => text),
+  ];
+}
+
+const byName = 'edge reaches web by service name:';
+
+test.each([
+  [
+    traefik,
+    web(`${rule('Host(`$DOMAIN`) && PathPrefix(`/x`)')}, ${port}, traefik.http.routers.w.tls=true`),
+    ['https://domain/x edge web'],
+  ],
+  [traefik, web(`${labels}, traefik.enable=false`), ['edge:80 edge']],
+  [
+    traefik,
+    web(`${rule('Host(`a.test`) && Method(`GET`)')}, ${port}`),
+    ['http://a.test edge web', `${byName} its rule is not simulated`],
+  ],
+  [
+    edge('image: traefik:v2.11', ', ./t.yml:/etc/traefik/traefik.yml'),
+    web(`${labels}, traefik.http.routers.w.entrypoints=websecure`),
+    ['https://a.test edge web', `${byName} its settings are in a file`],
+  ],
+  [
+    caddy,
+    web("caddy=a.test, caddy.handle_path=/x/*, 'caddy.handle_path.reverse_proxy={{upstreams}}'"),
+    ['https://a.test/x/ edge web'],
+  ],
+  [
+    edge('image: nginxproxy/nginx-proxy'),
+    web('', 'environment: [VIRTUAL_HOST=a.test]'),
+    ['https://a.test edge web', `${byName} it is not one of the simulated proxies`],
+  ],
+])('the addresses of %s and %s', async (proxy, service, expected) => {
+  expect(await inferred(stack(proxy, service))).toEqual(expected);
+});
+
+const app = stack(
+  "app: { image: app, ports: ['80:80'], depends_on: [worker], environment: [DB_HOST=db, 'KV=etcd:2379', 'M=http://metrics'] }",
+  "worker: { image: worker, environment: ['API=http://app'] }",
+  `db: { ${postgres} }`,
+  'etcd: { image: bitnami/etcd, deploy: { replicas: 3 } }',
+  'metrics: { image: prom/prometheus }',
+);
+
+test('needs are inferred and printed, and settings replace them', async () => {
+  const [route, guesses] = await inferred(app);
+  expect(route).toBe('app:80 app db etcd');
+  expect(guesses).toContain(
+    'app needs db (DB_HOST), a majority of etcd (KV), metrics only optionally (M), worker only optionally (depends_on)',
+  );
+  const settings =
+    'needs: { app: [{ optional: db }, { any: [worker, metrics] }] }\naddresses: { http://a.test: app }';
+  expect(await inferred(app, settings)).toEqual(['http://a.test app worker metrics']);
+});
+
+test.each([
+  ['needs: { app: [wroker] }', 'did you mean worker?'],
+  ['needs: { app: [{ all: [db] }] }', 'must be a service, { optional: cache }'],
+  ['addresses: [http://a.test]', 'must give each address a service'],
+  ['addresses: { a.test: app }', 'an address must be like'],
+  ['addresses: { https://a.test: app }', 'no service publishes port 443'],
+])('%s is refused', async (settings, message) => {
+  await expect(inferred(app, settings)).rejects.toThrow(message);
+});
+
+const continuous = [
+  'healthcheck: { test: ready, interval: 2s }',
+  'update_config: { order: start-first }',
+] as const;
+
+test.each([
+  ['proxy-cannot-reach', web(labels, 'networks: [back]'), 'traefik.swarm.network=shop_default'],
+  [
+    'proxy-wrong-network',
+    web(`${labels}, traefik.docker.network=default`, 'networks: [default, back]'),
+    'traefik.docker.network=shop_default',
+  ],
+  ['proxy-wrong-network', web(labels, "ports: ['81:80']"), 'traefik.swarm.network=shop_default'],
+  ['proxy-ignores-labels', web('', `labels: [${labels}]`), port],
+  ['proxy-ignores-labels', web(rule()), 'traefik.http.services.shop-web.loadbalancer.server.port=80'],
+  ['stale-addresses', web(labels, ...continuous), 'traefik.swarm.lbswarm=true'],
+])('%s has a verified fix: %s', async (name, service, label) => {
+  const result = await checkAndFix(fileOf(stack(traefik, service)), { managers: 1, workers: 0 });
+  expect(graded(result)).toEqual([`error ${name} web`]);
+  expect(result.weaknesses[0]?.mend?.changes.at(-1)?.value).toBe(label);
+});
+
+test.each([
+  web(),
+  web(`${labels}, traefik.swarm.network=$NETWORK`, 'networks: [default, back]'),
+  web(`${labels}, traefik.http.routers.w.middlewares=retry@file`, ...continuous),
+])('no finding rests on a guess or on downtime that the file asks for: %s', async (service) => {
+  expect(graded(await check(stack(traefik, service), ['new image']))).toEqual([]);
+});
+
+test.each([
+  ['a pin', 'volumes: [rows:/var/lib/postgresql/data]', 'node.hostname == worker1'],
+  ['a bind mount', 'volumes: [/srv/db:/var/lib/postgresql/data]', 'node.role == worker'],
+])('the three commands name the database that %s ties to a machine', async (_, volumes, constraint) => {
+  const text = stack(
+    traefik,
+    web(labels, 'environment: [DB_HOST=db]'),
+    `db: { ${postgres}, ${volumes}, deploy: { placement: { constraints: [${constraint}] } } }`,
+  );
+  const result = await check(text, ['machine lost'], { managers: 3, workers: 2 });
+  const [, [address, answer = ''] = []] = addressRows(result.addresses, '');
+  expect([address, answer]).toEqual(['http://a.test', expect.stringMatching(/^down with worker\d \(db\)$/)]);
+  expect(stackHtml({ ...result, weaknesses: [], mended: '' }, { file: '', args: '' })).toMatch(
+    /edge<.*web<.*hop broken"><code>db</s,
+  );
+  const file = folderWith({
+    'shop.yml': text,
+    'swarmlab.yml': 'stacks: { shop: shop.yml }\nmanagers: 3\nworkers: 2',
+  });
+  expect(toleranceText(await tolerance(file, { upTo: 1, seeds: [1], spare: ['managers'] }))).toContain(
+    `http://a.test  ${answer}  kept`,
+  );
+  const { out } = await captured(() =>
+    campaignCommand(file, { seeds: ['1'], workers: 1, faultKinds: ['crash'], spare: ['managers'] }),
+  );
+  expect(out).toMatch(/http:\/\/a\.test +down with seed.*\(db\)/);
+});
+
+test('an address that fails for any other reason is a finding', async () => {
+  const twin = web(`${rule('Host(`b.test`)')}, ${port}`).replace('web', 'twin');
+  expect(graded(await check(stack(traefik, web(), twin)))).toEqual([
+    'warning address-fails web',
+    'warning address-fails twin',
+  ]);
+});
+
+test.each(['node.labels.certificates == true', 'node.hostname == gate'])(
+  '%s puts the proxy on a manager',
+  async (pin) => {
+    expect(
+      graded(await check(stack(traefik.replace('node.role == manager', pin), web()), [], { workers: 1 })),
+    ).toEqual([]);
+  },
+);
