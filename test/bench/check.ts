@@ -56,6 +56,45 @@ function webServices(count: number): string {
   return `services:\n${lines.join('\n')}\nnetworks:\n  ${network}\n`;
 }
 
+/** Each site is an address behind Traefik, with a database of its own and a finding. */
+function sites(count: number): string {
+  const lines = Array.from(
+    { length: count },
+    (_, i) => `
+  db${i}: { image: 'redis:7' }
+  s${i}:
+    image: nginx
+    environment: [DB_HOST=db${i}]
+    deploy:
+      replicas: 2
+      labels: ['traefik.http.routers.s${i}.rule=Host("s${i}.test")', traefik.http.services.s${i}.loadbalancer.server.port=80]`,
+  );
+  return `services:
+  edge:
+    image: traefik:v3.7
+    command: [--providers.swarm]
+    ports: ['80:80']
+    volumes: [/var/run/docker.sock:/var/run/docker.sock]
+    deploy: { placement: { constraints: [node.role == manager] } }${lines.join('')}
+networks:
+  default: { ipam: { config: [{ subnet: 10.20.0.0/20 }] } }
+`;
+}
+
+export async function benchSites(): Promise<BenchRow[]> {
+  const small = timeCheck(sites(5), 'stale-addresses').cpu;
+  const large = timeCheck(sites(50), 'stale-addresses').cpu;
+  return [
+    {
+      name: 'sites: CPU time to check 100 services behind Traefik, with fixes',
+      figure: `${large.toFixed(1)} s`,
+      ratio: `${(large / small).toFixed(1)} times that for 10 (${small.toFixed(1)} s)`,
+      budget: `at most ${maxGrowth} times`,
+      met: large <= maxGrowth * small,
+    },
+  ];
+}
+
 export async function benchCheck(): Promise<BenchRow[]> {
   const { wall } = timeCheck(text, 'data-left-behind');
   const small = timeCheck(webServices(10), 'update-loses').cpu;

@@ -4,7 +4,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { benchCampaign } from './campaign.ts';
-import { benchCheck } from './check.ts';
+import { benchCheck, benchSites } from './check.ts';
 import { benchFlaws } from './flaws.ts';
 import type { BenchRow } from './heap.ts';
 import { benchInvariants } from './invariants.ts';
@@ -37,6 +37,7 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ...growthSuites,
   ['campaign', benchCampaign],
   ['flaws', benchFlaws],
+  ['sites', benchSites],
   ['tolerance', benchTolerance],
   ['invariants', benchInvariants],
   ['check', benchCheck],

@@ -38,7 +38,7 @@ const SCRIPTS: readonly Script[] = [
   ...scriptsIn(join(HERE, 'mesh'), lossPattern),
   ...scriptsIn(join(HERE, 'races'), countRange),
 ];
-const RETURNS = scriptsIn(join(HERE, 'returns'), 'distribution');
+const RETURNS = ['returns', 'proxy'].flatMap((folder) => scriptsIn(join(HERE, folder), 'distribution'));
 
 export const scriptNames = SCRIPTS.map(({ name }) => name);
 export const returnNames = RETURNS.map(({ name }) => name);
