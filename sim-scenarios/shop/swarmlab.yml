@@ -1,0 +1,7 @@
+# The project of docs/guides/sites.md. It has three mistakes.
+stacks:
+  proxy: proxy.yml
+  data: data.yml
+  shop: shop.yml
+managers: 3
+workers: 2
