@@ -26,6 +26,7 @@ import {
   addSeedOptions,
   addStackOptions,
   addSweepOptions,
+  engineOption,
   FlagAlias,
   isOneOf,
   propertyOption,
@@ -47,6 +48,7 @@ interface ShellFlags {
   readonly workers: number;
   readonly fresh?: boolean;
   readonly from?: string;
+  readonly engine?: string;
   readonly seed: string;
   readonly speed: Speed;
   readonly paused?: boolean;
@@ -86,7 +88,11 @@ function warnAboutReplacedSetup(command: Command, { load, from }: Pick<ShellFlag
     if (load !== undefined) command.error('error: give a project or --load, not both');
     warnAboutIgnored(command, isOneOf(...size, '--fresh'), 'does not apply to a project');
   } else if (load !== undefined)
-    warnAboutIgnored(command, isOneOf(...size, '--from', '--fresh', '--seed'), 'does not apply with --load');
+    warnAboutIgnored(
+      command,
+      isOneOf(...size, '--from', '--fresh', '--engine', '--seed'),
+      'does not apply with --load',
+    );
   else if (from !== undefined) warnAboutIgnored(command, isOneOf(...size), 'does not apply with --from');
 }
 
@@ -184,6 +190,7 @@ addReportOptions(
   'print JSON: the report of a stack file, or one line per seed and a summary, without shrinking',
 )
   .helpOption('-h, --help', 'display help for command')
+  .addOption(engineOption())
   .optionsGroup(checkSections.stack)
   .option('-c, --compose-file <file>', 'a stack file, as for docker stack deploy; repeatable', collect)
   .option('--name <stack>', 'the name of the stack (default: from the name of the file or its folder)')
@@ -305,6 +312,7 @@ program
   .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
   .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
   .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
+  .addOption(engineOption())
   .option('--fresh', 'start with machines that have not joined a swarm')
   .option('--seed <seed>', 'seed for all random choices', seedText, '1')
   .option('--speed <rate>', 'virtual seconds per real second while a command waits, or max', speed, 60)
@@ -375,6 +383,7 @@ program
   .option('--managers <number>', 'number of managers: manager1, manager2 ...', wholeNumber(1, 100), 3)
   .option('--workers <number>', 'number of workers: worker1, worker2 ...', wholeNumber(0, 10_000), 3)
   .option('--from <file>', 'import the machines and services of a real swarm from saved docker output')
+  .addOption(engineOption())
   .option('--fresh', 'start with machines that have not joined a swarm')
   .option('--seed <seed>', 'seed for all random choices', seedText, '1')
   .option(

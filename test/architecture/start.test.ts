@@ -31,6 +31,8 @@ test('the command line is read without the lab', () => {
     'src/cli.ts',
     'src/lab/base/exit-codes.ts',
     'src/lab/base/release.ts',
+    'src/simulation/model/engine-versions.ts',
+    'src/simulation/model/failure.ts',
   ]);
 });
 

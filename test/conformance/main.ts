@@ -1,7 +1,7 @@
 // `npm run conformance -- [SUITE [PART...]]...`: compares swarmlab with recordings of the real software and
 // with the documented rules. By default it runs all suites, and all parts of a suite.
 
-import { dockerParts, runDocker } from './docker/run.ts';
+import { client28, client29, dockerParts, runDocker } from './docker/run.ts';
 import { runOrchestration } from './orchestration/run.ts';
 import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
@@ -21,7 +21,8 @@ const SUITES = new Map<string, Suite>([
   ['raft', { parts: [], run: runRaft }],
   ['placement', { parts: [], run: runPlacement }],
   ['orchestration', { parts: [], run: runOrchestration }],
-  ['docker', { parts: dockerParts(), run: runDocker }],
+  ['docker', { parts: dockerParts(client28), run: runDocker.bind(undefined, client28) }],
+  ['docker-29', { parts: dockerParts(client29), run: runDocker.bind(undefined, client29) }],
   ['real-swarm', { parts: scriptNames, run: runRealSwarm }],
   ['returns', { parts: returnNames, run: runRealSwarm }],
   ['verdicts', { parts: verdictNames, run: runVerdicts }],

@@ -16,11 +16,17 @@ export async function enterProject(
   path: string,
   {
     from,
+    engine,
     envFile,
     property = [],
-  }: { readonly from?: string; readonly envFile?: readonly string[]; readonly property?: readonly string[] },
+  }: {
+    readonly from?: string;
+    readonly engine?: string;
+    readonly envFile?: readonly string[];
+    readonly property?: readonly string[];
+  },
 ): Promise<void> {
-  const deployments = new Deployments(readStart(path, { swarm: from, envFile }));
+  const deployments = new Deployments(readStart(path, { swarm: from, envFile, engine }));
   await deployments.enter(session, property, true);
   for (const line of guessLines(await deployments.guesses())) printError(line);
 }

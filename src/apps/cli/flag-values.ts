@@ -1,6 +1,8 @@
 // Parsers of the values of the `swarmlab` command's flags.
 
 import { InvalidArgumentError } from 'commander';
+import { parseEngine } from '../../simulation/model/engine-versions.ts';
+import { ParseFailure } from '../../simulation/model/failure.ts';
 import type { Shard } from '../../tools/sweep/shard.ts';
 import type { Speed } from '../serve/pacer.ts';
 
@@ -71,4 +73,13 @@ export function shard(text: string): Shard {
 export function seedText(text: string): string {
   if (text === '') throw new InvalidArgumentError('The seed must not be empty.');
   return text;
+}
+
+export function engineVersion(text: string): string {
+  try {
+    parseEngine(text);
+    return text;
+  } catch (error) {
+    throw error instanceof ParseFailure ? new InvalidArgumentError(`Please ${error.message}.`) : error;
+  }
 }

@@ -2,7 +2,7 @@
 
 import process from 'node:process';
 import { type Command, Option } from 'commander';
-import { collect, seedList, shard, wallTime, wholeNumber, wordList } from './flag-values.ts';
+import { collect, engineVersion, seedList, shard, wallTime, wholeNumber, wordList } from './flag-values.ts';
 
 /** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */
 export class FlagAlias extends Option {
@@ -47,6 +47,13 @@ export function strictOption(): Option {
   return new Option('--strict', 'fail if a run asks for something that is not simulated');
 }
 
+export function engineOption(): Option {
+  return new Option(
+    '--engine <version>',
+    'the version of Docker Engine on every machine, such as 29',
+  ).argParser(engineVersion);
+}
+
 /** The flags with which a command reads a stack file or a real swarm as its workload. */
 export function addStackOptions(command: Command): Command {
   return command
@@ -58,6 +65,7 @@ export function addStackOptions(command: Command): Command {
       '--swarm <file>',
       'use a real swarm, described by saved docker output; without a stack file, its own services',
     )
+    .addOption(engineOption())
     .option('--name <stack>', 'the name of the stack of a stack file')
     .option(
       '--env-file <file>',

@@ -7,6 +7,7 @@ import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { propertyFailureText } from '../../lab/properties/failure.ts';
 import { Session } from '../../lab/session/session.ts';
 import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
+import { withEngine } from '../../lab/setup/cluster.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { checkWritable, loadSession, messageOf, saveSession } from '../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../tools/io/swarm-file.ts';
@@ -25,6 +26,7 @@ export interface ServeFlags {
   readonly fresh?: boolean;
   /** The file of docker output that describes a real swarm. It replaces `managers` and `workers`. */
   readonly from?: string;
+  readonly engine?: string;
   readonly seed: string;
   /** 0 holds time. */
   readonly speed: Speed;
@@ -111,7 +113,7 @@ async function openSession(flags: ServeFlags): Promise<Session> {
   const { seed, managers, workers, from, fresh = false, project, load, property = [] } = flags;
   const properties = property.map((line) => asUsageError(() => parseProperty(line)));
   const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
-  const session = new Session({ seed, cluster, fresh });
+  const session = new Session({ seed, cluster: withEngine(cluster, flags.engine), fresh });
   if (load !== undefined) loadSession(session, load);
   if (project !== undefined) await (await import('./enter-project.ts')).enterProject(session, project, flags);
   else for (const each of properties) session.properties.add(each, true);

@@ -6,6 +6,7 @@ import { languageOf } from '../../lab/base/language.ts';
 import { wrapped } from '../../lab/base/wrap.ts';
 import { propertyFailureText } from '../../lab/properties/failure.ts';
 import { type Beginning, Session } from '../../lab/session/session.ts';
+import { withEngine } from '../../lab/setup/cluster.ts';
 import { greeting } from '../../lab/shell/greeting.ts';
 import { InteractiveShell } from '../../lab/shell/shell-loop.ts';
 import { mirrorFolder } from '../../tools/io/folder.ts';
@@ -25,6 +26,7 @@ export interface ShellFlags {
   readonly paused?: boolean;
   /** The file of docker output that describes a real swarm. Its machines replace the default ones. */
   readonly from?: string;
+  readonly engine?: string;
   /** A stack file, a folder or its `swarmlab.yml`, which is deployed first. */
   readonly project?: string | undefined;
   readonly envFile?: readonly string[];
@@ -43,7 +45,8 @@ export async function runShell(beginning: Beginning, flags: ShellFlags): Promise
   const { rate, paused = false, from, project, load, save, plan } = flags;
   let session: Session;
   try {
-    session = new Session(from === undefined ? beginning : { ...beginning, cluster: clusterFromFile(from) });
+    const cluster = from === undefined ? beginning.cluster : clusterFromFile(from);
+    session = new Session({ ...beginning, cluster: withEngine(cluster, flags.engine) });
     if (save !== undefined) checkWritable(save);
     if (load !== undefined) loadSession(session, load);
     if (project !== undefined)

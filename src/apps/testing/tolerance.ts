@@ -15,6 +15,7 @@ import {
   text,
 } from '../../lab/base/validate.ts';
 import { parseFaultKind, timeText } from '../../lab/session/faults/schedule.ts';
+import { checkEngine } from '../../lab/setup/cluster.ts';
 import { eventSections } from '../../tools/campaign/report-text.ts';
 import { printError } from '../../tools/io/output.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
@@ -62,6 +63,7 @@ const checkOptions = options<ToleranceOptions>({
   project: text,
   name: text,
   envFile: list(text),
+  engine: checkEngine,
 });
 
 /**

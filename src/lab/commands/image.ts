@@ -72,7 +72,11 @@ export const image: LabCommand = {
       usage: 'CPU that the program uses all the time, in docker stats; 100 is one CPU',
     },
     { name: 'cpu-per-request', kind: time, usage: 'CPU time that each request adds' },
-    { name: 'memory', kind: string, usage: 'Memory that the program uses, such as 200m', defaultValue: '4m' },
+    {
+      name: 'memory',
+      kind: string,
+      usage: 'Memory that the program uses, such as 200m; it is killed if that runs out',
+    },
     { name: 'log', kind: string, usage: 'Line that the program logs at startup (repeatable)' },
   ],
   run: (call) => {

@@ -11,13 +11,14 @@ import {
 import { bool, string, strings } from '../../simulation/docker/command-line/flag.ts';
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { defaultEngine, parseEngine } from '../../simulation/model/engine-versions.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { invalidChoice, isNonNegativeInteger } from '../base/validate.ts';
 import { registry as setRegistry } from '../operations/machine-faults.ts';
 import { addLoadBalancer, addMachine, joinRoles, removeMachine } from '../operations/setup.ts';
 import { flagLimits } from '../session/export/cluster-line.ts';
 import type { Terminal } from '../session/terminal.ts';
-import type { ClusterRequest, MachineRequest } from '../setup/cluster.ts';
+import { type ClusterRequest, type MachineRequest, withEngine } from '../setup/cluster.ts';
 import { type RealSwarm, readRealSwarm } from '../setup/real-swarm/cluster.ts';
 import { argument, type LabCall, type LabCommand } from './command.ts';
 import { readFrom } from './files.ts';
@@ -47,6 +48,11 @@ const cluster: LabCommand = {
       usage: 'Number of workers, named worker1, worker2 ...',
       defaultValue: '3',
     },
+    {
+      name: 'engine',
+      kind: { name: 'version', check: parseEngine },
+      usage: `Version of Docker Engine, such as 29 (default ${defaultEngine})`,
+    },
     { name: 'fresh', kind: bool, usage: 'Do not form a swarm' },
     { name: 'seed', kind: seedText, usage: 'Seed for all random choices (default: the current seed)' },
     { name: 'pre-vote', kind: bool, usage: "Enable Raft's pre-vote phase on managers" },
@@ -64,7 +70,7 @@ const cluster: LabCommand = {
       file === undefined ? { cluster: clusterOf(flags), notes: [] } : realSwarm(file, flags, terminal);
     session.reset({
       seed: flags.ifGiven('seed', flags.text) ?? session.beginning.seed,
-      cluster,
+      cluster: withEngine(cluster, flags.ifGiven('engine', flags.text)),
       fresh: flags.on('fresh'),
     });
     for (const note of notes) terminal.err(`note: ${note}\n`);
@@ -72,7 +78,7 @@ const cluster: LabCommand = {
 };
 
 /** The flags that can be combined with `--from`. */
-const allowedWithFrom = ['from', 'seed', 'fresh'];
+const allowedWithFrom = ['from', 'seed', 'fresh', 'engine'];
 
 function realSwarm(file: string, flags: Flags, terminal: Terminal): RealSwarm {
   const other = cluster.flags?.find(({ name }) => !allowedWithFrom.includes(name) && flags.changed(name));

@@ -47,7 +47,9 @@ export function* addMachine(
       `${name} cannot join because the swarm has no leader: \`lab node add --role none ${name}\` adds it without joining`,
     );
   }
+  const engineVersion = swarm.machines[0]?.engineVersion;
   swarm.addMachine({
+    ...(engineVersion !== undefined && { engineVersion }),
     name,
     role: 'worker',
     ...(engineLabels && { engineLabels: makeLabels(Object.entries(engineLabels)) }),

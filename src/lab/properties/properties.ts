@@ -20,6 +20,7 @@ import type { SubjectsState } from './conditions/subjects.ts';
 import { EndOfRun, endIfTornDown, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
 import { Exposures } from './exposure.ts';
 import { type PropertyFailure, verdictText } from './failure.ts';
+import { hiddenCauses } from './hidden-causes.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
 import { Monitor, type MonitorState } from './monitor.ts';
@@ -220,11 +221,16 @@ export class Properties {
       result,
       probe,
       swarm.world,
-      (failure) =>
+      (failure) => {
+        const isFalse = failure.verdict === 'violated' && property.operator !== 'never';
+        const causes =
+          isFalse && condition ? hiddenCauses(swarm, condition, result.outages.at(-1)?.from ?? 0) : [];
+        const found = [failure.found, ...causes].join('; ');
         this.#fail(
-          { ...failure, subject: probe.subject?.() ?? subjectOf(condition) },
+          { ...failure, found, subject: probe.subject?.() ?? subjectOf(condition) },
           condition && { condition, probe },
-        ),
+        );
+      },
       saved?.monitor,
     );
     monitor.grace = this.grace;

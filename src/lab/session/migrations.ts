@@ -35,7 +35,7 @@ export const migrations: readonly Migration[] = [
   () => {},
   // Format 8 only adds, such as the handing over of leadership to the journal.
   () => {},
-  // Format 9 only adds the programs of services.
+  // Format 9 only adds, such as the programs of services.
   () => {},
 ];
 

@@ -25,7 +25,7 @@ import { RequestSender } from '../observe/traffic.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
 import type { PropertyHost } from '../properties/host.ts';
 import { Properties } from '../properties/properties.ts';
-import { clusterShape } from '../setup/cluster.ts';
+import { clusterShape, withEngine } from '../setup/cluster.ts';
 import { formSwarm } from '../setup/form-swarm.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
 import type { Check } from './checks.ts';
@@ -56,6 +56,8 @@ export interface SessionOptions {
 export class Session implements PropertyHost {
   /** How the engines show dates and process IDs. It has no effect on the world. */
   view: View = standardView;
+  /** Every new world gets this version of Docker Engine, whatever `lab cluster` says. */
+  forcedEngine: string | undefined;
   readonly #invariants: boolean;
   readonly #trace: ((line: string) => void) | undefined;
   readonly #onStart: SessionOptions['onStart'];
@@ -211,7 +213,8 @@ export class Session implements PropertyHost {
 
   /** Replaces the world with a new one. */
   reset(setup: WorldSetup): void {
-    const beginning = this.#keepsSeed ? { ...setup, seed: this.#beginning.seed } : setup;
+    const { seed } = this.#keepsSeed ? this.#beginning : setup;
+    const beginning = { ...setup, seed, cluster: withEngine(setup.cluster, this.forcedEngine) };
     const [storyLines, story] = [this.#storyLines, this.#story];
     let swarm: Swarm;
     try {

@@ -1,8 +1,10 @@
 // The environment of a running command: standard streams, environment variables and files. It is provided by
 // whatever runs the command: a script, the shell or the server.
 
+import { engineVersionOf } from '../../simulation/cluster/shape.ts';
 import type { DockerHost, InputStream } from '../../simulation/docker/process.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
+import { releaseOf } from '../../simulation/model/engine-versions.ts';
 import type { Screen } from '../base/screen.ts';
 import type { Place, StatusCause } from '../bash/status-causes.ts';
 import { connect } from './connect.ts';
@@ -69,6 +71,7 @@ export function dockerHost(session: Session, terminal: Terminal): DockerHost {
   const { swarm } = session;
   const engine = (host: string) => (rejectWrite ? session.readOnlyEngine(host) : session.engine(host));
   return {
+    release: releaseOf(engineVersionOf(swarm, machineAt(terminal, session))),
     endpoint: engine(machineAt(terminal, session)),
     connect: (address) => connect({ swarm, engine }, address),
     now: () => session.date,

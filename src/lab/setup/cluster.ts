@@ -7,6 +7,7 @@ import {
   registryHost,
 } from '../../simulation/cluster/shape.ts';
 import { parseBytes } from '../../simulation/model/encoding/size.ts';
+import { fullVersion, parseEngine } from '../../simulation/model/engine-versions.ts';
 import { parseGenericResources } from '../../simulation/model/generic-resources.ts';
 import { makeLabels } from '../../simulation/model/labels.ts';
 import { sizeLimits } from '../../simulation/model/limits.ts';
@@ -33,7 +34,7 @@ export interface MachineRequest {
   readonly csi?: Readonly<Record<string, string>>;
   /** As `docker node update --availability` sets it; default `active`. */
   readonly availability?: Availability;
-  /** The version that its engine reports. Default: the simulated version. */
+  /** The version that its engine reports. It behaves like the nearest simulated one. Default: the cluster's. */
   readonly engine?: string;
   /** Plugins besides the built-in ones, such as `Volume/rexray` or `Log/loki`. */
   readonly plugins?: readonly string[];
@@ -61,6 +62,8 @@ export interface ClusterRequest {
   readonly managers: number;
   /** `worker1`, `worker2` ...; default 0. */
   readonly workers?: number;
+  /** The version of Docker Engine: `28`, `29`, or a full one such as `29.3.0`. Default: 28.2.2. */
+  readonly engine?: string | number;
   /** Enables Raft pre-vote (thesis 9.6). Default: false, as in SwarmKit. */
   readonly preVote?: boolean;
   /** By machine name. */
@@ -79,6 +82,7 @@ export interface ClusterRequest {
 const check = options<ClusterRequest>({
   managers: number,
   workers: number,
+  engine: checkEngine,
   preVote: boolean,
   nodes: mapOf(
     options<MachineRequest>({
@@ -103,6 +107,20 @@ const check = options<ClusterRequest>({
     services: list(apiObject),
   }),
 });
+
+/** @throws ScenarioFailure unless the value names a simulated version */
+export function checkEngine(what: string, value: unknown): void {
+  parsed(what, typeof value === 'string' ? value : JSON.stringify(value), parseEngine);
+}
+
+/** The cluster with this version on every machine. Unchanged without one. */
+export function withEngine(cluster: ClusterRequest, engine: ClusterRequest['engine']): ClusterRequest {
+  if (engine === undefined) return cluster;
+  const nodes = Object.entries(cluster.nodes ?? {}).map(
+    ([name, { engine: _, ...rest }]) => [name, rest] as const,
+  );
+  return { ...cluster, engine, ...(nodes.length > 0 && { nodes: Object.fromEntries(nodes) }) };
+}
 
 function apiObject(what: string, value: unknown): void {
   if (!isRecord(value)) throw new ScenarioFailure(`${what} must be an object of the Engine API`);
@@ -135,9 +153,10 @@ export function clusterShape(request: ClusterRequest): ClusterShape {
     const list = [...known].join(', ');
     throw new ScenarioFailure(`cluster.nodes names ${name}, but the machines of this cluster are ${list}`);
   }
+  const engine = request.engine !== undefined && { engineVersion: fullVersion(String(request.engine)) };
   const requests = new Map(Object.entries(nodes));
   return {
-    machines: names.map((machine) => ({ ...machine, ...machineShape(machine.name, requests) })),
+    machines: names.map((machine) => ({ ...machine, ...engine, ...machineShape(machine.name, requests) })),
     preVote: request.preVote ?? false,
   };
 }
@@ -211,7 +230,7 @@ function machineShape(name: string, requests: ReadonlyMap<string, MachineRequest
     }),
     ...(platform !== undefined && { platform: { os, architecture } }),
     ...(availability !== undefined && { availability }),
-    ...(engine !== undefined && { engineVersion: engine }),
+    ...(engine !== undefined && { engineVersion: fullVersion(engine) }),
     ...(plugins && { plugins: plugins.map((plugin) => pluginOf(name, plugin)) }),
   };
 }

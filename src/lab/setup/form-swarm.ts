@@ -2,6 +2,7 @@
 // services.
 
 import { assembleSwarm } from '../../simulation/cluster/bootstrap.ts';
+import { engineVersionOf } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultAddress } from '../../simulation/docker/address.ts';
 import { type ApiClient, createClient, postJson } from '../../simulation/docker/client.ts';
@@ -14,6 +15,7 @@ import { createEngine } from '../../simulation/engine/engine.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { encodeBase64 } from '../../simulation/model/encoding/base64.ts';
+import { releaseOf } from '../../simulation/model/engine-versions.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
 import { tryParseImage } from '../../simulation/model/images/image.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -84,7 +86,11 @@ function scriptJobImages(swarm: Swarm, services: readonly api.ServiceSpec[]): vo
 function clientOf(swarm: Swarm): ApiClient {
   const [first = { name: '' }] = swarm.machines;
   const endpoint = createEngine(swarm, first.name);
-  return createClient({ address: defaultAddress, endpoint, failure: undefined }, undefined);
+  return createClient(
+    { address: defaultAddress, endpoint, failure: undefined },
+    undefined,
+    releaseOf(engineVersionOf(swarm, first.name)),
+  );
 }
 
 function* createContent(

@@ -92,7 +92,7 @@ export interface ImageScript {
     readonly cpuPercent?: number;
     /** The CPU time of each request, such as `5ms`. Default: none. */
     readonly cpuPerRequest?: string;
-    /** Default: `4m`. */
+    /** It counts against the limit and the machine. Without it, stats show `4m` and nothing counts. */
     readonly memory?: string;
   };
   /** Lines that the program logs, once (`after` it starts) or repeatedly (`every`). */

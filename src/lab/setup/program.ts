@@ -1,10 +1,11 @@
 // The options of `lab.program`, and their conversion to a `ServiceProgram`.
 
 import { parseDuration } from '../../simulation/model/duration.ts';
+import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import type { ServiceProgram } from '../../simulation/model/images/service-program.ts';
 import { type ProductName, productNames } from '../../simulation/model/proxy/types.ts';
 import { quoted } from '../base/shell-words.ts';
-import { boolean, list, oneOf, options, text, time } from '../base/validate.ts';
+import { boolean, list, oneOf, options, parsed, text, time } from '../base/validate.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
 import { parseRoute } from './needs.ts';
 
@@ -19,6 +20,8 @@ export interface ProgramScript extends Pick<ImageScript, 'stop' | 'needs'> {
   readonly proxy?: ProductName;
   /** `ADDRESS=SERVICE`: it passes the requests for an address to a service, by name. */
   readonly route?: readonly string[];
+  /** The memory that it uses, such as `900m`, or `heap` for the initial heap that its Java options set. */
+  readonly memory?: string;
   /** It is a job, and exits with 0 after this time. */
   readonly endsAfter?: string;
   /** It exits at startup unless one of these variables is set. */
@@ -37,6 +40,7 @@ const check = options<ProgramScript>({
   listensAfter: time,
   startsWhenReady: boolean,
   stop: text,
+  memory: text,
   endsAfter: time,
   requires: list(text),
   needs: list(text),
@@ -55,6 +59,7 @@ export function serviceProgram(script: ProgramScript): ServiceProgram {
   const {
     listensAfter = '0s',
     endsAfter,
+    memory,
     startsWhenReady = false,
     alwaysWorks = false,
     requires = [],
@@ -75,6 +80,9 @@ export function serviceProgram(script: ProgramScript): ServiceProgram {
       proxy: { ...(proxy && { product: proxy }), routes: route.map(parseRoute) },
     }),
     ...(endsAfter !== undefined && { endsAfter: parseDuration(endsAfter) }),
+    ...(memory !== undefined && {
+      memory: memory === 'heap' ? memory : parsed('program.memory', memory, parseBytes),
+    }),
     startsWhenReady,
     alwaysWorks,
     requires,

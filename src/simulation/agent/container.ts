@@ -19,7 +19,7 @@ import type { Commands } from './commands/state.ts';
 import { type ContainerConfig, type ContainerNetwork, configOfTask, type PortBinding } from './config.ts';
 import type { ContainerRecord } from './container-record.ts';
 import type { AgentContext, AgentRecord, ContainerMoment } from './context.ts';
-import { effectiveHealthCheck, type Health, type Probes } from './health.ts';
+import { effectiveHealthCheck, type Health, type Probes, scriptedHealthCheck } from './health.ts';
 import { imageIdOf } from './local-images.ts';
 import { resolveMounts } from './mounts.ts';
 import type { ProxyState } from './proxy/state.ts';
@@ -175,7 +175,10 @@ export function createContainer(
   const program = taskId === '' ? undefined : context.program(ownerOf({ config, taskId }));
   const behaviour =
     program === undefined ? script : programBehaviour(program, invocationOf(config, image, hasFiles), script);
-  const healthCheck = effectiveHealthCheck(config.healthCheck, behaviour.healthCheck ?? image.healthCheck);
+  const healthCheck = effectiveHealthCheck(
+    config.healthCheck,
+    scriptedHealthCheck(behaviour, config.healthCheck) ?? image.healthCheck,
+  );
   return {
     key: taskId === '' ? id : taskId,
     taskId,

@@ -72,6 +72,9 @@ export type ContainerMoment =
   | 'started'
   /** The program exits by itself. */
   | 'ended'
+  /** The kernel kills the program, because it has reached its limit or the machine is full. */
+  | 'memory-limit'
+  | 'machine-memory'
   /** The program has found a dependency unavailable. */
   | 'lacks'
   /** The stop signal is due. */

@@ -83,6 +83,21 @@ export function effectiveHealthCheck(
 }
 
 /**
+ * The check that the script of an image adds, with a start period if it would give up before the program is healthy.
+ * A service's own settings get no such help, because they are under test.
+ */
+export function scriptedHealthCheck(
+  { healthCheck, health }: ImageBehaviour,
+  ofService: HealthCheck | undefined,
+): HealthCheck | undefined {
+  if (healthCheck === undefined || health?.kind !== 'passes' || ofService !== undefined) return healthCheck;
+  const { startPeriod, interval, retries } = healthCheck;
+  return startPeriod === 0 && health.after > interval * retries
+    ? { ...healthCheck, startPeriod: health.after }
+    : healthCheck;
+}
+
+/**
  * Microseconds until the next probe. Probes are more frequent in the start period, until the first one
  * passes.
  */

@@ -1,5 +1,6 @@
 // Image pulls for a node's tasks. Every task pulls its image once, because its tag may have moved.
 
+import { hasChange } from '../model/engine-versions.ts';
 import { parseImage } from '../model/images/image.ts';
 import type { PullMessage, PullReplyMessage, PullStartedMessage } from '../model/messages.ts';
 import { assert } from '../sim/assert.ts';
@@ -40,10 +41,14 @@ function isPinned(context: AgentContext, image: string): boolean {
  * Why a container cannot be created from an image; undefined if it can. A scripted pull error stands for a
  * problem with the machine, such as a full disk, so its text is reported here too.
  */
-export function missingImageError(context: AgentContext, image: string): string | undefined {
+export function missingImageError(
+  context: AgentContext,
+  image: string,
+  pullError?: string,
+): string | undefined {
   if (context.findImage(image) !== undefined) return undefined;
   const { pull } = context.behaviour(image);
-  return pull?.kind === 'error' ? pull.text : noSuchImageError(image);
+  return pull?.kind === 'error' ? pull.text : (pullError ?? noSuchImageError(image));
 }
 
 function pullContext(context: AgentContext): PullContext {
@@ -104,5 +109,10 @@ function endPull(context: AgentContext, state: AgentState, id: number, reason: s
   const image = state.pulls.get(id)?.message.image;
   if (image !== undefined && reason !== undefined) context.note({ kind: 'image.not-pulled', image, reason });
   state.pulls.delete(id);
-  for (const local of state.tasks.values()) if (local.pull === id) local.pull = 'ended';
+  for (const local of state.tasks.values()) {
+    if (local.pull !== id) continue;
+    local.pull = 'ended';
+    if (reason !== undefined && hasChange(state.description.engineVersion, 'pullError'))
+      local.pullError = reason;
+  }
 }

@@ -8,6 +8,7 @@ import { isOnMachine } from './config.ts';
 import { type Container, diskKey, isStandalone, isUp, newRun } from './container.ts';
 import { saveStandalone } from './container-record.ts';
 import type { AgentContext, ContainerMoment } from './context.ts';
+import { claimMemory, memoryKills } from './memory.ts';
 import { mountVolumes, removeAnonymousVolumes } from './mounts.ts';
 import { bindPorts } from './ports.ts';
 import { clearTimer, handleContainerTimer, setTimer, startContainer, stopManually } from './program.ts';
@@ -23,7 +24,7 @@ const stableRunTime = 10 * second;
 const refusedExitCode = 128;
 const networkingFailure = 'failed to set up container networking: ';
 /** The timers that stop a container. Its program's other timers wait while it is paused. */
-const stopMoments: readonly ContainerMoment[] = ['signal', 'stopped', 'quit', 'killed'];
+const stopMoments: readonly ContainerMoment[] = ['signal', 'stopped', 'quit', 'killed', ...memoryKills];
 
 /**
  * Starts a container that is created or has exited.
@@ -94,6 +95,7 @@ export function handleTimer(
   else if (container.paused !== undefined && !stopMoments.includes(what)) container.paused.due.push(what);
   else if (what === 'commands') runCommands(context, state, container);
   else handleContainerTimer(context, container, what);
+  if (what === 'started') claimMemory(context, state, container);
 }
 
 /** `docker start`, which also resets the restart policy's count and back-off. */

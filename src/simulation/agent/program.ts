@@ -168,6 +168,11 @@ export function handleContainerTimer(
       endContainer(context, container, run.kind === 'exit' ? run.code : killedExitCode);
       break;
     }
+    case 'memory-limit':
+    case 'machine-memory':
+      container.outOfMemory = true;
+      endContainer(context, container, killedExitCode);
+      break;
     case 'lacks':
       writeLines(context, container, [{ stream: 'stderr', text: `cannot reach ${container.lacks}` }]);
       if (container.behaviour.needs?.without === 'exits')

@@ -1,5 +1,6 @@
 // The agent's volatile state, as plain data. Its durable state is on disk (`AgentRecord`).
 
+import { hasChange } from '../model/engine-versions.ts';
 import type { AssignedFile, ManagerPeer } from '../model/messages.ts';
 import type { NodeDescription, Task, TaskStatus } from '../model/objects.ts';
 import { type Container, isStandalone } from './container.ts';
@@ -61,6 +62,8 @@ export interface LocalTask {
   busy: boolean;
   /** The ID of the pull that it waits for; `ended` after the pull, and undefined before it. */
   pull: number | 'ended' | undefined;
+  /** Why that pull has failed, if the engine reports it. */
+  pullError?: string;
   /** The retry timer. The task does not continue until it fires. */
   retry: number | undefined;
   /**
@@ -128,6 +131,7 @@ export interface AgentState {
 export function createAgentState(description: NodeDescription, previous?: AgentState): AgentState {
   const containers = new Map([...(previous?.containers ?? [])].filter(([, each]) => isStandalone(each)));
   const network = createNetworkState();
+  if (hasChange(description.engineVersion, 'stalePorts')) network.sharesVirtualIps = true;
   if (previous !== undefined && containers.size > 0) {
     network.queries = previous.network.queries;
     for (const [key, request] of previous.network.serving) {

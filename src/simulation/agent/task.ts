@@ -252,7 +252,7 @@ function prepare(context: AgentContext, state: AgentState, local: LocalTask): St
     taskSettingsError(spec.container.settings) ??
     memoryLimitError(spec.limits.memoryBytes) ??
     missingSourceError(context, mounts) ??
-    missingImageError(context, local.task.spec.container.image);
+    missingImageError(context, local.task.spec.container.image, local.pullError);
   if (missing !== undefined) return fail(context, state, local, missing);
   const container = createTaskContainer(context, local.task);
   container.networks = networks;

@@ -1,5 +1,6 @@
 // The shape of a cluster, as data: its machines and their properties.
 
+import { defaultEngine } from '../model/engine-versions.ts';
 import type { NodeDescription } from '../model/objects.ts';
 import type { GenericResource, Labels, Platform } from '../model/spec.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
@@ -20,7 +21,7 @@ export interface MachineShape {
   readonly labels?: Labels;
   /** The node's availability; a manager sets it once the node has joined. */
   readonly availability?: Availability;
-  /** The reported version, such as `24.0.7`. The engine always behaves like the constant `engineVersion`. */
+  /** The reported version, such as `24.0.7`. The engine behaves like the nearest simulated release. */
   readonly engineVersion?: string;
   /** Plugins besides the built-in ones. */
   readonly plugins?: NodeDescription['plugins'];
@@ -38,7 +39,6 @@ export const registryHost = 'registry';
 /** The default source machine of requests. */
 export const clientName = 'client';
 
-export const engineVersion = '28.2.2';
 /** The drivers that are built into the engine. */
 const logDrivers = 'awslogs fluentd gcplogs gelf journald json-file local splunk syslog'.split(' ');
 const networkDrivers = ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
@@ -54,7 +54,7 @@ export function describeMachine(machine: MachineShape): NodeDescription {
       memoryBytes: machine.memoryBytes ?? 8 * gibibyte,
       generic: machine.generic ?? [],
     },
-    engineVersion: machine.engineVersion ?? engineVersion,
+    engineVersion: machine.engineVersion ?? defaultEngine,
     engineLabels: machine.engineLabels ?? [],
     plugins: [
       ...logDrivers.map((name) => ({ type: 'Log', name })),
@@ -74,4 +74,9 @@ export function outsideAddressOf(number: number): string {
 /** The IP address of the `number`th machine, counted from 0. */
 export function addressOf(number: number): string {
   return `192.168.${99 + Math.floor(number / 100)}.${100 + (number % 100)}`;
+}
+
+/** The version that the engine of a machine reports. */
+export function engineVersionOf({ machines }: ClusterShape, host: string | undefined): string {
+  return machines.find(({ name }) => name === host)?.engineVersion ?? defaultEngine;
 }

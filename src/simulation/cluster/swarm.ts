@@ -43,8 +43,9 @@ export interface SavedSwarm {
 /** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    '2ed7bf6dd747',
+    'b2e9124df065',
     [
+      '2ed7bf6dd747',
       '2ca8a17debf1',
       '48be664af89e',
       '5ffb87a854e1',

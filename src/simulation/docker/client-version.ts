@@ -1,10 +1,24 @@
-// The version that this client reports. It behaves like docker 28.2.2.
+// The version of this client, which is that of the engine on its machine.
 
-export const clientVersion = {
-  Version: '28.2.2',
-  GitCommit: 'e6534b4',
-  GoVersion: 'go1.24.3',
-  Os: 'linux',
-  Arch: 'amd64',
-  BuildTime: 'Fri May 30 12:07:14 2025',
-} as const;
+import { newestEngine, type Release } from '../model/engine-versions.ts';
+
+export type ClientVersion = Readonly<
+  Record<'Version' | 'DefaultAPIVersion' | 'GitCommit' | 'GoVersion' | 'Os' | 'Arch' | 'BuildTime', string>
+>;
+
+export function clientVersion({ version, api, build }: Release): ClientVersion {
+  return {
+    Version: version,
+    DefaultAPIVersion: api.newest,
+    GitCommit: build.client.commit,
+    GoVersion: build.go,
+    Os: 'linux',
+    Arch: 'amd64',
+    BuildTime: build.client.time,
+  };
+}
+
+/** The message for an option of a later release, which a real client would take for a typing mistake. */
+export function needsRelease(option: string, release: string): string {
+  return `${option} needs Docker ${release} or later: start the swarm with --engine ${newestEngine.split('.')[0]}`;
+}

@@ -6,16 +6,16 @@ import { escapeQuery } from '../engine/encoding/query.ts';
 import type { Fiber } from '../engine/fiber.ts';
 import { ConnectionLost, type Endpoint, type Request, type Response, type Stream } from '../engine/http.ts';
 import { textOfBytes } from '../model/encoding/bytes.ts';
+import { defaultRelease, isOlder, type Release } from '../model/engine-versions.ts';
 import type { Address } from './address.ts';
-import { type DaemonFeatures, isOlder } from './daemon-features.ts';
+import type { DaemonFeatures } from './daemon-features.ts';
 import { CommandFailure, DaemonError, NotFoundError } from './failure.ts';
 
-/** The highest API version that this client supports. */
-export const clientApiVersion = '1.50';
 /** The API version assumed for an engine that reports none. */
 const fallbackVersion = '1.24';
 
 export interface ApiClient {
+  readonly release: Release;
   /** As in `tcp://127.0.0.1:2375`. */
   readonly address: string;
   readonly endpoint: Endpoint | undefined;
@@ -54,8 +54,9 @@ export interface ApiRequest {
 export function createClient(
   { address, endpoint, failure }: Address,
   pinnedVersion: string | undefined,
+  release = defaultRelease,
 ): ApiClient {
-  return { address, endpoint, failure, pinnedVersion, features: undefined };
+  return { release, address, endpoint, failure, pinnedVersion, features: undefined };
 }
 
 /** Pings the engine once and caches the result. An unreachable engine is assumed to have the newest API. */
@@ -65,7 +66,7 @@ export function* fetchDaemonFeatures(client: ApiClient): Fiber<DaemonFeatures> {
 }
 
 function* ping(client: ApiClient): Fiber<DaemonFeatures> {
-  const newest = client.pinnedVersion ?? clientApiVersion;
+  const newest = client.pinnedVersion ?? client.release.api.newest;
   // An unreachable engine counts as experimental, unless its address could not even be resolved.
   const experimental = client.failure === undefined;
   const unknown: DaemonFeatures = { version: newest, experimental, swarm: undefined, osType: undefined };
@@ -193,14 +194,14 @@ export function* readChunk(stream: Stream): Fiber<Uint8Array | undefined> {
 }
 
 function* transmit(
-  { address, endpoint, failure }: ApiClient,
+  { address, endpoint, failure, release }: ApiClient,
   method: string,
   target: string,
   body?: unknown,
   extraHeaders: ReadonlyMap<string, string> = new Map(),
 ): Fiber<Response> {
   if (failure !== undefined) throw new CommandFailure(failure);
-  const headers = new Map([['user-agent', 'Docker-Client/28.2.2 (linux)'], ...extraHeaders]);
+  const headers = new Map([['user-agent', `Docker-Client/${release.version} (linux)`], ...extraHeaders]);
   if (body !== undefined)
     headers.set('content-type', body instanceof RawBody ? 'text/plain' : 'application/json');
   const text = body instanceof RawBody ? body.text : body === undefined ? '' : encodeJson(body);

@@ -9,10 +9,3 @@ export interface DaemonFeatures {
   /** The daemon's OS type, such as `linux`; undefined if unknown. */
   readonly osType: string | undefined;
 }
-
-/** Compares versions such as `1.9` and `1.41`. */
-export function isOlder(version: string, than: string): boolean {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  const [thanMajor = 0, thanMinor = 0] = than.split('.').map(Number);
-  return major < thanMajor || (major === thanMajor && minor < thanMinor);
-}

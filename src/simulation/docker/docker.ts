@@ -2,14 +2,15 @@
 // as the real client.
 
 import type { Fiber } from '../engine/fiber.ts';
+import { firstWithApi, isOlder } from '../model/engine-versions.ts';
 import { assert } from '../sim/assert.ts';
 import { configFolder, resolveAddress } from './address.ts';
 import { type ApiClient, createClient, fetchDaemonFeatures } from './client.ts';
+import { needsRelease } from './client-version.ts';
 import { type Arity, type Command, flagsOf, type Invocation, subcommand } from './command-line/command.ts';
 import { type Flags, readFlags } from './command-line/flags.ts';
 import { helpText, usageLine } from './command-line/help.ts';
 import { allArguments, findCommand, type ParsedArgs, parseCommandLine } from './command-line/parse.ts';
-import { isOlder } from './daemon-features.ts';
 import { CommandFailure, failureText } from './failure.ts';
 import { Interrupted, untilInterrupted } from './interrupt.ts';
 import type { DockerHost } from './process.ts';
@@ -41,11 +42,15 @@ function* run(args: readonly string[], host: DockerHost): Fiber<number> {
   const root = rootCommand(configFolder(host.env));
   const global = readGlobal(args, root, host);
   const { flags, words, help } = global;
-  const client = createClient(resolveAddress(flags, host), host.env.get('DOCKER_API_VERSION') || undefined);
+  const client = createClient(
+    resolveAddress(flags, host),
+    host.env.get('DOCKER_API_VERSION') || undefined,
+    host.release,
+  );
   if (words[0] === helpCommand.name) return yield* helpTopic(root, words.slice(1), client, host);
   if (isCommand(root, words[0])) return yield* findAndRun(root, global, client, host);
   if (!help && flags.on('version')) {
-    host.out('Docker version 28.2.2, build e6534b4\n');
+    host.out(`Docker version ${client.release.version}, build ${client.release.build.client.commit}\n`);
     return 0;
   }
   if (!help && words.length > 0) {
@@ -208,6 +213,8 @@ function* unsupported(
   if (tooNew !== undefined) return needs(pathOf(chain), tooNew.version);
   const failures = flags.flatMap((flag) => {
     const name = `"--${flag.name}"`;
+    const since = flag.version && firstWithApi(flag.version);
+    if (since && isOlder(client.release.version, since)) return [needsRelease(name, since)];
     if (isTooNew(flag)) return [needs(name, flag.version)];
     const only = `${name} is only supported on a Docker daemon`;
     if (flag.osType !== undefined && osType !== undefined && flag.osType !== osType) {

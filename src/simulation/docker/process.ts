@@ -3,9 +3,12 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import type { Endpoint } from '../engine/http.ts';
+import type { Release } from '../model/engine-versions.ts';
 import type { TarMember } from '../text/tar-format.ts';
 
 export interface DockerHost {
+  /** The client's own. Default: `defaultRelease`. */
+  readonly release?: Release;
   /** The default engine, used unless a flag, the environment or a context selects another. */
   readonly endpoint: Endpoint;
   /** The engine at an address such as `tcp://127.0.0.1:2375`; undefined when nothing listens there. */

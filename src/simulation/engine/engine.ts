@@ -1,8 +1,8 @@
 // The Docker Engine API of one node, as a function from request to response. Sockets are in serve/. Several
 // requests may be in flight at once; each is a fiber, and none blocks the world.
 
-import { engineVersion } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
+import type { Release } from '../model/engine-versions.ts';
 import { ParseFailure } from '../model/failure.ts';
 import type { ErrorResponse } from './api.ts';
 import { parseQuery, unescapePart } from './encoding/query.ts';
@@ -12,7 +12,7 @@ import { ConnectionLost, type Endpoint, type Headers, type Request, type Respons
 import { type Engine, volatileStateOf, waitFor } from './node.ts';
 import { findRoute, json, type Reply, type RouteCall } from './route.ts';
 import { routes } from './routes.ts';
-import { apiVersion, checkVersion } from './version.ts';
+import { checkVersion, engineRelease } from './version.ts';
 import { standardView, type View } from './view.ts';
 
 /** Creates the engine of a machine, which may be up or down. It has no state of its own. */
@@ -38,9 +38,10 @@ function* respond(engine: Engine, request: Request): Fiber<Response> {
   // A paused machine accepts the connection but does not respond, and neither does a daemon that is starting.
   const isStarting = (): boolean => !engine.readOnly && volatileStateOf(engine).startup !== undefined;
   yield* waitFor(engine, () => !world.isPaused(engine.host) && !isStarting());
+  const release = engineRelease(engine);
   let reply: Reply;
   try {
-    reply = yield* dispatch(engine, request);
+    reply = yield* dispatch(engine, request, release);
   } catch (error) {
     if (!(error instanceof RequestFailure || error instanceof ParseFailure)) throw error;
     const body: ErrorResponse = { message: error.message };
@@ -48,19 +49,19 @@ function* respond(engine: Engine, request: Request): Fiber<Response> {
   }
   return {
     status: reply.status,
-    headers: headersOf(reply),
+    headers: headersOf(reply, release),
     body: request.method === 'HEAD' ? '' : reply.body,
   };
 }
 
-function* dispatch(engine: Engine, request: Request): Fiber<Reply> {
+function* dispatch(engine: Engine, request: Request, release: Release): Fiber<Reply> {
   const [target = '', search = ''] = splitAt(request.target, '?');
   const path = unescapePart(target);
   const versioned = /^\/v([0-9.]+)(\/.*)$/s.exec(path);
-  const [, version = apiVersion, rest = path] = versioned ?? [];
+  const [, version = release.api.newest, rest = path] = versioned ?? [];
   const found = findRoute(routes, request.method, rest);
   if (found === undefined) throw new RequestFailure(404, 'page not found');
-  checkVersion(version);
+  checkVersion(version, release);
   const call: RouteCall = { request, query: parseQuery(search), params: found.params, version };
   const reply = found.route.handle(engine, call);
   return 'next' in reply ? yield* reply : reply;
@@ -71,12 +72,12 @@ function splitAt(text: string, separator: string): readonly [before: string, aft
   return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }
 
-function headersOf({ type, headers }: Reply): Headers {
+function headersOf({ type, headers }: Reply, { version, api }: Release): Headers {
   return new Map([
-    ['api-version', apiVersion],
+    ['api-version', api.newest],
     ['docker-experimental', 'false'],
     ['ostype', 'linux'],
-    ['server', `Docker/${engineVersion} (linux)`],
+    ['server', `Docker/${version} (linux)`],
     ...(type === undefined ? [] : [['content-type', type] as const]),
     ...(headers ?? []),
   ]);

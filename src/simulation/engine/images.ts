@@ -106,3 +106,9 @@ export function toImageSummary(engine: Engine, image: LocalImage): api.ImageSumm
     Size: 0,
   };
 }
+
+/** How many containers were created from an image. */
+export function countContainers(engine: Engine, { Id }: api.ImageSummary): number {
+  return [...volatileStateOf(engine).daemon.containers.values()].filter(({ imageId }) => imageId === Id)
+    .length;
+}

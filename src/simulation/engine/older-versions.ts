@@ -1,16 +1,16 @@
 // Compatibility with older API versions: drops request fields that the client's version does not have, and
 // adds the response fields that it expects (moby: api/server/router).
 
+import { isOlder } from '../model/engine-versions.ts';
 import { info as infoType } from './api/info.ts';
 import type * as api from './api.ts';
 import { encodeAs, readJson } from './encoding/json.ts';
-import { isOlder } from './version.ts';
 
 /**
  * Removes the fields of a service spec that are newer than `version` (swarm/helpers.go, adjustForAPIVersion).
  */
 export function serviceAsOf(spec: api.ServiceSpec, version: string): api.ServiceSpec {
-  if (!isOlder(version, '1.46')) return spec;
+  if (!isOlder(version, '1.52')) return spec;
   const before = (newer: string): boolean => isOlder(version, newer);
   const { TaskTemplate: task, Mode } = spec;
   const { ContainerSpec: container, Placement, Resources } = task;
@@ -18,12 +18,13 @@ export function serviceAsOf(spec: api.ServiceSpec, version: string): api.Service
     ...spec,
     TaskTemplate: {
       ...task,
-      ContainerSpec: container && containerAsOf(container, before),
+      ContainerSpec: container && before('1.46') ? containerAsOf(container, before) : container,
       Placement: Placement && before('1.40') ? { ...Placement, MaxReplicas: undefined } : Placement,
-      Resources:
-        Resources?.Limits && before('1.41')
-          ? { ...Resources, Limits: { ...Resources.Limits, Pids: undefined } }
-          : Resources,
+      Resources: Resources && {
+        Limits:
+          Resources.Limits && before('1.41') ? { ...Resources.Limits, Pids: undefined } : Resources.Limits,
+        Reservations: Resources.Reservations,
+      },
     },
     Mode: before('1.41') ? { ...Mode, ReplicatedJob: undefined, GlobalJob: undefined } : Mode,
   };
@@ -68,6 +69,21 @@ export function imageAsOf(image: api.ImageSummary, version: string): api.ImageSu
     ...(isUnnamed &&
       isOlder(version, '1.43') && { RepoTags: ['<none>:<none>'], RepoDigests: ['<none>@<none>'] }),
     ...(isOlder(version, '1.44') && { VirtualSize: image.Size }),
+  };
+}
+
+/** From API 1.52, an inspected image omits its empty settings, and some other empty fields. */
+export function imageDetailsAsOf(details: { readonly Config: object }, version: string): object {
+  if (isOlder(version, '1.52')) return details;
+  const isEmpty = (value: unknown): boolean =>
+    !value || (typeof value === 'object' && Object.keys(value).length === 0);
+  const withoutEmpty = (fields: object, names = Object.keys(fields)): object =>
+    Object.fromEntries(
+      Object.entries(fields).filter(([name, value]) => !(names.includes(name) && isEmpty(value))),
+    );
+  return {
+    ...withoutEmpty(details, ['Parent', 'Comment', 'DockerVersion', 'Author']),
+    Config: withoutEmpty(details.Config),
   };
 }
 

@@ -13,7 +13,7 @@ export interface RouteCall {
   readonly query: Query;
   /** The decoded path parameters, in order. */
   readonly params: readonly string[];
-  /** The API version in the path, `1.50` when there is none. */
+  /** The API version in the path, the engine's newest when there is none. */
   readonly version: string;
 }
 

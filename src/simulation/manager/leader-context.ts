@@ -3,6 +3,7 @@
 // holds no state; one is created for each call of a reactor.
 
 import type { ManagerReply, Member } from '../model/calls.ts';
+import { type EngineChange, hasChange } from '../model/engine-versions.ts';
 import { formatId } from '../model/ids.ts';
 import type { ManagerPeer } from '../model/messages.ts';
 import { isLoopback } from '../model/networking/ip.ts';
@@ -112,7 +113,9 @@ export class HostLeaderContext<Name extends ReactorName>
     this.#leadership.queue.push(reactors[this.#reactor].queued(job));
   }
 
-  simplified(simplification: Simplification): void {
+  simplified(simplification: Simplification, fix?: EngineChange): void {
+    const engine = this.store.get('node', this.nodeId)?.description?.engineVersion;
+    if (fix !== undefined && engine !== undefined && hasChange(engine, fix)) return;
     this.#context.note({ kind: 'not-simulated', ...simplification });
   }
 

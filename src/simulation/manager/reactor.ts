@@ -3,6 +3,7 @@
 // leader's single writer calls it. Its state is plain data, without closures or class instances, and is lost
 // with the leadership.
 
+import type { EngineChange } from '../model/engine-versions.ts';
 import type { CallFailure } from '../model/failure.ts';
 import type { Simplification } from '../model/not-simulated.ts';
 import type { StoreEvent } from '../store/event.ts';
@@ -37,8 +38,8 @@ export interface ReactorContext<Timer, Job> {
   newId(): string;
   /** Queues `job` for the writer: first come, first served, one transaction in flight (R-R200). */
   request(job: Job): void;
-  /** Reports that a simplification has applied. Has no other effect. */
-  simplified(simplification: Simplification): void;
+  /** Reports that a simplification has applied, unless this manager's engine has `fix`. Has no other effect. */
+  simplified(simplification: Simplification, fix?: EngineChange): void;
 }
 
 /**

@@ -178,6 +178,9 @@ export interface TaskSpec {
   readonly attachment?: string;
   readonly reservations: Resources;
   readonly limits: Resources;
+  /** This and the next are only stored: machines have no swap space. -1: unlimited. */
+  readonly swapBytes?: number;
+  readonly swappiness?: number;
   /** Absent: condition any, delay 5 s, no max (R-O115). */
   readonly restart?: RestartPolicy;
   readonly placement: Placement;

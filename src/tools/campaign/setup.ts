@@ -6,7 +6,7 @@ import { release } from '../../lab/base/release.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import type { ProjectAddress } from '../project/routes/addresses.ts';
-import { openSource, readSource, type SourceSpec } from '../project/source.ts';
+import { openSource, optionsOf, readSource, type SourceSpec } from '../project/source.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { runBaseline } from './baseline.ts';
 import type { Inventory } from './gaps.ts';
@@ -59,8 +59,9 @@ export async function prepareCampaign(
 }
 
 /** A hash of a source that does not depend on where its file is. */
-export function sourceHash({ workload, project }: SourceSpec): string {
-  const content = workload && { ...workload, file: undefined };
+export function sourceHash(spec: SourceSpec): string {
+  const { workload, project } = spec;
+  const content = workload && { ...workload, file: undefined, engine: optionsOf(spec)?.engine };
   return hashOf(project === undefined ? content : [project, content]);
 }
 

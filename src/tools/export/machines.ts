@@ -61,8 +61,12 @@ export function sizeNotes(machines: readonly MachineShape[]): readonly string[] 
   const sized = machines.filter(({ cpus, memoryBytes, platform, generic, plugins, csi }) =>
     [cpus, memoryBytes, platform, generic, plugins, csi].some((each) => each !== undefined),
   );
+  const engines = [...new Set(machines.flatMap(({ engineVersion }) => engineVersion ?? []))];
   const own = sized.length === 0 ? '' : `, except as set for ${listOf(sized.map(({ name }) => name))}`;
   return [
     `the sizes, platforms and plugins of the machines are not checked: swarmlab's have 4 CPUs and 8 GiB${own}`,
+    ...(engines.length === 0
+      ? []
+      : [`the versions of the engines are not checked: the prediction is for ${listOf(engines)}`]),
   ];
 }

@@ -10,6 +10,7 @@ import type { OpenProject } from './project.ts';
 import { routingAssumptions } from './routes/routes.ts';
 import { ends, jobTime } from './services/behaviour.ts';
 import { rowOf, untagged } from './services/images.ts';
+import { memoryOf } from './services/memory.ts';
 import { definesHealthCheck, localData, type StackService } from './services/services.ts';
 import { configuredScope } from './services/storage.ts';
 
@@ -55,8 +56,33 @@ export function assumptionsOf(
     ...routingAssumptions(services),
     ...serviceAssumptions(services, settings),
     ...programAssumptions(services),
+    ...memoryAssumptions(services, isReal || settings.memory !== undefined),
     ...variableAssumptions([...unset.values()]),
   ];
+}
+
+function memoryAssumptions(services: readonly StackService[], isSizeKnown: boolean): readonly Assumption[] {
+  const counted = services.filter((service) => memoryOf(service) !== undefined);
+  const guessed = counted.filter((service) => memoryOf(service)?.isGuessed);
+  const names = (some: readonly StackService[]): string =>
+    listOf(
+      some.map(({ name }) => name),
+      6,
+    );
+  const assumptions: Assumption[] = [];
+  if (guessed.length > 0)
+    assumptions.push({
+      about: 'program',
+      text: `the whole initial heap is in use in ${names(guessed)}`,
+      isCondition: false,
+    });
+  if (counted.length > 0 && !isSizeKnown)
+    assumptions.push({
+      about: 'swarm',
+      text: `every machine has enough memory for ${names(counted)} (to test that, set memory: in swarmlab.yml)`,
+      isCondition: true,
+    });
+  return assumptions;
 }
 
 function programAssumptions(services: readonly StackService[]): readonly Assumption[] {

@@ -4,7 +4,7 @@ import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import { readFolder } from '../io/folder.ts';
 import type { Subject } from '../run/check-test.ts';
-import type { Workload } from '../run/workload.ts';
+import { onEngine, type Workload } from '../run/workload.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { isProject, rejectStackOptions, type StackOptions } from './load/files.ts';
@@ -15,8 +15,16 @@ import { Deployments } from './workload.ts';
 
 /** Plain data, which a job can carry. With both, the workload starts from the project. */
 export type SourceSpec =
-  | { readonly workload: WorkloadSpec; readonly project?: undefined }
+  | { readonly workload: WorkloadSpec; readonly project?: undefined; readonly engine?: string | undefined }
   | { readonly project: Project; readonly workload?: WorkloadSpec };
+
+/** The flags with which it was read, for a command that reads it again. */
+export function optionsOf(spec: {
+  readonly project?: Project | undefined;
+  readonly engine?: string | undefined;
+}): StackOptions | undefined {
+  return spec.project?.options ?? (spec.engine === undefined ? undefined : { engine: spec.engine });
+}
 
 export interface Source {
   /** The test with these properties besides the file's own. */
@@ -44,7 +52,11 @@ export function readSource(
   }
   if (options.project === undefined) {
     asUsageError(() => rejectStackOptions(options));
-    return { spec: { workload: readWorkload(file) }, files: filesBeside(file) };
+    const { engine } = options;
+    const workload = readWorkload(file);
+    if (engine !== undefined && workload.kind === 'session')
+      throw new UsageError('a saved session has its own engines: remove --engine');
+    return { spec: { workload, engine }, files: filesBeside(file) };
   }
   const workload = readWorkload(file);
   if (workload.kind === 'plan' || workload.kind === 'session')
@@ -67,13 +79,15 @@ export function readSource(
  * @throws ScenarioFailure if a scenario cannot be loaded
  */
 export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boolean): Source {
-  if (spec.project === undefined) return sourceOfWorkload(workloadOf(spec.workload, files, watchdog), {});
+  if (spec.project === undefined)
+    return sourceOfWorkload(workloadOf(spec.workload, files, watchdog), { engine: spec.engine });
   return sourceOfProject(spec.project, spec.workload && workloadOf(spec.workload, files, watchdog));
 }
 
 /** For a workload that has no file, and reads those of the current folder. */
 export function sourceOfWorkload(workload: Workload, options: StackOptions): Source {
-  if (options.project === undefined) return { subject: (properties) => ({ workload, properties }) };
+  if (options.project === undefined)
+    return { subject: (properties) => ({ workload: onEngine(workload, options.engine), properties }) };
   const { root, path } = commonFolder('.', options.project);
   return sourceOfProject(
     { ...readStart(options.project, options, root), cwd: path === '' ? folder : `${folder}/${path}` },

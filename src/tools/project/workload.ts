@@ -27,7 +27,9 @@ export class Deployments {
   /** @throws ScenarioFailure if a file has a mistake */
   constructor(project: Project) {
     this.#cwd = project.cwd;
-    this.#project = openProject(stackFilesOf(project), readSettings(...project.settings), project.cluster);
+    const { engine } = project.options;
+    const settings = { ...readSettings(...project.settings), ...(engine !== undefined && { engine }) };
+    this.#project = openProject(stackFilesOf(project), settings, project.cluster);
   }
 
   /**

@@ -7,6 +7,7 @@ import { usualName } from '../../simulation/faults/kinds.ts';
 /** The values of the flags, as they are typed. */
 export interface ReplayFlags {
   readonly seed: string;
+  readonly engine?: string | undefined;
   readonly cluster?: string | undefined;
   readonly property?: readonly string[];
   readonly faults?: string;
@@ -28,6 +29,7 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
   return [
     ...['swarmlab', 'run', ...(file === undefined ? [] : [file]), '--seed', seed],
     ...(flags.project === undefined ? [] : ['--project', flags.project]),
+    ...(flags.engine === undefined ? [] : ['--engine', flags.engine]),
     ...(swarm === undefined ? [] : ['--swarm', swarm]),
     ...(name === undefined ? [] : ['--name', name]),
     ...envFile.flatMap((path) => ['--dotenv', path]),

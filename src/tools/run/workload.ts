@@ -3,6 +3,7 @@
 import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import type { FileTree } from '../../lab/bash/files.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { withEngine } from '../../lab/setup/cluster.ts';
 import type { WorldSetup } from '../../lab/setup/world-setup.ts';
 
 export interface Workload {
@@ -15,6 +16,19 @@ export interface Workload {
   /** Whether it is a program that is started again if it is killed, so that a search can try that. */
   readonly isRestartable?: boolean;
   start(session: Session, io: WorkloadIo): Execution;
+}
+
+/** The workload with this version of Docker Engine in all its worlds. Unchanged without one. */
+export function onEngine(workload: Workload, engine: string | undefined): Workload {
+  if (engine === undefined) return workload;
+  return {
+    ...workload,
+    setup: { ...workload.setup, cluster: withEngine(workload.setup.cluster, engine) },
+    start: (session, io) => {
+      session.forcedEngine = engine;
+      return workload.start(session, io);
+    },
+  };
 }
 
 /** Puts the files that a workload can read into the folder in which its shells start. */

@@ -12,7 +12,7 @@ import { lasts } from '../../simulation/faults/inject.ts';
 import { type FaultName, isFaultName, kindOf } from '../../simulation/faults/kinds.ts';
 import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
 import type { StackOptions } from '../project/load/files.ts';
-import { openSource, readSource, type Source, type SourceSpec } from '../project/source.ts';
+import { openSource, optionsOf, readSource, type Source, type SourceSpec } from '../project/source.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
 import { candidatesAmong } from '../sweep/failure-sets.ts';
 import { outcomeOf } from '../sweep/outcome.ts';
@@ -263,13 +263,13 @@ function propertyPlan(
   text: string,
   baselines: readonly (Baseline & { readonly seed: string })[],
   added: readonly string[],
-  { project }: Partial<SourceSpec>,
+  spec: Partial<SourceSpec>,
   { inTurn }: Pick<SearchPlan, 'inTurn'>,
 ): PropertyPlan {
   const results = baselines.flatMap(({ checked }) => checked.run.session.properties.results);
   const isEventual = results.some(({ operator }) => operator === 'eventually');
   // The others are left out of a replay unless they change the run: by their requests, or by making it longer.
-  const intruding = ['responds', 'success', ...(project ? [] : ['keeps its data'])];
+  const intruding = ['responds', 'success', ...(spec.project ? [] : ['keeps its data'])];
   const isAlone =
     !isEventual &&
     added.includes(text) &&
@@ -294,7 +294,7 @@ function propertyPlan(
   return {
     text,
     within: results.find((each) => each.text === text)?.within ?? 0,
-    flags: { ...project?.options, property, keepGoing, repair: !isEventual },
+    flags: { ...optionsOf(spec), property, keepGoing, repair: !isEventual },
     ...(baseline && { baseline }),
   };
 }

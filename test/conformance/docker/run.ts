@@ -14,9 +14,18 @@ const ownFiles = fileURLToPath(new URL('files', import.meta.url));
 /** Realistic stack files. */
 const stackFiles = fileURLToPath(new URL('../../simulation/docker/stacks/files', import.meta.url));
 const program = 'docker';
-/** The client version that swarmlab imitates. Other versions word some messages differently. */
-const version = '28.2.2';
-const beginning = { seed: '1', cluster: { managers: 3, workers: 3 }, fresh: false };
+
+/** A real client, and the lists that it runs against engines of its own version. Other versions word some messages differently. */
+interface Client {
+  readonly version: string;
+  readonly folders: readonly string[];
+}
+
+export const client28: Client = {
+  version: '28.2.2',
+  folders: [ownLists, process.env.DOCKER_SCRIPTS ?? []].flat(),
+};
+export const client29: Client = { version: '29.5.2', folders: [`${ownLists}-29`] };
 
 interface Tally {
   compared: number;
@@ -24,15 +33,8 @@ interface Tally {
 }
 
 /** The lists, by name. */
-export function dockerParts(): readonly string[] {
-  return folders()
-    .flatMap(readLists)
-    .map(({ name }) => partOf(name));
-}
-
-function folders(): readonly string[] {
-  const more = process.env.DOCKER_SCRIPTS;
-  return more === undefined ? [ownLists] : [ownLists, more];
+export function dockerParts({ folders }: Client): readonly string[] {
+  return folders.flatMap(readLists).map(({ name }) => partOf(name));
 }
 
 function partOf(name: string): string {
@@ -40,7 +42,11 @@ function partOf(name: string): string {
 }
 
 /** Runs the lists of these names. */
-export async function runDocker(print: (line: string) => void, parts: readonly string[]): Promise<boolean> {
+export async function runDocker(
+  { version, folders }: Client,
+  print: (line: string) => void,
+  parts: readonly string[],
+): Promise<boolean> {
   const found = spawnSync(program, ['--version'], { encoding: 'utf8' });
   if (!`${found.stdout}`.includes(`version ${version},`)) {
     const what = found.error === undefined ? `another: ${found.stdout.trim()}` : 'none';
@@ -48,12 +54,10 @@ export async function runDocker(print: (line: string) => void, parts: readonly s
     // CI must not pass without having compared anything.
     return process.env.CI === undefined;
   }
-  const lists = folders()
-    .flatMap(readLists)
-    .filter(({ name }) => parts.includes(partOf(name)));
+  const lists = folders.flatMap(readLists).filter(({ name }) => parts.includes(partOf(name)));
   const total: Tally = { compared: 0, agree: 0 };
   for (const list of lists) {
-    const tally = await runList(list, print);
+    const tally = await runList(list, version, print);
     total.compared += tally.compared;
     total.agree += tally.agree;
   }
@@ -61,9 +65,14 @@ export async function runDocker(print: (line: string) => void, parts: readonly s
   return total.compared === total.agree && total.compared > 0;
 }
 
-async function runList({ name, folder, lines }: List, print: (line: string) => void): Promise<Tally> {
+async function runList(
+  { name, folder, lines }: List,
+  engine: string,
+  print: (line: string) => void,
+): Promise<Tally> {
   const home = mkdtempSync(join(tmpdir(), 'swarmlab-docker-'));
   const place = makePlace(home, folder);
+  const beginning = { seed: '1', cluster: { managers: 3, workers: 3, engine }, fresh: false };
   const twins = new Twins(beginning, place, program);
   await twins.open();
   const tally: Tally = { compared: 0, agree: 0 };

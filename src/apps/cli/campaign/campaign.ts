@@ -13,6 +13,7 @@ import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
+import { optionsOf } from '../../../tools/project/source.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
 import { runSweep, type SweepFlags } from '../run-sweep.ts';
@@ -87,7 +88,7 @@ async function runCampaign(
   { name: file, ...outputs }: { readonly name: string | undefined } & Pick<ReportOptions, 'html' | 'savesTo'>,
 ): Promise<number> {
   const { shard = wholeSweep, for: time, json } = flags;
-  const { project, properties, invariants } = spec;
+  const { properties, invariants } = spec;
   const saved = shard.number === 1 ? (spec.saved ?? []) : [];
   const requested = [...new Set(flags.seeds)];
   const seeds = [...saved, ...seedsOfShard(requested, shard)];
@@ -113,6 +114,7 @@ async function runCampaign(
   const name = shardName(shard);
   if (time === undefined && seeds.length === 0)
     problems.push(`${name} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
+  const stack = optionsOf(spec);
   const run: RunRecord = {
     campaign,
     ...(file !== undefined && { file }),
@@ -120,7 +122,7 @@ async function runCampaign(
       properties,
       invariants,
       ...(hasSource(spec) && inventory && { source: sourceHash(spec), inventory }),
-      ...(project && { stack: project.options }),
+      ...(stack && { stack }),
     },
     ...(guesses && { guesses }),
     ...(addresses && { addresses }),

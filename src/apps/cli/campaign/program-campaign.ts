@@ -145,7 +145,7 @@ function replayLine(
   { seed, schedule }: ClientOutcome,
 ): string {
   const repeated = ['property', 'onSuccess', 'verify', 'envFile'] as const;
-  const single = ['swarm', 'name', 'machine', 'speed', 'timeout', 'duration', 'allowExit'] as const;
+  const single = ['engine', 'swarm', 'name', 'machine', 'speed', 'timeout', 'duration', 'allowExit'] as const;
   return [
     ...['swarmlab', 'campaign', ...(file === undefined ? [] : [file])],
     ...repeated.flatMap((key) =>

@@ -8,6 +8,7 @@ import { encodeLike, fileText } from '../../../lab/base/file-text.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
+import { withEngine } from '../../../lab/setup/cluster.ts';
 import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
 import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
@@ -52,6 +53,7 @@ export interface StackFlags extends HtmlFlags, CiFlags {
   readonly survive?: readonly string[];
   /** The name of the stack. */
   readonly name?: string;
+  readonly engine?: string;
   readonly envFile?: readonly string[];
   /** The number of the finding to replay. */
   readonly show?: number;
@@ -98,7 +100,7 @@ export async function swarmCommand(from: string, flags: StackFlags): Promise<num
   return await runCheck(from, [], flags, () => {
     if (flags.fixed !== undefined)
       throw new ScenarioFailure('--fixed needs a stack file: name one, or remove the flag');
-    const cluster = clusterFromFile(from, '--swarm');
+    const cluster = withEngine(clusterFromFile(from, '--swarm'), flags.engine);
     return {
       originals: [],
       check: (settings) => checkSwarm(cluster, settings),
@@ -276,6 +278,7 @@ function textOptions(path: string, files: readonly string[], flags: StackFlags):
   const repeated = Object.entries({
     swarm,
     name,
+    engine: flags.engine,
     dotenv: envFile,
     property,
     survive,
@@ -331,7 +334,7 @@ function warnIgnored(condition: string, values: Readonly<Record<string, unknown>
 /** Merges the flags into the settings of the `swarmlab.yml` next to the file. */
 function settingsFor(
   file: string,
-  { property = [], survive = [], swarm, failOn = 'warning' }: StackFlags,
+  { property = [], survive = [], swarm, failOn = 'warning', engine }: StackFlags,
 ): Settings & CheckSettings {
   for (const line of property) asUsageError(() => checkProperty('--property', line));
   const [read, ignored] = existingSettings(file);
@@ -343,11 +346,14 @@ function settingsFor(
     warnIgnored('with --swarm', {
       'managers in swarmlab.yml': managers,
       'workers in swarmlab.yml': workers,
+      'engine in swarmlab.yml': saved.engine,
+      'memory in swarmlab.yml': saved.memory,
       'labels in swarmlab.yml': labels.size > 0 ? labels : undefined,
     });
   }
   return {
     ...saved,
+    ...(engine !== undefined && { engine }),
     failOn,
     properties: [...saved.properties, ...property],
     survive: [...saved.survive, ...survive],

@@ -11,6 +11,7 @@ import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { SourceSpec } from '../../../tools/project/source.ts';
 import { scenariosIn } from '../../../tools/run/scenario-file.ts';
 import type { Test } from '../../../tools/run/test.ts';
+import { onEngine } from '../../../tools/run/workload.ts';
 import type { RunFlags } from './flags.ts';
 
 /** A script, a plan, a stack, or one scenario of a file. */
@@ -47,7 +48,7 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
   return scenariosIn(file, true).map(({ title, workload }, i, { length }) => ({
     name: length === 1 ? name : `${name} ${i + 1}/${length}`,
     title,
-    test: () => ({ workload: workload(), properties }),
+    test: () => ({ workload: onEngine(workload(), flags.engine), properties }),
   }));
 }
 
@@ -87,7 +88,7 @@ function withCluster(spec: SourceSpec, text: string | undefined): SourceSpec {
   const cluster = parseJson(text);
   if (!isCluster(cluster)) throw new UsageError(`--cluster must be JSON like '{"managers":3,"workers":4}'`);
   clusterShape(cluster);
-  return { workload: { ...spec.workload, cluster } };
+  return { ...spec, workload: { ...spec.workload, cluster } };
 }
 
 function parseJson(text: string): unknown {

@@ -2,6 +2,7 @@
 // records which event scheduled each event. This adds what the world cannot know: which of the changes
 // committed in that event is the relevant one.
 
+import { memoryKills } from '../../../simulation/agent/memory.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
@@ -109,7 +110,7 @@ function containerExit(record: RunRecord, change: Change): Event | undefined {
   const exit = record.lastEvent(seq, ({ body, seq: timer }) => {
     if (!('taskId' in body) || body.taskId !== event.id) return false;
     if (body.kind !== 'agent.container') return body.kind === 'node.kill' || body.kind === 'node.stop';
-    if (decisive.has(timer)) return true;
+    if (decisive.has(timer) || memoryKills.some((kill) => kill === body.what)) return true;
     if (err.includes('unhealthy')) return body.what === 'probe' || body.what === 'probe-timeout';
     const exitsWithout = record.containers.get(timer)?.behaviour.needs?.without === 'exits';
     return body.what === 'ended' || (body.what === 'lacks' && exitsWithout);

@@ -79,7 +79,7 @@ function wasKilled(record: RunRecord, host: string, seq: number): boolean {
 /** What a container's image does at one of its timers; undefined for a health check that the image passes. */
 function imageBehaviour(
   record: RunRecord,
-  { seq }: Event,
+  { seq, to }: Event,
   taskId: string,
   what: string,
 ): Message | undefined {
@@ -87,6 +87,8 @@ function imageBehaviour(
   const { run, health } = behaviour ?? {};
   const name = record.taskNameOf(taskId);
   const image = shortImage(record.imageOf(taskId));
+  if (what === 'memory-limit') return msg('memoryLimitReached', name);
+  if (what === 'machine-memory') return msg('machineOutOfMemory', to, name);
   if (what === 'ended' && run?.kind === 'out-of-memory') {
     return msg('imageOutOfMemory', name, duration(run.after), image);
   }

@@ -1,5 +1,6 @@
 // Identifies the events at which tracing through the event graph stops.
 
+import { memoryKills } from '../../../simulation/agent/memory.ts';
 import type { Event } from '../record.ts';
 
 /**
@@ -14,7 +15,7 @@ export function isTrigger({ kind, body }: Event): boolean {
     case 'agent.heartbeat':
       return true;
     case 'agent.container':
-      return ['ended', 'lacks', 'probe', 'probe-timeout'].includes(body.what);
+      return ['ended', 'lacks', 'probe', 'probe-timeout', ...memoryKills].includes(body.what);
     case 'manager.reactor':
       return body.timer.kind === 'expire';
     default:

@@ -2,11 +2,15 @@
 
 import { defaultPorts } from '../../../simulation/agent/commands/listening.ts';
 import type { Container } from '../../../simulation/agent/container.ts';
+import { imageIdOf } from '../../../simulation/agent/local-images.ts';
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
+import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../../simulation/cluster/types.ts';
 import { tryParseImage } from '../../../simulation/model/images/image.ts';
+import { hasBehaviour, imageDigest } from '../../../simulation/model/images/image-behaviour.ts';
 import { buildOf } from '../../../simulation/model/images/known-images.ts';
+import { isLoopback } from '../../../simulation/model/networking/ip.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
 
@@ -26,6 +30,7 @@ export const startChecks: readonly Check[] = [
   foreignPlatform,
   remoteLogs,
   missingSubpath,
+  unpushedImage,
 ];
 /** For such a container too, and for every container after a change of the network. */
 export const networkChecks: readonly Check[] = [unreachableShare, filteredEncryption];
@@ -88,6 +93,25 @@ function foreignPlatform({ swarm, host, container }: Site): Simplification | und
   return {
     what: `${image} runs on ${os}/${architecture}, because its platforms are not known`,
     remedy: 'state them in a scenario with `lab.image(IMAGE, { platforms })`',
+  };
+}
+
+/** The simulated registry makes up an image for any name, also in the place of one that the user runs. */
+function unpushedImage({ swarm: { world, machines }, container }: Site): Simplification | undefined {
+  const image = imageOf(container);
+  const [server = ''] = tryParseImage(image)?.domain.split(':') ?? [];
+  if (server === 'docker.io') return undefined;
+  const isMachine = ({ name }: { readonly name: string }): boolean => {
+    const config = world.configOf(name);
+    return name === server || (config.role === 'node' && config.addr === server);
+  };
+  if (server !== 'localhost' && !isLoopback(server) && !machines.some(isMachine)) return undefined;
+  const registry = world.configOf(registryHost);
+  const isDeclared = registry.role === 'registry' && hasBehaviour(registry.images, image);
+  if (isDeclared || container.imageId !== imageIdOf(imageDigest(image))) return undefined;
+  return {
+    what: `${image} runs although it was never pushed, but a real registry of your own would not have it`,
+    remedy: `push it, or declare it with \`lab image ${image}\``,
   };
 }
 

@@ -45,10 +45,17 @@ function machineFitsFlags(machine: MachineRequest): boolean {
   );
 }
 
-function clusterFlags({ managers, workers = 0, preVote, nodes = {} }: ClusterRequest): readonly string[] {
+function clusterFlags({
+  managers,
+  workers = 0,
+  engine,
+  preVote,
+  nodes = {},
+}: ClusterRequest): readonly string[] {
   return [
     `--managers ${managers}`,
     `--workers ${workers}`,
+    ...(engine === undefined ? [] : [`--engine ${quoted(String(engine))}`]),
     ...(preVote === true ? ['--pre-vote'] : []),
     ...Object.entries(nodes).flatMap(([name, node]) => machineFlags(name, node)),
   ];

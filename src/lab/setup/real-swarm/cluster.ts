@@ -1,7 +1,8 @@
 // Imports a real swarm: builds a cluster with the same machines and services from docker's inspect output.
 
-import { describeMachine, engineVersion } from '../../../simulation/cluster/shape.ts';
+import { describeMachine } from '../../../simulation/cluster/shape.ts';
 import type * as api from '../../../simulation/engine/api.ts';
+import { defaultEngine, isOlder, newestEngine } from '../../../simulation/model/engine-versions.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { isRecord } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
@@ -30,6 +31,12 @@ export function readRealSwarm(text: string): RealSwarm {
   const machines = inspected.nodes.length === 0 ? defaultCluster : machinesOf(inspected.nodes, names);
   if (inspected.nodes.length === 0)
     notes.push('the file has no nodes: there are three managers and three workers');
+  if (
+    inspected.nodes.some(({ Description }) => isOlder(newestEngine, Description.Engine.EngineVersion ?? ''))
+  )
+    notes.push(
+      `engines after ${newestEngine} behave like that one here, with the bugs that were fixed since`,
+    );
   const content = contentOf(inspected, names, notes);
   const cluster = { ...machines, ...(content && { content }) };
   clusterShape(cluster);
@@ -143,7 +150,7 @@ function machineOf(node: api.Node): MachineRequest {
     ...(csi.length > 0 && { csi: Object.fromEntries(csi) }),
     ...(isAvailability(Spec.Availability) && { availability: Spec.Availability }),
     ...(Engine.EngineVersion !== undefined &&
-      Engine.EngineVersion !== engineVersion && { engine: Engine.EngineVersion }),
+      Engine.EngineVersion !== defaultEngine && { engine: Engine.EngineVersion }),
     ...(plugins.length > 0 && { plugins }),
     ...(isDown(node) && { off: true }),
   };

@@ -1,6 +1,7 @@
 // `docker-machine`, with the messages of version 0.16.2. It changes machines through `lab` and their own
 // programs, so that the plan of a script records what it did.
 
+import { engineVersionOf } from '../../../simulation/cluster/shape.ts';
 import { alignColumns } from '../../../simulation/docker/output/table.ts';
 import { execute } from '../../../simulation/docker/template/evaluate.ts';
 import { isFunction } from '../../../simulation/docker/template/functions.ts';
@@ -244,7 +245,9 @@ WARNING: This action will delete both local reference and remote instance.
         State: this.#state(host),
         URL: isPoweredOn(this.#session, host) ? this.#url(host) : '',
         Swarm: '',
-        DockerVersion: this.#session.swarm.world.isUp(host) ? 'v28.2.2' : 'Unknown',
+        DockerVersion: this.#session.swarm.world.isUp(host)
+          ? `v${engineVersionOf(this.#session.swarm, host)}`
+          : 'Unknown',
         Error: '',
       }))
       .filter((row) => this.#matchesFilters(row.Name, row.State));

@@ -1,6 +1,6 @@
 // A node's load balancers, as libnetwork programs them into the kernel (IPVS): one per service and network,
 // created with its first task and removed with its last (R-N5). They apply endpoint changes one at a time and
-// reproduce two bugs of the engine:
+// reproduce two bugs of older engines:
 //
 // - A service whose published ports have changed counts as a new service with the same virtual IP. While a
 //   task with the old ports remains, the new balancer cannot take that address and is not programmed, and
@@ -81,9 +81,13 @@ function addBalancer(network: NetworkState, key: string, endpoint: ServiceEndpoi
   return balancer;
 }
 
-/** The virtual IP is added to the node's interface on the network, which fails if it is there already. */
-function canProgram({ balancers }: NetworkState, { networkId, virtualIp }: Balancer): boolean {
+/** The virtual IP is added to the node's interface on the network, which older engines refuse if it is there. */
+function canProgram(
+  { balancers, sharesVirtualIps }: NetworkState,
+  { networkId, virtualIp }: Balancer,
+): boolean {
   if (virtualIp === '') return false;
+  if (sharesVirtualIps) return true;
   for (const other of balancers.values()) {
     if (other.programmed && other.networkId === networkId && other.virtualIp === virtualIp) return false;
   }
@@ -140,13 +144,13 @@ function buildTable(network: NetworkState, balancer: Balancer): Map<string, Back
   return new Map(found.map(({ host, endpoint }) => [endpoint.taskId, backendOf(balancer, host, endpoint)]));
 }
 
-/** The programmed balancer for a published port of the node. */
+/** The programmed balancer for a published port of the node. Of several, the newest marks the packets last, and gets them. */
 export function balancerOfPort(
-  { balancers }: NetworkState,
+  { balancers, sharesVirtualIps }: NetworkState,
   port: number,
   protocol: Protocol,
 ): Balancer | undefined {
-  for (const balancer of balancers.values()) {
+  for (const balancer of sharesVirtualIps ? [...balancers.values()].reverse() : balancers.values()) {
     const { programmed, ports } = balancer;
     if (programmed && ports.some((each) => each.publishedPort === port && each.protocol === protocol))
       return balancer;

@@ -1,11 +1,12 @@
 // Service discovery: the engine's embedded DNS server, which answers containers from its node's gossip state.
 
+import { hasChange } from '../../model/engine-versions.ts';
 import { parseIpv4 } from '../../model/networking/ip.ts';
 import type { ServiceEndpoint } from '../../model/networking/traffic.ts';
 import type { NetworkAttachment, Task } from '../../model/objects.ts';
 import type { AgentState } from '../state.ts';
 import { endpointsOnLocalNetwork, ingressOf } from './endpoints.ts';
-import { type NetworkState, recordsOf } from './state.ts';
+import { recordsOf } from './state.ts';
 
 /** A task, or a standalone container. */
 export type NetworkMember = Pick<Task, 'networks' | 'endpoint'>;
@@ -52,7 +53,7 @@ function resolveOnNetworks(
   const name = query.toLowerCase();
   for (const networkId of networks) {
     const addresses = new Set([
-      ...virtualIpsOf(state.network, networkId, name),
+      ...virtualIpsOf(state, networkId, name),
       ...containersOf(state, networkId, name),
     ]);
     if (addresses.size > 0) return { networkId, addresses: inAscendingOrder(addresses) };
@@ -69,11 +70,16 @@ function inAscendingOrder(addresses: ReadonlySet<string>): readonly string[] {
 }
 
 /** A service's name resolves until its last container on the network has exited (R-N10). */
-function virtualIpsOf({ balancers }: NetworkState, networkId: string, name: string): readonly string[] {
+function virtualIpsOf(state: AgentState, networkId: string, name: string): readonly string[] {
+  const current = hasChange(state.description.engineVersion, 'staleAliases')
+    ? endpointsOn(state, networkId)
+    : undefined;
   const found: string[] = [];
-  for (const balancer of balancers.values()) {
+  for (const balancer of state.network.balancers.values()) {
     if (balancer.networkId !== networkId || balancer.virtualIp === '') continue;
-    if (includesName([balancer.serviceName, ...balancer.aliases], name)) found.push(balancer.virtualIp);
+    const tasks = current?.filter(({ serviceId }) => serviceId === balancer.serviceId);
+    const aliases = tasks?.flatMap((task) => task.aliases) ?? balancer.aliases;
+    if (includesName([balancer.serviceName, ...aliases], name)) found.push(balancer.virtualIp);
   }
   return found;
 }

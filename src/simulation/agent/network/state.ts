@@ -14,6 +14,8 @@ import type { Network } from '../../model/objects.ts';
 export const largeSwarm = 64;
 
 export interface NetworkState {
+  /** Set if the engine lets several balancers have one virtual IP (R-N8). */
+  sharesVirtualIps?: true;
   /** The index in `records` of each gossip member, by host. Includes this node once it has joined. */
   readonly members: Map<string, number>;
   /** The members' records. They are immutable, and shared by all nodes that know the same version. */

@@ -16,6 +16,7 @@ import {
   startManually,
   unpause,
 } from '../../agent/lifecycle.ts';
+import { claimMemory } from '../../agent/memory.ts';
 import { ensureVolumes, missingSourceError } from '../../agent/mounts.ts';
 import {
   hangContainer,
@@ -105,6 +106,7 @@ export function answerForContainer(
         return;
       }
       container.config = { ...container.config, ...body.change };
+      claimMemory(agentContext, daemon, container);
       context.note({ kind: 'answer', command, done: 'changed' });
     }),
   );

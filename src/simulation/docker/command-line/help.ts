@@ -2,7 +2,8 @@
 // terminal (80 columns).
 
 import { quote } from '../../model/encoding/quote.ts';
-import { type DaemonFeatures, isOlder } from '../daemon-features.ts';
+import { isOlder } from '../../model/engine-versions.ts';
+import type { DaemonFeatures } from '../daemon-features.ts';
 import { type Command, flagsOf } from './command.ts';
 import type { Flag } from './flag.ts';
 

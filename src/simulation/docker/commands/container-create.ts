@@ -1,6 +1,7 @@
 // docker create, docker container create
 
 import type { Fiber } from '../../engine/fiber.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { familiarImage, parseImage, withDefaultTag } from '../../model/images/image.ts';
 import { type ApiClient, fetchDaemonFeatures, postJson } from '../client.ts';
@@ -8,7 +9,6 @@ import { atLeast, type Command, type Invocation } from '../command-line/command.
 import { string } from '../command-line/flag.ts';
 import { type CreateRequest, createRequest } from '../container/create-request.ts';
 import { containerFlags } from '../container/flags.ts';
-import { isOlder } from '../daemon-features.ts';
 import { CommandFailure, failureText, NotFoundError } from '../failure.ts';
 import { pullImage } from './pull.ts';
 

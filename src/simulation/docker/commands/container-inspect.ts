@@ -1,6 +1,7 @@
 // docker container inspect
 
 import { container } from '../../engine/api/container.ts';
+import { typeAsOf } from '../../engine/api/versions.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { fetchText, parseResponse } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
@@ -27,7 +28,10 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
     host,
     function* (reference) {
       const raw = yield* fetchText(client, `${objectPath('container', reference)}/json`, query);
-      return { value: typed(container, parseResponse<unknown>(raw)), raw };
+      return {
+        value: typed(typeAsOf(container, client.release.api.newest), parseResponse<unknown>(raw)),
+        raw,
+      };
     },
     badTemplateExitCode,
   );

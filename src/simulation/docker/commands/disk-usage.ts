@@ -74,7 +74,7 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
   return 0;
 }
 
-function rowsOf({ LayersSize, Images, Containers, Volumes }: DiskUsage): readonly Row[] {
+function rowsOf({ LayersSize = 0, Images, Containers, Volumes }: DiskUsage): readonly Row[] {
   const images = Images ?? [];
   const containers: readonly SizedContainer[] = Containers ?? [];
   const volumes = (Volumes ?? []).map(({ UsageData }) => UsageData ?? { RefCount: 0, Size: -1 });

@@ -2,6 +2,7 @@
 
 import { event } from '../../engine/api/event.ts';
 import { pointer } from '../../engine/api/schema.ts';
+import { typeAsOf } from '../../engine/api/versions.ts';
 import type { Event } from '../../engine/api.ts';
 import { formatInstantPadded } from '../../engine/encoding/time.ts';
 import { readTimestamp } from '../../engine/encoding/timestamp.ts';
@@ -36,7 +37,7 @@ export const events: Command = {
 };
 
 function* run({ flags, client, host }: Invocation): Fiber<number> {
-  const template = readTemplate(flags.text('format'));
+  const template = readTemplate(flags.text('format'), client.release.api.newest);
   const at = (name: string): string | undefined =>
     flags.text(name) === '' ? undefined : readTimestamp(flags.text(name), host.now());
   const query = {
@@ -55,11 +56,11 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
  * Undefined for the default format.
  * @throws CommandFailure for an invalid template, including one that uses an unknown field
  */
-function readTemplate(format: string): Template | undefined {
+function readTemplate(format: string, apiVersion: string): Template | undefined {
   if (format === '') return undefined;
   try {
     const template = parseTemplate(format === 'json' ? '{{json .}}' : format, isFunction);
-    execute(template, typed(pointer(event), {}));
+    execute(template, typed(pointer(typeAsOf(event, apiVersion)), {}));
     return template;
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;

@@ -4,7 +4,7 @@ import type { Info, Nanoseconds, SwarmInfo } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
 import { currentContext } from '../address.ts';
-import { type ApiClient, clientApiVersion, fetchJson } from '../client.ts';
+import { type ApiClient, fetchJson } from '../client.ts';
 import { clientVersion } from '../client-version.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
@@ -38,8 +38,7 @@ function* run({ flags, client, host, context, debug }: Invocation): Fiber<number
   const format = flags.text('format');
   const ClientInfo = {
     Debug: debug,
-    ...clientVersion,
-    DefaultAPIVersion: clientApiVersion,
+    ...clientVersion(client.release),
     Context: name,
     Plugins: [],
   };
@@ -52,7 +51,7 @@ function* run({ flags, client, host, context, debug }: Invocation): Fiber<number
     return 0;
   }
   host.out(`Client:
- Version:    ${clientVersion.Version}
+ Version:    ${ClientInfo.Version}
  Context:    ${name}
  Debug Mode: ${debug}
 

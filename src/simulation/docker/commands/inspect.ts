@@ -8,6 +8,7 @@ import { node } from '../../engine/api/node.ts';
 import type { Schema } from '../../engine/api/schema.ts';
 import { service } from '../../engine/api/service.ts';
 import { task } from '../../engine/api/task.ts';
+import { typeAsOf } from '../../engine/api/versions.ts';
 import { volume } from '../../engine/api/volume.ts';
 import type { Info } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
@@ -112,7 +113,10 @@ function* fetchKind(
   const raw = isOnlyKind ? yield* request : yield* attemptFiber(NotFoundError, request);
   if (raw === undefined) return undefined;
   const json = parseResponse<unknown>(raw);
-  return { value: schema === undefined ? fromJson(json) : typed(schema, json), raw };
+  return {
+    value: schema === undefined ? fromJson(json) : typed(typeAsOf(schema, client.release.api.newest), json),
+    raw,
+  };
 }
 
 function* controlsSwarm(client: ApiClient): Fiber<boolean> {

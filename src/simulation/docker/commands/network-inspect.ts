@@ -1,6 +1,7 @@
 // docker network inspect
 
 import { network as networkType } from '../../engine/api/network.ts';
+import { typeAsOf } from '../../engine/api/versions.ts';
 import { fetchText, parseResponse } from '../client.ts';
 import { atLeast, type Command } from '../command-line/command.ts';
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
@@ -26,7 +27,7 @@ export const networkInspect: Command = {
       host,
       function* (reference) {
         const raw = yield* fetchText(client, objectPath('network', reference), query);
-        return { value: typed(networkType, parseResponse(raw)), raw };
+        return { value: typed(typeAsOf(networkType, client.release.api.newest), parseResponse(raw)), raw };
       },
       badTemplateExitCode,
     );

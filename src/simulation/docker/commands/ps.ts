@@ -4,6 +4,7 @@ import type { ContainerPort, ContainerSummary } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
 import { quote } from '../../model/encoding/quote.ts';
+import { defaultRelease, hasChange, type Release } from '../../model/engine-versions.ts';
 import { fetchList } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { filterFlag, listFormatFlag } from '../command-line/common-flags.ts';
@@ -123,6 +124,15 @@ ports:{{if .Ports}} {{.Ports}}{{end}}
 `,
 };
 
+function listingOf({ version }: Release): Listing<ContainerRow> {
+  if (!hasChange(version, 'healthColumn')) return containerListing;
+  const health = ({ container }: ContainerRow): string => container.Health?.Status ?? '';
+  return {
+    ...containerListing,
+    fields: [...containerListing.fields, ['HealthStatus', 'HEALTH STATUS', health]],
+  };
+}
+
 function* run({ flags, client, host }: Invocation): Fiber<number> {
   const last = flags.on('latest') && flags.number('last') === -1 ? 1 : flags.number('last');
   const format = readFormat(flags, host);
@@ -137,7 +147,8 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
     noTrunc: flags.on('no-trunc'),
     now: host.now(),
   }));
-  const sized = flags.on('size') ? { ...containerListing, table: `${table}\t{{.Size}}` } : containerListing;
+  const listing = listingOf(client.release);
+  const sized = flags.on('size') ? { ...listing, table: `${table}\t{{.Size}}` } : listing;
   host.out(printRows(sized, format, rows));
   return 0;
 }
@@ -149,7 +160,11 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
 function readFormat(flags: Flags, host: DockerHost): Format {
   const given = flags.text('format');
   if (given !== '')
-    validateFormat(containerListing, given, { container: emptyContainer, noTrunc: false, now: 0 });
+    validateFormat(listingOf(host.release ?? defaultRelease), given, {
+      container: emptyContainer,
+      noTrunc: false,
+      now: 0,
+    });
   if (given === '' || !flags.on('quiet')) return listFormat(flags, host, 'psFormat');
   host.err('WARNING: Ignoring custom format, because both --format and --quiet are set.\n');
   return { text: given === 'raw' ? 'raw' : 'table', quiet: true };

@@ -1,6 +1,7 @@
 // docker service update
 
 import type { Fiber } from '../../engine/fiber.ts';
+import { hasChange } from '../../model/engine-versions.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
 import { bool, type Flag, labels, list, string } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
@@ -125,7 +126,10 @@ function* run(invocation: Invocation): Fiber<number> {
     spec,
     {
       auth,
-      queryRegistry: flags.changed('image') && !flags.on('no-resolve-image'),
+      queryRegistry:
+        flags.changed('image') &&
+        !flags.on('no-resolve-image') &&
+        !hasChange(client.release.version, 'unpinnedUpdate'),
       ...(auth === undefined && { authFrom: 'spec' }),
       ...(isRollback && { rollback: 'previous' }),
     },

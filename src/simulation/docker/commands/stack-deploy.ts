@@ -10,6 +10,7 @@ import type {
   Config as SwarmConfig,
 } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { parseImage } from '../../model/images/image.ts';
 import { type ApiClient, fetchDaemonFeatures, fetchJson, postJson, send } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
@@ -25,7 +26,6 @@ import { mappingAt, mappingsAt, stringAt } from '../compose/read.ts';
 import { checkStackName, composeFileFlag, createWarningLogger, orchestratorFlag } from '../compose/stack.ts';
 import type { Mapping } from '../compose/value.ts';
 import { deprecatedKeys, explainKeys, unsupportedKeys } from '../compose/warnings.ts';
-import { isOlder } from '../daemon-features.ts';
 import { CommandFailure, failureText, NotFoundError, withErrorPrefix } from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
 import { compareText } from '../output/format.ts';

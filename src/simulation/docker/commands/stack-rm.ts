@@ -3,13 +3,13 @@
 import type { Config, Network, Secret, Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { type ApiClient, fetchDaemonFeatures, fetchJson, send } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { encodeFilters } from '../command-line/filters.ts';
 import { bool } from '../command-line/flag.ts';
 import { stackFilters } from '../compose/convert/namespace.ts';
 import { checkStackName, orchestratorFlag } from '../compose/stack.ts';
-import { isOlder } from '../daemon-features.ts';
 import { failureText } from '../failure.ts';
 import { throwIfFailed } from '../for-each.ts';
 import { compareText } from '../output/format.ts';

@@ -3,8 +3,8 @@
 import type { VersionComponent, VersionResponse } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { currentContext } from '../address.ts';
-import { clientApiVersion, fetchDaemonFeatures, fetchJson } from '../client.ts';
-import { clientVersion } from '../client-version.ts';
+import { fetchDaemonFeatures, fetchJson } from '../client.ts';
+import { type ClientVersion, clientVersion } from '../client-version.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
 import { CommandFailure, failureText } from '../failure.ts';
@@ -21,7 +21,7 @@ import { versionInfo } from '../types/info.ts';
 /** The version response of any engine. Old engines omit `Platform`. */
 type ServerVersion = Omit<VersionResponse, 'Platform'> & Partial<Pick<VersionResponse, 'Platform'>>;
 
-type ClientVersion = typeof clientVersion & { readonly ApiVersion: string; readonly Context: string };
+type ClientInfo = ClientVersion & { readonly ApiVersion: string; readonly Context: string };
 
 export const version: Command = {
   name: 'version',
@@ -39,9 +39,8 @@ function* run({ flags, client, host, context }: Invocation): Fiber<number> {
     format === '' || format === 'json' ? undefined : parseFormat(format, badTemplateExitCode, 'version');
   const { version: apiVersion } = yield* fetchDaemonFeatures(client);
   const clientInfo = {
-    ...clientVersion,
+    ...clientVersion(client.release),
     ApiVersion: apiVersion,
-    DefaultAPIVersion: clientApiVersion,
     Context: currentContext(context, host),
   };
   let server: VersionResponse | undefined;
@@ -102,9 +101,11 @@ function align(lines: readonly string[]): string {
   return `${alignColumns(lines.join('\n'), { minWidth: 20, padding: 1 })}\n`;
 }
 
-function clientText(clientInfo: ClientVersion): string {
+function clientText(clientInfo: ClientInfo): string {
   const downgraded =
-    clientInfo.ApiVersion === clientApiVersion ? '' : ` (downgraded from ${clientApiVersion})`;
+    clientInfo.ApiVersion === clientInfo.DefaultAPIVersion
+      ? ''
+      : ` (downgraded from ${clientInfo.DefaultAPIVersion})`;
   return align([
     'Client:',
     ` Version:\t${clientInfo.Version}`,

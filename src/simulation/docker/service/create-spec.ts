@@ -183,6 +183,8 @@ function resources(flags: Flags): ResourceRequirements {
       MemoryBytes: readBytes(flags, 'reserve-memory'),
       GenericResources: readGenericResources(flags.list('generic-resource')),
     },
+    SwapBytes: flags.ifGiven('memory-swap', (name) => readBytes(flags, name)),
+    MemorySwappiness: flags.ifGiven('memory-swappiness', flags.integer),
   };
 }
 

@@ -2,7 +2,9 @@
 
 import { parseNanoseconds } from '../../model/duration.ts';
 import { parseBytes } from '../../model/encoding/size.ts';
+import { changedIn, defaultRelease, hasChange } from '../../model/engine-versions.ts';
 import { ParseFailure } from '../../model/failure.ts';
+import { needsRelease } from '../client-version.ts';
 import type { FlagType } from '../command-line/flag.ts';
 import { parseExtraHost, parseNameServer, parseSearchDomain } from './addresses.ts';
 import { parseAttachment } from './attachments.ts';
@@ -22,7 +24,16 @@ export const command: FlagType = { name: 'command', check: splitWords };
 export const port: FlagType = { name: 'port', check: parsePublish };
 export const network: FlagType = { name: 'network', check: parseAttachment };
 export const ulimit: FlagType = { name: 'ulimit', check: parseUlimit };
-export const mount: FlagType = { name: 'mount', check: (text, { cwd }) => parseMount(text, cwd) };
+export const mount: FlagType = {
+  name: 'mount',
+  check: (text, { cwd, release = defaultRelease }) => {
+    if (
+      parseMount(text, cwd).BindOptions?.CreateMountpoint &&
+      !hasChange(release.version, 'bindCreateSource')
+    )
+      throw new ParseFailure(needsRelease('bind-create-src', changedIn.bindCreateSource));
+  },
+};
 export const secret: FlagType = { name: 'secret', check: (text) => parseFileRequest('secret', text) };
 export const config: FlagType = { name: 'config', check: (text) => parseFileRequest('config', text) };
 export const variables: FlagType = { name: 'list', check: checkVariable };

@@ -11,7 +11,13 @@ import { readDigits } from './numbers.ts';
 
 const modeLimit = 2 ** 32;
 /** Boolean keys, which mean true if given without a value. */
-const switches: readonly string[] = ['readonly', 'ro', 'volume-nocopy', 'bind-nonrecursive'];
+const switches: readonly string[] = [
+  'readonly',
+  'ro',
+  'volume-nocopy',
+  'bind-nonrecursive',
+  'bind-create-src',
+];
 
 /** The fields parsed so far. The options of a mount type are created when the first of them is parsed. */
 interface Draft {
@@ -35,6 +41,7 @@ interface VolumeDraft {
 }
 
 interface BindDraft {
+  createsSource?: boolean;
   propagation: string;
   nonRecursive: boolean;
   readOnlyNonRecursive: boolean;
@@ -102,6 +109,9 @@ function readBindField(draft: Draft, key: string, value: string): boolean {
       return true;
     case 'bind-nonrecursive':
       bindOf(draft).nonRecursive = readBool(key, value);
+      return true;
+    case 'bind-create-src':
+      bindOf(draft).createsSource = readBool(key, value);
       return true;
     case 'bind-recursive':
       if (value === 'disabled') bindOf(draft).nonRecursive = true;
@@ -184,6 +194,7 @@ function bindOptions(bind: BindDraft): BindOptions {
   return {
     Propagation: bind.propagation || undefined,
     NonRecursive: bind.nonRecursive || undefined,
+    CreateMountpoint: bind.createsSource || undefined,
     ReadOnlyNonRecursive: bind.readOnlyNonRecursive || undefined,
     ReadOnlyForceRecursive: bind.readOnlyForceRecursive || undefined,
   };

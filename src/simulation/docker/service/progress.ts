@@ -4,10 +4,10 @@
 import type { Service, Task } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { type ApiClient, fetchDaemonFeatures, fetchJson } from '../client.ts';
 import type { Invocation } from '../command-line/command.ts';
 import { encodeFilters } from '../command-line/filters.ts';
-import { isOlder } from '../daemon-features.ts';
 import { CommandFailure } from '../failure.ts';
 import { ProgressDisplay, type ProgressMessage, plainText } from '../output/progress.ts';
 import { cachedPoll, skipUnchangedPolls, watchForChange } from '../polling.ts';

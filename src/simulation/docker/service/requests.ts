@@ -10,6 +10,7 @@ import type {
 } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import type { Integer } from '../../model/encoding/integer.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
 import {
   type ApiClient,
@@ -19,7 +20,6 @@ import {
   type Query,
   readBodyText,
 } from '../client.ts';
-import { isOlder } from '../daemon-features.ts';
 import { CommandFailure } from '../failure.ts';
 import { normalizeSpec } from './normalize-spec.ts';
 

@@ -79,6 +79,14 @@ const shared: readonly SharedFlag[] = [
     usage: 'Limit maximum number of processes (default 0 = unlimited)',
     version: '1.41',
   },
+  { name: 'memory-swap', kind: bytes, usage: 'Swap Bytes (-1 for unlimited)', version: '1.52' },
+  {
+    name: 'memory-swappiness',
+    kind: int,
+    usage: 'Tune memory swappiness (0-100), -1 to reset to default',
+    defaultValue: '-1',
+    version: '1.52',
+  },
   { name: 'log-driver', kind: string, usage: 'Logging driver for service' },
   { name: 'log-opt', kind: variables, usage: 'Logging driver options' },
   {

@@ -93,6 +93,8 @@ function updateResources(
   const cpus = (flag: string): Integer => readCpus(flags, flag);
   const bytes = (flag: string): Integer => readBytes(flags, flag);
   return {
+    // The real client accepts --memory-swap and --memory-swappiness here, and ignores them.
+    ...current,
     Limits: isSized
       ? {
           NanoCPUs: flags.ifGiven('limit-cpu', cpus) ?? Limits?.NanoCPUs,

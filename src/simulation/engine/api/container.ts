@@ -201,6 +201,8 @@ export interface ContainerSummary {
   readonly State: string;
   readonly Status: string;
   readonly HostConfig: { readonly NetworkMode: string };
+  /** From API 1.52. */
+  readonly Health?: { readonly Status: string; readonly FailingStreak: number };
   readonly NetworkSettings: { readonly Networks: Readonly<Record<string, ContainerEndpoint>> };
   readonly Mounts: readonly ContainerMount[];
 }

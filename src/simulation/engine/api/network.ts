@@ -14,6 +14,7 @@ import {
   struct,
   type TypeOf,
   text,
+  uint64,
 } from './schema.ts';
 
 const ipamConfig = struct('network.IPAMConfig', {
@@ -73,6 +74,11 @@ const serviceInfo = struct('network.ServiceInfo', {
 });
 export type NetworkServiceInfo = TypeOf<typeof serviceInfo>;
 
+const subnetStatus = struct('network.SubnetStatus', { IPsInUse: uint64, DynamicIPsAvailable: uint64 });
+const status = struct('network.Status', {
+  IPAM: struct('network.IPAMStatus', { Subnets: optional(map(subnetStatus)) }),
+});
+
 export const network = struct('network.Inspect', {
   Name: text,
   Id: named('ID', text),
@@ -92,5 +98,6 @@ export const network = struct('network.Inspect', {
   Labels: labels,
   Peers: optional(slice(struct('network.PeerInfo', { Name: text, IP: text }))),
   Services: optional(map(serviceInfo)),
+  Status: optional(pointer(status)),
 });
 export type Network = TypeOf<typeof network>;

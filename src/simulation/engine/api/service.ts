@@ -31,6 +31,8 @@ const resourceRequirements = struct('swarm.ResourceRequirements', {
     ),
   ),
   Reservations: optional(pointer(resources)),
+  SwapBytes: optional(pointer(int64)),
+  MemorySwappiness: optional(pointer(int64)),
 });
 export type ResourceRequirements = TypeOf<typeof resourceRequirements>;
 

@@ -36,6 +36,7 @@ export const networkStats = struct('container.NetworkStats', {
 export const containerStats = struct('container.StatsResponse', {
   name: optional(text),
   id: optional(text),
+  os_type: optional(text),
   read: instant,
   preread: instant,
   pids_stats: struct('container.PidsStats', { current: optional(uint64), limit: optional(uint64) }),

@@ -6,7 +6,8 @@ import type { Volume } from './volume.ts';
 
 /** The response of `GET /system/df`. Object types that were not requested are null. */
 export interface DiskUsage {
-  readonly LayersSize: number;
+  /** From API 1.52, absent if it is 0. */
+  readonly LayersSize?: number;
   readonly Images: readonly ImageSummary[] | null;
   readonly Containers: readonly ContainerSummary[] | null;
   readonly Volumes: readonly Volume[] | null;

@@ -80,6 +80,7 @@ function requestedHostConfig(container: Container): api.HostConfig {
 function taskHostConfig(task: Task, container: Container): api.HostConfig {
   const { ContainerSpec: spec = {}, Resources } = toTaskSpec(task.spec);
   const { NanoCPUs = 0, MemoryBytes = 0, Pids = 0 } = Resources?.Limits ?? {};
+  const swap = Resources?.SwapBytes;
   const { DNSConfig: dns } = spec;
   return {
     ...hostConfig.zero(),
@@ -102,6 +103,8 @@ function taskHostConfig(task: Task, container: Container): api.HostConfig {
     Sysctls: spec.Sysctls,
     Isolation: spec.Isolation ?? '',
     Memory: MemoryBytes,
+    ...(swap !== undefined &&
+      swap >= -1 && { MemorySwap: swap === -1 ? swap : integerOf(BigInt(MemoryBytes) + BigInt(swap)) }),
     NanoCpus: NanoCPUs,
     PidsLimit: Pids > 0 ? Pids : null,
     Ulimits: spec.Ulimits ?? [],

@@ -4,13 +4,13 @@
 import type { Container } from '../../agent/container.ts';
 import { awaitsInput, type Input } from '../../container/sessions.ts';
 import { mainSession } from '../../container/system.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import type { LogStream } from '../../model/messages.ts';
 import { concat, frame, terminalText, writtenText } from '../encoding/frames.ts';
 import type { Fiber } from '../fiber.ts';
 import { ConnectionLost, type Stdin, type Stream } from '../http.ts';
 import { type Engine, sendCommand, volatileStateOf, waitFor } from '../node.ts';
 import type { Reply, RouteCall } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { charactersOfKeys } from './terminal-options.ts';
 
 export interface Attachment {

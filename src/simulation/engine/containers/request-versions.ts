@@ -2,11 +2,11 @@
 // (moby: api/server/router/container/container_routes.go).
 
 import { quote } from '../../model/encoding/quote.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { endpointSettings } from '../api/container.ts';
 import { hostConfig } from '../api/host-config.ts';
 import type * as api from '../api.ts';
 import { RequestFailure } from '../failure.ts';
-import { isOlder } from '../version.ts';
 import { type CreateRequest, requestedNetworkMode } from './request.ts';
 
 type Endpoints = Readonly<Record<string, api.ContainerEndpoint>>;
@@ -22,7 +22,8 @@ export function createRequestAsOf(
   version: string,
 ): { readonly request: AdjustedRequest; readonly warnings: readonly string[] } {
   const before: IsBefore = (newer) => isOlder(version, newer);
-  const { Healthcheck, MacAddress = '' } = request;
+  const { Healthcheck } = request;
+  const MacAddress = before('1.52') ? (request.MacAddress ?? '') : '';
   const HostConfig = hostConfigAsOf(request.HostConfig ?? hostConfig.zero(), before);
   const mode = requestedNetworkMode(request);
   const EndpointsConfig = withContainerMac(endpointsAsOf(request, before), mode, MacAddress, before);

@@ -4,6 +4,7 @@ import { type Container, shownArgvOf } from '../../agent/container.ts';
 import { findImage } from '../../agent/local-images.ts';
 import { humanDuration } from '../../model/duration.ts';
 import { bytesOfText } from '../../model/encoding/bytes.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
 import type * as api from '../api.ts';
 import { type Engine, instantOf, volatileStateOf } from '../node.ts';
@@ -12,7 +13,11 @@ import { type LocalContainer, labelsOf, stateOf } from './local-containers.ts';
 import { endpointsOf } from './networks.ts';
 import { requestOf } from './request.ts';
 
-export function toContainerSummary(engine: Engine, local: LocalContainer): api.ContainerSummary {
+export function toContainerSummary(
+  engine: Engine,
+  local: LocalContainer,
+  version: string,
+): api.ContainerSummary {
   const { container } = local;
   const [path = '', ...args] = shownArgvOf(container);
   const quotedArgs = args.map((arg) => (arg.includes(' ') ? `'${arg}'` : arg));
@@ -37,6 +42,9 @@ export function toContainerSummary(engine: Engine, local: LocalContainer): api.C
     State: stateOf(container),
     Status: statusOf(engine, local),
     HostConfig: { NetworkMode: networkModeOf(engine, local) },
+    ...(!isOlder(version, '1.52') && {
+      Health: { Status: container.health.status, FailingStreak: container.health.failures },
+    }),
     NetworkSettings: {
       Networks: Object.fromEntries(
         Object.entries(endpointsOf(engine, local)).map(([name, endpoint]) => [

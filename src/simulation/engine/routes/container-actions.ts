@@ -9,6 +9,7 @@ import { notSimulatedExitCode } from '../../container/not-simulated.ts';
 import { awaitsInput } from '../../container/sessions.ts';
 import { mainSession } from '../../container/system.ts';
 import { second } from '../../model/duration.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { isSignal, killSignal, parseSignal } from '../../model/signal.ts';
 import { maxGraceSeconds } from '../containers/config.ts';
@@ -27,7 +28,6 @@ import type { Stream } from '../http.ts';
 import { localNetworks } from '../networks/local-networks.ts';
 import { type Engine, sendCommand, waitFor } from '../node.ts';
 import { empty, type Reply, type Route, type RouteCall } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { timesAbandoned } from './attach.ts';
 
 export const containerActionRoutes: readonly Route[] = [

@@ -10,6 +10,7 @@ import {
 import type { ContainerNetwork } from '../../agent/config.ts';
 import { type Container, isStandalone, isUp } from '../../agent/container.ts';
 import { findImage, noSuchImageError } from '../../agent/local-images.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { imageConfig } from '../../model/images/image-config.ts';
 import { assert } from '../../sim/assert.ts';
 import { endpointSettings } from '../api/container.ts';
@@ -28,7 +29,6 @@ import { localNetworks } from '../networks/local-networks.ts';
 import { type Engine, requestFromNode, sendCommand, volatileStateOf, waitFor } from '../node.ts';
 import { checkPlatform } from '../platform.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { findNetworkHere } from './networks.ts';
 
 export const containerCreateRoutes: readonly Route[] = [

@@ -10,14 +10,14 @@ import { RequestFailure } from '../failure.ts';
 import type { Engine } from '../node.ts';
 import { json, type Reply, type RouteCall } from '../route.ts';
 
-export function listContainers(engine: Engine, { query }: RouteCall): Reply {
+export function listContainers(engine: Engine, { query, version }: RouteCall): Reply {
   const limit = query.get('limit') ?? '';
   if (!/^([+-]?[0-9]+)?$/.test(limit)) {
     throw new RequestFailure(500, `strconv.Atoi: parsing ${JSON.stringify(limit)}: invalid syntax`);
   }
   const listed = listLocalContainers(engine).map((local) => ({
     ...local,
-    summary: toContainerSummary(engine, local),
+    summary: toContainerSummary(engine, local, version),
   }));
   const found = filterContainers(
     engine,

@@ -4,6 +4,7 @@ import { responseSize, smallPacket } from '../../agent/network/serve.ts';
 import { cpuCapacity, readCpuMeter } from '../../agent/usage.ts';
 import { second } from '../../model/duration.ts';
 import { integerOf } from '../../model/encoding/integer.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { defaultMtu } from '../../model/networking/traffic.ts';
 import { readClock } from '../../sim/clock.ts';
 import { type ContainerStats, containerStats, networkStats } from '../api/stats.ts';
@@ -17,7 +18,7 @@ import type { Fiber } from '../fiber.ts';
 import type { Stream } from '../http.ts';
 import { configOf, type Engine, instantOf, requireWritable, volatileStateOf, waitFor } from '../node.ts';
 import { empty, type Reply, type RouteCall, typedJson } from '../route.ts';
-import { isOlder } from '../version.ts';
+import { engineRelease } from '../version.ts';
 import { processesOf } from './container-top.ts';
 
 const sampleInterval = second;
@@ -102,6 +103,7 @@ function sample(engine: Engine, local: LocalContainer): ContainerStats {
     ...zero,
     name: `/${config.name}`,
     id: container.id,
+    os_type: isOlder(engineRelease(engine).api.newest, '1.52') ? undefined : 'linux',
     read: zeroInstant,
     preread: zeroInstant,
   };

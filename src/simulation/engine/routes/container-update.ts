@@ -3,6 +3,7 @@
 
 import { isStandalone } from '../../agent/container.ts';
 import type { ContainerChange } from '../../agent/standalone.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { type ContainerUpdateRequest, containerUpdateRequest, hostConfig } from '../api/host-config.ts';
 import type * as api from '../api.ts';
 import { checkContainerName, restartPolicyOf } from '../containers/config.ts';
@@ -17,7 +18,6 @@ import { engineFailure, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Engine, requestFromNode } from '../node.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { numberOf } from '../wire/exact.ts';
 
 export const containerUpdateRoutes: readonly Route[] = [

@@ -1,6 +1,8 @@
 // The container routes. Inspect and logs are handled here.
 
+import { isOlder } from '../../model/engine-versions.ts';
 import { container as containerType } from '../api/container.ts';
+import { typeAsOf } from '../api/versions.ts';
 import type * as api from '../api.ts';
 import { detailsOf } from '../containers/details.ts';
 import { findContainer, type LocalContainer } from '../containers/local-containers.ts';
@@ -9,7 +11,6 @@ import { boolParameter } from '../encoding/query.ts';
 import { predefinedNetworks } from '../networks/local-networks.ts';
 import type { Engine } from '../node.ts';
 import { type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { archiveRoutes } from './archive.ts';
 import { containerActionRoutes } from './container-actions.ts';
 import { containerCreateRoutes } from './container-create.ts';
@@ -43,7 +44,7 @@ function inspect(engine: Engine, { query, params: [key = ''], version }: RouteCa
   const details = detailsOf(engine, local);
   const { NetworkSettings: settings } = details;
   const execs = pendingExecs(local.container);
-  return typedJson(containerType, {
+  return typedJson(typeAsOf(containerType, version), {
     ...details,
     ExecIDs: execs.length === 0 ? null : execs,
     ...(boolParameter(query, 'size') && sizesOf(local.container)),

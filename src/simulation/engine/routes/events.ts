@@ -1,6 +1,7 @@
 // `GET /events`: streams buffered and future events, one JSON object per line (R-D8).
 
 import { second } from '../../model/duration.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { attempt, ParseFailure } from '../../model/failure.ts';
 import { repositoryOf } from '../../model/images/image-behaviour.ts';
 import {
@@ -21,10 +22,12 @@ import type { Fiber } from '../fiber.ts';
 import { ConnectionLost, type Stream } from '../http.ts';
 import { type Engine, instantOf, volatileStateOf, waitFor } from '../node.ts';
 import type { Reply, Route, RouteCall } from '../route.ts';
+import { engineRelease } from '../version.ts';
 
 export const eventRoutes: readonly Route[] = [{ method: 'GET', path: '/events', handle: follow }];
 
-function follow(engine: Engine, { query }: RouteCall): Reply {
+function follow(engine: Engine, call: RouteCall): Reply {
+  const { query } = call;
   const since = timeParameter(query, 'since');
   const until = timeParameter(query, 'until');
   if (since !== undefined && until !== undefined && since > until) {
@@ -35,7 +38,34 @@ function follow(engine: Engine, { query }: RouteCall): Reply {
   const events = eventLogOf(engine);
   const range = { since: since ?? Number.NEGATIVE_INFINITY, until: until ?? Number.POSITIVE_INFINITY };
   const first = since === undefined && until === undefined ? events.count : 0;
-  return { status: 200, type: 'application/json', body: streamOf(engine, first, range, filters) };
+  const format = formatOf(engine, call);
+  return { status: 200, type: format.type, body: streamOf(engine, first, range, filters, format) };
+}
+
+interface Format {
+  readonly type: string;
+  readonly hasLegacyFields: boolean;
+}
+
+const jsonLines = 'application/jsonl';
+/** RFC 7464: a record separator precedes each line. */
+const jsonSequence = 'application/json-seq';
+
+/** An engine that can negotiate the content type does so for every API version. */
+function formatOf(engine: Engine, { request, version }: RouteCall): Format {
+  const hasLegacyFields = isOlder(version, '1.52');
+  const offered = isOlder(engineRelease(engine).api.newest, '1.52')
+    ? []
+    : [jsonLines, 'application/x-ndjson', jsonSequence];
+  const [best] = (request.headers.get('accept') ?? '')
+    .split(',')
+    .map((entry) => ({
+      type: entry.replace(/;.*/, '').trim(),
+      quality: Number(/;\s*q=([\d.]+)/.exec(entry)?.[1] ?? 1),
+    }))
+    .filter(({ type, quality }) => quality > 0 && offered.includes(type))
+    .sort((a, b) => b.quality - a.quality);
+  return { type: best?.type ?? (hasLegacyFields ? 'application/json' : jsonLines), hasLegacyFields };
 }
 
 /** A time parameter in microseconds since 1970; undefined if absent. */
@@ -57,7 +87,13 @@ interface Range {
 const untilCheckPeriod = 10 * second;
 
 /** @param first the number of initial events to skip, whether or not they match */
-function streamOf(engine: Engine, first: number, { since, until }: Range, filters: Filters): Stream {
+function streamOf(
+  engine: Engine,
+  first: number,
+  { since, until }: Range,
+  filters: Filters,
+  format: Format,
+): Stream {
   const { swarm, view } = engine;
   const isInRange = ({ at }: EngineEvent): boolean => {
     const date = instantOf(engine, at);
@@ -73,7 +109,7 @@ function streamOf(engine: Engine, first: number, { since, until }: Range, filter
         if (swarm.memoryOf(engine.host) !== memoryAtOpen) throw new ConnectionLost();
         const found = events.since(seen).filter((event) => isInRange(event) && matches(event, filters));
         seen = events.count;
-        if (found.length > 0) return linesOf(engine, found);
+        if (found.length > 0) return linesOf(engine, found, format);
         const end = view.calendar.timeOf(until);
         if (swarm.world.now >= end) return undefined;
         const deadline =
@@ -89,13 +125,15 @@ function streamOf(engine: Engine, first: number, { since, until }: Range, filter
   };
 }
 
-function linesOf(engine: Engine, events: readonly EngineEvent[]): Uint8Array {
+function linesOf(engine: Engine, events: readonly EngineEvent[], format: Format): Uint8Array {
+  const separator = format.type === jsonSequence ? '\x1e' : '';
   const lines = events.map(({ Type, Action, Actor, scope, at }) => {
     const instant = instantOf(engine, at);
     const time = Math.floor(instant / 1_000_000);
     // Nanoseconds since 1970 do not fit a number.
     const timeNano = BigInt(instant) * 1_000n;
-    return `${encodeJsonEscapingHtml({ ...legacyFieldsOf({ Type, Action, Actor }), Type, Action, Actor, scope, time, timeNano })}\n`;
+    const legacy = format.hasLegacyFields && legacyFieldsOf({ Type, Action, Actor });
+    return `${separator}${encodeJsonEscapingHtml({ ...legacy, Type, Action, Actor, scope, time, timeNano })}\n`;
   });
   return new TextEncoder().encode(lines.join(''));
 }

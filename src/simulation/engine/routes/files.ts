@@ -1,5 +1,6 @@
 // The routes for configs and secrets. They share handlers; `FileKind` holds the differences.
 
+import { isOlder } from '../../model/engine-versions.ts';
 import type { Config, Secret } from '../../model/objects.ts';
 import type { FileSpec } from '../../model/spec.ts';
 import { configSpec, config as configType, secretSpec, secret as secretType } from '../api/file.ts';
@@ -19,7 +20,6 @@ import type { Fiber } from '../fiber.ts';
 import { caseInsensitive, find } from '../lookup.ts';
 import { type Engine, mutate, queryTables, requireManager } from '../node.ts';
 import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
-import { isOlder } from '../version.ts';
 import type { View } from '../view.ts';
 import { fromFileSpec, toConfig, toSecret } from '../wire/file.ts';
 

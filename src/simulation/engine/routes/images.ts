@@ -1,6 +1,7 @@
 // The image routes: registry lookups, local images, and login, whose credentials are not verified.
 
 import { imageIdOf, isImageId, type LocalImage, storedReference } from '../../agent/local-images.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { parseImage } from '../../model/images/image.ts';
 import { repositoryOf } from '../../model/images/image-behaviour.ts';
 import { imageConfig } from '../../model/images/image-config.ts';
@@ -25,6 +26,7 @@ import type { Fiber } from '../fiber.ts';
 import { ImageRemoval } from '../image-removal.ts';
 import {
   builtAt,
+  countContainers,
   listLocalImages,
   referencesOf,
   requireImage,
@@ -33,10 +35,10 @@ import {
   toImageSummary,
 } from '../images.ts';
 import { configOf, type Engine, instantOf, requestFromNode } from '../node.ts';
-import { imageAsOf } from '../older-versions.ts';
+import { imageAsOf, imageDetailsAsOf } from '../older-versions.ts';
 import { checkPlatform } from '../platform.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
-import { goArchitecture, isOlder } from '../version.ts';
+import { goArchitecture } from '../version.ts';
 import { toMap } from '../wire/common.ts';
 import { build } from './image-build.ts';
 import { commit } from './image-commit.ts';
@@ -97,7 +99,10 @@ function list(engine: Engine, { query, version }: RouteCall): Reply {
     return dangling && tags.length > 0 ? [] : [toImageSummary(engine, { ...image, references })];
   });
   const shared = boolParameter(query, 'shared-size') && !isOlder(version, '1.42') ? { SharedSize: 0 } : {};
-  return json(found.map((image) => imageAsOf({ ...image, ...shared }, version)));
+  const counted = isOlder(version, '1.51')
+    ? found
+    : found.map((image) => ({ ...image, Containers: countContainers(engine, image) }));
+  return json(counted.map((image) => imageAsOf({ ...image, ...shared }, version)));
 }
 
 /**
@@ -132,13 +137,13 @@ function timeFilter(engine: Engine, filters: Filters): (image: LocalImage) => bo
     since.every((instant) => builtAt(engine, image) > instant);
 }
 
-function inspect(engine: Engine, { query, params: [key = ''] }: RouteCall): Reply {
+function inspect(engine: Engine, { query, version, params: [key = ''] }: RouteCall): Reply {
   const image = requireImage(engine, key);
   checkPlatform(engine, query.get('platform'));
   const config = imageConfig(image);
   const { tags, digests } = referencesOf(image);
   const { platform } = configOf(engine).description;
-  return json({
+  const details = {
     Id: imageIdOf(image.digest),
     RepoTags: tags,
     RepoDigests: digests,
@@ -154,7 +159,8 @@ function inspect(engine: Engine, { query, params: [key = ''] }: RouteCall): Repl
     GraphDriver: { Data: null, Name: 'overlay2' },
     RootFS: { Type: 'layers' },
     Metadata: { LastTagTime: '0001-01-01T00:00:00Z' },
-  });
+  };
+  return json(imageDetailsAsOf(details, version));
 }
 
 function* tag(engine: Engine, { query, params: [key = ''] }: RouteCall): Fiber<Reply> {

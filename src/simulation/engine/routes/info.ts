@@ -1,9 +1,9 @@
 // `GET /info`: the engine's properties and its role in the swarm (R-R217).
 
 import { advertisedAddress, advertisedIp } from '../../cluster/membership/address.ts';
-import { engineVersion } from '../../cluster/shape.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
 import { hexOf } from '../../model/encoding/hex.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { info as infoType } from '../api/info.ts';
 import type * as api from '../api.ts';
 import { stateOf } from '../containers/local-containers.ts';
@@ -15,7 +15,7 @@ import { infoAsOf } from '../older-versions.ts';
 import { ping } from '../ping.ts';
 import { json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { startError, swarmState } from '../swarm-state.ts';
-import { getVersion, isOlder, kernelVersion } from '../version.ts';
+import { engineRelease, getVersion, kernelVersion } from '../version.ts';
 import { toClusterInfo } from '../wire/cluster.ts';
 import { toGenericResources } from '../wire/common.ts';
 
@@ -155,7 +155,7 @@ function* info(engine: Engine, { version }: RouteCall): Fiber<Reply> {
     DockerRootDir: '/var/lib/docker',
     Name: hostname,
     Labels: engineLabels.map(([key, value]) => `${key}=${value}`),
-    ServerVersion: engineVersion,
+    ServerVersion: engineRelease(engine).version,
     Runtimes: { runc: { path: 'runc' } },
     DefaultRuntime: 'runc',
     Swarm: swarm,

@@ -2,6 +2,7 @@
 
 import { type Container, isUp } from '../../agent/container.ts';
 import { detailsOf, hasUnsimulatedLog, keepsLogs } from '../../agent/logs.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { imageName } from '../../model/images/image-behaviour.ts';
 import type { LogLine, LogRequest, LogStream, TaskLog } from '../../model/messages.ts';
 import type { Labels } from '../../model/spec.ts';
@@ -22,7 +23,6 @@ import {
   waitFor,
 } from '../node.ts';
 import type { Reply, RouteCall } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { findService, findTask } from './find.ts';
 
 export function* serviceLogs(engine: Engine, call: RouteCall): Fiber<Reply> {

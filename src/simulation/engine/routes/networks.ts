@@ -1,5 +1,6 @@
 // The routes for swarm and local networks.
 
+import { hasChange, isOlder } from '../../model/engine-versions.ts';
 import { lookupLabel } from '../../model/labels.ts';
 import { predefinedLabel } from '../../model/validate.ts';
 import { networkCreateRequest, network as networkType } from '../api/network.ts';
@@ -15,9 +16,10 @@ import { createNetwork, nameTaken } from '../networks/create-network.ts';
 import { inspectSwarmNetworks, withVerboseDetails } from '../networks/endpoints.ts';
 import { filterNetworks } from '../networks/filters.ts';
 import { inspectNodeLocalNetworks, localNetworks, removeLocalNetwork } from '../networks/local-networks.ts';
+import { networkStatus } from '../networks/status.ts';
 import { type Engine, mutate, queryTables, type Tables, volatileStateOf } from '../node.ts';
 import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
-import { isOlder } from '../version.ts';
+import { engineRelease } from '../version.ts';
 import { toNetwork } from '../wire/network.ts';
 
 export const networkRoutes: readonly Route[] = [
@@ -100,7 +102,7 @@ function theOnly(found: readonly api.Network[], key: string): api.Network {
   return network;
 }
 
-function* inspect(engine: Engine, { query, params: [key = ''] }: RouteCall): Fiber<Reply> {
+function* inspect(engine: Engine, { query, version, params: [key = ''] }: RouteCall): Fiber<Reply> {
   const scope = query.get('scope') ?? '';
   const verbose = query.get('verbose') ?? '';
   if (verbose !== '' && parseBool(verbose) === undefined) {
@@ -121,14 +123,19 @@ function* inspect(engine: Engine, { query, params: [key = ''] }: RouteCall): Fib
       `network ${key} is ambiguous (${found.length} matches found based on ${by})`,
     );
   }
-  return typedJson(
-    networkType,
-    boolParameter(query, 'verbose') && tables !== undefined ? withVerboseDetails(network, tables) : network,
-  );
+  return typedJson(networkType, {
+    ...(boolParameter(query, 'verbose') && tables !== undefined
+      ? withVerboseDetails(network, tables)
+      : network),
+    Status: isOlder(version, '1.52') ? undefined : networkStatus(network, tables),
+  });
 }
 
 function* create(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   const body = readBody(request, networkCreateRequest);
+  const hasOnlySize = body.IPAM?.Config?.some(({ Subnet = '' }) => /^(?:0\.0\.0\.0|::)\//.test(Subnet));
+  if (hasOnlySize && hasChange(engineRelease(engine).version, 'subnetBySize'))
+    throw new RequestFailure(501, 'a subnet that has only a size is not simulated: give its address');
   const tables = yield* swarmTables(engine);
   if (tables?.network.some(({ spec }) => spec.name.toLowerCase() === body.Name.toLowerCase()))
     throw nameTaken(body.Name);

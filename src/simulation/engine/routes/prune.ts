@@ -3,6 +3,7 @@
 
 import { isUp } from '../../agent/container.ts';
 import { imageIdOf } from '../../agent/local-images.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { attempt } from '../../model/failure.ts';
 import { imageConfig } from '../../model/images/image-config.ts';
 import { anonymousLabel } from '../../model/volume-options.ts';
@@ -33,7 +34,6 @@ import {
 } from '../networks/local-networks.ts';
 import { type Engine, instantOf, mutate, sendCommand, volatileStateOf, waitFor } from '../node.ts';
 import { json, type Reply, type Route, type RouteCall } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { toMap } from '../wire/common.ts';
 import { swarmNetworks, swarmTables } from './networks.ts';
 

@@ -1,6 +1,7 @@
 // The routes that create, inspect, list, update, roll back and remove services. Checks run in the daemon's
 // order (R-D5).
 
+import { isOlder } from '../../model/engine-versions.ts';
 import { equalData } from '../../model/equal.ts';
 import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
 import type { Network, Service, Task } from '../../model/objects.ts';
@@ -27,7 +28,6 @@ import { findLocalNetwork } from '../networks/local-networks.ts';
 import { type Engine, mutate, queryTables, requestFromNode, requireManager } from '../node.ts';
 import { serviceAsOf } from '../older-versions.ts';
 import { empty, encodedJson, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { toService, toServiceStatus } from '../wire/service.ts';
 import { fromServiceSpec, withDefaults } from '../wire/service-spec.ts';
 import { findService } from './find.ts';

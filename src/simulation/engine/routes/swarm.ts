@@ -5,6 +5,7 @@ import type { NodeAnswer } from '../../cluster/types.ts';
 import type { ClusterSeed } from '../../manager/state.ts';
 import { defaultClusterSpec, defaultListenPort } from '../../model/defaults.ts';
 import { millisecond, second } from '../../model/duration.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import { attempt } from '../../model/failure.ts';
 import type { CallError } from '../../model/messages.ts';
 import { isLoopback } from '../../model/networking/ip.ts';
@@ -35,7 +36,6 @@ import {
 } from '../node.ts';
 import { empty, json, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
 import { swarmState } from '../swarm-state.ts';
-import { isOlder } from '../version.ts';
 import { emptyClusterSpec, fromSwarmSpec, toSwarm } from '../wire/cluster.ts';
 import { parseAvailability } from '../wire/node.ts';
 import { checkAddressPools, dataPathPort } from './swarm-pools.ts';

@@ -1,6 +1,7 @@
 // The routes for local and cluster volumes.
 
 import { hexOf } from '../../model/encoding/hex.ts';
+import { isOlder } from '../../model/engine-versions.ts';
 import type { Volume } from '../../model/objects.ts';
 import { anonymousLabel, createVolumeError } from '../../model/volume-options.ts';
 import { volumeCreateRequest, volumeList, volume as volumeType, volumeUpdateRequest } from '../api/volume.ts';
@@ -28,7 +29,6 @@ import {
   waitFor,
 } from '../node.ts';
 import { empty, type Reply, type Route, type RouteCall, typedJson } from '../route.ts';
-import { isOlder } from '../version.ts';
 import { fromMap } from '../wire/common.ts';
 import { fromVolumeRequest, toClusterVolume } from '../wire/volume.ts';
 

@@ -78,6 +78,8 @@ function toResources({
   container,
   limits,
   reservations,
+  swapBytes,
+  swappiness,
   unsent,
 }: TaskSpec): api.ResourceRequirements | undefined {
   if (unsent?.includes('resources')) return undefined;
@@ -96,6 +98,8 @@ function toResources({
           MemoryBytes: reservations.memoryBytes,
           GenericResources: toGenericResources(reservations.generic),
         },
+    SwapBytes: swapBytes,
+    MemorySwappiness: swappiness,
   };
 }
 
@@ -232,7 +236,9 @@ function fromTaskSpec(spec: api.TaskSpec, serviceNetworks: readonly api.NetworkA
   if (ContainerSpec === undefined) throw invalid('mismatched Runtime and *Spec fields');
   const container = fromContainerSpec(ContainerSpec);
   const restart = RestartPolicy && fromRestartPolicy(RestartPolicy);
-  const { Limits: limits, Reservations: reservations } = Resources ?? {};
+  const { Limits: limits, Reservations: reservations, SwapBytes, MemorySwappiness } = Resources ?? {};
+  if (SwapBytes !== undefined && !limits?.MemoryBytes)
+    throw invalid('memory swap provided, but no memory-limit was set');
   const networks = spec.Networks?.length ? spec.Networks : serviceNetworks;
   const unsent = (
     [
@@ -260,6 +266,8 @@ function fromTaskSpec(spec: api.TaskSpec, serviceNetworks: readonly api.NetworkA
             memoryBytes: numberOf(reservations.MemoryBytes ?? 0),
             generic: fromGenericResources(reservations.GenericResources),
           },
+    ...(SwapBytes !== undefined && { swapBytes: numberOf(SwapBytes) }),
+    ...(MemorySwappiness !== undefined && { swappiness: numberOf(MemorySwappiness) }),
     ...(restart && { restart }),
     placement:
       spec.Placement === undefined ? { ...emptyPlacement, unsent: true } : fromPlacement(spec.Placement),

@@ -5,6 +5,7 @@
 import { bridgeOf } from '../../agent/bridge.ts';
 import { type Container, isUp } from '../../agent/container.ts';
 import type { ProbeResult } from '../../agent/health.ts';
+import { memoryKills } from '../../agent/memory.ts';
 import type { AgentState } from '../../agent/state.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
 import { millisecond, second } from '../../model/duration.ts';
@@ -142,7 +143,11 @@ export const containerRuns: Invariant = {
                 start === undefined ? defaultStartTime : [start.time, start.time],
               );
         run.isScripted = container.commands === undefined && behaviour.needs === undefined;
-      } else if (run.isScripted === true && timer !== undefined)
+      } else if (
+        run.isScripted === true &&
+        timer !== undefined &&
+        !memoryKills.some((kill) => kill === timer)
+      )
         violation ??= findWrongExit(host, container, run, timer === 'ended');
       run.phase = phase;
       run.since = world.now;

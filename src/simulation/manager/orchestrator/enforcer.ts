@@ -1,6 +1,7 @@
 // The constraint enforcer: when a node has changed, it rejects the tasks that would no longer be placed there
 // (R-O117). It checks a node whenever the node is updated; changed services are handled by the updater.
 
+import { changedIn } from '../../model/engine-versions.ts';
 import type { Node, Task } from '../../model/objects.ts';
 import type { GenericResource } from '../../model/spec.ts';
 import { TaskState } from '../../model/state.ts';
@@ -53,10 +54,13 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
       const found = violators(tx, nodeId, isEnforced);
       for (const taskId of found) state.evictions.push(taskId);
       if (wouldEvictMore(tx, nodeId, found))
-        context.simplified({
-          what: 'finished job tasks reserve nothing, but Docker Engine 28.2.2 counts them and would evict a running task',
-          remedy: 'remove a job when it has completed',
-        });
+        context.simplified(
+          {
+            what: 'finished job tasks reserve nothing, but Docker Engine 28.2.2 counts them and would evict a running task',
+            remedy: `remove a job when it has completed, or use ${changedIn.jobEviction} or later`,
+          },
+          'jobEviction',
+        );
     }
     state.inspecting = false;
     return 'done';

@@ -2,6 +2,7 @@
 // pass runs (R-S4 to R-S8); state.ts holds the scheduler's state, pass.ts makes the decisions.
 
 import { millisecond, second } from '../../model/duration.ts';
+import { changedIn } from '../../model/engine-versions.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Reactor, ReactorContext } from '../reactor.ts';
 import { putNode } from './nodes.ts';
@@ -59,10 +60,13 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
     assert(pass?.jobs[0]?.kind === job.kind, 'the writer runs the current job of the pass');
     // The scheduler's state has not changed since the pass started, so deciding now gives the same result.
     pass.decisions ??= decide(state, job, tx, context.now(), context.mapOrder(), ({ serviceId }) =>
-      context.simplified({
-        what: `the scheduler goes on, but that of Docker Engine 28.2.2 hangs at the placement preferences of ${tx.get('service', serviceId)?.spec.name}`,
-        remedy: 'use 28.3 or later',
-      }),
+      context.simplified(
+        {
+          what: `the scheduler goes on, but that of Docker Engine 28.2.2 hangs at the placement preferences of ${tx.get('service', serviceId)?.spec.name}`,
+          remedy: `use ${changedIn.placementLoop} or later`,
+        },
+        'placementLoop',
+      ),
     );
     for (; pass.done < pass.decisions.length; pass.done++) {
       if (tx.full) return 'again';

@@ -309,6 +309,7 @@ export const databases: Rows = {
     respondsAfter: '30s',
     stopsIn: '3s',
     ...databaseMember,
+    touchesHeap: true,
     dataOptions: 'path.data -Epath.data',
     dataOf: [
       [/^(?:library|elasticsearch)\/elasticsearch/, ['/usr/share/elasticsearch/data']],

@@ -95,6 +95,8 @@ export interface ImageKind {
 
   /** Several replicas form a cluster that replicates their data. */
   readonly isClustered?: true;
+  /** Its JVM runs with `-XX:+AlwaysPreTouch`, so it takes its whole initial heap at startup. */
+  readonly touchesHeap?: true;
   /** The options that make a single server a member of a cluster. */
   readonly clusteredWith?: RegExp;
   /** The options that keep a server from forming a cluster. */

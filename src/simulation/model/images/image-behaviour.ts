@@ -90,6 +90,7 @@ export interface ImageBehaviour {
     readonly milliCpus?: number;
     /** CPU time for each request. */
     readonly cpuPerRequest?: number;
+    /** If it is stated, it can run out (agent/memory.ts). */
     readonly memoryBytes?: number;
   };
   /** The program's log output. Times count from the start of the program. */

@@ -3,6 +3,7 @@
 
 import { second } from '../duration.ts';
 import type { ProxyProgram } from '../proxy/types.ts';
+import { initialHeap } from './heap.ts';
 import type { ImageBehaviour } from './image-behaviour.ts';
 
 /** Durations are microseconds. */
@@ -12,6 +13,8 @@ export interface ServiceProgram {
   /** Its image has a `HEALTHCHECK` of unknown settings, so its task starts only when it responds. */
   readonly startsWhenReady: boolean;
   readonly stop?: NonNullable<ImageBehaviour['stop']>;
+  /** The bytes that it uses, or `heap` for the initial heap that its options set. */
+  readonly memory?: number | 'heap';
   /** It is a job, and exits with 0 after this time. */
   readonly endsAfter?: number;
   /** It exits at startup unless one of these variables is set. Empty if it needs none. */
@@ -47,6 +50,8 @@ export function programBehaviour(
   const { startup, stop, needs, proxy, alwaysWorks } = program;
   const delaysStart = program.startsWhenReady && script.serves?.after === undefined;
   const after = delaysStart ? 0 : startup;
+  const memoryBytes =
+    program.memory === 'heap' ? initialHeap(invocation.env, invocation.argv) : program.memory;
   const run = runOf(program, invocation);
   return {
     ...(delaysStart && { start: { kind: 'time', time: startup } }),
@@ -56,6 +61,7 @@ export function programBehaviour(
     ...(needs && { needs }),
     ...(proxy && { proxy }),
     ...script,
+    ...(memoryBytes !== undefined && { usage: { memoryBytes, ...script.usage } }),
     serves: { after, ...script.serves },
   };
 }

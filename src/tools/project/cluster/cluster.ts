@@ -55,6 +55,7 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
   const resources = resourcesFor(
     configs.flatMap(({ services }) => [...services.values()]),
     machines.length,
+    settings,
   );
   const plugins = [...new Set(configs.flatMap(pluginsFor))];
   const nodes = machines.flatMap(({ name }): readonly (readonly [string, MachineRequest])[] => {
@@ -72,6 +73,7 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
   return {
     cluster: {
       ...size,
+      ...(settings.engine !== undefined && { engine: settings.engine }),
       ...(own.length > 0 && { names: { managers: namesOf('manager'), workers: namesOf('worker') } }),
       ...(nodes.length > 0 && { nodes: Object.fromEntries(nodes) }),
     },

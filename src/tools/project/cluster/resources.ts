@@ -1,8 +1,19 @@
-// Sizes the machines of a generated swarm for the reservations of the stack.
+// Sizes the machines of a generated swarm for the reservations of the stack, and the memory of its programs.
 
 import type { MachineRequest } from '../../../lab/setup/cluster.ts';
-import { mappingAt, mappingsAt, numberAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import {
+  mappingAt,
+  mappingsAt,
+  numberAt,
+  pairsAt,
+  stringAt,
+  stringsAt,
+} from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
+import { parseBytes } from '../../../simulation/model/encoding/size.ts';
+import type { Settings } from '../load/settings.ts';
+import { profileOf, settingsOfImage } from '../services/images.ts';
+import { memoryUse } from '../services/memory.ts';
 
 const gibibyte = 1024 ** 3;
 /** The default size of a simulated machine. Memory is in GiB. */
@@ -15,6 +26,7 @@ const defaultSize = { cpus: 4, memory: 8 };
 export function resourcesFor(
   services: readonly Mapping[],
   machines: number,
+  settings: Settings,
 ): { readonly machine: MachineRequest; readonly made: readonly string[] } {
   const requests = services.map((service) => {
     const deploy = mappingAt(service, 'deploy') ?? new Map();
@@ -35,7 +47,15 @@ export function resourcesFor(
     while (size < largest || size * Math.max(1, machines - 1) < 1.5 * all) size *= 2;
     return size;
   };
-  const [cpus, memory] = [needed('cpus'), needed('memory')];
+  // No container may be killed for a size that is only guessed: each machine holds all tasks, and their replacements.
+  const used = Math.ceil(
+    (2 * services.reduce((sum, service) => sum + usedBytes(service, settings), 0)) / gibibyte,
+  );
+  const [cpus, reserved] = [needed('cpus'), needed('memory')];
+  const memory =
+    settings.memory === undefined ? Math.max(reserved, used) : parseBytes(settings.memory) / gibibyte;
+  const isEnlarged =
+    cpus > defaultSize.cpus || (settings.memory === undefined && reserved > defaultSize.memory);
   const amounts = new Map<string, number>();
   for (const { generic } of requests)
     for (const { kind, amount } of generic) amounts.set(kind, (amounts.get(kind) ?? 0) + amount);
@@ -43,12 +63,23 @@ export function resourcesFor(
   const isDefault = cpus === defaultSize.cpus && memory === defaultSize.memory;
   return {
     machine: {
-      ...(!isDefault && { cpus, memory: `${memory}g` }),
+      ...(!isDefault && { cpus, memory: settings.memory ?? `${memory}g` }),
       ...(generic !== '' && { generic }),
     },
     made: [
-      ...(isDefault ? [] : [`machines with ${cpus} CPUs and ${memory} GiB, to fit the reservations`]),
+      ...(!isEnlarged ? [] : [`machines with ${cpus} CPUs and ${memory} GiB, to fit the reservations`]),
       ...(generic === '' ? [] : [`machines with ${generic}`]),
     ],
   };
+}
+
+/** What the tasks of a service use if they all run on one machine. */
+function usedBytes(service: Mapping, { images }: Settings): number {
+  const image = stringAt(service, 'image');
+  const use = memoryUse(profileOf(image, settingsOfImage(image, images)), {
+    env: pairsAt(service, 'environment').map(([name, value]) => `${name}=${value}`),
+    command: stringsAt(service, 'entrypoint'),
+    args: stringsAt(service, 'command'),
+  });
+  return (use?.bytes ?? 0) * (numberAt(mappingAt(service, 'deploy') ?? new Map(), 'replicas') ?? 1);
 }

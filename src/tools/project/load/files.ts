@@ -14,6 +14,8 @@ import { defaultStackName, isStackName } from './stack-name.ts';
 import type { Source } from './written.ts';
 
 export interface StackOptions {
+  /** The version of Docker Engine on every machine, such as `29`, whatever the files say. */
+  readonly engine?: string | undefined;
   /** The file of docker output that describes a real swarm. */
   readonly swarm?: string | undefined;
   /** The project from which a script or scenario starts. */

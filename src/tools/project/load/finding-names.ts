@@ -16,6 +16,7 @@ export const findingNames = [
   'data-swapped',
   'data-left-behind',
   'replicas-diverge',
+  'out-of-memory',
   'promise-broken',
   'members-apart',
   'no-majority',

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
+import { withEngine } from '../../../lab/setup/cluster.ts';
 import { printErrorOnce } from '../../io/output.ts';
 import { clusterFromFile } from '../../io/swarm-file.ts';
 import { neededFrom, objectText } from '../cluster/externals.ts';
@@ -45,8 +46,8 @@ export interface ReadOptions {
  * @throws ScenarioFailure if a file cannot be read, or has a mistake
  */
 export function readProject(paths: readonly string[], given: StackOptions, how: ReadOptions = {}): Project {
-  const { swarm, name, envFile, project } = given;
-  const options = { swarm, name, envFile, project };
+  const { swarm, name, envFile, project, engine } = given;
+  const options = { swarm, name, envFile, project, engine };
   const [path = swarm] = paths;
   if (path === undefined) throw new ScenarioFailure('give a file, or a real swarm with --swarm');
   const { read = readSourceFile, root = folderOf(path), isRedeployed = false } = how;
@@ -55,7 +56,7 @@ export function readProject(paths: readonly string[], given: StackOptions, how: 
     ...stackFileOf([read(first), ...overrides.map(read)], { envFile, name: stack }),
     folder: posix.join(folder, ...relative(root, dirname(first)).split(sep)),
   });
-  let cluster = swarm === undefined ? undefined : clusterFromFile(swarm, '--swarm');
+  let cluster = swarm === undefined ? undefined : withEngine(clusterFromFile(swarm, '--swarm'), engine);
   const stacks: StackText[] = [];
   for (const own of stacksAt(paths, name, load)) {
     const placed = cluster && inSwarm(own, cluster);

@@ -16,6 +16,7 @@ import {
   time,
 } from '../../../lab/base/validate.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
+import { checkEngine } from '../../../lab/setup/cluster.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import type { PathScope, StorageSettings } from '../services/storage.ts';
@@ -33,6 +34,10 @@ export interface Settings {
   readonly addresses?: Readonly<Record<string, string>>;
   readonly managers?: number;
   readonly workers?: number;
+  /** The version of Docker Engine, such as 29. */
+  readonly engine?: string | number;
+  /** That of each machine, such as `4g`. */
+  readonly memory?: string;
   /** The subnet of the ingress network, such as `10.11.0.0/16`. Default: docker's, a /24. */
   readonly ingress?: string;
   /** By image name without tag, as the stack file has it. */
@@ -63,6 +68,7 @@ interface ImageYaml {
   readonly responds_after?: string;
   /** The released name of `responds_after`. */
   readonly answers_after?: string;
+  readonly memory?: string;
   readonly stops_in?: string;
   readonly data?: readonly string[];
   readonly writer?: 'single' | 'own' | 'any';
@@ -76,7 +82,7 @@ interface AcceptanceYaml extends Partial<Acceptance> {
   readonly weakness?: Acceptance['finding'];
 }
 
-interface SettingsYaml extends Pick<Settings, 'stacks' | 'addresses'> {
+interface SettingsYaml extends Pick<Settings, 'stacks' | 'addresses' | 'engine' | 'memory'> {
   readonly needs?: Readonly<Record<string, readonly unknown[]>>;
   readonly managers?: number;
   readonly workers?: number;
@@ -98,6 +104,15 @@ const stops: Check = (what, value) => (value === 'ignores' ? undefined : time(wh
 const machineCount: Check = (place, value) => {
   if (!Number.isInteger(value) || Number(value) < 1)
     throw new ScenarioFailure(`${place} must be the number of machines with this label, from 1`);
+};
+
+const memorySize: Check = (place, value) => {
+  if (
+    typeof value !== 'string' ||
+    !/^\d{1,6}(?:\.\d+)? ?[mg](?:i?b)?$/i.test(value) ||
+    Number.parseFloat(value) === 0
+  )
+    throw new ScenarioFailure(`${place} must be a size with its unit, such as 900m or 4g`);
 };
 
 const subnet: Check = (place, value) => {
@@ -140,12 +155,15 @@ const check = options<SettingsYaml>({
   addresses: checkAddresses,
   managers: number,
   workers: number,
+  engine: checkEngine,
+  memory: memorySize,
   ingress: subnet,
   images: mapOf(
     options<ImageYaml>({
       responds_after: time,
       answers_after: time,
       stops_in: stops,
+      memory: memorySize,
       data: list(text),
       writer: oneOf('single', 'own', 'any'),
       healthcheck: boolean,
@@ -280,6 +298,7 @@ function imageSettingsOf(place: string, image: ImageYaml): ImageSettings {
   return {
     ...(respondsAfter !== undefined && { respondsAfter }),
     ...(stops_in !== undefined && { stopsIn: stops_in }),
+    ...(image.memory !== undefined && { memory: image.memory }),
     ...(data !== undefined && { data }),
     ...(writer !== undefined && { writer }),
     ...(healthcheck !== undefined && { hasHealthCheck: healthcheck }),

@@ -2,6 +2,7 @@
 
 import type { ProgramScript } from '../../../lab/setup/program.ts';
 import { routingScript } from '../routes/routes.ts';
+import { memoryOf } from './memory.ts';
 import { unkeptPath } from './persistence.ts';
 import { clusterOf, type StackService } from './services.ts';
 import { volumeSharers } from './sharing.ts';
@@ -16,6 +17,7 @@ export function programOf(service: StackService, all: readonly StackService[]): 
     listensAfter: profile.respondsAfter,
     startsWhenReady: profile.hasHealthCheck === true && profile.healthCheck === undefined,
     stop: profile.stopsIn,
+    ...(memoryOf(service) && { memory: profile.stated.memory ?? 'heap' }),
     ...(ends(service) && { endsAfter: jobTime }),
     // A mount may have the data already, which the assumptions then state.
     requires: data.length === 0 ? missingVariables : [],

@@ -22,6 +22,8 @@ export interface ImageSettings {
   readonly respondsAfter?: string;
   /** The time from the stop signal to the exit, or `ignores` if the program has to be killed. */
   readonly stopsIn?: string;
+  /** The memory that the program uses, such as `900m`. */
+  readonly memory?: string;
   /** The directories with persistent data. Empty for a stateless image. */
   readonly data?: readonly string[];
   /** How many processes may use the data at the same time. */

@@ -80,6 +80,10 @@ export function adviceFor(
       return 'check that the proxy runs on a manager, that no two services define a router of one name, and that each service shares a network with what it needs';
     case 'stale-addresses':
       return 'let the proxy use the virtual IP (lbswarm, without sticky sessions) or retry, or keep serving after the stop signal until its next poll';
+    case 'out-of-memory':
+      return cause.includes('limits')
+        ? 'raise the memory limit, or make the program use less, as with a smaller heap'
+        : 'set resources.reservations.memory of each service to what it uses, so that a task goes only where it fits';
     case 'no-room':
       return 'add a machine, or lower the reservations or placement limits if they are higher than needed';
     case 'no-shared-network':

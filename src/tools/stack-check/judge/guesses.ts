@@ -5,6 +5,7 @@ import { listOf } from '../../../lab/base/wording.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
 import { untagged } from '../../project/services/images.ts';
+import { memoryOf } from '../../project/services/memory.ts';
 import {
   hasHealthCheck,
   hasHostPort,
@@ -25,6 +26,11 @@ function guess(isGuessed: boolean, text: string, at: readonly string[], value: C
 
 function imageKey({ image }: StackService, key: string): readonly string[] {
   return ['images', untagged(image), key];
+}
+
+export function heapGuess(service: StackService): readonly Guess[] {
+  const text = `${service.name} uses its whole initial heap`;
+  return guess(memoryOf(service)?.isGuessed === true, text, imageKey(service, 'memory'), '128m');
 }
 
 export function startupGuess(service: StackService): readonly Guess[] {

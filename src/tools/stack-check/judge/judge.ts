@@ -4,6 +4,7 @@
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { findingNames } from '../../project/load/finding-names.ts';
+import { memoryKillOf } from '../../project/services/memory.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
 import type { Finding } from '../finding.ts';
@@ -12,6 +13,7 @@ import type { TrialResult } from '../trials/strategy.ts';
 import { failingAddress } from './addresses.ts';
 import { cellOf } from './cells.ts';
 import { dataLost, splitVolume, twoWriters } from './data.ts';
+import { outOfMemory } from './memory.ts';
 import { missingPath, pathOnSeveralMachines } from './paths.ts';
 import { ignoredLabels, proxyNetwork, staleAddresses } from './proxy.ts';
 import { recovery } from './recovery.ts';
@@ -130,11 +132,17 @@ function judgeRelease(service: StackService, result: TrialResult): readonly Judg
 function judgeService(
   service: StackService,
   result: TrialResult,
-  { services, failed, starved }: SettledSwarm,
+  { services, failed, starved, session }: SettledSwarm,
   swarm: Surroundings,
 ): JudgedTrial {
   const { trial, observed } = result;
   const only = (judgement: Judgement): JudgedTrial => ({ result, judgements: [judgement] });
+  const kill =
+    trial.group === 'deploy'
+      ? memoryKillOf(service, session.swarm)
+      : observed.services.get(service.name)?.memoryKill;
+  // The outage that follows would be reported once more, with a wrong cause.
+  if (kill !== undefined) return only(outOfMemory(service, kill, services));
   const error = failed.get(service.name);
   if (error !== undefined)
     return only(trial.group === 'deploy' ? neverUp(service, error, swarm) : blocked('it never comes up'));

@@ -9,6 +9,10 @@ export const ruleTexts: Readonly<Record<Rule, readonly [summary: string, remedy:
     'The service does not run even without a failure',
     'Correct what the message names: the placement, the reservations, the start period of the health check, or a missing variable',
   ],
+  'out-of-memory': [
+    'The kernel kills a container, at its memory limit or on a full machine',
+    'Raise the limit, or reserve the memory that each service uses',
+  ],
   'network-full': [
     'A network has no address left for new tasks',
     'Give the network a larger subnet, or divide the services among several networks',

@@ -4,6 +4,7 @@
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { ConvergenceCache } from '../../../lab/observe/converged.ts';
 import { type Harm, outageHarm } from '../../../lab/observe/harm.ts';
+import type { MemoryKill } from '../../../lab/observe/memory.ts';
 import { servicePrograms, startedContainers } from '../../../lab/observe/programs.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import {
@@ -19,6 +20,7 @@ import { majority } from '../../../simulation/raft/quorum.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { isUp, sampleInterval } from '../../project/deploy/settle.ts';
 import { taskError } from '../../project/deploy/task-error.ts';
+import { memoryKillOf } from '../../project/services/memory.ts';
 import { needsExclusiveAccess, type StackService, startsFirst } from '../../project/services/services.ts';
 import type { Storage } from '../../project/services/storage.ts';
 import type { RequestStats } from '../result.ts';
@@ -44,6 +46,8 @@ export interface ServiceObservation {
   readonly update: UpdateState | undefined;
   /** The error of the first task that a machine rejected; empty if none was. */
   readonly rejection: string;
+  /** The first time that the kernel killed one of its containers. */
+  readonly memoryKill: MemoryKill | undefined;
   /** What was missing when a step ended; undefined if the service had recovered by itself. */
   readonly shortfall: Shortfall | undefined;
 }
@@ -89,6 +93,7 @@ export class ServiceObserver {
   #harmAtEnd: Harm | undefined;
   #overlap: Overlap | undefined;
   #rejection = '';
+  #memoryKill: MemoryKill | undefined;
   #shortfall: Shortfall | undefined;
 
   /** @param all the observed services of the stack */
@@ -162,6 +167,7 @@ export class ServiceObserver {
       ({ meta, status }) => meta.createdAt >= this.#began && status.state === TaskState.Rejected,
     );
     this.#rejection ||= rejected?.status.err ?? '';
+    this.#memoryKill ??= memoryKillOf(this.service, this.#swarm, this.#began);
     if (this.#isStable) return;
     if (!this.#running.isMet) this.#harmAtEnd ??= outageHarm(this.#swarm, this.service.fullName);
     const pending = tasks.filter(
@@ -187,6 +193,7 @@ export class ServiceObserver {
       losses: [...this.#losses.values()],
       overlap: this.#overlap,
       update: state?.get('service', this.service.id)?.updateStatus?.state,
+      memoryKill: this.#memoryKill,
       rejection: this.#rejection,
       shortfall: this.#shortfall,
     };

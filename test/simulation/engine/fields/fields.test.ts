@@ -68,7 +68,9 @@ describe.each(tables)('$route ($title)', (table) => {
       refused,
       rejected.map(([sample]) => sample),
     );
-    expect(fieldsOf(table.type).filter((field) => !sent.has(field))).toEqual([]);
+    // ../releases.test.ts has the fields of later engines.
+    const later = ['TaskTemplate.Resources.SwapBytes', 'TaskTemplate.Resources.MemorySwappiness'];
+    expect(fieldsOf(table.type).filter((field) => !sent.has(field) && !later.includes(field))).toEqual([]);
   });
 
   test('every sample has its outcome', () => {

@@ -7,6 +7,7 @@ import type { Flag } from '../../../../src/simulation/docker/command-line/flag.t
 import { emptyConfig } from '../../../../src/simulation/docker/process.ts';
 import { root } from '../../../../src/simulation/docker/root.ts';
 import type { Endpoint, Response } from '../../../../src/simulation/engine/http.ts';
+import { defaultRelease, isOlder } from '../../../../src/simulation/model/engine-versions.ts';
 import { type ProcessOptions, type ProcessOutput, runProcess } from '../../docker/run-process.ts';
 import { drive, epoch } from '../drive.ts';
 import {
@@ -176,6 +177,8 @@ test('every flag has an effect, is refused, or is listed on the fidelity page', 
     expect.soft(commandLines, 'a command needs a line').toHaveProperty([path]);
     const words = (text = ''): readonly string[] => text.split(' ').filter((word) => word !== '');
     const without = flags.filter((flag) => {
+      // ../releases.test.ts has the flags of later clients.
+      if (flag.version !== undefined && isOlder(defaultRelease.api.newest, flag.version)) return false;
       const line = flagLines[`${path} --${flag.name}`.trim()] ?? `@ ${commandLines[path]}`;
       const given = (word: string): string =>
         word === '@' ? argumentOf(flag) : `--${flag.name}=${word.slice(1)}`;

@@ -1,0 +1,52 @@
+// One lost machine overfills the others, and reservations prevent it.
+//
+// Three workers have 4 GiB each. Two run a replica of api (2 GiB), and the third the database (3 GiB). The scheduler
+// does not know what programs use, so it moves a lost replica next to the database, and the kernel kills the larger one.
+// With reservations, the replica goes where it fits.
+
+import type { Lab, Scenario } from 'swarmlab';
+
+const machine = { memory: '4g' };
+const cluster = { managers: 1, workers: 3, nodes: { worker1: machine, worker2: machine, worker3: machine } };
+
+/** @returns how many tasks of each service the kernel has killed */
+function loseWorker(lab: Lab, reserves: boolean): { readonly db: number; readonly api: number } {
+  lab.image('db:1', { usage: { memory: '3g' } });
+  lab.image('api:1', { usage: { memory: '2g' } });
+  lab.service.create('db', {
+    image: 'db:1',
+    constraints: ['node.hostname==worker1'],
+    ...(reserves && { reserveMemory: '3g' }),
+  });
+  lab.untilConverged('db');
+  lab.service.create('api', {
+    image: 'api:1',
+    replicas: 2,
+    constraints: ['node.role==worker'],
+    ...(reserves && { reserveMemory: '2g' }),
+  });
+  lab.untilConverged('api');
+  lab.crash('worker3');
+  lab.wait('1m');
+  const killed = (service: string): number =>
+    lab.tasks(service).filter(({ error }) => error.includes('(137)')).length;
+  return { db: killed('db'), api: killed('api') };
+}
+
+export default [
+  {
+    title: 'Memory cascade: a lost worker takes down the database on another one',
+    cluster,
+    script(lab) {
+      lab.expect('the kernel has killed the database more than once', loseWorker(lab, false).db > 1);
+    },
+  },
+  {
+    title: 'Memory cascade: reservations keep the replacement away from the database',
+    cluster,
+    script(lab) {
+      lab.expectEqual('the killed tasks', loseWorker(lab, true), { db: 0, api: 0 });
+      lab.expectEqual('the containers of worker2', lab.containers('worker2').length, 2);
+    },
+  },
+] satisfies Scenario[];

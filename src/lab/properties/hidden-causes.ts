@@ -1,0 +1,51 @@
+// What a violation rests on that neither its condition nor the errors of tasks show.
+
+import { ownerOf } from '../../simulation/agent/container.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { changedIn, type EngineChange } from '../../simulation/model/engine-versions.ts';
+import { readClock } from '../../simulation/sim/clock.ts';
+import { findBug, hasLateHealthCheck } from '../observe/engine-bugs.ts';
+import { memoryKillsSince, memoryKillText } from '../observe/memory.ts';
+import { type Condition, isAboutRequests } from './conditions/condition.ts';
+import { servicesBehind } from './dependencies.ts';
+
+/** A condition is not evaluated all the time, so its outage can begin this long after its cause. */
+const detectionTime = 5 * second;
+
+/** Clauses for the verdict of a condition that has been false since a virtual time. */
+export function hiddenCauses(swarm: Swarm, condition: Condition, since: number): readonly string[] {
+  const { world } = swarm;
+  const subjects = servicesBehind(condition, swarm);
+  if (subjects === undefined && condition.kind !== 'all converged') return [];
+  const isSubject = (service: string): boolean => subjects?.includes(service) ?? true;
+  const kills = memoryKillsSince(swarm, since - detectionTime).filter(({ owner }) => isSubject(owner));
+  const causes = new Set(kills.slice(0, 1).map(memoryKillText));
+  const needed = new Set<string>();
+  for (const { name: host } of swarm.machines) {
+    const now = readClock(world.hostOf(host).clock, world.now);
+    for (const container of swarm.memoryOf(host)?.daemon.containers.values() ?? []) {
+      const owner = ownerOf(container);
+      if (!isSubject(owner)) continue;
+      for (const need of container.behaviour.needs?.services ?? []) needed.add(need.name);
+      if (hasLateHealthCheck(container, now))
+        causes.add(`${bugText('lateHealthCheck')} delays the health check of ${owner}`);
+    }
+  }
+  const store = swarm.state();
+  for (const service of store?.list('service') ?? []) {
+    const { name: own, task } = service.spec;
+    const usesPorts = isAboutRequests(condition) && isSubject(own);
+    const usesAlias = task.networks.some(({ aliases }) => aliases.some((alias) => needed.has(alias)));
+    const what = usesPorts || usesAlias ? findBug(world, store, service)?.what : undefined;
+    if (what === 'ports' && usesPorts)
+      causes.add(`${bugText('stalePorts')} keeps the ports of ${own} closed`);
+    if (what === 'aliases' && usesAlias)
+      causes.add(`${bugText('staleAliases')} keeps the old aliases of ${own}`);
+  }
+  return [...causes];
+}
+
+function bugText(fix: EngineChange): string {
+  return `a bug that Docker Engine ${changedIn[fix]} has fixed`;
+}

@@ -1,0 +1,29 @@
+// A service that the kernel kills, at its memory limit or on a full machine.
+
+import type { MemoryKill } from '../../../lab/observe/memory.ts';
+import { memoryOf } from '../../project/services/memory.ts';
+import type { StackService } from '../../project/services/services.ts';
+import { heapGuess } from './guesses.ts';
+import type { Violation } from './violation.ts';
+
+export function outOfMemory(
+  service: StackService,
+  { machine, isAtLimit }: MemoryKill,
+  all: readonly StackService[],
+): Violation {
+  const uses = `it uses ${mebibytes(memoryOf(service)?.bytes ?? 0)}`;
+  return {
+    name: 'out-of-memory',
+    promise: 'back',
+    breaks: `${service.name} runs out of memory and is killed`,
+    why: isAtLimit
+      ? `${uses}, and its memory limit is ${mebibytes(service.spec.task.limits.memoryBytes)}`
+      : `${uses}, and ${machine} gets more tasks than fit, because the scheduler counts only reservations`,
+    cause: ['deploy', 'resources', isAtLimit ? 'limits' : 'reservations'],
+    guesses: (isAtLimit ? [service] : all).flatMap(heapGuess),
+  };
+}
+
+function mebibytes(bytes: number): string {
+  return `${Math.ceil(bytes / 1024 ** 2)} MiB`;
+}
