@@ -45,7 +45,7 @@ function traefikPrefix({ service: { spec } }: FixContext, { labels }: ProxyLink)
 }
 
 function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
-  const { spec, key: name, fullName } = context.service;
+  const { spec, fullName } = context.service;
   // Sticky sessions need the addresses of the tasks.
   if (spec.endpoint?.mode === 'dnsrr' || spec.labels.some(([key]) => /\.sticky|lb_policy/.test(key)))
     return [];
@@ -63,7 +63,7 @@ function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
     {
       changes,
       commands: [],
-      price: `swarm balances connections instead of requests, so the replicas of ${name} may get uneven load`,
+      price: 'swarm balances connections instead of requests, so replicas may get uneven load',
     },
   ];
 }

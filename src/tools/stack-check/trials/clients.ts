@@ -90,9 +90,11 @@ export class Clients {
   /** A container that can reach the service, on a machine that the trial does not affect. */
   #sparedNeighbour(spared: readonly string[]): RunningContainer | undefined {
     const tracker = ContainerTracker.of(this.#swarm);
-    return this.#neighbours
-      .flatMap(({ fullName }) => tracker.list(fullName))
-      .find(({ machine }) => spared.includes(machine));
+    for (const { fullName } of this.#neighbours) {
+      const found = tracker.list(fullName).find(({ machine }) => spared.includes(machine));
+      if (found !== undefined) return found;
+    }
+    return undefined;
   }
 
   get measured(): RequestStats {
