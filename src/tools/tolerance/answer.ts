@@ -173,13 +173,14 @@ function propertyAnswer(
   const { text, within, baseline, flags } = property;
   const replayOf = ({ seed, faults }: RunIdentity): string => replayLine(plan, { ...flags, seed, faults });
   const exampleOf = (set: FailureSet, run: Failure & RunIdentity) => {
-    const { verdict, cause, causeKind, hop, seed, faults, at, ownMachine } = run;
+    const { verdict, cause, causeKind, harm, hop, seed, faults, at, ownMachine } = run;
     return {
       set,
       verdict,
       cause,
       ...(causeKind && { causeKind }),
       ...(hop && { hop }),
+      ...(harm && { harm }),
       seed,
       faults,
       at,

@@ -5,9 +5,16 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import { checkCommand } from '../../../src/apps/cli/check/check.ts';
+import { enterProject } from '../../../src/apps/cli/enter-project.ts';
 import { runCommand } from '../../../src/apps/cli/run/run.ts';
+import { startedContainers } from '../../../src/lab/observe/programs.ts';
+import { readPlan } from '../../../src/lab/session/plan/read.ts';
+import { Session } from '../../../src/lab/session/session.ts';
 import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts';
+import { recordFile } from '../../../src/tools/project/record-file.ts';
 import { toleranceText } from '../../../src/tools/report/tolerance-content.ts';
+import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
+import { runTest } from '../../../src/tools/run/test.ts';
 import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { check, fileOf, found, postgres } from '../stack-check/checks.ts';
@@ -190,4 +197,27 @@ volumes: { rows: {} }`),
   expect(weaknesses.map(({ mend }) => mend?.changes.map(({ at }) => `${at[1]} ${at.at(-1)}`))).toEqual([
     ['db constraints', 'api max_attempts'],
   ]);
+});
+
+test('data in a container is lost with it, also if no other takes its place', async () => {
+  const root = folderWith({
+    'shop.yml': `services: { db: { ${postgres}, deploy: { mode: global } } }`,
+    'swarmlab.yml': small,
+  });
+  const { properties } = await tolerance(root, search);
+  expect(properties.flatMap(({ counterexamples }) => counterexamples)).toMatchObject([
+    { set: ['worker1'], harm: 'data is lost' },
+  ]);
+});
+
+test('the shell, the server and the playground start with all stacks', async () => {
+  const root = folderWith(site);
+  const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
+  await enterProject(session, root, {});
+  const { session: replayed } = await runTest({
+    workload: planWorkload(readPlan((await recordFile(root)).text)),
+    seed: '1',
+  });
+  for (const { swarm } of [session, replayed])
+    expect(['data_db', 'shop_web'].map((name) => startedContainers(swarm, name).length)).toEqual([1, 2]);
 });

@@ -220,7 +220,7 @@ test.each([
   [[small], { maxRuns: 34 }, 'this needs up to 35 runs, and the limit is 34: lower --up-to'],
   [[small], { upTo: 0 }, 'upTo must be a whole number from 1'],
   [[small], { seeds: [] }, 'give at least one seed'],
-  [[small], { name: 'shop' }, 'only a stack file takes'],
+  [[small], { name: 'shop' }, 'only a stack file or a project takes'],
   [[small, 'docker service crate', 'true'], {}, 'failed, and not because of a fault'],
   [[small, 'exit 3'], {}, 'fails even without faults'],
 ])('%j with %j is refused', async (lines, options, message) => {

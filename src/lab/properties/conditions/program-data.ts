@@ -7,7 +7,7 @@ import type { ServiceProgram } from '../../../simulation/model/images/service-pr
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
-import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
+import { ContainerTracker, type RunningContainer, runsOn } from '../../observe/running.ts';
 import { lossText, type Reader } from './keeps-data.ts';
 import type { Probe } from './probe.ts';
 
@@ -90,12 +90,13 @@ export function programDataProbe(
       : slots.size - all.filter((loss) => loss.path === path).length >= majority(slots.size);
 
   /** Such data does not wait for its machine. A frozen machine still has its containers. */
-  const endedWithContainers = (): readonly DataLoss[] =>
-    [...places].flatMap(([path, known]) =>
-      known.some(({ machine }) => swarm.world.isPaused(machine))
-        ? []
-        : known.flatMap((place) => ('task' in place ? { path, running: place } : [])),
+  const endedWithContainers = (): readonly DataLoss[] => {
+    const exists = ({ task, machine }: Reader): boolean =>
+      swarm.world.isPaused(machine) || runsOn(swarm.world, machine, task.id);
+    return [...places].flatMap(([path, known]) =>
+      known.flatMap((place) => ('task' in place && !exists(place) ? { path, running: place } : [])),
     );
+  };
 
   const losses = (): readonly DataLoss[] => {
     if (version === tracker.version) return current;
@@ -103,7 +104,8 @@ export function programDataProbe(
     const all = tracker.list(service).flatMap(lossesOf);
     copyAmongPeers();
     current = peers.length === 0 ? all : all.filter((loss) => !isRestored(loss, all));
-    if ([service, ...peers].every((name) => tracker.list(name).length === 0)) current = endedWithContainers();
+    if (peers.every((peer) => tracker.list(peer).length === 0))
+      current = [...current, ...endedWithContainers()];
     return current;
   };
 
