@@ -33,10 +33,10 @@ test('CPU follows the rate of requests, and falls with more replicas', async () 
 });
 
 test('limits cap CPU and memory, and CPU recovers after the load', async () => {
-  const { run, percents } = await loaded('--limit-cpu 0.25 --limit-memory 100m');
+  const { run, percents } = await loaded('--limit-cpu 0.25 --limit-memory 200m');
   await run('lab load manager1:8080 --rate 100 --for 10s & sleep 2');
   expect(await run("docker stats --no-stream --format '{{.CPUPerc}} {{.MemUsage}} {{.MemPerc}}'")).toBe(
-    '25.00% 100MiB / 100MiB 100.00%\n',
+    '25.00% 200MiB / 200MiB 100.00%\n',
   );
   await run('sleep 9');
   expect(await percents()).toEqual([5]);
