@@ -1,8 +1,10 @@
 // The properties of an exported test, each with what swarmlab predicts for it.
 
-import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
+import { entranceOf } from '../../lab/observe/request-routes.ts';
+import { isAboutRequests, type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { minute } from '../../simulation/model/duration.ts';
+import { formatWebAddress } from '../../simulation/model/networking/web-address.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { judge, type Verdict } from '../sweep/judge.ts';
 import type { RunOutcome, RunVerdict } from '../sweep/outcome.ts';
@@ -27,7 +29,13 @@ export function propertiesOf(
       if (result === undefined) return [];
       const { operator, condition } = parseProperty(text);
       // The properties of a stack name its services without the stack's name.
-      const service = serviceOf(condition) && result.service;
+      const fullName = serviceOf(condition) && result.service;
+      // A service behind a proxy stands for its address.
+      const entrance =
+        fullName && isAboutRequests(condition)
+          ? entranceOf({ ...condition, service: fullName }, run.session.swarm)
+          : undefined;
+      const service = entrance?.address ? formatWebAddress(entrance.address) : fullName;
       const named = service !== undefined && 'service' in condition ? { ...condition, service } : condition;
       return { text, operator, condition: named, within: result.within, verdict };
     },

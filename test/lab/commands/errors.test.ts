@@ -128,7 +128,7 @@ describe('a failed command exits with 1', () => {
       'there is no machine nosuch: service names resolve only inside containers, so use --from',
     ],
     ['load worker1:99999', 'a port must be a number from 1 to 65535'],
-    ['load http://worker1', 'requests go to something like worker2:8080 or db'],
+    ['load ftp://worker1', 'requests go to something like worker2:8080 or db'],
     ['load worker1:8080 --from nosuch', 'no machine and no container is called nosuch'],
     ['wait 5', 'missing unit in duration "5"'],
     ['wait soon', '"soon" is not a condition'],

@@ -13,6 +13,7 @@ import { stackHtml } from '../../../src/tools/report/stack.ts';
 import { toleranceText } from '../../../src/tools/report/tolerance-content.ts';
 import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { captured } from '../../apps/cli/captured.ts';
+import { isFullRun } from '../../full-run.ts';
 import { check, fileOf, graded, postgres } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
@@ -120,7 +121,11 @@ test.each([
   ['proxy-ignores-labels', web(rule()), 'traefik.http.services.shop-web.loadbalancer.server.port=80'],
   ['stale-addresses', web(labels, ...continuous), 'traefik.swarm.lbswarm=true'],
 ])('%s has a verified fix: %s', async (name, service, label) => {
-  const result = await checkAndFix(fileOf(stack(traefik, service)), { managers: 1, workers: 0 });
+  const result = await checkAndFix(fileOf(stack(traefik, service)), {
+    managers: 1,
+    workers: 0,
+    groups: new Set(['new image']),
+  });
   expect(graded(result)).toEqual([`error ${name} web`]);
   expect(result.weaknesses[0]?.mend?.changes.at(-1)?.value).toBe(label);
 });
@@ -155,6 +160,7 @@ test.each([
   expect(toleranceText(await tolerance(file, { upTo: 1, seeds: [1], spare: ['managers'] }))).toContain(
     `http://a.test  ${answer}  kept`,
   );
+  if (!isFullRun) return;
   const { out } = await captured(() =>
     campaignCommand(file, { seeds: ['1'], workers: 1, faultKinds: ['crash'], spare: ['managers'] }),
   );

@@ -185,13 +185,14 @@ function explainHop(record: RunRecord, request: Request, broken: BrokenHop, outc
       ? diagnoseNetworkFault(record, [request], trials, worldWithClient(record, request))
       : undefined;
   const changes = service && hop.problem === 'stale address' ? changesBefore(record, service, request) : [];
+  const own = ownLinks(request);
   const causes = why?.chain ?? fault?.causes.map((cause) => rootLink(record, cause)) ?? changes;
   return {
     ...(why ?? (fault && { rule: fault.rule, youCan: fault.youCan })),
     ...(rule && { rule }),
     subject: 'request',
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
-    chain: chainOf([...causes, ...links, ...ownLinks(request)]),
+    chain: chainOf([...causes, ...own.slice(0, -1), ...links, ...own.slice(-1)]),
   };
 }
 

@@ -45,7 +45,7 @@ function traefikPrefix({ service: { spec } }: FixContext, { labels }: ProxyLink)
 }
 
 function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
-  const { spec, fullName } = context.service;
+  const { spec } = context.service;
   // Sticky sessions need the addresses of the tasks.
   if (spec.endpoint?.mode === 'dnsrr' || spec.labels.some(([key]) => /\.sticky|lb_policy/.test(key)))
     return [];
@@ -54,7 +54,7 @@ function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
       ? spec.labels.flatMap(([key, value]) => {
           const byName = value.replace(
             /\{\{\s*upstreams\s*(\d*)\s*\}\}/,
-            (_, port: string) => `${fullName}:${port || 80}`,
+            (_, port: string) => `{{.Spec.Name}}:${port || 80}`,
           );
           return byName === value ? [] : setLabel(context, key, byName);
         })

@@ -20,5 +20,7 @@ services:
       labels:
         - traefik.enable=true
         - traefik.http.routers.whoami.rule=Host(`${DOMAIN:?say which domain}`)
+        - traefik.http.services.whoami.loadbalancer.server.port=80
+        - traefik.swarm.lbswarm=true
 volumes:
   letsencrypt:

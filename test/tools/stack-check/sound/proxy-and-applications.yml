@@ -23,6 +23,8 @@ services:
       replicas: 3
       labels:
         traefik.http.routers.shop.rule: Host(`shop.example.com`)
+        traefik.http.services.shop.loadbalancer.server.port: 3000
+        traefik.swarm.lbswarm: "true"
       update_config:
         order: start-first
         failure_action: rollback
