@@ -197,7 +197,7 @@ describe('a container', () => {
 test.each([
   [(lab: Lab) => lab.request('worker9:80'), 'there is no machine worker9'],
   [(lab: Lab) => lab.request('db', { from: 'api.1' }), 'no machine and no container is called api.1'],
-  [(lab: Lab) => lab.request('http://x'), 'requests go to something like worker2:8080 or db'],
+  [(lab: Lab) => lab.request('ftp://x'), 'requests go to something like worker2:8080 or db'],
   [(lab: Lab) => lab.traffic({ to: 'worker1:80', perSecond: 0 }), 'perSecond must be a whole number from 1'],
   [(lab: Lab) => lab.traffic({ to: 'worker1:80', every: '0s' }), 'every must be greater than 0'],
   [(lab: Lab) => lab.request('worker1:80', { timeout: '0s' }), 'a timeout must be greater than 0'],
