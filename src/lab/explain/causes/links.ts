@@ -87,8 +87,8 @@ function imageBehaviour(
   const { run, health } = behaviour ?? {};
   const name = record.taskNameOf(taskId);
   const image = shortImage(record.imageOf(taskId));
-  if (what === 'memory-limit') return msg('memoryLimitReached', name);
-  if (what === 'machine-memory') return msg('machineOutOfMemory', to, name);
+  if (what === 'memory-limit') return msg('memoryLimitReached', name, image);
+  if (what === 'machine-memory') return msg('machineOutOfMemory', name, image, to);
   if (what === 'ended' && run?.kind === 'out-of-memory') {
     return msg('imageOutOfMemory', name, duration(run.after), image);
   }

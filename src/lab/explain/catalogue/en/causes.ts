@@ -27,10 +27,10 @@ export const causes = {
     `The dispatcher times out waiting for ${node}: no heartbeat for ${silent}.`,
   imageOutOfMemory: (task: string, after: string, image: string) =>
     `${task} runs out of memory after ${after} with image ${image}: the kernel kills it (OOM, exit code 137).`,
-  memoryLimitReached: (task: string) =>
-    `${task} needs more memory than its limit: the kernel kills it (OOM, exit code 137).`,
-  machineOutOfMemory: (host: string, task: string) =>
-    `${host} runs out of memory: the kernel kills ${task} (OOM, exit code 137).`,
+  memoryLimitReached: (task: string, image: string) =>
+    `${task} exceeds its memory limit with image ${image}: the kernel kills it (OOM, exit code 137).`,
+  machineOutOfMemory: (task: string, image: string, host: string) =>
+    `${task} with image ${image} is killed: ${host} runs out of memory (OOM, exit code 137).`,
   imageExits: (task: string, image: string, code: number, after: string) =>
     `${task} runs image ${image}, which exits with code ${code} after ${after}.`,
   commandExits: (task: string, command: string, code: number) =>

@@ -24,8 +24,10 @@ export const causes: typeof english = {
   heartbeatTimeout: (node, silent) => zh`分发器为 ${node} 设置的定时器到期：${silent}没有心跳。`,
   imageOutOfMemory: (task, after, image) =>
     zh`${task} 运行镜像 ${image} ${after}后内存耗尽：内核将其终止（OOM，退出码 137）。`,
-  memoryLimitReached: (task) => zh`${task} 需要的内存超过了限制：内核将其终止（OOM，退出码 137）。`,
-  machineOutOfMemory: (host, task) => zh`${host} 内存耗尽：内核终止了 ${task}（OOM，退出码 137）。`,
+  memoryLimitReached: (task, image) =>
+    zh`${task} 运行镜像 ${image}，需要的内存超过了限制：内核将其终止（OOM，退出码 137）。`,
+  machineOutOfMemory: (task, image, host) =>
+    zh`${task}（镜像 ${image}）被内核终止：${host} 内存耗尽（OOM，退出码 137）。`,
   imageExits: (task, image, code, after) =>
     zh`${task} 运行镜像 ${image}，它在 ${after}后以退出码 ${code} 退出。`,
   commandExits: (task, command, code) => zh`${task} 的命令以退出码 ${code} 退出：${command}`,
