@@ -79,7 +79,7 @@ test('a setup that fails is not a pass', async () => {
 });
 
 test.each([
-  [{ replay: { seed: '1', faults: 'none' } }, 'needs `client`'],
+  [{ replay: { seed: '1', faults: 'none' } }, 'needs `managers` and `workers`'],
   [{ client: async () => {}, replay: { seed: '1', faults: 'none' } }, 'needs `managers` and `workers`'],
   [{ client: async () => {}, replay: { seed: '1', faults: 'crsh worker1' } }, 'did you mean crash?'],
 ])('%j is refused', (options, message) => {
