@@ -68,6 +68,12 @@ test.each(scenarioFiles.filter((name) => !(name in mistaken)))('%s', (name) => {
   }
 });
 
+// With these seeds it picks a machine that is off, and groups that are empty.
+test.each(['5', '6', '8'])('random-faults.ts with seed %s', (seed) => {
+  const outcomes = loadScenarios(`${folder}random-faults.ts`).map((each) => runScenario(each, { seed }));
+  expect(outcomes.map(({ failure }) => failure)).toEqual([undefined]);
+});
+
 test.each(Object.entries(mistaken))('%s fails only where it is mistaken', (name, expected) => {
   const failures = run(name).map(({ failure, promises }, i) =>
     failure?.replace(/^at [\d:.]+(?=: )/, `check ${promises + 1}`).slice(0, expected[i]?.length),

@@ -1,6 +1,7 @@
 // Commands that inject and clear machine, network and clock faults.
 
 import { atLeast, atMost, exactly, noArguments } from '../../simulation/docker/command-line/command.ts';
+import { ScenarioFailure } from '../base/failure.ts';
 import * as machine from '../operations/machine-faults.ts';
 import * as network from '../operations/network-faults.ts';
 import type { LinkOptions } from '../setup/link.ts';
@@ -9,8 +10,8 @@ import { clockSpeed, integerRange, percent, signedDuration, time } from './flag-
 
 const onMachines = { usage: 'NODE [NODE...]', arity: atLeast(1) };
 
-// `restart` and `resume` tell a user who has picked the wrong repair. Their methods leave such a machine as it is,
-// because released scenarios call both on all machines to undo their faults.
+// A command tells a user who has picked a machine or link on which it has no effect. Its method skips those, because
+// released scenarios pick their targets at random, and call `restart` and `resume` on all machines to undo faults.
 export const faults: readonly LabCommand[] = [
   {
     name: 'crash',
@@ -35,7 +36,10 @@ export const faults: readonly LabCommand[] = [
     ...onMachines,
     short: 'Freeze machines: they keep their state, but nothing runs',
     long: 'Incoming messages are queued until `lab resume`. To other machines, a frozen machine looks dead.',
-    run: ({ args, session }) => machine.pause(session, args),
+    run: ({ args, session }) => {
+      machine.requireOn(session, args);
+      machine.pause(session, args);
+    },
   },
   {
     name: 'resume',
@@ -71,7 +75,7 @@ export const faults: readonly LabCommand[] = [
     usage: 'NODE[,NODE...] NODE[,NODE...]',
     short: 'Drop all traffic from the first group of machines to the second (one-way)',
     arity: exactly(2),
-    run: (call) => network.cut(call.session, ...twoGroups(call)),
+    run: (call) => network.cut(call.session, ...endsOfLinks(call)),
   },
   {
     name: 'heal',
@@ -122,7 +126,7 @@ export const faults: readonly LabCommand[] = [
         usage: 'Maximum packet size in bytes; with 1400, large responses are lost',
       },
     ],
-    run: (call) => network.link(call.session, ...twoGroups(call), linkOptions(call)),
+    run: (call) => network.link(call.session, ...endsOfLinks(call), linkOptions(call)),
   },
   {
     name: 'clock',
@@ -179,6 +183,9 @@ function linkOptions({ flags }: LabCall): LinkOptions {
   };
 }
 
-function twoGroups(call: LabCall): readonly [readonly string[], readonly string[]] {
-  return [group(argument(call, 0)), group(argument(call, 1))];
+function endsOfLinks(call: LabCall): readonly [readonly string[], readonly string[]] {
+  const [from, to] = [group(argument(call, 0)), group(argument(call, 1))];
+  if (new Set(call.session.hosts([...from, ...to])).size === 1)
+    throw new ScenarioFailure(`${from[0]} has no link to itself: list it in only one group`);
+  return [from, to];
 }

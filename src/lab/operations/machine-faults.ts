@@ -24,7 +24,6 @@ export function restart(session: Session, hosts: readonly string[], boot?: strin
 }
 
 export function pause(session: Session, hosts: readonly string[]): void {
-  requireOn(session, hosts);
   injectOnEach(session, 'pause', hosts);
 }
 

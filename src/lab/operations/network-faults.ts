@@ -1,4 +1,4 @@
-// Operations that inject and repair the faults of links and firewalls. A fault that would hit no link is refused.
+// Operations that inject and repair the faults of links and firewalls.
 
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -17,18 +17,18 @@ export function isolate(session: Session, hosts: Group): void {
 
 export function partition(session: Session, given: readonly Group[]): void {
   const groups = given.map((group) => [...new Set(machinesOf(session, group))]);
-  if (groups.filter(({ length }) => length > 0).length < 2)
+  if (groups.length < 2)
     throw new ScenarioFailure(
       'a partition needs at least two groups of machines: name the other side too, or use isolate',
     );
   const twice = groups.flat().find((host, index, all) => all.indexOf(host) !== index);
   if (twice !== undefined) throw new ScenarioFailure(`${twice} is in two groups: list it in only one`);
-  inject(session, { kind: 'partition', groups });
+  if (hasLinks(session, groups)) inject(session, { kind: 'partition', groups });
 }
 
 export function cut(session: Session, senders: Group, receivers: Group): void {
-  const [from, to] = endsOfLinks(session, senders, receivers);
-  inject(session, { kind: 'cut', from, to });
+  const [from, to] = [machinesOf(session, senders), machinesOf(session, receivers)];
+  if (hasLinks(session, [from, to])) inject(session, { kind: 'cut', from, to });
 }
 
 /**
@@ -47,10 +47,11 @@ export function heal(session: Session, between?: Group, and?: Group): void {
 }
 
 export function link(session: Session, between: Group, and: Group, given: LinkOptions): void {
+  const [one, other] = [machinesOf(session, between), machinesOf(session, and)];
   const settings = linkSettings(given);
   if (Object.keys(settings).length === 0)
     throw new ScenarioFailure('specify at least one setting of the link, such as its latency');
-  const [one, other] = endsOfLinks(session, between, and);
+  if (!hasLinks(session, [one, other])) return;
   inject(session, { kind: 'link', from: one, to: other, settings });
   inject(session, { kind: 'link', from: other, to: one, settings });
 }
@@ -77,13 +78,12 @@ function machinesOf(session: Session, group: Group): Group {
   return session.hosts(group);
 }
 
-function endsOfLinks(session: Session, one: Group, other: Group): readonly [Group, Group] {
-  const [from, to] = [machinesOf(session, one), machinesOf(session, other)];
-  if (from.length === 0 || to.length === 0)
-    throw new ScenarioFailure('a group of machines is empty: name at least one machine on each side');
-  if (new Set([...from, ...to]).size === 1)
-    throw new ScenarioFailure(`${from[0]} has no link to itself: list it in only one group`);
-  return [from, to];
+/** A computed group may be empty. The story then says so, in place of a fault that did not happen. */
+function hasLinks(session: Session, groups: readonly Group[]): boolean {
+  const isLinked = groups.filter(({ length }) => length > 0).length > 1 && new Set(groups.flat()).size > 1;
+  if (!isLinked)
+    session.addStoryLine('say', '', 'no link is affected: the fault has machines on one side only');
+  return isLinked;
 }
 
 function othersThan({ swarm }: Session, hosts: Group): Group {

@@ -56,8 +56,6 @@ test.each<[keyof Lab, unknown[], string]>([
   ['property', ['has quorum', { within: '1s' }], 'takes one argument'],
   ['property', [{ name: 'x', when: 'always', holds: () => true, withn: '1s' }], 'did you mean within?'],
   ['partition', [['manager1']], 'at least two groups'],
-  ['partition', [['manager1'], []], 'at least two groups'],
-  ['cut', [[], ['manager1']], 'is empty'],
   ['reboot', [['manager1']], 'must be a string, not an array'],
   ['repair', ['manager1'], 'clears all faults'],
   ['addMachine', ['new', { rol: 'worker' }], 'did you mean role?'],

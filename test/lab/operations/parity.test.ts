@@ -1,7 +1,7 @@
 // The methods of the lab object and the `lab` commands are two faces of the same operations.
 
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { labCommands } from '../../../src/lab/commands/lab.ts';
@@ -131,8 +131,9 @@ test('methods and commands have the same effects and the same refusals', () => {
     const lab = new Lab(byMethods.session);
     for (const [line, call] of steps) {
       const { err } = byCommands.lab(line);
-      // The one difference, which the next test covers.
-      if (/^lab (?:restart: \w+ is frozen|resume: \w+ is off)/.test(err)) continue;
+      // Methods skip a target on which they have no effect, as the next tests show.
+      if (/^lab (?:restart: \w+ is frozen|(?:resume|pause): \w+ is off)|no link to itself/.test(err))
+        continue;
       expect(
         refusalOf(() => call(lab)),
         line,
@@ -156,4 +157,26 @@ test('a released scenario can still undo its faults by restarting and resuming e
     for (const repair of repairs) lab[repair]('worker1', 'worker2');
     expect(lab.status().machines.filter(({ power }) => power !== 'on')).toEqual([]);
   }
+});
+
+test('a released scenario can still pick its targets at random', () => {
+  const { session } = new CommandHarness();
+  const lab = new Lab(session);
+  lab.crash('worker1');
+  lab.pause('worker1', 'worker2');
+  expect(
+    lab
+      .status()
+      .machines.map(({ power }) => power)
+      .slice(-2),
+  ).toEqual(['off', 'frozen']);
+  const inputs = session.swarm.world.journal.length;
+  const say = vi.spyOn(session, 'addStoryLine');
+  lab.partition([], ['manager1', 'manager2']);
+  lab.cut(['manager1'], []);
+  lab.link(['manager1'], ['manager1'], { latency: '1s' });
+  expect(session.swarm.world.journal).toHaveLength(inputs);
+  expect(say.mock.calls.map(([, , text]) => text)).toEqual(
+    Array(3).fill(expect.stringContaining('no link is affected')),
+  );
 });
