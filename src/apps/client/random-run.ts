@@ -33,7 +33,7 @@ async function runRounds(
   given?: readonly Round[],
 ): Promise<CheckedRun> {
   const random = new Streams(seed, () => {}).stream('request');
-  if (random.draw(2) === 0) return await runUnderFaults(subject, seed, options, given);
+  if (random.draw(2) === 0) return await runUnderFaults(subject, seed, options, { rounds: given });
   const first = await checkSubject(subject, { seed, faults: fromSchedule(emptySchedule) });
   if (first.broken !== undefined) return first;
   const { chosen } = placesAmong(first.run.session.faults.requests.seen);
@@ -41,7 +41,7 @@ async function runRounds(
   const isAfterWrite = writes.length > 0 && random.draw(2) === 0;
   const among = isAfterWrite ? writes : chosen;
   const request = among[random.draw(among.length || 1)];
-  if (request === undefined) return await runUnderFaults(subject, seed, options, given);
+  if (request === undefined) return await runUnderFaults(subject, seed, options, { rounds: given });
   const when = isAfterWrite || random.draw(2) === 0 ? 'after' : 'before';
   const place: RequestPlace = { ...nameOf(request, isPaced), when };
   const rounds = (maxPicks: number): readonly Round[] =>

@@ -30,12 +30,20 @@ import { faultLines } from './fault-lines.ts';
 import type { ClusterOptions, PlanOptions, TestPlan } from './plan-options.ts';
 import { checkPlanOptions } from './plan-options.ts';
 import { clientOf, setupOf } from './plan-setup.ts';
+import { hasClient } from './plan-subject.ts';
 import type { Replay } from './replay.ts';
 import { planOfReplay } from './replay.ts';
 
 /** Whether a plan is a test under faults. One whose lines a user has written is not. */
 export function hasGeneratedFaults(plan: TestPlan): boolean {
   return (plan.faults ?? plan.schedule) !== undefined || plan.lines.some(({ type }) => isRepairLine(type));
+}
+
+const lossPlans = new WeakMap<TestPlan, TestPlan>();
+
+/** For a plan as `plans` has made it: the same setup, with only the faults that meet its obligations. */
+export function lossPlanOf(plan: TestPlan): TestPlan | undefined {
+  return lossPlans.get(plan);
 }
 
 /** Swarms of several sizes. */
@@ -151,6 +159,11 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
     seed: fc.nat(1_000_000).map(String),
     rounds: roundsOf(Math.max(machines, own), faultOptions),
   });
+  const withLossPlan = <P extends TestPlan>(cluster: ClusterRequest, seed: Seed, plan: P): P => {
+    const faults = { options: faultOptions, rounds: [], meetsObligations: true };
+    if (!hasClient(plan)) lossPlans.set(plan, { ...planIn(cluster, seed), faults });
+    return plan;
+  };
   // Released programs read and extend the lines of a plan. So faults are lines, unless they depend on the run.
   const { targets, spare, by, kinds } = faultOptions;
   if (
@@ -160,16 +173,22 @@ export function plans(given: PlanOptions = {}): fc.Arbitrary<TestPlan> {
     !lines.some((line) => /\blab\s+faults\s+begin\b/.test(line))
   )
     return parts.map(({ cluster, seed, rounds }) =>
-      planOf(cluster, seed, [...lines, ...faultLines(cluster, rounds, faultOptions)]),
+      withLossPlan(
+        cluster,
+        seed,
+        planOf(cluster, seed, [...lines, ...faultLines(cluster, rounds, faultOptions)]),
+      ),
     );
   // `holds` shrinks the schedule of such a plan itself.
   return fc.noShrink(
-    parts.map(({ cluster, seed, rounds }) => ({
-      ...planIn(cluster, seed),
-      faults: { options: faultOptions, rounds },
-      // fast-check would print the rounds before they are shrunk, and the source of each function.
-      [fc.toStringMethod]: () => `the plan with seed ${seed}`,
-    })),
+    parts.map(({ cluster, seed, rounds }) =>
+      withLossPlan(cluster, seed, {
+        ...planIn(cluster, seed),
+        faults: { options: faultOptions, rounds },
+        // fast-check would print the rounds before they are shrunk, and the source of each function.
+        [fc.toStringMethod]: () => `the plan with seed ${seed}`,
+      }),
+    ),
   );
 }
 

@@ -7,13 +7,21 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { boolean, isRecord, options, rejectMisspelt } from '../../lab/base/validate.ts';
 import { count } from '../../lab/base/wording.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { areDefaults } from '../../tools/campaign/fault-options.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
 import { evidenceText } from '../../tools/sweep/evidence-text.ts';
-import { type Gap, type Judgement, judge, type Verdict } from '../../tools/sweep/judge.ts';
+import {
+  type Gap,
+  type Judgement,
+  judge,
+  type PropertyEvidence,
+  type Verdict,
+} from '../../tools/sweep/judge.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { countsText, summaryLines } from '../client/search-text.ts';
-import { hasGeneratedFaults } from './generators.ts';
+import { hasGeneratedFaults, lossPlanOf } from './generators.ts';
 import type { TestPlan } from './plan-options.ts';
+import { hasClient } from './plan-subject.ts';
 import { testEveryRequest, testPlan } from './plan-test.ts';
 
 /**
@@ -34,7 +42,8 @@ export interface PlanPredicate {
   /** For people: the faults of those runs, and each property's exposure and outages. */
   readonly summary: string;
   /**
-   * Runs `fc.assert` with this predicate as one campaign. It also rejects if no fault has exposed a property, and a
+   * Runs `fc.assert` with this predicate as one campaign, and then meets the obligations that its plans have left
+   * open. It also rejects if a property is not tested, and a
    * `sometimes` property needs only one plan that satisfies it. Called directly, the predicate sees one plan at a time.
    */
   assert(plans: fc.Arbitrary<TestPlan>, parameters?: fc.Parameters<[TestPlan]>): Promise<void>;
@@ -72,11 +81,23 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   let isUnderFaults = false;
   const run = async (plan: TestPlan): Promise<RunOutcome> => {
     const { checked, report, cause } = await testPlan(plan, expectations);
-    const outcome = outcomeOf(String(outcomes.length + 1), checked);
+    const { options } = (lossPlanOf(plan) ?? plan).faults ?? {};
+    const outcome: RunOutcome = {
+      ...outcomeOf(String(outcomes.length + 1), checked),
+      ...(options && areDefaults(options) && !hasClient(plan) && { hasDefaultFaults: true }),
+    };
     outcomes.push(outcome);
     isUnderFaults ||= hasGeneratedFaults(plan);
     if (report !== undefined) throw new Error(report, cause === undefined ? {} : { cause });
     return outcome;
+  };
+  let lossRuns = 0;
+  /** Rejects as `fc.assert` does, with the report as the cause. */
+  const runLosses = (plan: TestPlan): Promise<RunOutcome> => {
+    lossRuns += 1;
+    return run(plan).catch((cause: unknown) => {
+      throw new Error('Property failed after the loss of a machine that it depends on', { cause });
+    });
   };
   const judgeAll = () => judgeRuns(outcomes, isUnderFaults);
   const predicate = async (plan: TestPlan): Promise<void> =>
@@ -88,11 +109,17 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
     checkParameters(parameters ?? {});
     const own: RunOutcome[] = [];
     let hasFaults = false;
+    /** For each size of swarm, from its first plan. */
+    const lossPlans = new Map<string, TestPlan>();
     const property = fc.asyncProperty(plans, async (plan) => {
       hasFaults ||= hasGeneratedFaults(plan);
+      const [size, lossPlan] = [JSON.stringify(plan.cluster), lossPlanOf(plan)];
+      if (lossPlan !== undefined && !lossPlans.has(size)) lossPlans.set(size, lossPlan);
       own.push(await run(plan));
     });
     await fc.assert(property, parameters);
+    for (const plan of lossPlans.values())
+      if (judgeRuns(own, hasFaults).properties.some(hasOpenObligation)) own.push(await runLosses(plan));
     requireEvidence(judgeRuns(own, hasFaults));
   };
   /** What the latest search has left out. */
@@ -115,7 +142,7 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   };
   const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '' } as const;
   return Object.defineProperties(Object.assign(predicate, figures, { assert, assertEveryRequest }), {
-    runs: { get: () => outcomes.length },
+    runs: { get: () => outcomes.length - lossRuns },
     faults: { get: () => judgeAll().faults },
     verdict: { get: () => judgeAll().verdict },
     summary: { get: () => summaryText(judgeAll(), notTested) },
@@ -132,6 +159,10 @@ function checkParameters(parameters: object): void {
       `assert has no option ${misplaced}: it takes those of fc.assert, such as numRuns and seed`,
     );
   rejectMisspelt('assert', parameters, ['numRuns', 'seed', 'endOnFailure']);
+}
+
+function hasOpenObligation({ obligations = [] }: PropertyEvidence): boolean {
+  return obligations.some(({ isMet }) => !isMet);
 }
 
 function judgeRuns(outcomes: readonly RunOutcome[], isUnderFaults: boolean): Judgement {

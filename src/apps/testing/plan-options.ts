@@ -75,7 +75,11 @@ export interface TestPlan extends Plan, ClientOptions {
   /** It runs after the lines or the file. */
   readonly client?: Client;
   readonly program?: Program;
-  readonly faults?: { readonly options: FaultOptions; readonly rounds: readonly Round[] };
+  readonly faults?: {
+    readonly options: FaultOptions;
+    readonly rounds: readonly Round[];
+    readonly meetsObligations?: boolean;
+  };
   /** A fault schedule, in place of `faults`. */
   readonly schedule?: string;
 }

@@ -43,7 +43,7 @@ function runPlanOnce(plan: TestPlan, subject: Subject): Promise<CheckedRun> {
   if (hasClient(plan)) return runClientUnderFaults(clientTestOf(plan, subject), faults?.rounds);
   return faults === undefined
     ? checkSubject(subject, { seed })
-    : runUnderFaults(subject, seed, faults.options, faults.rounds);
+    : runUnderFaults(subject, seed, faults.options, faults);
 }
 
 async function whyNotTested(

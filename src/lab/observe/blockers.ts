@@ -5,7 +5,13 @@ import { managersPort } from '../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Member } from '../../simulation/model/calls.ts';
 import type { Service, Task } from '../../simulation/model/objects.ts';
-import { isTerminal, type NodeState, taskStateName, type UpdateState } from '../../simulation/model/state.ts';
+import {
+  isTerminal,
+  type NodeState,
+  TaskState,
+  taskStateName,
+  type UpdateState,
+} from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
@@ -173,11 +179,20 @@ function allocationError(swarm: Swarm, state: Reader, service: Service): string 
   return task && `${taskText(state, task)}: ${parkedServices.get(service.id) ?? parkedTasks.get(task.id)}`;
 }
 
+/** The error of a task that has since been replaced blocks nothing. */
 function taskError(state: Reader, service: Service): string | undefined {
-  const withErrors = state.tasksOfService(service.id).filter(({ status }) => status.err !== '');
-  const task =
-    withErrors.find(shouldRun) ?? newest(withErrors.filter(({ status }) => isTerminal(status.state)));
-  return task && taskText(state, task);
+  const tasks = state.tasksOfService(service.id);
+  const slotOf = ({ slot, nodeId }: Task): string | number => slot || nodeId;
+  const running = tasks.filter((task) => shouldRun(task) && task.status.state === TaskState.Running);
+  const served = new Set(running.map(slotOf));
+  const withErrors = tasks.filter(({ status }) => status.err !== '');
+  const ended = withErrors.filter((task) => isTerminal(task.status.state) && !served.has(slotOf(task)));
+  const task = withErrors.find(shouldRun) ?? newest(ended);
+  if (task !== undefined) return taskText(state, task);
+  const desired = desiredTaskCount(state, service);
+  return running.length > desired && served.size < running.length
+    ? `${service.spec.name} runs ${running.length} tasks instead of ${desired}, two of them in one slot`
+    : undefined;
 }
 
 function newest(tasks: readonly Task[]): Task | undefined {

@@ -8,6 +8,12 @@ import { servicesOnPath } from '../observe/request-routes.ts';
 import { runningContainersOn } from '../observe/running.ts';
 import { type Condition, isAboutRequests, serviceOf } from './conditions/condition.ts';
 
+export interface Dependency {
+  /** The service that needs the hosts. Absent if the condition is about the hosts themselves. */
+  readonly service?: string;
+  readonly hosts: readonly string[];
+}
+
 /**
  * It may be called while an event is handled.
  * @param condition undefined for one that is written in TypeScript
@@ -18,17 +24,20 @@ export function dependenciesOf(
   condition: Condition | undefined,
   swarm: Swarm,
   waitedFor = 0,
-): ReadonlySet<string> | undefined {
-  if (condition?.kind === 'node') return new Set([condition.node]);
+): readonly Dependency[] | undefined {
+  if (condition?.kind === 'node') return [{ hosts: [condition.node] }];
   if (condition?.kind === 'has quorum' || condition?.kind === 'leader' || condition?.kind === 'managers')
-    return managersOf(swarm);
+    return [{ hosts: [...managersOf(swarm)] }];
   const services = condition && servicesBehind(condition, swarm);
-  if (condition === undefined || services === undefined) return new Set(swarm.world.hostNames());
-  const [own, ...further] = services.map((service) => hostsOfService(service, swarm, waitedFor));
-  if (own === undefined) return undefined;
-  const client =
-    'from' in condition && condition.from !== undefined && hostsOfService(condition.from, swarm, waitedFor);
-  return new Set([...own, ...further.flatMap((hosts) => hosts ?? []), ...(client || []), registryHost]);
+  if (condition === undefined || services === undefined) return [{ hosts: swarm.world.hostNames() }];
+  const client = 'from' in condition && condition.from !== undefined ? [condition.from] : [];
+  const found = [...new Set([...services, ...client])].flatMap((service) => {
+    const hosts = hostsOfService(service, swarm, waitedFor);
+    return hosts === undefined ? [] : { service, hosts };
+  });
+  return found.some(({ service }) => service === services[0])
+    ? [...found, { hosts: [registryHost] }]
+    : undefined;
 }
 
 /** For requests, all on their route. Undefined for a condition that is not about services. */

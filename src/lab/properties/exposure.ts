@@ -1,11 +1,13 @@
-// What the faults of a run mean for its properties: which of them they expose, and whose start-up they end.
+// What the faults of a run mean for its properties: which of them they expose, which obligations they meet, and
+// whose start-up they end.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { type Hit, watchHits } from '../../simulation/faults/hits.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { type Condition, conditionOf } from './conditions/condition.ts';
-import { dependenciesOf, managersOf, servicesBehind } from './dependencies.ts';
+import { type Dependency, dependenciesOf, managersOf, servicesBehind } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
+import { Obligations, type Target } from './obligations.ts';
 import type { StatedProperty } from './properties.ts';
 
 export interface Impact {
@@ -25,9 +27,11 @@ export interface Impact {
 export class Exposures {
   readonly #host: PropertyHost;
   #lasting: Impact[] = [];
+  readonly #obligations: Obligations;
 
   constructor(host: PropertyHost) {
     this.#host = host;
+    this.#obligations = new Obligations(host);
     host.onWorldReplaced(() => {
       this.#lasting = [];
     });
@@ -60,54 +64,84 @@ export class Exposures {
   beforeFault(): (impact: Impact) => void {
     const { swarm } = this.#host;
     const managers = managersOf(swarm);
-    const open = this.#open(0);
+    const open = this.#dependents(this.#host.properties.inForce, 0).map(([stated, dependencies]) => ({
+      stated,
+      dependencies,
+      targets: this.#obligations.open(stated.monitor.result, dependencies),
+    }));
     return (impact) => {
       if (impact.lasts !== undefined) this.#lasting.push(impact);
       // No service starts without its managers.
       const delaysAll = impact.service === undefined && impact.hosts.some((host) => managers.has(host));
-      for (const [stated, hosts] of open) apply(impact, stated, hosts, delaysAll, swarm);
+      for (const { stated, dependencies, targets } of open)
+        if (apply(impact, stated, dependencies, delaysAll, swarm))
+          this.#obligations.follow(stated.monitor.result, targets, impact.hosts);
     };
   }
 
   /** A fault that lasts also exposes a property or a task that comes later. Call it once per virtual second. */
   recheck(): void {
+    this.#obligations.check();
     this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.());
     if (this.#lasting.length === 0) return;
-    for (const [stated, hosts] of this.#open(second))
-      for (const impact of this.#lasting) apply(impact, stated, hosts, false, this.#host.swarm);
+    const { properties, swarm } = this.#host;
+    const unexposed = properties.inForce.filter(
+      ({ monitor }) => monitor.result.exposure !== 'exposed' || monitor.isStarting,
+    );
+    for (const [stated, dependencies] of this.#dependents(unexposed, second)) {
+      const { result } = stated.monitor;
+      for (const impact of this.#lasting)
+        if (apply(impact, stated, dependencies, false, swarm))
+          this.#obligations.follow(result, this.#obligations.open(result, dependencies), impact.hosts);
+    }
   }
 
-  /** The properties for which a fault may still change something, each with the hosts that it depends on. */
-  #open(waitedFor: number): readonly (readonly [StatedProperty, ReadonlySet<string>])[] {
-    const { properties, swarm } = this.#host;
-    return properties.inForce.flatMap((stated) => {
-      const { monitor, property } = stated;
-      if (monitor.result.exposure === 'exposed' && !monitor.isStarting) return [];
-      const hosts = dependenciesOf(conditionOf(property), swarm, waitedFor);
-      return hosts === undefined ? [] : [[stated, hosts] as const];
+  /** The end of a run follows each outage before it repairs anything, so a machine that is still off is lost for good. */
+  finish(): void {
+    this.#obligations.check(true);
+  }
+
+  /** The open obligations that a fault could meet now. */
+  targets(): readonly Target[] {
+    return this.#dependents(this.#host.properties.inForce, 0).flatMap(([{ monitor }, dependencies]) =>
+      this.#obligations.open(monitor.result, dependencies),
+    );
+  }
+
+  /** Those whose service exists, each with what it depends on. */
+  #dependents(
+    properties: readonly StatedProperty[],
+    waitedFor: number,
+  ): readonly (readonly [StatedProperty, readonly Dependency[]])[] {
+    return properties.flatMap((stated) => {
+      const dependencies = dependenciesOf(conditionOf(stated.property), this.#host.swarm, waitedFor);
+      return dependencies === undefined ? [] : [[stated, dependencies] as const];
     });
   }
 }
 
+/** @returns whether the fault has hit the property, and counts as evidence */
 function apply(
   { hosts, service, reach, isEvidence = true, endsStartup = true }: Impact,
   { monitor, property }: StatedProperty,
-  dependencies: ReadonlySet<string>,
+  dependencies: readonly Dependency[],
   delaysAll: boolean,
   swarm: Swarm,
-): void {
+): boolean {
+  const isNeeded = (host: string): boolean => dependencies.some((each) => each.hosts.includes(host));
   const { result } = monitor;
   const condition = conditionOf(property);
   const isOther =
     service !== undefined &&
     condition !== undefined &&
     servicesBehind(condition, swarm)?.includes(service) === false;
-  const isHit = !isOther && hosts.some((host) => dependencies.has(host));
+  const isHit = !isOther && hosts.some(isNeeded);
   if (endsStartup && (isHit || delaysAll) && countsStartup(condition)) monitor.endStartup();
-  if (!isEvidence || result.exposure === 'exposed') return;
-  if (isHit) result.exposure = 'exposed';
-  else if (reach?.some((host) => dependencies.has(host)) ?? true) result.exposure = 'missed';
+  if (!isEvidence) return false;
+  if (isHit || result.exposure === 'exposed') result.exposure = 'exposed';
+  else if (reach?.some(isNeeded) ?? true) result.exposure = 'missed';
   else result.exposure ??= 'out of reach';
+  return isHit;
 }
 
 /** Whether a condition is about a service being up. */

@@ -8,6 +8,7 @@ import { ScenarioFailure } from '../base/failure.ts';
 import {
   type Condition,
   conditionOf,
+  errorBudgetOf,
   nodeOf,
   type Operator,
   type Property,
@@ -168,8 +169,17 @@ export class Properties {
     const { text, operator } = property;
     const condition = conditionOf(property);
     const service = condition && serviceOf(condition);
-    const within = property.within ?? defaultWithinOf(operator, condition);
-    const result = { text, operator, within, ...(service && { service }), wasTrue: false, outages: [] };
+    const within = limitOf(property);
+    const budget = condition?.kind === 'success' && { errorBudget: errorBudgetOf(condition) };
+    const result = {
+      text,
+      operator,
+      within,
+      ...budget,
+      ...(service && { service }),
+      wasTrue: false,
+      outages: [],
+    };
     this.#results.add(result);
     this.#monitor(property, isPersistent, result);
   }
@@ -310,6 +320,7 @@ export class Properties {
   finish({ sharesSometimes = false, skipsRepair = false }: FinishOptions = {}): void {
     this.#sample();
     if (this.endsRun) return;
+    this.exposures.finish();
     for (const failure of this.#abandoned.values()) this.#fail(failure);
     for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
     const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#host).run(skipsRepair);
@@ -321,6 +332,10 @@ export class Properties {
           ? probe.unconfirmed?.()
           : undefined;
       if (doubt !== undefined) each.monitor.fail('violated', doubt);
+      // A condition that cannot be read is not true, which says nothing for `never`.
+      const isBlind = each.property.operator === 'never' && this.#host.swarm.state() === undefined;
+      const reason = isBlind ? probe.unavailable?.() : undefined;
+      if (reason !== undefined) each.monitor.fail('not tested', reason);
       this.#close(each);
     }
     if (!sharesSometimes) for (const fail of this.#unmet) fail();
@@ -404,6 +419,11 @@ export class Properties {
     const subject = subjectOf(conditionOf(property));
     this.#abandoned.set(property.text, { promise: property.text, verdict: 'not tested', at, found, subject });
   }
+}
+
+/** Its `within`, or the default of its operator and condition, in microseconds. */
+export function limitOf(property: Property | CustomProperty): number {
+  return property.within ?? defaultWithinOf(property.operator, conditionOf(property));
 }
 
 function defaultWithinOf(operator: Operator, condition: Condition | undefined): number {

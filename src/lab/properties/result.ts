@@ -1,5 +1,6 @@
 // What was observed of a property during a run, as plain data. Campaigns sum these up.
 
+import { second } from '../../simulation/model/duration.ts';
 import type { Operator } from './conditions/condition.ts';
 
 /** A stretch of virtual time, in microseconds. */
@@ -15,12 +16,25 @@ export interface Outage {
  */
 export type Exposure = 'exposed' | 'missed' | 'out of reach';
 
+/** It is met once one of its machines, while the property depends on it, has been off for longer than the allowance. */
+export interface Obligation {
+  /** The service that runs there. Absent if the property depends on the machine itself. */
+  readonly service?: string;
+  /** Machines that Swarm cannot tell apart. */
+  readonly machines: readonly string[];
+  /** They are one of one or two managers, which default faults spare. */
+  readonly costsQuorum: boolean;
+  isMet: boolean;
+}
+
 export interface PropertyResult {
   /** As the user wrote it. */
   readonly text: string;
   readonly operator: Operator;
   /** The given or default limit, in microseconds. */
   readonly within: number;
+  /** Only for `success`: for how long all requests may fail before its condition is false, in microseconds. */
+  readonly errorBudget?: number;
   readonly service?: string;
   /** Whether the condition was ever true. */
   wasTrue: boolean;
@@ -28,6 +42,8 @@ export interface PropertyResult {
   isJudged?: true;
   /** Absent if no fault has come while the property applied. */
   exposure?: Exposure;
+  /** From what it depended on at each fault. Absent if none came. */
+  obligations?: Obligation[];
   /** What its verdict takes for granted. */
   assumes?: string;
   /**
@@ -55,4 +71,13 @@ export function beginOutage({ outages }: PropertyResult, from: number): Outage {
 /** Whether `within` limits each outage during the run, as opposed to the time to settle after it. */
 export function limitsOutages({ operator }: Pick<PropertyResult, 'operator'>): boolean {
   return operator === 'always' || operator === 'never';
+}
+
+/** About as long as Swarm takes to notice a lost machine and to replace its tasks. */
+export const reactionTime = 30 * second;
+
+/** For how long a property may survive a loss that Swarm does not make good, in microseconds. */
+export function allowanceOf(result: Pick<PropertyResult, 'operator' | 'within' | 'errorBudget'>): number {
+  const { within, errorBudget = 0 } = result;
+  return Math.max(reactionTime, limitsOutages(result) ? within + errorBudget : 0);
 }

@@ -35,6 +35,7 @@ export function openCheck(name: string, session: Session, { place, followStatus 
     isTested: false,
   };
   session.openChecks.add(check);
+  session.hasAssertions ||= name !== 'wait';
   followStatus?.(check);
   return {
     succeed: () => session.openChecks.delete(check),

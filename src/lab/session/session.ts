@@ -324,6 +324,8 @@ export class Session implements PropertyHost {
 
   /** How many assertions and properties held, in all worlds of the session. */
   heldCount = 0;
+  /** Whether a script has made an assertion. */
+  hasAssertions = false;
   /** The assertions that have not succeeded, and the waits that have failed, in all worlds of the session. */
   readonly openChecks = new Set<Check>();
 

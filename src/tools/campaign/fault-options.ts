@@ -43,6 +43,10 @@ export interface FaultOptions {
 
 export const defaultRounds = 3;
 
+export function areDefaults(given: FaultOptions): boolean {
+  return Object.values(given).every((value) => value === undefined);
+}
+
 export function concurrentOf(given: FaultOptions): number | undefined {
   return optionOrAlias('faults', given, 'concurrent', 'atOnce');
 }

@@ -1,6 +1,7 @@
 // Runs rounds of faults beside a workload. Each fault is aimed at the swarm as it is at that moment, and the next
 // round waits until the swarm has recovered.
 
+import type { Obligation } from '../../lab/properties/result.ts';
 import type { FaultSource, PlannedFault } from '../../lab/session/faults/injector.ts';
 import { layoutOf } from '../../lab/session/faults/layout.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -10,22 +11,50 @@ import { minute, second } from '../../simulation/model/duration.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { type FaultPick, type FaultWindow, type Round, startOf, timingOf } from './fault-rounds.ts';
 import { maxFaultsOf, RoundTargets, reachOf, servicesUnderTest, taskCounts } from './fault-targets.ts';
+import { nextLoss } from './next-loss.ts';
+import { longLoss, maxListedMachines } from './strata.ts';
 
 /** Gives the rounds for a swarm in which one round may have this many faults. */
-export type Rounds = (maxPicks: number, session: Session) => readonly Round[];
+export type Rounds = (maxPicks: number, session: Session, window: FaultWindow) => readonly Round[];
 
 /** Faults that begin when the workload has ended come just after its last command. */
 export const afterWorkload: FaultWindow = { length: 0, commands: [] };
 
-export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultWindow): FaultSource {
+/** @param meetsObligations after the rounds, machines are lost one by one until no obligation in reach is open */
+export function fromRounds(
+  rounds: Rounds,
+  options: FaultOptions,
+  window: FaultWindow,
+  meetsObligations = false,
+): FaultSource {
   return function* (injector, session) {
     const { swarm } = session;
     const maxPicks = maxFaultsOf(swarm.machines.length, options);
-    const inOrder = rounds(maxPicks, session).toSorted(
+    const inOrder = rounds(maxPicks, session, window).toSorted(
       (one, other) => startOf(one, window) - startOf(other, window),
     );
     let earliest = 0;
-    for (const [i, round] of inOrder.entries()) {
+    let lastHit: ReadonlySet<string> | undefined;
+    for (const round of inOrder) {
+      yield* recover();
+      yield* play(round);
+    }
+    const tried = new Set<Obligation>();
+    for (let i = 0; meetsObligations && i < maxListedMachines && nextLoss(session, options, tried); i++) {
+      yield* recover();
+      // Tasks may have moved meanwhile.
+      const { machines = [], obligations = [] } = nextLoss(session, options, tried) ?? {};
+      for (const obligation of obligations) tried.add(obligation);
+      if (machines.length > 0) yield* play(longLoss(machines));
+    }
+
+    function* recover(): Fiber<void> {
+      if (lastHit === undefined) return;
+      yield* recovery(session, lastHit);
+      earliest = (Math.floor(injector.elapsed / second) + 1) * second;
+    }
+
+    function* play(round: Round): Fiber<void> {
       const picks = round.picks.slice(0, maxPicks);
       const { starts, hold } = timingOf({ ...round, picks }, options);
       const begin = Math.max(earliest, startOf(round, window));
@@ -41,9 +70,7 @@ export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultW
           reach: () => reachOf(layoutOf(swarm), options),
         })),
       );
-      if (i < inOrder.length - 1)
-        yield* recovery(session, new Set(hits.flatMap((hit) => hit?.targets ?? [])));
-      earliest = (Math.floor(injector.elapsed / second) + 1) * second;
+      lastHit = new Set(hits.flatMap((hit) => hit?.targets ?? []));
     }
   };
 }

@@ -1,11 +1,15 @@
 // What the faults of a campaign have left out, and so what it could not have found.
 
 import { count, listOf } from '../../lab/base/wording.ts';
-import { limitsOutages } from '../../lab/properties/result.ts';
-import { reactionTime } from '../../lab/session/faults/injector.ts';
+import { allowanceOf, limitsOutages, reactionTime } from '../../lab/properties/result.ts';
 import { endOf, type FaultSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
-import { type FaultKind, type FaultName, faultKinds, usualName } from '../../simulation/faults/kinds.ts';
-import { rounded } from '../sweep/evidence-text.ts';
+import {
+  type FaultKind,
+  type FaultName,
+  faultKindRecords,
+  faultKinds,
+  usualName,
+} from '../../simulation/faults/kinds.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
 import { type CoverageTable, coverageTable } from './coverage-table.ts';
 
@@ -47,13 +51,17 @@ export function gapsOf(
 ): Gaps {
   const faults = schedules.flatMap((schedule) => schedule.faults);
   const { machines, managers, domains, kinds = [] } = inventory;
-  const limit = Math.max(reactionTime, ...properties.filter(limitsOutages).map(({ within }) => within));
+  const limit = Math.max(reactionTime, ...properties.map(allowanceOf));
   const isLongLoss = ({ kind, duration }: ScheduledFault): boolean =>
     kind === 'crash' && (duration === undefined || duration > limit);
   const lostForLong = new Set(faults.filter(isLongLoss).flatMap(({ targets }) => targets));
   const tried = new Set(faults.map(({ kind }) => kind));
   const hit = new Set(faults.flatMap(({ targets }) => targets));
   const together = schedules.flatMap(hitTogether);
+  // A wrong clock or a slow disk takes no machine away.
+  const awayTogether = schedules.flatMap((schedule) =>
+    hitTogether({ faults: schedule.faults.filter(({ kind }) => faultKindRecords[kind].disconnects) }),
+  );
   const longestFault = faults.reduce((longest, { duration = 0 }) => Math.max(longest, duration), 0);
   const names = (test: (property: PropertyEvidence) => boolean) =>
     properties.filter(test).map(({ property }) => property);
@@ -62,7 +70,7 @@ export function gapsOf(
     neverLostForLong: machines.filter((name) => hit.has(name) && !lostForLong.has(name)),
     kindsNotTried: faultKinds.filter((kind) => !tried.has(kind)).map(usualName),
     neverLost: domains.flatMap(([label, members]) =>
-      together.some((down) => members.every((name) => down.has(name))) ? [] : label,
+      awayTogether.some((down) => members.every((name) => down.has(name))) ? [] : label,
     ),
     notOutlasted: names(
       (each) => limitsOutages(each) && each.within > 0 && each.within >= longestFault && each.failed === 0,
@@ -76,7 +84,8 @@ export function gapsOf(
       properties.some(
         ({ property, verdict }) =>
           verdict === 'violated' && /\bhas quorum\b|\bcommands are taken\b/.test(property),
-      ) || together.some((down) => 2 * managers.filter((name) => down.has(name)).length >= managers.length),
+      ) ||
+      awayTogether.some((down) => 2 * managers.filter((name) => down.has(name)).length >= managers.length),
     table: coverageTable(
       inventory,
       faultKinds.filter((kind) => tried.has(kind) || kinds.includes(kind)),
@@ -102,16 +111,7 @@ const maxListed = 12;
 
 /** One line for each thing that the campaign could not have found, with the option that adds it. */
 export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[] {
-  const {
-    neverHit,
-    neverLostForLong,
-    kindsNotTried,
-    neverLost,
-    notOutlasted,
-    longestFault,
-    mostAtOnce,
-    hitQuorum,
-  } = gaps;
+  const { neverHit, neverLostForLong, kindsNotTried, neverLost, mostAtOnce, hitQuorum } = gaps;
   const more = [
     ...(mostAtOnce < machines.length ? [`more than ${count(mostAtOnce, 'machine')} at once`] : []),
     ...(hitQuorum ? [] : ['the loss of a majority of the managers']),
@@ -128,9 +128,5 @@ export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[]
       ? [`the loss of all machines with ${neverLost.slice(0, maxListed).join(' or ')} (--by)`]
       : []),
     ...(more.length > 0 ? [`${more.join(', and ')} (--concurrent)`] : []),
-    ...notOutlasted.map(
-      (property) =>
-        `no fault outlasted the limit of ${JSON.stringify(property)}: the longest took ${rounded(longestFault)} (--fault-duration)`,
-    ),
   ];
 }

@@ -1,8 +1,9 @@
 // Groups the machines that Swarm cannot tell apart. A fault on one of a class stands for that on any other.
 
+import { groupsOf } from '../../lab/base/groups.ts';
+import { placementTraits } from '../../lab/properties/obligations.ts';
 import { layoutOf } from '../../lab/session/faults/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 
 /**
@@ -15,20 +16,9 @@ export function machineClasses(swarm: Swarm): readonly (readonly string[])[] {
   const state = swarm.state();
   const nodes = new Map(state?.list('node').map((node) => [node.description?.hostname, node]));
   const constraints = state?.list('service').map(({ spec }) => spec.task.placement.constraints) ?? [];
-  const classes = new Map<string, string[]>();
-  for (const { name, role, labels } of machines) {
+  return groupsOf(machines, ({ name, role, labels }) => {
     const node = nodes.get(name);
-    const key = JSON.stringify([
-      role,
-      node?.spec.availability,
-      node?.description?.resources,
-      node?.description?.platform,
-      domains.map((label) => lookupLabel(labels, label)),
-      node && constraints.map((each) => meetsConstraints(each, node)),
-    ]);
-    const members = classes.get(key) ?? [];
-    members.push(name);
-    classes.set(key, members);
-  }
-  return [...classes.values()];
+    const zones = domains.map((label) => lookupLabel(labels, label));
+    return [role, node?.spec.availability, zones, placementTraits(node, constraints)];
+  }).map((members) => members.map(({ name }) => name));
 }

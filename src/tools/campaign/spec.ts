@@ -1,29 +1,29 @@
 // A campaign as plain data, and the run of one of its seeds. The command, its processes and the workers of a
 // queue all run seeds from this.
 
-import { fromSchedule } from '../../lab/session/faults/injector.ts';
-import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { withProperties } from '../../lab/session/plan/with-properties.ts';
 import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
 import { openSource, type SourceSpec } from '../project/source.ts';
-import { checkSubject, type Subject } from '../run/check-test.ts';
+import type { Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { generatePlan } from '../self-test/generate.ts';
 import { generateSelfTest, selfTestProperty } from '../self-test/self-test.ts';
 import { runWithVariations } from '../self-test/vary.ts';
-import { readRunName } from '../sweep/run-name.ts';
+import { runName } from '../sweep/run-name.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { readOutcomes } from './json-lines.ts';
-import { outcomeOfGenerated, type SeedOutcome, seedOutcome } from './outcome.ts';
-import { runUnderFaults } from './random-run.ts';
+import { outcomeOfGenerated, type SeedOutcome } from './outcome.ts';
+import { runSeed } from './random-run.ts';
+import { runSaved, type SavedCounterexample } from './saved.ts';
 
 export interface CampaignOptions {
   readonly properties: readonly string[];
   readonly faults: FaultOptions;
   readonly invariants: boolean;
-  /** The names of the runs of saved counterexamples. */
-  readonly saved?: readonly string[];
+  readonly saved?: readonly SavedCounterexample[];
+  /** The run of this seed also meets the obligations that its own faults leave open. */
+  readonly firstSeed?: string | undefined;
 }
 
 /** Without a source, whole swarms are generated. */
@@ -43,15 +43,14 @@ export type SeedRunner = (seed: string) => Promise<SeedOutcome>;
 
 /** @throws ScenarioFailure if a scenario cannot be loaded */
 export function seedRunner(spec: CampaignSpec, files: WorkloadFiles): SeedRunner {
-  const { properties, faults, saved = [] } = spec;
+  const { properties, faults, saved = [], firstSeed } = spec;
   if (!hasSource(spec))
     return async (seed) => outcomeOfGenerated(seed, await runWithVariations(generatedPlan(seed, properties)));
   const subject = subjectOf(spec, files);
   return async (run) => {
-    if (!saved.includes(run)) return seedOutcome(run, await runUnderFaults(subject, run, faults));
-    const { seed, faults: text } = readRunName(run);
-    const source = fromSchedule(parseSchedule('a saved counterexample', text), { mayMiss: true });
-    return { ...seedOutcome(seed, await checkSubject(subject, { seed, faults: source })), run };
+    const counterexample = saved.find((each) => runName(each) === run);
+    if (counterexample !== undefined) return await runSaved(subject, counterexample);
+    return await runSeed(subject, run, faults, run === firstSeed);
   };
 }
 

@@ -7,7 +7,15 @@ import type { Session } from '../../lab/session/session.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import type { FaultOptions } from './fault-options.ts';
-import { type FaultPick, kindsOf, maxLength, maxMoment, type Round } from './fault-rounds.ts';
+import {
+  type FaultPick,
+  type FaultWindow,
+  kindsOf,
+  maxLength,
+  maxMoment,
+  type Round,
+  startOf,
+} from './fault-rounds.ts';
 import { firstTargets, servicesUnderTest, taskCounts } from './fault-targets.ts';
 import { machineClasses } from './machine-classes.ts';
 
@@ -19,7 +27,7 @@ const period = 100;
 /** The machines of a fault, chosen when it starts. */
 type Aim = () => readonly string[];
 
-/** The rounds that take the place of a seed's first ones. They are given the moment of the first. */
+/** The rounds that take the place of a seed's first ones. They are given the earliest moment, so that they come first. */
 type Stratum = (moment: number) => readonly Round[];
 
 /** @param rounds the random ones of the seed */
@@ -28,11 +36,13 @@ export function stratified(
   rounds: readonly Round[],
   session: Session,
   options: FaultOptions,
+  window: FaultWindow,
 ): readonly Round[] {
   if (!/^[1-9]\d{0,14}$/.test(seed)) return rounds;
   const strata = strataOf(session, options);
   const stratum = strata[(Number(seed) - 1) % (period * Math.ceil((2 * strata.length) / period))];
-  const first = stratum?.(rounds[0]?.moment ?? 0).slice(0, options.rounds) ?? [];
+  const [earliest] = rounds.toSorted((one, other) => startOf(one, window) - startOf(other, window));
+  const first = stratum?.(earliest?.moment ?? 0).slice(0, options.rounds) ?? [];
   return [...first, ...rounds.slice(first.length)];
 }
 
@@ -103,6 +113,14 @@ function leaderOrBusiest(session: Session, machines: readonly string[], service:
     const isHost = machines.includes(leader) && taskCounts(session, [service]).has(leader);
     return isHost ? [leader] : busiest(session, machines, [service])();
   };
+}
+
+/** The crash of these machines, for longer than every limit. */
+export function longLoss(machines: readonly string[]): Round {
+  return round(
+    0,
+    pick('crash', () => machines),
+  );
 }
 
 function pick(kind: FaultKind, machines: Aim): FaultPick {

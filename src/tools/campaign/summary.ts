@@ -7,7 +7,6 @@ import { coveragePoints, coveragePointText } from '../self-test/coverage.ts';
 import { exemptionCountsText } from '../self-test/self-test.ts';
 import { injectedText } from '../sweep/evidence-text.ts';
 import { type Gap, type Judgement, judge } from '../sweep/judge.ts';
-import { readRunName } from '../sweep/run-name.ts';
 import { compareSeeds, seedsText } from '../sweep/shard.ts';
 import { type Gaps, gapLines, gapsOf } from './gaps.ts';
 import { isSaved, type SeedOutcome } from './outcome.ts';
@@ -56,13 +55,15 @@ export function summaryOf({ outcomes: given, problems, run }: CampaignRuns): Cam
   const lacksEvidence = problems.length === 0 && judgement.problems.length > 0 && failed.length === 0;
   const isVoid = lacksEvidence && !properties.some(({ verdict }) => verdict === 'held');
   const untested = properties.filter(({ verdict }) => verdict === 'not tested').length;
-  const passed = isVoid ? 0 : outcomes.length - failed.length;
+  const stale = outcomes.filter(({ isStale }) => isStale).length;
+  const passed = isVoid ? 0 : outcomes.length - failed.length - stale;
   return {
     ...judgement,
     run,
     passed,
     counts: [
       `${passed} passed, ${failed.length} failed`,
+      ...(stale > 0 && !isVoid ? [`${stale} stale`] : []),
       ...(isVoid ? [`${outcomes.length} not tested`] : []),
       ...(lacksEvidence && !isVoid ? [`${untested} of ${properties.length} properties not tested`] : []),
       ...(problems.length > 0 ? ['INCOMPLETE'] : []),
@@ -90,15 +91,10 @@ function faultLines({ outcomes, faults }: Judgement<SeedOutcome>): readonly stri
 
 function savedLines(outcomes: readonly SeedOutcome[]): readonly string[] {
   if (outcomes.length === 0) return [];
-  const faultsIn = (text: string): number => parseSchedule('schedule', text).faults.length;
-  const passed = outcomes.filter((each) => each.passed);
-  const stale = passed.filter(
-    ({ run, schedule = 'none' }) => faultsIn(schedule) < faultsIn(readRunName(run).faults),
-  );
-  const remark = stale.length > 0 ? `; in ${stale.length} that passed, a fault no longer takes effect` : '';
-  return [
-    `Saved counterexamples, run first: ${passed.length} passed, ${outcomes.length - passed.length} failed${remark}`,
-  ];
+  const stale = outcomes.filter(({ isStale }) => isStale).length;
+  const failed = outcomes.filter(({ passed }) => !passed).length;
+  const counts = `${outcomes.length - failed - stale} passed, ${failed} failed`;
+  return [`Saved counterexamples, run first: ${counts}${stale > 0 ? `, ${stale} stale` : ''}`];
 }
 
 function coverageLines(outcomes: readonly SeedOutcome[]): readonly string[] {

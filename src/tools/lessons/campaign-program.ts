@@ -12,8 +12,8 @@ import { propertyLine } from '../../lab/properties/lines.ts';
 import type { AsyncProgram } from '../../lab/shell/async-programs.ts';
 import { runBaseline } from '../campaign/baseline.ts';
 import { counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
-import { firstFailures, seedOutcome } from '../campaign/outcome.ts';
-import { runUnderFaults } from '../campaign/random-run.ts';
+import { firstFailures } from '../campaign/outcome.ts';
+import { runSeed } from '../campaign/random-run.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
 import { summaryOf } from '../campaign/summary.ts';
 import { scriptWorkload } from '../run/script-workload.ts';
@@ -129,7 +129,7 @@ async function* runCampaign(
   const subject = { workload, properties };
   const sweep = new Sweep({
     runs: () => seeds,
-    run: async (seed) => seedOutcome(seed, await runUnderFaults(subject, seed, {})),
+    run: (seed) => runSeed(subject, seed, {}, seed === seeds[0]),
   });
   const { outcomes } = sweep;
   for await (const _ of sweep.steps()) {

@@ -34,6 +34,11 @@ export interface CheckedRun extends RunResult {
   readonly workloadFailure: PropertyFailure | undefined;
   /** The commands that failed without the workload handling it. */
   readonly failed: readonly FailedCommand[];
+  /**
+   * Set if the workload was held up until a lost machine returned: its time since faults began, and that without
+   * faults, in microseconds. Only random faults record it.
+   */
+  readonly waitedForRepair?: { readonly took: number; readonly usual: number };
   /** What was observed when a property failed, and for a service what kept Swarm from restoring it. */
   causeOf(failure: PropertyFailure): Cause;
 }

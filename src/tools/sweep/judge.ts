@@ -3,7 +3,10 @@
 
 import { count } from '../../lab/base/wording.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import type { Obligation } from '../../lab/properties/result.ts';
 import { addFaultCounts, type FaultCounts, noFaults } from '../run/fault-counts.ts';
+import { rounded } from './evidence-text.ts';
+import { mergedObligations, obligationText, openObligations } from './obligations.ts';
 import {
   hasFailed,
   type Observation,
@@ -11,6 +14,7 @@ import {
   type RunOutcome,
   type RunVerdict,
 } from './outcome.ts';
+import { readRunName } from './run-name.ts';
 
 /** Only `held` passes. */
 export type Verdict = 'held' | FailedVerdict;
@@ -45,7 +49,9 @@ export interface Tally {
 }
 
 /** Part of the JSON summary of a campaign. Times are in microseconds. */
-export interface PropertyEvidence extends Tally, Omit<Observation, 'outages' | 'exposure'> {
+export interface PropertyEvidence extends Tally, Omit<Observation, 'outages' | 'exposure' | 'obligations'> {
+  /** Those of all runs, each once. Absent if they were not recorded. */
+  readonly obligations?: readonly Obligation[];
   /** How many runs exposed it. Absent if that was not recorded. */
   readonly exposed?: number;
   /** How many outages ended. */
@@ -98,7 +104,15 @@ export function judge<O extends RunOutcome>(plan: SweepPlan, given: readonly O[]
   const verdicts = [workload, ...properties].map(({ verdict }) => verdict);
   const hasPassed = problems.length === 0 && verdicts.every((verdict) => verdict === 'held');
   const verdict = verdicts.includes('violated') ? 'violated' : hasPassed ? 'held' : 'not tested';
-  return { verdict, outcomes, failed, faults, properties, workload, problems, notes: gapsThat(false) };
+  // A shard does not know which obligations the others have met.
+  const open = plan.isUnderFaults && plan.isPart !== true ? openObligations(properties) : [];
+  const notes = [
+    ...gapsThat(false),
+    ...open,
+    ...outcomes.filter(({ isStale }) => isStale).map(staleGap),
+    ...waitGap(outcomes),
+  ];
+  return { verdict, outcomes, failed, faults, properties, workload, problems, notes };
 }
 
 /** A run that was made twice counts once. If its outcomes differ, a failure counts. */
@@ -121,6 +135,24 @@ function whyIncomplete(
   const what =
     length === 0 ? 'no run came to its end' : `${planned - length} of ${count(planned, 'run')} are missing`;
   return [{ subject: 'the runs', message: `not tested: ${what}` }];
+}
+
+function staleGap({ run }: RunOutcome): Gap {
+  const { seed, faults } = readRunName(run);
+  return {
+    subject: run,
+    message: `the saved counterexample "${faults}" (seed ${seed}) is stale, because it no longer touches its property: remove it from the file`,
+  };
+}
+
+function waitGap(outcomes: readonly RunOutcome[]): readonly Gap[] {
+  const waits = outcomes.flatMap(({ run, workload, waitedForRepair }) =>
+    waitedForRepair !== undefined && workload.verdict === 'held' ? { run, ...waitedForRepair } : [],
+  );
+  return waits.slice(0, 1).map(({ run, took, usual }) => ({
+    subject: 'the workload',
+    message: `the workload may wait for ever for a lost machine: in run ${run} it ended only after the repair, and took ${rounded(took)} instead of ${rounded(usual)} (\`swarmlab tolerance\` repairs nothing)`,
+  }));
 }
 
 function hadNoFault({ faults }: RunOutcome): boolean {
@@ -173,20 +205,49 @@ function judgeProperty(
     concerned.map((each) => verdictIn(each, text)),
     isComplete,
   );
-  const lack = tally.failed + tally.notJudged > 0 ? undefined : lackOfEvidence(seen, plan);
+  const evidence = evidenceOf(text, seen);
+  const lack =
+    tally.failed + tally.notJudged > 0
+      ? undefined
+      : (lackOfEvidence(seen, plan) ??
+        lackOfLoss(evidence, plan, outcomes) ??
+        lackOfStatement(text, outcomes));
   const isProblem = lack?.isExcused === false && plan.isPart !== true;
   const prefix = isProblem ? 'not tested: ' : lack?.isExcused ? '' : 'not tested by these runs alone: ';
   return {
-    evidence: { ...evidenceOf(text, seen), ...tally, ...(isProblem && { verdict: 'not tested' }) },
+    evidence: { ...evidence, ...tally, ...(isProblem && { verdict: 'not tested' }) },
     gap: lack && { subject: text, message: `${text}: ${prefix}${lack.reason}`, isProblem },
   };
 }
 
 /** Why the runs in which a property held do not show that it holds. */
-function lackOfEvidence(
-  seen: readonly PropertyOutcome[],
+interface Lack {
+  readonly reason: string;
+  /** It does not keep the sweep from passing. */
+  readonly isExcused: boolean;
+}
+
+/** Default faults have to meet at least one obligation. */
+function lackOfLoss(
+  { obligations = [] }: Pick<PropertyEvidence, 'obligations'>,
   { isUnderFaults }: SweepPlan,
-): { readonly reason: string; readonly isExcused: boolean } | undefined {
+  outcomes: readonly RunOutcome[],
+): Lack | undefined {
+  if (obligations.length === 0 || obligations.some(({ isMet }) => isMet)) return undefined;
+  if (!isUnderFaults || !outcomes.some(({ hasDefaultFaults }) => hasDefaultFaults)) return undefined;
+  const reason = `no fault outlasted its limit by taking away ${obligationText(obligations)}: try more runs, or name such a machine as a target`;
+  return { reason, isExcused: false };
+}
+
+/** A workload that leaves early when something goes wrong skips the property that would have noticed. */
+function lackOfStatement(text: string, outcomes: readonly RunOutcome[]): Lack | undefined {
+  const skipping = outcomes.filter(({ properties }) => properties.every(({ property }) => property !== text));
+  if (skipping[0] === undefined) return undefined;
+  const reason = `not judged in ${count(skipping.length, 'run')}, such as ${skipping[0].run}, in which the workload never stated it`;
+  return { reason, isExcused: true };
+}
+
+function lackOfEvidence(seen: readonly PropertyOutcome[], { isUnderFaults }: SweepPlan): Lack | undefined {
   if (seen.length === 0) return undefined;
   if (seen.some(({ operator }) => operator === 'sometimes')) {
     if (seen.some(({ wasTrue }) => wasTrue)) return undefined;
@@ -211,21 +272,26 @@ function evidenceOf(
   property: string,
   seen: readonly (PropertyOutcome & { readonly run: string })[],
 ): Omit<PropertyEvidence, keyof Tally> {
-  const { operator = 'always', within = 0 } = seen[0] ?? {};
+  const { operator = 'always', within = 0, errorBudget } = seen[0] ?? {};
+  // The outage that violates a property has not ended, so the others of that run would pass for its longest.
   const outages = seen
+    .filter(({ verdict }) => verdict !== 'violated')
     .flatMap(({ run, outages }) => outages.map((time) => ({ run, time })))
     .sort((one, other) => one.time - other.time);
   const percentile = (share: number): number => outages[Math.ceil(share * outages.length) - 1]?.time ?? 0;
   const last = outages.at(-1);
   const assumes = seen.find((each) => each.assumes !== undefined)?.assumes;
+  const obligations = mergedObligations(seen.flatMap((each) => each.obligations ?? []));
   const isRecorded = seen.every(({ sawFault, exposure }) => !sawFault || exposure !== undefined);
   return {
     property,
     operator,
     within,
+    ...(errorBudget !== undefined && { errorBudget }),
     wasTrue: seen.some(({ wasTrue }) => wasTrue),
     sawFault: seen.some(({ sawFault }) => sawFault),
     ...(isRecorded && { exposed: seen.filter(({ exposure }) => exposure === 'exposed').length }),
+    ...(obligations.length > 0 && { obligations }),
     outages: outages.length,
     ...(last && {
       recovery: { median: percentile(0.5), p90: percentile(0.9), longest: last.time, seed: last.run },

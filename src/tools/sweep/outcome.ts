@@ -3,7 +3,7 @@
 import { isRecord } from '../../lab/base/validate.ts';
 import type { Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
-import type { Exposure, Outage, PropertyResult } from '../../lab/properties/result.ts';
+import type { Exposure, Obligation, Outage, PropertyResult } from '../../lab/properties/result.ts';
 import type { Cause } from '../run/cause.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';
@@ -28,11 +28,15 @@ export interface Observation {
   readonly property: string;
   readonly operator: Operator;
   readonly within: number;
+  /** As in `PropertyResult`. */
+  readonly errorBudget?: number;
   readonly wasTrue: boolean;
   /** Whether a fault came while the property applied. */
   readonly sawFault: boolean;
   /** Absent if none came, and in the results of release 0.4.0. */
   readonly exposure?: Exposure;
+  /** Absent if no fault came, and in the results of releases up to 0.5.0. */
+  readonly obligations?: readonly Obligation[];
   /** How long each outage lasted that has ended. For `eventually`, the time to become true after the last repair. */
   readonly outages: readonly number[];
   /** What its verdict takes for granted, such as an ideal load balancer. */
@@ -49,10 +53,16 @@ export interface RunOutcome extends WithNotSimulated {
   readonly workload: RunVerdict;
   /** The faults that hit it, as `swarmlab run --faults` takes them. Absent if its name says so, or it has its own. */
   readonly schedule?: string;
+  /** Set if the user has given no option for its random faults. */
+  readonly hasDefaultFaults?: true;
   /** Absent if they were not recorded. */
   readonly faults?: FaultCounts;
   /** The commands that failed without stopping the workload, by their lines. Absent if none did. */
   readonly failedCommands?: readonly string[];
+  /** Set for a saved counterexample that did not fail, but no longer touches its property. */
+  readonly isStale?: true;
+  /** As in `CheckedRun`. */
+  readonly waitedForRepair?: CheckedRun['waitedForRepair'];
   /** The run is void: it asked for a file that its job did not have. */
   readonly lackedFiles?: true;
 }
@@ -68,7 +78,7 @@ export function hasFailed({ properties, workload }: RunOutcome): boolean {
 }
 
 export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
-  const { run, faults, failed, broken } = checked;
+  const { run, faults, failed, broken, waitedForRepair } = checked;
   const commands = [...new Set(failed.map(({ location, line }) => location ?? line))];
   return {
     run: name,
@@ -76,6 +86,7 @@ export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
     properties: propertyOutcomes(checked),
     workload: workloadVerdict(checked),
     ...(broken === undefined && commands.length > 0 && { failedCommands: commands }),
+    ...(waitedForRepair && { waitedForRepair }),
     ...run.session.notSimulated.member,
   };
 }
@@ -100,7 +111,10 @@ export function propertyOutcomes(checked: EndedRun): readonly PropertyOutcome[] 
   return firsts.map((first) => propertyOutcome(first, checked));
 }
 
-function propertyOutcome({ text, operator, within }: PropertyResult, checked: EndedRun): PropertyOutcome {
+function propertyOutcome(
+  { text, operator, within, errorBudget }: PropertyResult,
+  checked: EndedRun,
+): PropertyOutcome {
   const results = checked.run.session.properties.results.filter((each) => each.text === text);
   const exposure = exposuresByWeight.find((one) => results.some((each) => each.exposure === one));
   const assumes = results.find((each) => each.assumes !== undefined)?.assumes;
@@ -108,9 +122,13 @@ function propertyOutcome({ text, operator, within }: PropertyResult, checked: En
     property: text,
     operator,
     within,
+    ...(errorBudget !== undefined && { errorBudget }),
     wasTrue: results.some(({ wasTrue }) => wasTrue),
     sawFault: exposure !== undefined,
-    ...(exposure !== undefined && { exposure }),
+    ...(exposure !== undefined && {
+      exposure,
+      obligations: results.flatMap((each) => each.obligations ?? []),
+    }),
     outages: outagesAfter(0, results),
     ...(assumes !== undefined && { assumes }),
     ...propertyVerdict(text, results, checked),

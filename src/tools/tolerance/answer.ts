@@ -77,7 +77,12 @@ export function answerOf(
       })),
     ),
   );
-  const properties = answers.map(({ answer }) => answer);
+  const given = answers.map(({ answer }) => answer);
+  // A default property that the user has put out of reach does not hold back those that were exposed.
+  const isExcused = hasDefaultProperties && given.some(({ exposed = 0 }) => exposed > 0);
+  const properties = given.map((each) =>
+    each.exposed === 0 && !isExcused ? { ...each, tolerates: Math.min(each.tolerates, 0) } : each,
+  );
   const needed = all.filter(({ set }) => properties.some((each) => !isSkipped(set, each.minimalFailures)));
   const closer = answers.flatMap((each) => each.closer);
   const runs = [...needed.flatMap((each) => each.runs), ...closer.flatMap((each) => each.closer)];
@@ -93,6 +98,7 @@ export function answerOf(
       ...(inTurn && { inTurn }),
       ...(leaders.length > 1 && { leaders: leaders.toSorted(compareNames) }),
       ...(by !== undefined && { by }),
+      ...(plan.staysUp && { staysUp: plan.staysUp }),
       candidates,
       upTo,
       seeds: seeds.map(({ seed }) => seed),

@@ -16,7 +16,15 @@ import { stepsText } from './steps.ts';
 export interface SearchPlan
   extends Pick<
     SearchScope,
-    'fault' | 'inTurn' | 'by' | 'candidates' | 'upTo' | 'hasDefaultProperties' | 'guesses' | 'addresses'
+    | 'fault'
+    | 'inTurn'
+    | 'by'
+    | 'staysUp'
+    | 'candidates'
+    | 'upTo'
+    | 'hasDefaultProperties'
+    | 'guesses'
+    | 'addresses'
   > {
   /** For reports. */
   readonly name: string;

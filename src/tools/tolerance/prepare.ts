@@ -13,6 +13,7 @@ import { type FaultName, isFaultName, kindOf } from '../../simulation/faults/kin
 import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { openSource, optionsOf, readSource, type Source, type SourceSpec } from '../project/source.ts';
+import { earlyAssertionsHint, hasEarlyAssertions } from '../run/early-assertions.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
 import { candidatesAmong } from '../sweep/failure-sets.ts';
 import { outcomeOf } from '../sweep/outcome.ts';
@@ -175,10 +176,12 @@ export async function planSearch(
     },
   });
   const numbers = Array.from({ length: seeds.length + closerSeeds }, (_, i) => String(i + 1));
+  const staysUp = sparedInGroups(first.settled.layout, options);
   const plan: SearchPlan = {
     name: '',
     fault,
     ...(by !== undefined && { by }),
+    ...(staysUp.length > 0 && { staysUp }),
     ...scope,
     hasDefaultProperties,
     ...(deployments && { guesses: await deployments.guesses(), addresses: await deployments.addresses() }),
@@ -205,6 +208,7 @@ export async function planSearch(
             `Containers keep running on ${fault === 'isolate' ? 'an isolated machine' : 'a machine with this fault'}. For a service without a published port, ask whether it \`responds from\` another.`,
           ]
         : []),
+      ...(hasEarlyAssertions(first.checked.run) ? [`${earlyAssertionsHint}.`] : []),
       ...notesOn(first, judged, options),
     ],
   };
@@ -257,6 +261,14 @@ function candidatesIn(
   asUsageError(() => checkTargets(layout, { spare, ...(by !== undefined && { by }) }));
   const machines = allowedMachines(layout, { spare }).filter(({ isAlive }) => isAlive);
   return candidatesAmong(machines, by);
+}
+
+/** The running machines that are spared, although others with their value of `by` fail. */
+function sparedInGroups(layout: Layout, options: SearchOptions): readonly string[] {
+  const failing = candidatesIn(layout, options);
+  return [...candidatesIn(layout, { ...options, spare: [] })].flatMap(([value, members]) =>
+    members.filter((name) => failing.get(value)?.includes(name) === false),
+  );
 }
 
 function propertyPlan(

@@ -56,6 +56,8 @@ export interface SearchScope {
   readonly leaders?: readonly string[];
   /** The label whose values fail. Absent if machines do. */
   readonly by?: string;
+  /** The spared machines that have one of those values, which therefore never fails as a whole. Absent if none. */
+  readonly staysUp?: readonly string[];
   /** The machines or label values that can fail, sorted. */
   readonly candidates: readonly string[];
   /** The size of the largest sets. */

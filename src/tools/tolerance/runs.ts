@@ -3,11 +3,12 @@
 import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { type Hit, watchHits } from '../../simulation/faults/hits.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
 import { openSource, type SourceSpec } from '../project/source.ts';
-import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
+import { type CheckedRun, type CheckOptions, checkSubject, type Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { type Failure, isOutcome, outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 import { readRunName, runName } from '../sweep/run-name.ts';
@@ -46,13 +47,27 @@ export class Runner {
   async run(name: string): Promise<RunOutcome> {
     const { seed, faults } = readRunName(name);
     const steps = readSteps(faults);
-    const checked = await (steps === undefined ? this.runTimed(seed, faults) : this.runSteps(seed, steps));
+    const drained = new Set<string>();
+    const onHit = ({ kind, hosts }: Hit): void => {
+      for (const host of kind === 'drain' ? hosts : []) drained.add(host);
+    };
+    const onSession = (session: Session): void => {
+      watchHits(session.swarm, onHit);
+      session.onWorldReplaced(() => watchHits(session.swarm, onHit));
+    };
+    const checked = await (steps === undefined
+      ? this.runTimed(seed, faults, { onSession })
+      : this.runSteps(seed, steps, { onSession }));
     const { session } = checked.run;
     const outcome = {
       ...outcomeOf(name, checked),
       ...(steps && { schedule: scheduleText(session.faults.schedule) }),
     };
-    const missed = missedDrain(parseSchedule('the faults of a run', steps?.at(-1) ?? faults), session);
+    const missed = missedDrain(
+      parseSchedule('the faults of a run', steps?.at(-1) ?? faults),
+      session,
+      drained,
+    );
     if (missed === undefined) return outcome;
     const properties = outcome.properties.map((each) =>
       each.verdict === 'held' ? { ...each, ...missed } : each,
@@ -61,16 +76,17 @@ export class Runner {
   }
 
   /** At some moments the workload itself has a machine off, which is then as good as lost. */
-  async runTimed(seed: string, faults: string): Promise<CheckedRun> {
+  async runTimed(seed: string, faults: string, options?: CheckOptions): Promise<CheckedRun> {
     const limit = (await this.baseline(seed)).checked.run.workloadEnd + patience;
     return await checkSubject(
       { ...this.subject, isOverdue: ({ swarm }) => swarm.world.now > limit },
       { seed, faults: fromSchedule(parseSchedule('the faults of a run', faults), { mayMiss: true }) },
+      options,
     );
   }
 
   /** Starts from the latest fork on its way, and leaves one before each further step. */
-  runSteps(seed: string, steps: readonly string[]): Promise<CheckedRun> {
+  runSteps(seed: string, steps: readonly string[], options?: CheckOptions): Promise<CheckedRun> {
     const forks = this.#forks;
     const names = steps.map((_, i) => forkName(seed, steps.slice(0, i)));
     const done = names.findLastIndex((name) => forks.get(name) !== undefined);
@@ -86,7 +102,11 @@ export class Runner {
         yield* playStep(session, step);
       }
     };
-    return checkSubject({ ...this.subject, ...(workload && { workload, properties: [] }) }, { seed, faults });
+    return checkSubject(
+      { ...this.subject, ...(workload && { workload, properties: [] }) },
+      { seed, faults },
+      options,
+    );
   }
 }
 
@@ -94,10 +114,18 @@ function forkName(seed: string, steps: readonly string[]): string {
   return runName({ seed, faults: stepsText(steps) });
 }
 
-/** Most faults always take effect. A drain is a call to the leader, which may be lost. */
-function missedDrain({ faults }: FaultSchedule, session: Session): Failure | undefined {
+/**
+ * Most faults always take effect. A drain is a call to the leader, which may be lost.
+ * @param drained the nodes that the run has drained, although they may be active again
+ */
+function missedDrain(
+  { faults }: FaultSchedule,
+  session: Session,
+  drained: ReadonlySet<string>,
+): Failure | undefined {
   const nodes = session.swarm.state()?.list('node') ?? [];
   const isDrained = (name: string): boolean =>
+    drained.has(name) ||
     nodes.some(({ description, spec }) => description?.hostname === name && spec.availability === 'drain') ||
     session.faults.schedule.faults.some(
       ({ targets, duration }) => duration !== undefined && targets.includes(name),

@@ -1,4 +1,4 @@
-import { count } from '../../lab/base/wording.ts';
+import { count, listOf } from '../../lab/base/wording.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
 import { kindOf } from '../../simulation/faults/kinds.ts';
@@ -81,5 +81,6 @@ export function toleratesText({ tolerates, minimalFailures }: Answer, search: Se
   const isExact = minimalFailures.some(({ length }) => length === tolerates + 1);
   if (tolerates === 0) return isExact ? `does not tolerate every single ${unit}` : 'no tolerance was shown';
   const beyond = tolerates < search.upTo ? ' (more is not shown)' : ' (no more were tried)';
-  return `tolerates any ${count(tolerates, unit)}${search.inTurn && tolerates > 1 ? ' in turn' : ''}${isExact || tolerates === search.candidates.length ? '' : beyond}`;
+  const proviso = search.staysUp ? ` while ${listOf(search.staysUp)} cannot fail` : '';
+  return `tolerates any ${count(tolerates, unit)}${search.inTurn && tolerates > 1 ? ' in turn' : ''}${proviso}${isExact || tolerates === search.candidates.length ? '' : beyond}`;
 }

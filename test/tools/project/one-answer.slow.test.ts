@@ -105,7 +105,7 @@ async function agreedHarm(
     properties: [],
     faults: {},
     invariants: false,
-    saved: [run],
+    saved: [{ seed, faults, property: '' }],
   });
   const withScript = folderWith({ ...files, 'fault.sh': `lab ${faults}` });
   const script = readSource(join(withScript, 'fault.sh'), { project: withScript });

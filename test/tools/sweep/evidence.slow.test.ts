@@ -150,9 +150,8 @@ describe('the workload', () => {
         /manager1 \(the script's own machine; --spare manager1 leaves it out\).*breaks with 1: worker1\n/s,
       ),
     );
-    expect((await search(waits, { require: 1, momentSeeds: 0, spare: ['manager1', 'worker1'] })).code).toBe(
-      0,
-    );
+    const spared = await search(waits, { momentSeeds: 0, spare: ['manager1', 'worker1'] });
+    expect(spared).toMatchObject(saying(0, /assertions succeed +tolerates any 1 machine/));
     const { out } = await campaign(waits, { ...once, targets: ['manager1'] });
     expect(out).toMatch(
       /own machine was unreachable \(--spare manager1 leaves it out\):\n.*line [78] \(seed 1\)/,

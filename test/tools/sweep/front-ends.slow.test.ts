@@ -65,7 +65,11 @@ test('a campaign, the course, holds() and the replay of its schedule agree', asy
     );
     // A given schedule has chosen targets, so only a violation fails a replay.
     expect([replay.passed, replay.digest]).toEqual([verdict !== 'violated', digest]);
-    const faults = { options: {}, rounds: randomRounds(seed, {}, maxFaultsOf(3, {})) };
+    const faults = {
+      options: {},
+      rounds: randomRounds(seed, {}, maxFaultsOf(3, {})),
+      meetsObligations: true,
+    };
     const plan: TestPlan = { ...planOf({ managers: 1 }, seed, []), file: write('a.sh', ...lines), faults };
     const predicate = holds(property);
     await predicate.assert(fc.noShrink(fc.constant(plan)), { numRuns: 1 }).catch(() => {});

@@ -14,6 +14,8 @@ import { print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { optionsOf } from '../../../tools/project/source.ts';
+import { earlyAssertionsHint } from '../../../tools/run/early-assertions.ts';
+import { runName } from '../../../tools/sweep/run-name.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
 import { runSweep, type SweepFlags } from '../run-sweep.ts';
@@ -51,7 +53,7 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
       );
     const regressions =
       name && flags.regressions !== undefined ? new Regressions(flags.regressions, name) : undefined;
-    const saved = regressions?.runs ?? [];
+    const saved = regressions?.own ?? [];
     if (regressions?.isForOthers)
       printError(`note: no counterexample in ${flags.regressions} is for ${name}`);
     const options = { properties, faults, invariants, ...(saved.length > 0 && { saved }) };
@@ -59,6 +61,7 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
     const { workload } = campaign.spec;
     if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
       printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
+    if (campaign.hasEarlyAssertions) printError(`note: ${earlyAssertionsHint}`);
     return await runCampaign(campaign, flags, {
       html,
       name,
@@ -83,13 +86,15 @@ export function faultOptionsOf(flags: FaultFlags): FaultOptions {
 }
 
 async function runCampaign(
-  { spec, files, id: campaign, inventory, guesses, addresses }: PreparedCampaign,
+  { spec: common, files, id: campaign, inventory, guesses, addresses }: PreparedCampaign,
   flags: CampaignFlags,
   { name: file, ...outputs }: { readonly name: string | undefined } & Pick<ReportOptions, 'html' | 'savesTo'>,
 ): Promise<number> {
   const { shard = wholeSweep, for: time, json } = flags;
+  // It is no part of the campaign's ID, so that results for other seeds can be merged with these.
+  const spec = { ...common, firstSeed: time === undefined ? flags.seeds[0] : '1' };
   const { properties, invariants } = spec;
-  const saved = shard.number === 1 ? (spec.saved ?? []) : [];
+  const saved = shard.number === 1 ? (spec.saved ?? []).map(runName) : [];
   const requested = [...new Set(flags.seeds)];
   const seeds = [...saved, ...seedsOfShard(requested, shard)];
   const strategy = {

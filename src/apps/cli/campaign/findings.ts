@@ -16,6 +16,7 @@ import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { reportOf } from '../../../tools/campaign/report.ts';
 import { briefReport, scheduleReport } from '../../../tools/campaign/report-text.ts';
+import { type SavedCounterexample, withMeaning } from '../../../tools/campaign/saved.ts';
 import { Progress, print } from '../../../tools/io/output.ts';
 import type { Finding } from '../../../tools/report/campaign.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
@@ -24,7 +25,6 @@ import { noFaults } from '../../../tools/run/fault-counts.ts';
 import { runAndCheck } from '../../../tools/self-test/run-plan.ts';
 import { selfTestName } from '../../../tools/self-test/self-test.ts';
 import { shrink } from '../../../tools/self-test/shrink.ts';
-import type { Regression } from './regressions.ts';
 
 /** How long one counterexample is shrunk and tried with other seeds, milliseconds. */
 const shrinkTime = 60_000;
@@ -68,12 +68,15 @@ export class Findings {
   };
 
   /** The counterexamples that no saved one stands for. */
-  unsaved(outcomes: readonly SeedOutcome[]): readonly Omit<Regression, 'file'>[] {
-    return firstFailures(outcomes).flatMap((outcome) => {
+  async unsaved(outcomes: readonly SeedOutcome[]): Promise<readonly SavedCounterexample[]> {
+    const all: SavedCounterexample[] = [];
+    for (const outcome of firstFailures(outcomes)) {
       const { run, seed, schedule, broken } = outcome;
-      if (isSaved(outcome) || schedule === undefined || broken?.verdict === 'not tested') return [];
-      return { property: broken?.promise ?? '', seed, faults: this.#shrunk.get(run) ?? schedule };
-    });
+      if (isSaved(outcome) || schedule === undefined || broken?.verdict === 'not tested') continue;
+      const found = { property: broken?.promise ?? '', seed, faults: this.#shrunk.get(run) ?? schedule };
+      all.push(this.#subject === undefined ? found : await withMeaning(this.#subject, found));
+    }
+    return all;
   }
 
   /** The counterexamples as data. They are shrunk only if they have been printed. */

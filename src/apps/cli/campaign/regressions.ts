@@ -4,18 +4,18 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, relative, sep } from 'node:path';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { fileText } from '../../../lab/base/file-text.ts';
+import { groupsOf } from '../../../lab/base/groups.ts';
 import { isRecord } from '../../../lab/base/validate.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import type { SavedCounterexample } from '../../../tools/campaign/saved.ts';
 import { checkWritable, messageOf } from '../../../tools/io/session-file.ts';
-import { type RunIdentity, runName } from '../../../tools/sweep/run-name.ts';
+import { runName } from '../../../tools/sweep/run-name.ts';
 
 const format = 1;
 
-export interface Regression extends RunIdentity {
+interface Regression extends SavedCounterexample {
   /** The workload, relative to the file, which can serve several. */
   readonly file: string;
-  /** What it has violated. It is for the reader: a run is judged by the properties of its campaign. */
-  readonly property: string;
 }
 
 export class Regressions {
@@ -31,22 +31,23 @@ export class Regressions {
     this.#entries = existsSync(path) ? parse(fileText(readFileSync(path)), path) : [];
   }
 
-  /** The names of the workload's saved runs. */
-  get runs(): readonly string[] {
-    return [...new Set(this.#entries.filter(({ file }) => file === this.#workload).map(runName))];
+  /** Those of the workload, each run once. */
+  get own(): readonly SavedCounterexample[] {
+    const own = this.#entries.flatMap(({ file, ...saved }) => (file === this.#workload ? saved : []));
+    return groupsOf(own, runName).map(([first]) => first);
   }
 
   /** Whether all its entries are for other workloads, as after this one was renamed. */
   get isForOthers(): boolean {
-    return this.#entries.length > 0 && this.runs.length === 0;
+    return this.#entries.length > 0 && this.own.length === 0;
   }
 
   /** @returns how many were new */
-  add(found: readonly Omit<Regression, 'file'>[]): number {
-    const { runs } = this;
+  add(found: readonly SavedCounterexample[]): number {
+    const runs = this.own.map(runName);
     const added = found
       .filter((each) => !runs.includes(runName(each)))
-      .map(({ property, seed, faults }) => ({ file: this.#workload, property, seed, faults }));
+      .map((each) => ({ file: this.#workload, ...each }));
     if (added.length === 0) return 0;
     const content = { swarmlab: 'regressions', format, counterexamples: [...this.#entries, ...added] };
     writeFileSync(this.#path, `${JSON.stringify(content, undefined, 2)}\n`);
@@ -69,11 +70,19 @@ function parse(text: string, path: string): readonly Regression[] {
     throw problem(`it has format ${String(data.format)}, and this release reads ${format}: upgrade swarmlab`);
   if (!Array.isArray(data.counterexamples)) throw problem('"counterexamples" must be a list');
   return data.counterexamples.map((entry: unknown, i) => {
-    const { file, property = '', seed, faults } = isRecord(entry) ? entry : {};
+    const { file, property = '', seed, faults, hit } = isRecord(entry) ? entry : {};
     const place = `counterexample ${i + 1}`;
     if (typeof file !== 'string' || typeof faults !== 'string' || !['string', 'number'].includes(typeof seed))
       throw problem(`${place} needs "file", "seed" and "faults"`);
     parseSchedule(`--regressions ${path}: ${place}`, faults);
-    return { file, property: String(property), seed: String(seed), faults };
+    if (hit !== undefined && !isRecord(hit)) throw problem(`${place}: "hit" must map machines to services`);
+    const services = hit && Object.fromEntries(Object.entries(hit).map(([name, to]) => [name, String(to)]));
+    return {
+      file,
+      property: String(property),
+      seed: String(seed),
+      faults,
+      ...(services && { hit: services }),
+    };
   });
 }

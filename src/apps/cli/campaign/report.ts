@@ -59,7 +59,7 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
     writeJunit();
     printSummary(summary, content, wall);
   }
-  const added = options.savesTo?.add(findings.unsaved(outcomes)) ?? 0;
+  const added = options.savesTo?.add(await findings.unsaved(outcomes)) ?? 0;
   if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
   for (const { message } of problems) printError(message);
   await html?.writeCampaign({ ...summary, ...content, subject, findings: findings.list(outcomes) });

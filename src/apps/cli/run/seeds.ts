@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { groupsOf } from '../../../lab/base/groups.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
@@ -69,6 +70,7 @@ export async function runSeeds(
       `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf(ran, 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
     );
   }
+  for (const line of failedCommandLines(outcomes)) printError(line);
   const notSimulated = notSimulatedIn(outcomes);
   for (const line of [...remarksOn(judgement), ...notSimulatedLines(notSimulated)]) printError(line);
   const isScenario = programs.some(({ title }) => title !== undefined);
@@ -129,6 +131,17 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
         )
       : undefined;
   return { ...outcome, request, outages, output: hasFailed(outcome) ? output : '' };
+}
+
+/** A run that passes prints nothing, so the commands that it has ignored would go unseen. */
+function failedCommandLines(outcomes: readonly SeedsOutcome[]): readonly string[] {
+  const all = distinctRuns(outcomes).flatMap(({ failedCommands = [], result: { seed } }) =>
+    failedCommands.map((command) => ({ command, seed })),
+  );
+  return groupsOf(all, ({ command }) => command).map(
+    (alike) =>
+      `note: ${alike[0].command} failed without stopping the script in ${count(alike.length, 'run')}, first with seed ${alike[0].seed}`,
+  );
 }
 
 /** The first run of each program with each seed that was really used. */

@@ -77,3 +77,8 @@ export function addressIn(condition: Condition): string | undefined {
 export function nodeOf(condition: Condition): string | undefined {
   return 'node' in condition ? condition.node : undefined;
 }
+
+/** For how long within its window all requests may fail, in microseconds. */
+export function errorBudgetOf({ window, share }: ConditionOf<'success'>): number {
+  return Math.round(window * (1 - share / allRequests));
+}

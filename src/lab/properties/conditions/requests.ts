@@ -11,7 +11,7 @@ import { entranceOf, type RequestPath } from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
 import { errorText } from '../../observe/traffic.ts';
 import { isCertain, isPossible } from './comparison.ts';
-import { allRequests, type ConditionOf } from './condition.ts';
+import { allRequests, type ConditionOf, errorBudgetOf } from './condition.ts';
 import { Disruptions, type DisruptionsState } from './disruptions.ts';
 import { FailureSeries, type FailureSeriesState } from './failure-series.ts';
 import type { Probe, ProbeUse } from './probe.ts';
@@ -129,7 +129,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
   };
 }
 
-/** One request per second would miss most of the losses of a rolling update. */
+/** For an error budget below a second. One request per second would miss most of the losses of a rolling update. */
 const losslessInterval = 100 * millisecond;
 
 export interface SuccessState extends RequestsState {
@@ -149,7 +149,7 @@ export function successProbe(
   saved?: SuccessState,
 ): Probe {
   const { comparison, share, window } = condition;
-  const interval = share === allRequests ? losslessInterval : second;
+  const interval = errorBudgetOf(condition) < second ? losslessInterval : second;
   const size = Math.ceil(window / interval);
   const state: SuccessState = saved ?? {
     kind: 'success',

@@ -18,7 +18,7 @@ import { copyPlain } from '../../../simulation/sim/copy.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { type FiberHandle, Fibers } from '../../base/fibers.ts';
 import { count } from '../../base/wording.ts';
-import { limitsOutages } from '../../properties/result.ts';
+import { allowanceOf, reactionTime } from '../../properties/result.ts';
 import type { Session } from '../session.ts';
 import { ClientRequests } from './client-requests.ts';
 import { layoutOf, selectMachines } from './layout.ts';
@@ -89,8 +89,6 @@ function plannedFault(fault: ScheduledFault, swarm: Swarm): PlannedFault {
   return { ...fault, targets, reach: (chosen) => chosen };
 }
 
-/** About as long as Swarm takes to notice a lost machine and to replace its tasks. */
-export const reactionTime = 30 * second;
 /** How long a torn write waits for the next write of its machine. */
 const writeTimeout = 30 * second;
 /** How long the repair of a drain is tried again, which needs a leader, and a machine may take to come back. */
@@ -206,8 +204,7 @@ export class FaultInjector {
 
   /** How long a fault has to last, in microseconds, so that Swarm must recover by itself to meet every limit. */
   get outlastingTime(): number {
-    const limits = this.#session.properties.results.filter(limitsOutages).map(({ within }) => within);
-    return Math.max(reactionTime, ...limits) + reactionTime;
+    return Math.max(reactionTime, ...this.#session.properties.results.map(allowanceOf)) + reactionTime;
   }
 
   /** Call it while no fault waits for its repair. */

@@ -1,0 +1,121 @@
+// Saved counterexamples. One keeps its meaning when the workload changes: a fault follows the service whose machine
+// it has hit, and grows with the limit that it has outlasted.
+
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { runningContainersOn } from '../../lab/observe/running.ts';
+import { conditionOf, type Property } from '../../lab/properties/conditions/condition.ts';
+import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { servicesBehind } from '../../lab/properties/dependencies.ts';
+import { limitOf } from '../../lab/properties/properties.ts';
+import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
+import { parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { equalData } from '../../simulation/model/equal.ts';
+import { checkSubject, type Subject } from '../run/check-test.ts';
+import { type RunIdentity, runName } from '../sweep/run-name.ts';
+import { type SeedOutcome, seedOutcome } from './outcome.ts';
+
+export interface SavedCounterexample extends RunIdentity {
+  /** What it has violated. A run is judged by the properties of its campaign. */
+  readonly property: string;
+  /** For each machine that its faults hit, the service behind the property that ran there. Release 0.5.0 saved none. */
+  readonly hit?: Readonly<Record<string, string>>;
+}
+
+/** Runs a counterexample once more, to see what its faults hit. */
+export async function withMeaning(
+  subject: Subject,
+  found: SavedCounterexample,
+): Promise<SavedCounterexample> {
+  const condition = propertyOf(found.property)?.condition;
+  if (condition === undefined) return found;
+  const hit = new Map<string, string>();
+  const onSession = (session: Session): void => {
+    session.faults.beforeFault = ({ targets }) => {
+      const services = servicesBehind(condition, session.swarm) ?? [];
+      for (const machine of targets) {
+        // The end of a route, such as its database, is the likeliest to run nowhere else.
+        const service = services.findLast((name) => runsOn(session.swarm, machine, name));
+        if (service !== undefined && !hit.has(machine)) hit.set(machine, service);
+      }
+    };
+  };
+  const faults = fromSchedule(parseSchedule('a counterexample', found.faults));
+  await checkSubject(subject, { seed: found.seed, faults }, { onSession });
+  return hit.size === 0 ? found : { ...found, hit: Object.fromEntries(hit) };
+}
+
+export async function runSaved(subject: Subject, saved: SavedCounterexample): Promise<SeedOutcome> {
+  const { seed, property } = saved;
+  const schedule = parseSchedule('a saved counterexample', saved.faults);
+  const then = propertyOf(property);
+  const faults: FaultSource = function* (injector, session) {
+    const aim = aimer(session.swarm, new Map(Object.entries(saved.hit ?? {})), schedule.faults);
+    const raise = then === undefined ? 0 : raiseOfLimit(then, session);
+    const planned = schedule.faults.map((fault) => ({
+      ...fault,
+      targets: () => fault.targets.flatMap(aim),
+      ...(fault.duration !== undefined && { duration: fault.duration + raise }),
+    }));
+    yield* injector.play(planned, schedule.leaders);
+    yield* injector.waitUntil(schedule.until ?? 0);
+  };
+  const checked = await checkSubject(subject, { seed, faults });
+  const outcome = { ...seedOutcome(seed, checked), run: runName(saved) };
+  const own = outcome.properties.filter((each) => isSameClaim(propertyOf(each.property), then));
+  const isMissed =
+    checked.run.session.faults.schedule.faults.length < schedule.faults.length ||
+    (schedule.faults.length > 0 && own.length > 0 && own.every(({ exposure }) => exposure !== 'exposed'));
+  return { ...outcome, ...(outcome.passed && isMissed && { isStale: true }) };
+}
+
+/** Maps a saved machine to the one that it stands for when its first fault starts; to none if it is gone. */
+function aimer(
+  swarm: Swarm,
+  hit: ReadonlyMap<string, string>,
+  faults: readonly ScheduledFault[],
+): (saved: string) => readonly string[] {
+  const chosen = new Map<string, readonly string[]>();
+  const choose = (saved: string): readonly string[] => {
+    const service = hit.get(saved);
+    const taken = [...chosen.values(), ...faults.map(({ targets }) => targets)].flat();
+    const candidates = [saved, ...swarm.machines.flatMap(({ name }) => (taken.includes(name) ? [] : name))];
+    const known = candidates.filter((name) => swarm.world.hostNames().includes(name));
+    const host = known.find((name) => service !== undefined && runsOn(swarm, name, service));
+    return known.filter((name) => name === (host ?? saved));
+  };
+  return (saved) => {
+    const machines = chosen.get(saved) ?? choose(saved);
+    chosen.set(saved, machines);
+    return machines;
+  };
+}
+
+/** By how much the limit of a property has grown since it was saved, in microseconds. */
+function raiseOfLimit(then: Property, { properties }: Session): number {
+  const limits = properties.inForce.flatMap(({ property }) => {
+    const condition = conditionOf(property);
+    const now = condition && { ...property, condition };
+    return now && isSameClaim(now, then) ? limitOf(now) : [];
+  });
+  return limits.length === 0 ? 0 : Math.max(0, Math.min(...limits) - limitOf(then));
+}
+
+function isSameClaim(one: Property | undefined, other: Property | undefined): boolean {
+  return one !== undefined && one.operator === other?.operator && equalData(one.condition, other.condition);
+}
+
+function runsOn({ world }: Swarm, machine: string, service: string): boolean {
+  return runningContainersOn(world, machine).some(({ task }) => task.serviceAnnotations.name === service);
+}
+
+/** Undefined for a failure of the workload, and for a condition in TypeScript. */
+function propertyOf(text: string): Property | undefined {
+  try {
+    return parseProperty(text);
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,179 @@
+// A pass meets its obligations: each thing that a property depends on is lost for longer than it allows.
+
+import { readFileSync } from 'node:fs';
+import { holds, plans } from 'swarmlab/testing';
+import { describe, expect, test } from 'vitest';
+import { commandsOnScripts } from './commands.ts';
+
+const { write, run, campaign, search } = commandsOnScripts();
+
+const small = 'lab cluster --managers 1 --workers 2';
+const pinned = 'docker service create -q --name db -p 80:80 --constraint node.hostname==worker1 nginx';
+const web = 'docker service create -q --name web --replicas 2 --constraint node.role==worker nginx';
+const saying = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
+const zones = '--label manager1:zone=a,manager2:zone=a,manager3:zone=b,worker1:zone=a,worker2:zone=b';
+
+describe('a campaign', () => {
+  test('outlasts an error budget', async () => {
+    const flags = { seeds: ['1'], property: ['db.success >= 80% over 10m'] };
+    expect(await campaign([small, pinned], flags)).toMatchObject(
+      saying(1, /lab crash worker1\n +sleep 12\d/),
+    );
+  });
+
+  test.each(['77', 'any'])('meets them whatever its first seed is, such as %s', async (seed) => {
+    const lines = ['lab cluster --managers 1 --workers 8', pinned];
+    expect((await campaign(lines, { seeds: [seed], property: ['db.running >= 1 within 5m'] })).code).toBe(1);
+  });
+
+  test('names the only manager if a service has run there', async () => {
+    const lines = [small, 'docker service create -q --name web --mode global nginx'];
+    const { code, text } = await campaign(lines, { seeds: ['1'], property: ['web.running >= 1'] });
+    expect([code, text.match(/taking away web on [\w ]+/g)]).toEqual([0, ['taking away web on manager1']]);
+  });
+
+  test('does not count a crash that the script repairs early', async () => {
+    const lines = [small, pinned, "lab property 'db.running >= 1 within 2m'", 'lab faults begin'];
+    const repairs = ['sleep 20; lab repair; sleep 60; lab property --end all'];
+    expect(await campaign([...lines, ...repairs], { seeds: ['1'] })).toMatchObject(
+      saying(1, /not tested: no fault outlasted its limit by taking away db on worker1/),
+    );
+  });
+
+  test.each([{ faultDuration: '1s..5s' }, { faultKinds: ['isolate'] }, { faultKinds: ['reboot'] }])(
+    'leaves them open as a caveat with %j',
+    async (flags) => {
+      const all = { ...flags, property: ['db.running >= 1 within 2m'], targets: ['worker1'] };
+      expect(await campaign([small, pinned], all)).toMatchObject(
+        saying(0, /no fault outlasted the limit of "db.running >= 1 within 2m" by taking away db on worker1/),
+      );
+    },
+  );
+
+  test('does not take a wrong clock for the loss of a zone', async () => {
+    const flags = { seeds: ['1', '2'], by: 'zone', faultKinds: ['clock'], property: ['web.running >= 1'] };
+    const { text } = await campaign([`lab cluster --managers 3 --workers 2 ${zones}`, web], flags);
+    expect(text).toMatch(/loss of all machines with zone=a or zone=b/);
+  });
+
+  test('says that the workload has waited for a lost machine', async () => {
+    const lines = [
+      small,
+      web.replace('nginx', '--replicas-max-per-node 1 --update-failure-action continue nginx'),
+      'lab faults begin; sleep 1; docker service update -q --image nginx:2 web',
+    ];
+    expect(await campaign(lines, { seeds: ['1'] })).toMatchObject(saying(0, /may wait for ever/));
+    const free = lines.map((line) => line.replace('--replicas-max-per-node 1 ', ''));
+    expect((await campaign(free, { seeds: ['1'] })).text).not.toContain('for ever');
+  });
+
+  test('says in which runs a property was never stated', async () => {
+    const lines = [
+      small,
+      web,
+      "lab property 'web.running >= 1 within 1m'; lab faults begin; sleep 20",
+      'docker --context worker1 ps >/dev/null 2>&1 || exit 0',
+      "lab property 'eventually all converged'",
+    ];
+    const flags = { seeds: ['1', '2', '3', '4'], faultKinds: ['crash'], rounds: 1 };
+    expect((await campaign(lines, flags)).text).toMatch(/all converged: not judged in \d runs?, such as 1/);
+  });
+
+  test('gives a hint if assertions run before any fault', async () => {
+    const lines = [small, web, 'lab expect web.running = 2'];
+    expect((await campaign(lines, { seeds: ['1'] })).text).toContain('run before any fault');
+    expect((await search(lines)).text).toContain('run before any fault');
+  });
+});
+
+describe('holds().assert', () => {
+  test('finds a service that is pinned to one of many machines', async () => {
+    const swarms = plans({ managers: [1], workers: [14], setup: [pinned] });
+    await expect(
+      holds('db.running >= 1 within 5m').assert(swarms, { seed: 1, numRuns: 2 }),
+    ).rejects.toMatchObject({ cause: { message: expect.stringContaining('lab crash worker1') } });
+  });
+
+  test('names the sizes of swarm that never lose a manager', async () => {
+    const predicate = holds('has quorum');
+    await predicate.assert(plans({ managers: [1, 3], workers: [1] }), { seed: 1, numRuns: 6 });
+    expect([predicate.runs, predicate.summary]).toEqual([6, expect.stringMatching(/taking away manager1\b/)]);
+  });
+});
+
+describe('a search', () => {
+  test('meets no --require for a property that it has never exposed', async () => {
+    const flags = { property: ['db.running >= 1 within 1m'], spare: ['worker1', 'manager1'] };
+    expect(await search([small, pinned], { ...flags, require: 1 })).toMatchObject(
+      saying(1, /no tolerance was shown/),
+    );
+    expect((await search([small, web], { spare: ['manager1'], require: 1 })).code).toBe(0);
+  });
+
+  test('says that a zone with a spared machine has not failed as a whole', async () => {
+    const { out } = await search([`lab cluster --managers 3 --workers 2 ${zones}`], {
+      by: 'zone',
+      spare: ['manager1'],
+    });
+    expect(out).toMatch(/has quorum.*tolerates any 1 zone while manager1 cannot fail/);
+  });
+
+  test('counts a drain that the script undoes later', async () => {
+    const lines = [
+      small,
+      web,
+      "lab property 'web.running >= 1 within 1m'; lab faults begin; sleep 20",
+      'docker node update --availability active worker1',
+    ];
+    const flags = { fault: 'drain', spare: ['managers'], momentSeeds: 0, require: 1 } as const;
+    expect((await search(lines, flags)).code).toBe(0);
+  });
+
+  test('does not hold `never` for a condition that no manager is left to answer', async () => {
+    const lines = ['lab cluster --managers 1 --workers 0', 'docker service create -q --name web nginx'];
+    expect(await search(lines, { property: ['never tasks web 0 within 1m'] })).toMatchObject(
+      saying(1, /not tested.*no manager runs/),
+    );
+  });
+});
+
+test('`run --seeds` names the commands that failed on the way', async () => {
+  const { text } = await run([small, 'docker service update --imag nginx:2 web', 'true'], {
+    seeds: ['1', '2'],
+  });
+  expect(text).toMatch(/line 2 failed without stopping the script in 2 runs/);
+});
+
+describe('a saved counterexample', () => {
+  const db = (constraint: string) =>
+    `docker service create -q --name db --constraint node.hostname==${constraint} nginx`;
+  const saved = async (name: string) => {
+    const regressions = write(name, '');
+    await campaign([small, db('worker1')], { seeds: ['1'], property: [limit('1m')], regressions });
+    return regressions;
+  };
+  const limit = (time: string) => `db.running >= 1 within ${time}`;
+  /** The seed's own fault is too short to fail. */
+  const mild = { seeds: ['1'], faultKinds: ['clock'] };
+
+  test.each([
+    ['its service', 'worker2', '1m'],
+    ['its limit', 'worker1', '2m'],
+  ])('follows %s', async (name, machine, time) => {
+    const flags = { ...mild, property: [limit(time)], regressions: await saved(`${name}.json`) };
+    expect(await campaign([small, db(machine)], flags)).toMatchObject(
+      saying(1, /run first: 0 passed, 1 failed/),
+    );
+  });
+
+  test.each(['worker2', 'worker9'])('of release 0.5.0 is stale if it hits %s instead', async (machine) => {
+    const file = JSON.parse(readFileSync(await saved(`${machine}.json`), 'utf8'));
+    const { hit: _, faults, ...entry } = file.counterexamples[0];
+    const counterexamples = [{ ...entry, faults: faults.replace('worker1', machine) }];
+    const regressions = write('old.json', JSON.stringify({ ...file, counterexamples }));
+    const flags = { ...mild, targets: ['worker1'], property: [limit('1m')], regressions };
+    expect(await campaign([small, db('worker1')], flags)).toMatchObject(
+      saying(0, /0 passed, 0 failed, 1 stale.*is stale/s),
+    );
+  });
+});
