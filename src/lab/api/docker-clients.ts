@@ -130,7 +130,7 @@ export class DockerClients {
     if (this.#isReadOnly) return createReadOnlyEngine(this.swarm, host);
     let engine = this.#engines.get(host);
     if (engine === undefined) {
-      engine = createEngine(this.swarm, host);
+      engine = this.#driver.session.notSimulated.watching(createEngine(this.swarm, host));
       this.#engines.set(host, engine);
     }
     return engine;
@@ -161,9 +161,7 @@ export class DockerClients {
   }
 
   #onStderr(host: string, message: string): void {
-    const { session } = this.#driver;
-    session.addStoryLine('trouble', host, message);
-    session.notSimulated.addMessage(message);
+    this.#driver.session.addStoryLine('trouble', host, message);
   }
 
   #readFile(path: string): string {
@@ -208,6 +206,7 @@ export class DockerClients {
         readFile: (path) => this.#readFile(path),
         env: new Map(Object.entries(env)),
         cwd: this.#driver.context.cwd ?? scriptFolder,
+        onOmission: (omission) => this.#driver.session.notSimulated.addCommand(omission),
         out: (text) => {
           stdout += text;
           both += text;

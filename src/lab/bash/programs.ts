@@ -93,7 +93,9 @@ function* runFile(shell: Shell, name: string, path: string, args: readonly strin
   const text = decodeFile(shell.files.read(path));
   const interpreter = interpreterOf(text);
   if (interpreter !== undefined && !shells.test(interpreter)) {
-    yield* shell.printError(`${name}: ${interpreter}: bad interpreter: not simulated in swarmlab`);
+    yield* shell.printError(
+      shell.omit(name, { what: `${interpreter}: bad interpreter: not simulated in swarmlab` }),
+    );
     return 126;
   }
   return yield* runScript(shell, text, { name, positional: args });

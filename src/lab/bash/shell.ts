@@ -1,6 +1,7 @@
 // The state of a shell that persists between commands. A subshell is a copy of it.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { type Omission, omissionOf, omissionText } from '../../simulation/model/not-simulated.ts';
 import { absolute, type FileTree } from './files.ts';
 import type { Process, Processes, Signal } from './processes.ts';
 import type { Place, StatusCause } from './status-causes.ts';
@@ -30,8 +31,8 @@ export interface System {
   readonly program: (name: string) => Program | undefined;
   /** A message to print in place of `command not found`. */
   readonly whyNotInstalled?: (name: string) => string | undefined;
-  /** Receives each error message of the shell and its builtins, wherever standard error goes. */
-  readonly onErrorText?: (text: string, place: Place | undefined) => void;
+  /** Receives what a program or a builtin is asked for and does not simulate, wherever standard error goes. */
+  readonly onOmission?: (omission: Omission, place: Place | undefined) => void;
   /** Returns and clears the Ctrl-C flag. If it was set, the rest of the line is skipped. */
   readonly takeInterrupt: () => boolean;
   /** The command history, newest first. */
@@ -238,9 +239,15 @@ export class Shell {
 
   /** Prints an error as bash does, with the file and line. */
   *printError(message: string): Fiber<void> {
-    this.system.onErrorText?.(message, this.place);
     const place = this.isInteractive ? 'bash' : `${this.source}: line ${this.line}`;
     yield* this.write(2, `${place}: ${message}\n`);
+  }
+
+  /** Reports something that a program or a builtin does not simulate. @returns its message, after its name */
+  omit(program: string, given: Omission): string {
+    const omission = omissionOf(program, given);
+    this.system.onOmission?.(omission, this.place);
+    return omissionText(omission);
   }
 
   /** Writes to a descriptor. Does nothing if it is closed. */

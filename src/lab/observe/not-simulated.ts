@@ -1,15 +1,15 @@
 // The one list of what a run was asked for and did not simulate. Entries come from three sides: the notes of the
-// world, the engines' responses with status 501, and what programs write to standard error, whoever reads that.
+// world, the engines' responses, and the programs of a machine.
 
 import { argvOf, type Container } from '../../simulation/agent/container.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import { mainSession } from '../../simulation/container/system.ts';
-import type { Endpoint } from '../../simulation/engine/http.ts';
+import type { Endpoint, Request, Response } from '../../simulation/engine/http.ts';
 import { serverOf } from '../../simulation/model/images/image-config.ts';
-import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
+import type { NotSimulatedEntry, Omission } from '../../simulation/model/not-simulated.ts';
 import { TaskState } from '../../simulation/model/state.ts';
-import { isRecord } from '../base/validate.ts';
+import type { Place } from '../bash/status-causes.ts';
 import { SimplificationWatcher } from './simplifications/watch.ts';
 
 /** A loop can ask for any number of different things, in any number of places. */
@@ -19,6 +19,7 @@ const maxLocations = 10;
 export class NotSimulatedList {
   readonly #entries = new Map<string, NotSimulatedEntry>();
   readonly #listeners = new Set<(entry: NotSimulatedEntry) => void>();
+  #simplifications: SimplificationWatcher | undefined;
 
   /** In the order in which they first came up. */
   get entries(): readonly NotSimulatedEntry[] {
@@ -43,11 +44,10 @@ export class NotSimulatedList {
     if (known === undefined) for (const listener of this.#listeners) listener(entry);
   }
 
-  /** Adds the lines of an error message that say that something is not simulated. */
-  addMessage(text: string, location?: string, kind: NotSimulatedEntry['kind'] = 'command'): void {
-    if (!saysNotSimulated.test(text)) return;
-    for (const line of text.split('\n').filter((each) => saysNotSimulated.test(each)))
-      this.add({ kind, ...entryOfLine(line), ...(location !== undefined && { locations: [location] }) });
+  /** Adds what a command was asked for. @param place the line of the script */
+  addCommand(omission: Omission, place?: Place): void {
+    const locations = place && [`${place.file}: line ${place.line}`];
+    this.add({ kind: 'command', ...omission, ...(locations && { locations }) });
   }
 
   /** Subscribes to new entries. Returns a function that unsubscribes. */
@@ -56,8 +56,15 @@ export class NotSimulatedList {
     return () => this.#listeners.delete(listener);
   }
 
-  watch(swarm: Swarm): void {
-    swarm.watch(new SimplificationWatcher(swarm, (found) => this.add({ kind: 'simplification', ...found })));
+  /** @param original the list of the world that `swarm` is a copy of. Its entries, and what may lead to one, carry over */
+  watch(swarm: Swarm, original?: NotSimulatedList): void {
+    for (const entry of original?.entries ?? []) this.add(entry);
+    this.#simplifications = new SimplificationWatcher(
+      swarm,
+      (found) => this.add({ kind: 'simplification', ...found }),
+      original === undefined ? undefined : original.#simplifications,
+    );
+    swarm.watch(this.#simplifications);
     swarm.watch({
       note: (_, note) => {
         if (note.kind === 'store.changed') {
@@ -70,36 +77,32 @@ export class NotSimulatedList {
     });
   }
 
-  /** The engine, with its responses of status 501 added to the list. */
+  /** The engine, with what its responses leave out added to the list. */
   watching(engine: Endpoint): Endpoint {
-    const addMessage = this.addMessage.bind(this);
-    return {
-      *request(request) {
-        const response = yield* engine.request(request);
-        const { status, body } = response;
-        if (status === 501 && typeof body === 'string' && body !== '') {
-          const error: unknown = JSON.parse(body);
-          const path = request.target.replace(/^\/v[\d.]+|\?.*/gs, '').replace(/\b[0-9a-f]{64}\b/, 'ID');
-          if (isRecord(error)) addMessage(String(error.message), `${request.method} ${path}`, 'route');
-        }
-        return response;
-      },
-    };
+    return onOmission(engine, (omission, { method, target }, { status }) => {
+      const path = target.replace(/^\/v[\d.]+|\?.*/gs, '').replace(/\b[0-9a-f]{64}\b/, 'ID');
+      const route = `${method} ${path}`;
+      this.add({
+        ...omission,
+        subject: route,
+        ...(status === 501 ? { kind: 'route', locations: [route] } : { kind: 'command' }),
+      });
+    });
   }
 }
 
-/** The wording by which every program says so. A remedy follows after a semicolon or a colon. */
-const saysNotSimulated =
-  /\b(?:is|are) not simulated\b|\b(?:simulated|supported|installed|no effect) in swarmlab\b|\bswarmlab (?:only simulates|simulates at most|builds only.*)/;
-
-function entryOfLine(line: string): Pick<NotSimulatedEntry, 'what' | 'remedy'> {
-  const text = line
-    .replace(/^.*Error response from daemon: |^(?:swarmlab|WARNING|ERROR): /, '')
-    .replace(/\.?\s*$/, '');
-  const match = saysNotSimulated.exec(text);
-  const from = match === null ? 0 : match.index + match[0].length;
-  const end = text.slice(from).search(/[;:] /);
-  return end < 0 ? { what: text } : { what: text.slice(0, from + end), remedy: text.slice(from + end + 2) };
+/** The engine, with a listener for the responses that leave something out. */
+export function onOmission(
+  engine: Endpoint,
+  listener: (omission: Omission, request: Request, response: Response) => void,
+): Endpoint {
+  return {
+    *request(request) {
+      const response = yield* engine.request(request);
+      if (response.omission !== undefined) listener(response.omission, request, response);
+      return response;
+    },
+  };
 }
 
 function entryOfNote(note: SwarmTypes['note']): NotSimulatedEntry | undefined {
@@ -111,24 +114,31 @@ function entryOfNote(note: SwarmTypes['note']): NotSimulatedEntry | undefined {
       return note.role === 'command'
         ? {
             kind: 'container command',
+            subject: note.name,
             what: `${what}: the container keeps running`,
             remedy: describe('--exit CODE --after TIME'),
           }
         : {
             kind: 'health check',
+            subject: note.name,
             what: `${what}: the check passes`,
             remedy: describe('--healthy-after TIME'),
           };
     }
+    case 'container.omission':
+      return { kind: 'command', ...note.omission };
     case 'container.missing-variables':
       return {
         kind: 'simplification',
+        id: 'missing-variables',
+        subject: note.name,
         what: `${note.name} keeps running, but the real image exits on an empty data directory`,
         remedy: `give one of ${note.variables.join(', ')} a value; an imported swarm has only the names`,
       };
     case 'container.internet':
       return {
         kind: 'simplification',
+        id: 'internet-stand-in',
         what: `the internet is not simulated: a stand-in answers pings to ${note.address}`,
       };
     default:
@@ -154,6 +164,7 @@ function endlessJobs(swarm: Swarm, { events }: StoreChanged): readonly NotSimula
       const image = container.config.image.replace(/@.*/, '');
       jobs.push({
         kind: 'job',
+        subject: image,
         what: `a job never ends, because the program of ${image} is not simulated`,
         remedy: `before the job is created, ${describe('--exit 0 --after 5s', image)}`,
       });

@@ -3,6 +3,7 @@
 import { type SavedSwarm, Swarm } from '../../simulation/cluster/swarm.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { sha256 } from '../../simulation/model/encoding/sha256.ts';
+import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../../simulation/sim/codec.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { release } from '../base/release.ts';
@@ -18,6 +19,8 @@ export interface SessionContent {
   readonly swarm: SavedSwarm;
   /** The commands run in this world; absent in format 1. */
   readonly lines?: readonly PlanLine[];
+  /** Absent if there was nothing, and before format 9. */
+  readonly notSimulated?: readonly NotSimulatedEntry[];
 }
 
 /** The version of the format. Each migration leads from one to the next. */

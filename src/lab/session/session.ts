@@ -244,7 +244,13 @@ export class Session implements PropertyHost {
   saveAt(swarm: Swarm): string {
     const story = this.#storyLines.filter(({ at }) => at <= swarm.world.now);
     const lines = this.#typed?.until(swarm.world.now);
-    return sessionText({ beginning: this.#beginning, story, swarm: swarm.save(), ...(lines && { lines }) });
+    return sessionText({
+      beginning: this.#beginning,
+      story,
+      swarm: swarm.save(),
+      ...(lines && { lines }),
+      ...this.notSimulated.member,
+    });
   }
 
   /**
@@ -252,7 +258,8 @@ export class Session implements PropertyHost {
    * @throws ScenarioFailure if the text is not a valid saved session; the session is then unchanged
    */
   load(text: string): void {
-    const { beginning, story, swarm, lines } = openSession(text);
+    const { beginning, story, swarm, lines, notSimulated = [] } = openSession(text);
+    for (const entry of notSimulated) this.notSimulated.add(entry);
     this.#beginning = beginning;
     this.#typed = lines && new CommandHistory(lines);
     for (const watcher of this.#watchers(story)) swarm.watch(watcher);
@@ -270,11 +277,10 @@ export class Session implements PropertyHost {
     this.#beginning = other.#beginning;
     this.#isPastConcealed = other.#isPastConcealed;
     this.explanations = other.explanations;
-    for (const entry of other.notSimulated.entries) this.notSimulated.add(entry);
     this.#typed = other.#typed && new CommandHistory(other.#typed.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.resume(swarm);
-    this.#watch(swarm);
+    this.#watch(swarm, other.notSimulated);
     this.#enter(swarm);
   }
 
@@ -369,8 +375,8 @@ export class Session implements PropertyHost {
   /** As in `Outcome`. */
   unchecked: string | undefined;
 
-  #watch(swarm: Swarm): void {
-    this.notSimulated.watch(swarm);
+  #watch(swarm: Swarm, original?: NotSimulatedList): void {
+    this.notSimulated.watch(swarm, original);
     watchFirstTasks(swarm);
     if (!this.#invariants) return;
     watchInvariants(swarm, undefined, (text) => {

@@ -5,8 +5,10 @@ import { engineVersionOf } from '../../simulation/cluster/shape.ts';
 import type { DockerHost, InputStream } from '../../simulation/docker/process.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { releaseOf } from '../../simulation/model/engine-versions.ts';
+import { type Omission, omissionText } from '../../simulation/model/not-simulated.ts';
 import type { Screen } from '../base/screen.ts';
 import type { Place, StatusCause } from '../bash/status-causes.ts';
+import { onOmission } from '../observe/not-simulated.ts';
 import { connect } from './connect.ts';
 import type { Session } from './session.ts';
 
@@ -48,6 +50,12 @@ export interface Terminal {
   readonly attempt?: (line: string, deadline: number) => Fiber<Attempt>;
 }
 
+/** Lists something that a command does not simulate, with its line. @returns the message for the user */
+export function omit(session: Session, { place }: Terminal, omission: Omission): string {
+  session.notSimulated.addCommand(omission, place);
+  return omissionText(omission);
+}
+
 /** The result of running a command line as a condition. */
 export interface Attempt {
   readonly status: number;
@@ -69,7 +77,9 @@ export function machineAt({ env }: Pick<Terminal, 'env'>, session: Session): str
 export function dockerHost(session: Session, terminal: Terminal): DockerHost {
   const { out, err, screen, stdin, readFile, env, cwd, interrupted, rejectWrite } = terminal;
   const { swarm } = session;
-  const engine = (host: string) => (rejectWrite ? session.readOnlyEngine(host) : session.engine(host));
+  const list = (omission: Omission): void => void omit(session, terminal, omission);
+  const engine = (host: string) =>
+    onOmission(rejectWrite ? session.readOnlyEngine(host) : session.engine(host), list);
   return {
     release: releaseOf(engineVersionOf(swarm, machineAt(terminal, session))),
     endpoint: engine(machineAt(terminal, session)),
@@ -87,6 +97,7 @@ export function dockerHost(session: Session, terminal: Terminal): DockerHost {
     cwd,
     out,
     err,
+    onOmission: list,
     ...(screen && { columns: screen.columns, rows: screen.rows }),
     interrupted,
     ...(terminal.clearInterrupt && { clearInterrupt: terminal.clearInterrupt }),

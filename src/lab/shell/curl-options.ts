@@ -1,6 +1,7 @@
 // The command lines of `curl` and `wget`.
 
 import { second } from '../../simulation/model/duration.ts';
+import type { Omission } from '../../simulation/model/not-simulated.ts';
 import { parseShortOptions } from '../bash/short-options.ts';
 
 /** One request of a command line. */
@@ -125,10 +126,10 @@ function parseArguments(args: readonly string[]): ParsedArguments | string {
   return { switches, values, headers, urls, outputs };
 }
 
-/** @returns the requests in order, or an error message */
-export function transfersOf(args: readonly string[]): readonly Options[] | string {
+/** @returns the requests in order, or an error message, or the option that is not simulated */
+export function transfersOf(args: readonly string[]): readonly Options[] | Omission | string {
   const words = parseArguments(args);
-  if (typeof words === 'string') return `option ${words}: is not supported in swarmlab`;
+  if (typeof words === 'string') return { what: `option ${words}: is not supported in swarmlab` };
   const { switches, urls, outputs } = words;
   if (urls.length === 0) return 'no URL specified';
   const transfers: Options[] = [];
@@ -203,9 +204,9 @@ function optionsOf(
 
 /**
  * Translates the arguments of `wget -qO- URL...` to those of one curl for each URL. Other options are ignored.
- * @returns an error message if several responses would go to one file
+ * @returns what is not simulated, if several responses would go to one file
  */
-export function curlArguments(args: readonly string[]): readonly (readonly string[])[] | string {
+export function curlArguments(args: readonly string[]): readonly (readonly string[])[] | Omission {
   const { letters, values, rest } = parseShortOptions(
     args.filter((arg) => !arg.startsWith('--')),
     'OTtUw',
@@ -215,7 +216,10 @@ export function curlArguments(args: readonly string[]): readonly (readonly strin
     args.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3);
   const document = args.includes('--spider') ? '/dev/null' : (values.get('O') ?? long('output-document'));
   if (rest.length > 1 && ![undefined, '-', '/dev/null'].includes(document))
-    return `several URLs into one file are not supported in swarmlab; use -O- > ${document}`;
+    return {
+      what: 'several URLs into one file are not supported in swarmlab',
+      remedy: `use -O- > ${document}`,
+    };
   const seconds = values.get('T') ?? long('timeout');
   return (rest.length === 0 ? [''] : rest).map((url) => [
     letters.has('q') || args.includes('--quiet') ? '-gfs' : '-gfsS',

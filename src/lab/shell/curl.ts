@@ -10,6 +10,7 @@ import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { bodyOf } from '../../simulation/model/networking/traffic.ts';
 import { isWebAddress, usualPort } from '../../simulation/model/networking/web-address.ts';
+import { omissionOf } from '../../simulation/model/not-simulated.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { lab } from '../commands/lab.ts';
@@ -18,15 +19,20 @@ import { storyLines } from '../observe/story/story-text.ts';
 import { errorText } from '../observe/traffic.ts';
 import { connect } from '../session/connect.ts';
 import type { Session } from '../session/session.ts';
-import { machineAt, type Terminal } from '../session/terminal.ts';
+import { machineAt, omit, type Terminal } from '../session/terminal.ts';
 import { type Options, transfersOf } from './curl-options.ts';
-import { placeText } from './not-simulated.ts';
 
 interface Reply {
   readonly status: number;
   readonly headers: ReadonlyMap<string, string>;
   readonly body: string;
 }
+
+const noTls = {
+  what: 'TLS is not simulated, so no certificate was verified',
+  remedy: '-k hides this message',
+  subject: 'curl',
+};
 
 const enginePorts: ReadonlySet<string> = new Set(['2375', '2376']);
 
@@ -38,6 +44,10 @@ export function* curl(args: readonly string[], session: Session, terminal: Termi
   const transfers = transfersOf(args);
   if (typeof transfers === 'string') {
     terminal.err(`curl: ${transfers}\n`);
+    return 2;
+  }
+  if ('what' in transfers) {
+    terminal.err(`${omit(session, terminal, omissionOf('curl', transfers))}\n`);
     return 2;
   }
   let code = 0;
@@ -63,7 +73,7 @@ function withFileData(options: Options, { readFile, stdin }: Terminal): Options 
 function* transfer(options: Options, session: Session, terminal: Terminal): Fiber<number> {
   const { url, silent, fail, include, headOnly, output, write, retry } = options;
   if (url.protocol === 'https:' && !options.insecure) {
-    terminal.err('swarmlab: TLS is not simulated, so no certificate was verified; -k hides this message\n');
+    terminal.err(`swarmlab: ${omit(session, terminal, noTls)}\n`);
   }
   let answer = yield* sendRequest(options, session, terminal);
   for (let tries = 0; tries < retry.times && isWorthRetry(answer, options); tries++) {
@@ -116,11 +126,11 @@ function* sendRequest(options: Options, session: Session, terminal: Terminal): F
   const host = machineOf(session, url.hostname, here);
   const isSite = host === undefined && isWebAddress(url.origin) && isSiteHost(session.swarm, url.hostname);
   if (host === undefined && !isSite && url.hostname.includes('.')) {
-    const { place } = terminal;
-    session.notSimulated.addMessage(
-      `the internet is not simulated, so ${url.hostname} is unknown; give a machine's name or address, or let a shell function stand in for curl`,
-      place && placeText(place),
-    );
+    omit(session, terminal, {
+      what: `the internet is not simulated, so ${url.hostname} is unknown`,
+      remedy: "give a machine's name or address, or let a shell function stand in for curl",
+      subject: url.hostname,
+    });
   }
   if (host === undefined && !isSite) return { code: 6, why: `Could not resolve host: ${url.hostname}` };
   if (host !== undefined && (socket || enginePorts.has(url.port)))

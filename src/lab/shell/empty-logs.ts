@@ -2,13 +2,14 @@
 
 import { type Endpoint, unsimulatedLogHeader } from '../../simulation/engine/http.ts';
 import { buildOf } from '../../simulation/model/images/known-images.ts';
+import type { Omission } from '../../simulation/model/not-simulated.ts';
 import { quoted } from '../base/shell-words.ts';
 
 export class EmptyLogs {
   readonly #explained = new Set<string>();
 
-  /** The endpoint, with a message to `err` for a log whose program is not simulated. */
-  explaining(endpoint: Endpoint, err: (text: string) => void): Endpoint {
+  /** The endpoint, with a call of `onEmpty` for a log whose program is not simulated. */
+  explaining(endpoint: Endpoint, onEmpty: (omission: Omission) => void): Endpoint {
     const explained = this.#explained;
     return {
       *request(request) {
@@ -16,11 +17,16 @@ export class EmptyLogs {
         const image = response.headers.get(unsimulatedLogHeader);
         if (image === undefined || explained.has(image)) return response;
         explained.add(image);
-        const remedy =
+        const what = `the log is empty because the output of ${image} is not simulated`;
+        onEmpty(
           buildOf(image)?.requestLog === undefined
-            ? `; \`lab image ${quoted(image)} --log TEXT\` gives new containers some`
-            : ', apart from a line for each request of curl or wget';
-        err(`swarmlab: the log is empty because the output of ${image} is not simulated${remedy}\n`);
+            ? {
+                what,
+                remedy: `\`lab image ${quoted(image)} --log TEXT\` gives new containers some`,
+                subject: image,
+              }
+            : { what: `${what}, apart from a line for each request of curl or wget`, subject: image },
+        );
         return response;
       },
     };

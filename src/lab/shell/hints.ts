@@ -2,6 +2,7 @@
 // ours, and it expects the internet. The shell prints one after the error, on a terminal only, so that the
 // output of commands stays that of the real ones.
 
+import { omissionText } from '../../simulation/model/not-simulated.ts';
 import type { Language } from '../base/language.ts';
 import { listOf } from '../base/wording.ts';
 import type { Session } from '../session/session.ts';
@@ -129,7 +130,7 @@ const hints: readonly Hint[] = [
   },
   {
     error: /unknown command: docker buildx/,
-    text: () => ({ en: forBuildx, zh: 'swarmlab 不模拟 Buildx：请改用 `docker build`' }),
+    text: () => ({ en: omissionText(forBuildx, ': '), zh: 'swarmlab 不模拟 Buildx：请改用 `docker build`' }),
   },
   {
     error: /: not simulated in swarmlab/,

@@ -74,7 +74,10 @@ export class MachineFiles {
       const folders = [...this.#openFolders];
       this.#openFolders.clear();
       const problems = folders.flatMap((folder) => folder.commit(isReadOnly) ?? []);
-      for (const problem of problems) call.errors.print(`${culprit}: ${problem}\n`);
+      for (const problem of problems)
+        call.errors.print(
+          `${typeof problem === 'string' ? `${culprit}: ${problem}` : call.shell.omit(culprit, problem)}\n`,
+        );
       return problems.length === 0;
     };
     return function* (call) {

@@ -4,7 +4,7 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { ManagerRecord } from '../../simulation/manager/peer.ts';
 import { readStorage } from '../../simulation/manager/storage.ts';
-import type { Simplification } from '../../simulation/model/not-simulated.ts';
+import type { Omission, Simplification } from '../../simulation/model/not-simulated.ts';
 import { findProgress } from '../../simulation/raft/index.ts';
 import { FileNode, type FileTree, Folder, type Node } from '../bash/files.ts';
 import { addressOf } from './machine.ts';
@@ -13,6 +13,7 @@ import { filesOfState, pathOfDiskFile, type SwarmState, stateOfFiles, swarmPaths
 const swarmFolder = '/var/lib/docker/swarm';
 
 const liveBackup: Simplification = {
+  id: 'live-backup',
   what: `a copy of ${swarmFolder} is consistent although Docker runs, but a real one may not be`,
   remedy: 'run `systemctl stop docker` first',
 };
@@ -138,13 +139,16 @@ export class SwarmFolder {
    * @param isReadOnly reject any change
    * @returns why the changes were rejected, if they were. The next look then finds the files unchanged.
    */
-  commit(isReadOnly: boolean): string | undefined {
+  commit(isReadOnly: boolean): Omission | string | undefined {
     const files = this.#changedFiles();
     this.#shown = undefined;
     if (files === undefined) return undefined;
     const state = stateOfFiles(files, this.#addressOf);
-    const problem = isReadOnly ? 'a condition must be read-only' : this.#problemWith(state);
-    if (state === undefined || problem !== undefined) return `${swarmFolder} is unchanged: ${problem}`;
+    const unchanged = `${swarmFolder} is unchanged`;
+    if (isReadOnly) return `${unchanged}: a condition must be read-only`;
+    const problem = this.#problemWith(state);
+    if (state === undefined || problem !== undefined)
+      return { ...problem, what: `${unchanged}: ${problem?.what}` };
     const kept = new Set(state.map(([name]) => name));
     const removed = this.#state().flatMap(([name]): SwarmState => (kept.has(name) ? [] : [[name, []]]));
     this.#swarm.writeFiles(this.#host, [...removed, ...movedTo(this.#host, state)]);
@@ -166,18 +170,27 @@ export class SwarmFolder {
     return new Map([...found].map(([path, { text }]) => [path, text]));
   }
 
-  #problemWith(state: SwarmState | undefined): string | undefined {
+  #problemWith(state: SwarmState | undefined): Omission | undefined {
     if (this.#swarm.world.isUp(this.#host)) {
-      return 'changing it while Docker runs is not simulated in swarmlab; run `systemctl stop docker` first';
+      return {
+        what: 'changing it while Docker runs is not simulated in swarmlab',
+        remedy: 'run `systemctl stop docker` first',
+      };
     }
     if (state === undefined) {
-      return 'changing a part of it is not simulated in swarmlab; remove the whole folder or worker/tasks.db, or restore a complete backup into an empty folder';
+      return {
+        what: 'changing a part of it is not simulated in swarmlab',
+        remedy:
+          'remove the whole folder or worker/tasks.db, or restore a complete backup into an empty folder',
+      };
     }
     const rival = this.#rivalOf(state);
-    return (
-      rival &&
-      `restoring a manager while ${rival} runs with a newer state of it is not simulated in swarmlab, and crashes a real daemon; stop Docker on the other managers first`
-    );
+    return rival === undefined
+      ? undefined
+      : {
+          what: `restoring a manager while ${rival} runs with a newer state of it is not simulated in swarmlab, and crashes a real daemon`,
+          remedy: 'stop Docker on the other managers first',
+        };
   }
 
   /**

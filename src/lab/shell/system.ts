@@ -1,5 +1,6 @@
 // Connects bash to a session: gives its shells the world, the machines' files and the programs.
 
+import { type Omission, omissionOf, omissionText } from '../../simulation/model/not-simulated.ts';
 import { WorldReplaced } from '../base/fibers.ts';
 import { scriptFolder } from '../base/script-folder.ts';
 import type { FileTree } from '../bash/files.ts';
@@ -11,7 +12,6 @@ import { launcherPrograms } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
 import type { Session } from '../session/session.ts';
 import { MachineFiles } from './machine-files.ts';
-import { placeText, tappingErrors } from './not-simulated.ts';
 import type { Interrupt, ProgramContext } from './program-context.ts';
 import { daemonPid } from './programs/daemon.ts';
 import { curlProgram, dockerProgram, labProgram, wgetProgram } from './programs/docker.ts';
@@ -20,7 +20,7 @@ import { editorPrograms } from './programs/editors.ts';
 import { interactivePrograms } from './programs/interactive.ts';
 import { machinePrograms } from './programs/machines.ts';
 import { optionalTools } from './programs/optional-tools.ts';
-import { packageManagers, whyNotInstalled } from './programs/out-of-scope.ts';
+import { notInstalled, packageManagers, whyNotInstalled } from './programs/out-of-scope.ts';
 import { reachabilityPrograms } from './programs/reachability.ts';
 import { remotePrograms } from './programs/remote.ts';
 import { timePrograms } from './programs/time.ts';
@@ -99,28 +99,19 @@ export class LabSystem implements System {
       ...(surroundings.programs ?? []),
     ];
     this.#programs = new Map(
-      programs.map(([name, program]) => {
-        const withDisks = this.files.withMachineDisks(name, program);
-        // `lab` has no real counterpart to fall short of.
-        return [
-          name,
-          endingWithWorld(name === 'lab' ? withDisks : tappingErrors(withDisks, this.onErrorText)),
-        ];
-      }),
+      programs.map(([name, program]) => [name, endingWithWorld(this.files.withMachineDisks(name, program))]),
     );
     this.files.install(this.#programs.keys());
   }
 
-  onErrorText = (text: string, place: Place | undefined): void =>
-    this.session.notSimulated.addMessage(text, place && placeText(place));
+  onOmission = (omission: Omission, place: Place | undefined): void =>
+    this.session.notSimulated.addCommand(omission, place);
 
   /** A real machine may have the program, so a script that looks for it with `command -v` is told too. */
   whyNotInstalled = (name: string): string | undefined => {
     const reason = whyNotInstalled(name);
-    const unknown =
-      'not installed in swarmlab; `ls /usr/bin` lists the programs, and a shell function can stand in for others';
-    this.onErrorText(`${name}: ${reason ?? unknown}`, this.at?.place);
-    return reason;
+    this.onOmission(omissionOf(name, reason ?? notInstalled), this.at?.place);
+    return reason && omissionText(reason);
   };
 
   history = (): readonly string[] => this.#history();

@@ -6,6 +6,7 @@ import type { User } from '../container/state.ts';
 import type { CallError } from '../model/messages.ts';
 import { absolute } from '../text/path.ts';
 import { fileSystemOf } from './commands/files.ts';
+import { noteRefused } from './commands/start.ts';
 import type { Container } from './container.ts';
 import type { AgentContext } from './context.ts';
 
@@ -53,7 +54,9 @@ export function copyFiles(
   } catch (error) {
     if (error instanceof FileError) return { error: { code: 'Unknown', message: error.message } };
     if (!(error instanceof NotSimulated)) throw error;
-    return { error: { code: 'Unimplemented', message: `${error.message} is not simulated` } };
+    const what = `${error.message} is not simulated`;
+    noteRefused(context, container, { what });
+    return { error: { code: 'Unimplemented', message: what } };
   }
 }
 

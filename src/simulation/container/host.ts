@@ -2,6 +2,7 @@
 
 import type { LogStream } from '../model/messages.ts';
 import type { HttpRequest } from '../model/networking/traffic.ts';
+import type { Omission } from '../model/not-simulated.ts';
 import type { FileSystem } from './files.ts';
 import type { Reply } from './state.ts';
 
@@ -53,6 +54,8 @@ export interface Host {
   exited(session: string, exitCode: number): void;
   /** A session needs something that is not simulated. Its processes are gone. */
   abandoned(session: string, what: string): void;
+  /** A command that a client attends needs something that is not simulated. It has failed. */
+  refused(omission: Omission): void;
   /** Whether a session's result must not depend on the stand-in for a response's body. */
   needsRealResponses(session: string): boolean;
   /** A process has signalled a PID 1 that is not in the process table: an init, or the image's program. */

@@ -2,6 +2,7 @@
 // script that never waits: it is throttled, so that it cannot stall the simulation.
 
 import { millisecond, second } from '../model/duration.ts';
+import { omissionText } from '../model/not-simulated.ts';
 import { ToolFailure, UnsupportedFeature } from '../text/failure.ts';
 import { FileError, noSuchFile, permissionDenied } from './files.ts';
 import type { Host } from './host.ts';
@@ -148,12 +149,10 @@ function refuse(system: System, what: string, remedy?: string): Step {
     host.abandoned(session, what);
     return notSimulatedExitCode;
   }
+  const omission = { what: `${what} is not simulated`, ...(remedy !== undefined && { remedy }) };
+  host.refused(omission);
   // Not to the process's own standard error, which the script may have redirected.
-  host.write(
-    session,
-    'stderr',
-    `swarmlab: ${what} is not simulated${remedy === undefined ? '' : `; ${remedy}`}\n`,
-  );
+  host.write(session, 'stderr', `swarmlab: ${omissionText(omission)}\n`);
   // The rest of the command line would run on a wrong result, so all of it fails.
   const top = outermostCommand(table, proc);
   for (const other of descendantsOf(table, top)) table.processes.delete(other.pid);

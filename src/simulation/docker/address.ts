@@ -7,7 +7,7 @@ import { sha256 } from '../model/encoding/sha256.ts';
 import { attempt } from '../model/failure.ts';
 import type { Flags } from './command-line/flags.ts';
 import { CommandFailure } from './failure.ts';
-import { type DockerHost, FileError } from './process.ts';
+import { type DockerHost, FileError, omit } from './process.ts';
 
 /** The address used when no flag, variable or context selects another. */
 export const defaultAddress = 'unix:///var/run/docker.sock';
@@ -40,7 +40,9 @@ export function resolveAddress(flags: Flags, host: DockerHost): Address {
     const certificate = flags.changed('tlscacert') ? flags.text('tlscacert') : `${folder}/ca.pem`;
     const exists = attempt(FileError, () => host.readFile(certificate)) !== undefined;
     return unreachable(
-      exists ? 'TLS is not simulated: connect without it' : `open ${certificate}: no such file or directory`,
+      exists
+        ? omit(host, 'TLS is not simulated', 'connect without it')
+        : `open ${certificate}: no such file or directory`,
     );
   }
   const context = hosts.length > 0 ? defaultContext : currentContext(flags.text('context'), host);

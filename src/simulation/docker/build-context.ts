@@ -3,7 +3,7 @@
 import { hexOf } from '../model/encoding/hex.ts';
 import { Matcher } from '../text/matcher/matcher.ts';
 import { CommandFailure } from './failure.ts';
-import { type DockerHost, FileError, type FolderEntry } from './process.ts';
+import { type DockerHost, FileError, type FolderEntry, omit } from './process.ts';
 
 /** Larger files count by their size alone, so that they need not be read. */
 const maxHashedBytes = 8 * 1024 * 1024;
@@ -27,10 +27,10 @@ export function readBuildContext(host: DockerHost, context: string, file: string
       throw unprepared('ambiguous Dockerfile source: both stdin and flag correspond to Dockerfiles');
     const dockerfile = host.stdin();
     if (dockerfile.startsWith('\x1f') || dockerfile.startsWith('ustar', 257))
-      throw notSimulated('an archive');
+      throw notSimulated(host, 'an archive');
     return { dockerfile, hash: '' };
   }
-  if (/^(https?:\/\/|git:\/\/|git@|github\.com\/)/.test(context)) throw notSimulated('a URL');
+  if (/^(https?:\/\/|git:\/\/|git@|github\.com\/)/.test(context)) throw notSimulated(host, 'a URL');
   if (host.listFolder?.(context) === undefined) {
     if (tryRead(host, context) === undefined) throw unprepared(`path ${JSON.stringify(context)} not found`);
     throw unprepared(`context must be a directory: ${absolute(host, context)}`);
@@ -45,8 +45,10 @@ function unprepared(reason: string): CommandFailure {
   return new CommandFailure(`unable to prepare context: ${reason}`);
 }
 
-function notSimulated(what: string): CommandFailure {
-  return new CommandFailure(`building from ${what} is not simulated: give the path of a directory`);
+function notSimulated(host: DockerHost, what: string): CommandFailure {
+  return new CommandFailure(
+    omit(host, `building from ${what} is not simulated`, 'give the path of a directory'),
+  );
 }
 
 function absolute({ cwd }: DockerHost, path: string): string {

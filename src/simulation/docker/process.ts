@@ -4,6 +4,7 @@
 import type { Fiber } from '../engine/fiber.ts';
 import type { Endpoint } from '../engine/http.ts';
 import type { Release } from '../model/engine-versions.ts';
+import { type Omission, omissionText } from '../model/not-simulated.ts';
 import type { TarMember } from '../text/tar-format.ts';
 
 export interface DockerHost {
@@ -39,6 +40,8 @@ export interface DockerHost {
   readonly cwd: string;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
+  /** Receives what a command is asked for and does not simulate, wherever its errors go. */
+  readonly onOmission?: (omission: Omission) => void;
   /** The terminal width. Absent if stdout is not a terminal. */
   readonly columns?: () => number;
   /** The terminal height. Absent if stdout is not a terminal. */
@@ -49,6 +52,13 @@ export interface DockerHost {
   readonly clearInterrupt?: () => void;
   /** The contents of `~/.docker`. The caller keeps them between commands. */
   readonly config: DockerConfig;
+}
+
+/** Reports something that the client does not simulate. @returns the message for the user */
+export function omit(host: DockerHost, what: string, remedy?: string): string {
+  const omission = { what, ...(remedy !== undefined && { remedy }), subject: 'docker' };
+  host.onOmission?.(omission);
+  return omissionText(omission, ': ');
 }
 
 export interface InputStream {

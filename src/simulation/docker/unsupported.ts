@@ -4,9 +4,10 @@ import type { Command } from './command-line/command.ts';
 import { imageBuild } from './commands/build.ts';
 import { CommandFailure } from './failure.ts';
 import { immediate } from './immediate.ts';
+import { omit } from './process.ts';
 
-const failUnsupported = immediate(({ path }) => {
-  throw new CommandFailure(`${path}: not simulated in swarmlab`);
+const failUnsupported = immediate(({ path, host }) => {
+  throw new CommandFailure(omit(host, `${path}: not simulated in swarmlab`));
 });
 
 /** A command that accepts any arguments and always fails as unsupported. */

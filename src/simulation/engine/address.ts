@@ -3,7 +3,7 @@
 
 import { defaultListenPort } from '../model/defaults.ts';
 import { isLoopback, parseIp } from '../model/networking/ip.ts';
-import { RequestFailure } from './failure.ts';
+import { NotSimulatedRequest, RequestFailure } from './failure.ts';
 
 /**
  * The address of the named interface on the machine whose IP is `own`; undefined if there is no such
@@ -78,7 +78,7 @@ export function checkDataPathAddress(address: string, own: string): void {
 /** @throws RequestFailure 501 for an IPv6 address, with or without brackets */
 export function rejectIpv6(host: string): void {
   if (host.includes(':') && parseIp(host.replace(/^\[(.*)\]$/, '$1')) !== undefined)
-    throw new RequestFailure(501, `IPv6 is not simulated: use an IPv4 address in place of ${host}`);
+    throw new NotSimulatedRequest('IPv6 is not simulated', `use an IPv4 address in place of ${host}`);
 }
 
 /** The host of `host:port`; undefined when there is no port. */

@@ -6,7 +6,7 @@ import type { Release } from '../model/engine-versions.ts';
 import { ParseFailure } from '../model/failure.ts';
 import type { ErrorResponse } from './api.ts';
 import { parseQuery, unescapePart } from './encoding/query.ts';
-import { RequestFailure } from './failure.ts';
+import { NotSimulatedRequest, RequestFailure } from './failure.ts';
 import type { Fiber } from './fiber.ts';
 import { ConnectionLost, type Endpoint, type Headers, type Request, type Response } from './http.ts';
 import { type Engine, volatileStateOf, waitFor } from './node.ts';
@@ -46,11 +46,13 @@ function* respond(engine: Engine, request: Request): Fiber<Response> {
     if (!(error instanceof RequestFailure || error instanceof ParseFailure)) throw error;
     const body: ErrorResponse = { message: error.message };
     reply = json(body, error instanceof RequestFailure ? error.status : 400);
+    if (error instanceof NotSimulatedRequest) reply = { ...reply, omission: error.omission };
   }
   return {
     status: reply.status,
     headers: headersOf(reply, release),
     body: request.method === 'HEAD' ? '' : reply.body,
+    ...(reply.omission && { omission: reply.omission }),
   };
 }
 

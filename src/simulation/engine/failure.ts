@@ -2,6 +2,7 @@
 // code.
 
 import type { CallError } from '../model/messages.ts';
+import { type Omission, omissionText } from '../model/not-simulated.ts';
 
 /** Ends a request with an error status and message. */
 export class RequestFailure extends Error {
@@ -48,7 +49,18 @@ function statusOf(code: CallError['code']): number {
   }
 }
 
+/** The refusal of a request that a real engine would serve. */
+export class NotSimulatedRequest extends RequestFailure {
+  readonly omission: Omission;
+
+  constructor(what: string, remedy?: string, status = 501) {
+    const omission = { what, ...(remedy !== undefined && { remedy }) };
+    super(status, omissionText(omission, ': '));
+    this.omission = omission;
+  }
+}
+
 /** The refusal of an option that would change what happens, but is not simulated. */
 export function notSimulatedOption(option: string): RequestFailure {
-  return new RequestFailure(501, `${option} is not simulated: leave the option out`);
+  return new NotSimulatedRequest(`${option} is not simulated`, 'leave the option out');
 }

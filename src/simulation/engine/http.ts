@@ -1,6 +1,7 @@
 // HTTP requests and responses between engines and docker clients, without sockets. serve/ connects them to
 // real sockets.
 
+import type { Omission } from '../model/not-simulated.ts';
 import type { Fiber } from './fiber.ts';
 
 /** Header names are in lower case. */
@@ -46,6 +47,8 @@ export interface Response {
   readonly status: number;
   readonly headers: Headers;
   readonly body: string | Stream;
+  /** What the request has asked for and is not simulated. It is no part of the HTTP response. */
+  readonly omission?: Omission;
 }
 
 /** Names the image of a log that is empty because its program is not simulated. Docker has no such header. */

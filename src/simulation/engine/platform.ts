@@ -1,6 +1,6 @@
 // The `platform` parameter of the routes for images and containers. A machine has each image for its own platform only.
 
-import { RequestFailure } from './failure.ts';
+import { NotSimulatedRequest } from './failure.ts';
 import { configOf, type Engine } from './node.ts';
 import { goArchitecture } from './version.ts';
 
@@ -15,8 +15,8 @@ export function checkPlatform(engine: Engine, text: string | undefined = ''): vo
     ? [...text.matchAll(/"(?:os|architecture)"\s*:\s*"([^"]+)"/g)].map(([, part = '']) => part)
     : text.split('/').slice(0, 2);
   if (text === '' || parts.every((part) => own.includes(goArchitecture(part.toLowerCase())))) return;
-  throw new RequestFailure(
-    501,
-    `images for ${text} on a ${own.join('/')} machine are not simulated: leave the platform out`,
+  throw new NotSimulatedRequest(
+    `images for ${text} on a ${own.join('/')} machine are not simulated`,
+    'leave the platform out',
   );
 }

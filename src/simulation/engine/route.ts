@@ -1,5 +1,6 @@
 // Route definitions (method, path pattern, handler), route matching and reply helpers.
 
+import type { Omission } from '../model/not-simulated.ts';
 import type { Schema } from './api/schema.ts';
 import { encodeAs, encodeJson } from './encoding/json.ts';
 import type { Query } from './encoding/query.ts';
@@ -22,6 +23,7 @@ export interface Reply {
   readonly type?: string;
   readonly headers?: readonly (readonly [name: string, value: string])[];
   readonly body: string | Stream;
+  readonly omission?: Omission;
 }
 
 export interface Route {

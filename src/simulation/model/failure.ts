@@ -2,14 +2,18 @@
 // above and below the control API throw both. Any other exception is a bug in swarmlab.
 
 import type { CallError } from './messages.ts';
+import type { Simplification } from './not-simulated.ts';
 
 /** A rejected call, with a gRPC status code and the text that Docker shows after `desc = `. */
 export class CallFailure extends Error {
   override readonly name = 'CallFailure';
   readonly code: CallError['code'];
+  /** Set if a real swarm would accept the call. */
+  readonly simplification: Simplification | undefined;
 
-  constructor(code: CallError['code'], message: string) {
+  constructor(code: CallError['code'], message: string, simplification?: Simplification) {
     super(message);
+    this.simplification = simplification;
     this.code = code;
   }
 }

@@ -27,8 +27,9 @@ export function notSimulatedLines({ notSimulated = [] }: WithNotSimulated): read
   return ['Not simulated:', ...notSimulated.map((entry) => `  ${notSimulatedText(entry)}`)];
 }
 
-/** Why a strict run or sweep does not pass; undefined if everything in it was simulated. */
-export function strictProblem({ notSimulated: entries = [] }: WithNotSimulated): string | undefined {
+/** Why a strict run or sweep does not pass; undefined if all that its workload asked for was simulated. */
+export function strictProblem({ notSimulated = [] }: WithNotSimulated): string | undefined {
+  const entries = notSimulated.filter(({ isIncidental }) => !isIncidental);
   const [first] = entries;
   if (first === undefined) return undefined;
   const more = entries.length === 1 ? '' : ` (and ${count(entries.length - 1, 'other')})`;

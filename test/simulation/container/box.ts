@@ -40,6 +40,7 @@ export function createBox({ image = 'alpine', isAttended = true, tty = false, op
       result[stream] += text;
     },
     exited: (_session, exitCode) => Object.assign(result, { exitCode }),
+    refused: () => {},
     abandoned: (_session, abandoned) => Object.assign(result, { abandoned }),
     isSynced: () => true,
     needsRealResponses: () => false,

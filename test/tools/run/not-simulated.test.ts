@@ -1,8 +1,10 @@
 // The list of what a run did not simulate.
 
 import { expect, test } from 'vitest';
+import { Session } from '../../../src/lab/session/session.ts';
+import { second } from '../../../src/simulation/model/duration.ts';
 import { checkTest } from '../../../src/tools/run/check-test.ts';
-import { notSimulatedIn, notSimulatedLines } from '../../../src/tools/run/not-simulated.ts';
+import { notSimulatedIn, notSimulatedLines, strictProblem } from '../../../src/tools/run/not-simulated.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
 import { runWith } from '../../lab/shell/run.ts';
@@ -47,6 +49,14 @@ test.each([
     'swarmlab builds only the metadata of an image. These instructions were not run: RUN (line 2)',
     undefined,
   ],
+  ['ufw --dry-run enable', "ufw: Option '--dry-run' is not simulated in swarmlab", undefined],
+  ['sed e /etc/hosts', "sed: command 'e' is not supported in swarmlab", undefined],
+  ['echo a: 1 | yq frob', 'yq: frob/0 is not defined, or is not supported in swarmlab', undefined],
+  ['printf %a 1', "printf: format '%a' is not supported in swarmlab", undefined],
+  ['pkill nginx', 'pkill: only the process dockerd is simulated in swarmlab', /docker kill/],
+  ['curl --frob x', 'curl: option --frob: is not supported in swarmlab', undefined],
+  ['docker run --gpus all a', '--gpus is not simulated', /without it/],
+  ['docker exec $(docker run -d alpine sleep 9) awk 1', 'the program awk is not simulated', undefined],
   ['apt-get install -y jq', 'apt-get: packages are not simulated in swarmlab', /skip/],
 ])('`%s` is listed with its line, although its errors are hidden', async (line, what, remedy) => {
   const { passed, notSimulated } = await runWith(`${oneNode}${line} >/dev/null 2>&1 || true`);
@@ -54,6 +64,7 @@ test.each([
   expect(notSimulated).toEqual([
     {
       kind: 'command',
+      subject: expect.any(String),
       what,
       ...(remedy && { remedy: expect.stringMatching(remedy) }),
       locations: ['script.sh: line 2'],
@@ -97,6 +108,38 @@ test('errors that a real machine has too, and what a script prints itself, are n
   const script =
     'docker service rm x; cat /none; ./none; echo "x is not simulated" >&2; curl -s worker9; true';
   expect(await listOf(script)).toBeUndefined();
+});
+
+test('the words of a container, a file name or an error of the engine are not listed', async () => {
+  const script = `docker run -q --rm alpine sh -c 'echo payments are not simulated in staging >&2'
+    cat 'x is not simulated'; docker service inspect 'y is not simulated'; true`;
+  expect(await listOf(script)).toBeUndefined();
+});
+
+test('a copy of a world and a saved one keep the list', () => {
+  const setup = { seed: '1', cluster: { managers: 1 }, fresh: true };
+  const [original, copy, loaded] = [new Session(setup), new Session(setup), new Session(setup)];
+  original.notSimulated.addCommand({ what: 'x is not simulated' });
+  copy.copy(original);
+  loaded.load(original.save());
+  for (const { notSimulated } of [copy, loaded]) expect(notSimulated.entries).toHaveLength(1);
+});
+
+test('a copy remembers what may lead to an entry', () => {
+  const setup = { seed: '1', cluster: { managers: 1 }, fresh: true };
+  const [original, copy] = [new Session(setup), new Session(setup)];
+  const restart = ({ swarm }: Session): void => {
+    swarm.fault({ kind: 'stop', host: 'manager1', exited: true });
+    swarm.fault({ kind: 'restart', host: 'manager1' });
+    swarm.advance(second);
+  };
+  for (let i = 0; i < 3; i++) restart(original);
+  copy.copy(original);
+  expect(copy.notSimulated.entries).toEqual([]);
+  restart(copy);
+  expect(copy.notSimulated.entries).toMatchObject([{ id: 'docker-start-limit' }]);
+  // No workload has asked for it.
+  expect(strictProblem(copy.notSimulated.member)).toBeUndefined();
 });
 
 test('a scenario has the list too', () => {

@@ -24,7 +24,8 @@ export function* compgen(shell: Shell, args: readonly string[]): Fiber<number> {
   const [action, glob, list] = ['A', 'G', 'W'].map((letter) => values.get(letter));
   const isKnown = action === undefined || [...actionsByLetter.values()].includes(action);
   if (unknown !== undefined || !isKnown) {
-    yield* shell.printError(`compgen: option '${unknown ?? `-A ${action}`}' is not supported in swarmlab`);
+    const what = `option '${unknown ?? `-A ${action}`}' is not supported in swarmlab`;
+    yield* shell.printError(shell.omit('compgen', { what }));
     return 2;
   }
   const ifs = separators(shell);

@@ -115,7 +115,7 @@ export function* trapSignals(shell: Shell, args: readonly string[]): Fiber<numbe
       return 1;
     }
     if (signal === 'DEBUG' && text !== '-' && text !== '') {
-      yield* shell.printError('trap: DEBUG: not supported in swarmlab');
+      yield* shell.printError(shell.omit('trap', { what: 'DEBUG: not supported in swarmlab' }));
       return 1;
     }
     if (text === '-') shell.traps.delete(signal);

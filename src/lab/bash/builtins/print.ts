@@ -27,6 +27,7 @@ export function* printf(shell: Shell, given: readonly string[]): Fiber<number> {
     text = printfText(format, args, dialectOf(shell, problems));
   } catch (error) {
     if (!(error instanceof ToolFailure)) throw error;
+    if (error.omission !== undefined) shell.omit('printf', error.omission);
     problems.push(error.message);
   }
   if (variable === undefined) yield* shell.write(1, text);

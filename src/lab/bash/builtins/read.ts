@@ -21,7 +21,10 @@ export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> 
   if (timeout !== undefined && !(/^\d*\.?\d+$/.test(timeout) && Number(timeout) > 0))
     return yield* reject(
       shell,
-      `read: -t ${timeout} is not supported in swarmlab; give a number of seconds above 0`,
+      shell.omit('read', {
+        what: `-t ${timeout} is not supported in swarmlab`,
+        remedy: 'give a number of seconds above 0',
+      }),
     );
   const input = inputOf(shell, Number(values.get('u') ?? 0));
   if (input.isTerminal && values.has('p')) yield* shell.write(2, values.get('p') ?? '');
@@ -121,7 +124,10 @@ function splitFields(line: string, ifs: string, limit: number, isRaw: boolean): 
 export function* mapFile(shell: Shell, args: readonly string[]): Fiber<number> {
   const { letters, values, rest, unknown } = parseShortOptions(args, 'dnsu', 't');
   if (unknown !== undefined)
-    return yield* reject(shell, `mapfile: option '${unknown}' is not supported in swarmlab`);
+    return yield* reject(
+      shell,
+      shell.omit('mapfile', { what: `option '${unknown}' is not supported in swarmlab` }),
+    );
   const input = inputOf(shell, Number(values.get('u') ?? 0));
   const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
   const skipped = Number(values.get('s') ?? 0);

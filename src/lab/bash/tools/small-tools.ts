@@ -4,7 +4,7 @@ import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
 import { textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
 import { parseDate } from '../../../simulation/text/date.ts';
-import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
+import { refusal, ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
 import { joinLines, toBytes } from '../../../simulation/text/text.ts';
 import { turn } from '../processes.ts';
 import { locate } from '../programs.ts';
@@ -132,7 +132,7 @@ const openssl = instantTool('openssl', {}, ({ args, shell }) => {
   const unknown = words.find((word) => !/^(?:\d+|--?hex|--?base64)$/.test(word));
   if (command === 'rand' && unknown !== undefined) throw unsupported(`option '${unknown}'`);
   if (command !== 'rand' || !(count > 0))
-    throw new ToolFailure('only `openssl rand [-hex|-base64] COUNT` is supported in swarmlab');
+    throw refusal('only `openssl rand [-hex|-base64] COUNT` is supported in swarmlab');
   const bytes = Uint8Array.from({ length: count }, () => shell.system.draw(256));
   if (words.some((word) => word.endsWith('hex')))
     return `${[...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')}\n`;

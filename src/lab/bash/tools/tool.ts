@@ -130,6 +130,7 @@ export function tool(name: string, syntax: ToolSyntax, run: (call: ToolCall) => 
       }
       yield* run(call);
     } catch (error) {
+      if (error instanceof ToolFailure && error.omission !== undefined) call.shell.omit(name, error.omission);
       if (error instanceof ToolFailure) call.report(error.message, error.status);
       else if (error instanceof FileSystemError) call.report(error.message);
       else throw error;

@@ -54,6 +54,8 @@ function wrongPort({ memory, container }: Site): Simplification | undefined {
   if (usual === undefined || targets.length === 0 || targets.some((port) => usual.includes(port)))
     return undefined;
   return {
+    id: 'wrong-target-port',
+    subject: imageOf(container),
     what: `${imageOf(container)} responds on port ${targets[0]}, but the real image listens on ${usual.join(', ')}`,
     remedy: 'correct the target port',
   };
@@ -74,6 +76,7 @@ function ingressPort({ swarm, memory, container }: Site): Simplification | undef
   );
   return (
     taken && {
+      id: 'port-of-routing-mesh',
       what: `a container binds port ${taken.publishedPort}, which the routing mesh holds on a real node`,
       remedy: 'choose another port, or wait until the last task that publishes it has stopped',
     }
@@ -91,6 +94,8 @@ function foreignPlatform({ swarm, host, container }: Site): Simplification | und
     /^(?:x86_64|amd64)$/.test(architecture) || (/^(?:aarch64|arm64)$/.test(architecture) && isOfficial());
   if (os === 'linux' && isBuiltFor) return undefined;
   return {
+    id: 'unknown-platforms',
+    subject: image,
     what: `${image} runs on ${os}/${architecture}, because its platforms are not known`,
     remedy: 'state them in a scenario with `lab.image(IMAGE, { platforms })`',
   };
@@ -110,6 +115,8 @@ function unpushedImage({ swarm: { world, machines }, container }: Site): Simplif
   const isDeclared = registry.role === 'registry' && hasBehaviour(registry.images, image);
   if (isDeclared || container.imageId !== imageIdOf(imageDigest(image))) return undefined;
   return {
+    id: 'image-never-pushed',
+    subject: image,
     what: `${image} runs although it was never pushed, but a real registry of your own would not have it`,
     remedy: `push it, or declare it with \`lab image ${image}\``,
   };
@@ -124,6 +131,8 @@ function remoteLogs({ container: { config } }: Site): Simplification | undefined
     ((name === 'syslog' || name === 'gelf') && option('address').startsWith('tcp'));
   return connectsAtStart
     ? {
+        id: 'remote-log-driver',
+        subject: name,
         what: `the log driver ${name} connects to nothing, but a real container fails to start while its log server is down`,
       }
     : undefined;
@@ -136,6 +145,8 @@ function missingSubpath({ swarm, memory, container }: Site): Simplification | un
     const files = [...entriesAt(swarm.world, memory, source).keys()];
     if (!files.some((path) => `${path}/`.startsWith(`${subpath}/`)))
       return {
+        id: 'missing-subpath',
+        subject: source,
         what: `a container starts without ${subpath} in the volume ${source}, but a real one needs that subpath to exist`,
         remedy: 'create it first',
       };
@@ -151,6 +162,8 @@ function unreachableShare({ swarm, host, memory, container }: Site): Simplificat
   const others = swarm.machines.filter(({ name }) => name !== host);
   return others.length > 0 && others.every(({ name }) => swarm.world.isCut(host, name))
     ? {
+        id: 'isolated-file-server',
+        isIncidental: true,
         what: 'an isolated machine still reaches its NFS or CIFS server, where real reads and writes would hang',
       }
     : undefined;
@@ -162,6 +175,8 @@ function filteredEncryption(site: Site): Simplification | undefined {
   const network = overlaysOf(site).find(({ options = [] }) => options.some(([key]) => key === 'encrypted'));
   return (
     network && {
+      id: 'filtered-encryption',
+      subject: network.name,
       what: `the network ${network.name} is not encrypted here, but its real traffic is ESP, which a firewall drops`,
       remedy: 'allow the protocol esp',
     }

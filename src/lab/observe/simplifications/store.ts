@@ -31,6 +31,8 @@ function foreignAddresses(swarm: Swarm): readonly Simplification[] {
   return members
     .filter(({ own, advertised }) => members.length > 1 && advertised !== own)
     .map(({ name, own, advertised }) => ({
+      id: 'foreign-address',
+      subject: name,
       what: `${name} is reached at ${advertised} as if through NAT, although its address is ${own}`,
       remedy: 'advertise its own address, unless your network forwards the other',
     }));
@@ -47,11 +49,13 @@ function certificates(swarm: Swarm, before: Cluster | undefined, after: Cluster)
       .some(({ status }) => status.state === 'down')
   )
     found.push({
+      id: 'root-rotation',
       what: 'a root rotation completes at once, but a real one waits for the nodes that are down',
       remedy: 'bring them back or remove them first',
     });
   if (after.spec.externalCas?.length)
     found.push({
+      id: 'external-ca',
       what: 'the external CA is never contacted, so nodes join and renew their certificates without it',
     });
   return found;
@@ -81,6 +85,9 @@ function rollbackRace(swarm: Swarm, before: Service, after: Service): readonly S
   return isRestarting
     ? [
         {
+          id: 'rollback-race',
+          isIncidental: true,
+          subject: after.spec.name,
           what: `a rollback of ${after.spec.name} replaces a failed task at once, but on a real swarm it can wait for the restart delay`,
         },
       ]

@@ -34,9 +34,14 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   /** Since when a firewall keeps another manager from each manager. */
   readonly #filteredSince = new Map<string, number>();
 
-  constructor(swarm: Swarm, onFound: (found: Simplification) => void) {
+  /** @param original the watcher of the world that `swarm` is a copy of */
+  constructor(swarm: Swarm, onFound: (found: Simplification) => void, original?: SimplificationWatcher) {
     this.#swarm = swarm;
     this.#onFound = onFound;
+    if (original === undefined) return;
+    for (const [host, history] of original.#daemons)
+      this.#daemons.set(host, { ...history, overlays: new Map(history.overlays) });
+    for (const [host, since] of original.#filteredSince) this.#filteredSince.set(host, since);
   }
 
   handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
@@ -94,12 +99,16 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     for (const { name } of overlaysOf(site)) {
       if ((overlays.get(name) ?? boots) < boots)
         this.#onFound({
+          id: 'overlay-after-engine-restart',
+          isIncidental: true,
           what: 'an overlay works again after a restart of the engine, but a real one can fail with "error creating vxlan interface: file exists" until the machine is rebooted',
           remedy: 'reboot the machine instead, or check its overlay tasks afterwards',
         });
       overlays.set(name, boots);
       if (this.#mayJoinLate(site))
         this.#onFound({
+          id: 'late-overlay-start',
+          isIncidental: true,
           what: 'a worker that returns while others are away starts its overlay tasks at once, but a real one often needs 30 s more',
         });
     }
@@ -124,6 +133,8 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     history.startedAt = now;
     if (history.starts.length <= startLimit.burst) return undefined;
     return {
+      id: 'docker-start-limit',
+      isIncidental: true,
       what: 'Docker starts for the fourth time within a minute, which systemd would refuse',
       remedy: 'wait longer between the restarts',
     };
@@ -135,6 +146,8 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     if (manager === undefined || !world.isClosed(host, port) || world.isClosed(host, managersPort))
       return undefined;
     return {
+      id: 'filtered-listen-port',
+      subject: host,
       what: `${host} is reached on ${managersPort}, but a real manager listens on ${port}, which its firewall closes`,
       remedy: 'allow that port',
     };
@@ -156,6 +169,8 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     }
     return longest > maxReconnectDelay
       ? {
+          id: 'slow-reconnect',
+          isIncidental: true,
           what: 'managers reconnect within 53 s after a firewall has kept them apart, but real ones can need 120 s',
         }
       : undefined;

@@ -175,6 +175,7 @@ export class Story implements Watcher<SwarmTypes> {
         this.#limitation(host, `answers pings to ${note.address} itself: the internet is not simulated`);
         return;
       case 'not-simulated':
+      case 'container.omission':
       case 'container.output':
       case 'container.exec-ended':
       case 'container.command-ended':

@@ -4,7 +4,7 @@ import { bootTime, isKilled } from '../../../simulation/cluster/daemon/shutdown.
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { parseSignal } from '../../../simulation/model/signal.ts';
-import { ToolFailure } from '../../../simulation/text/failure.ts';
+import { refusal } from '../../../simulation/text/failure.ts';
 
 /** The `ActiveState` of docker.service. */
 export type UnitState = 'active' | 'activating' | 'deactivating' | 'inactive';
@@ -76,9 +76,7 @@ const stopping = numbersOf('STOP TSTP TTIN TTOU');
  */
 export function signalDaemon(swarm: Swarm, host: string, number: number): void {
   if (stopping.includes(number)) {
-    throw new ToolFailure(
-      'freezing only dockerd is not simulated in swarmlab; `lab pause` freezes its machine',
-    );
+    throw refusal('freezing only dockerd is not simulated in swarmlab', '`lab pause` freezes its machine');
   }
   const signal = trapped.includes(number) ? 'TERM' : fatal.includes(number) ? 'KILL' : undefined;
   if (signal !== undefined) swarm.postCommand(host, { kind: 'node.stop-daemon', restart: true, signal });

@@ -122,16 +122,19 @@ class DockerMachine {
       case 'provision':
       case 'regenerate-certs':
       case 'upgrade':
-        throw new MachineError(`docker-machine: ${command} is not simulated in swarmlab; skip this step`);
+        throw this.#refusal(command, 'skip this step');
       case 'mount':
-        throw new MachineError(
-          'docker-machine: mount is not simulated in swarmlab; use `docker-machine scp`',
-        );
+        throw this.#refusal('mount', 'use `docker-machine scp`');
       default:
         throw new MachineError(
           `docker-machine: '${command}' is not a docker-machine command. See 'docker-machine --help'.`,
         );
     }
+  }
+
+  #refusal(feature: string, remedy: string): MachineError {
+    const what = `${feature} is not simulated in swarmlab`;
+    return new MachineError(this.#call.shell.omit('docker-machine', { what, remedy }));
   }
 
   *#create(): Fiber<number> {
@@ -140,8 +143,9 @@ class DockerMachine {
     if (others.length > 0)
       throw new MachineError(`Invalid command line. Found extra arguments [${others.join(' ')}]`);
     if (this.#has('swarm', 'swarm-master', 'swarm-discovery')) {
-      throw new MachineError(
-        'docker-machine: the standalone Swarm of --swarm is not simulated in swarmlab; leave out the --swarm options, and use `docker swarm init`',
+      throw this.#refusal(
+        'the standalone Swarm of --swarm',
+        'leave out the --swarm options, and use `docker swarm init`',
       );
     }
     const isNew = !this.#session.swarm.machines.some((machine) => machine.name === name);
@@ -162,8 +166,8 @@ To see how to connect your Docker Client to the Docker Engine running on this vi
     const applied = ['d', 'driver', ...(isNew ? ['engine-label'] : [])];
     const ignored = new Set(this.#options.map(([each]) => each).filter((each) => !applied.includes(each)));
     this.#call.errors.print(`swarmlab: ${name} has the address ${this.#address(name)}\n`);
-    if (ignored.size > 0)
-      this.#call.errors.print(`docker-machine: --${[...ignored].join(', --')}: no effect in swarmlab\n`);
+    const what = `--${[...ignored].join(', --')}: no effect in swarmlab`;
+    if (ignored.size > 0) this.#call.errors.print(`${this.#call.shell.omit('docker-machine', { what })}\n`);
     return 0;
   }
 

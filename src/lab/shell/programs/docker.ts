@@ -5,6 +5,7 @@ import type { FolderEntry } from '../../../simulation/docker/process.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../../simulation/engine/http.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';
+import { omissionOf } from '../../../simulation/model/not-simulated.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { wrapped } from '../../base/wrap.ts';
@@ -12,7 +13,7 @@ import type { Node } from '../../bash/files.ts';
 import type { Call, Program } from '../../bash/shell.ts';
 import { lab } from '../../commands/lab.ts';
 import { readOnlyDocker } from '../../commands/read-only-docker.ts';
-import { dockerHost, type Terminal } from '../../session/terminal.ts';
+import { dockerHost, omit, type Terminal } from '../../session/terminal.ts';
 import { curl } from '../curl.ts';
 import { curlArguments } from '../curl-options.ts';
 import { EmptyLogs } from '../empty-logs.ts';
@@ -28,6 +29,7 @@ const clientStart = 50 * millisecond;
 
 const socketActivation = {
   kind: 'simplification',
+  id: 'socket-activation',
   what: 'Docker stays stopped, but on a real machine docker.socket starts it for the next docker command',
   remedy: 'stop docker.socket too',
 } as const;
@@ -37,10 +39,10 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
   const emptyLogs = new EmptyLogs();
   return reporting('docker', surroundings, function* (args, terminal) {
     if (commandLine(args).startsWith('compose ')) {
-      terminal.err(`docker compose: ${forCompose}\n`);
+      terminal.err(`${omit(session, terminal, omissionOf('docker compose', forCompose))}\n`);
       return 1;
     }
-    if (commandLine(args).startsWith('buildx ')) system.onErrorText(forBuildx, terminal.place);
+    if (commandLine(args).startsWith('buildx ')) omit(session, terminal, forBuildx);
     if (terminal.rejectWrite) return yield* readOnlyDocker(args, dockerHost(session, terminal), terminal);
     yield* sleepUntil(session.swarm.world.now + clientStart);
     session.addStoryLine(
@@ -58,7 +60,9 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
       },
     };
     const wrap = (endpoint: Endpoint): Endpoint =>
-      emptyLogs.explaining(withFolders(endpoint, system), terminal.err);
+      emptyLogs.explaining(withFolders(endpoint, system), (omission) =>
+        terminal.err(`swarmlab: ${omit(session, terminal, omission)}\n`),
+      );
     const running = docker(args, {
       ...host,
       endpoint: wrap(socket),
@@ -67,10 +71,13 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
         return endpoint && wrap(endpoint);
       },
     });
-    // A command that waits for such a job would never say why.
-    const stopListening = session.notSimulated.listen(({ kind, what, remedy }) => {
-      if (kind === 'job' && /^(?:service|stack) /.test(commandLine(args)))
-        terminal.err(`swarmlab: ${what}; ${remedy}\n`);
+    const stopListening = session.notSimulated.listen((entry) => {
+      // A command that waits for such a job would never say why.
+      if (entry.kind === 'job' && /^(?:service|stack) /.test(commandLine(args)))
+        terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
+      // A container does not know the line that has given it a command.
+      else if (entry.kind === 'command' && entry.locations === undefined && startsProcess(args))
+        omit(session, terminal, entry);
     });
     try {
       return yield* running;
@@ -125,8 +132,8 @@ export function curlProgram(surroundings: ProgramContext): Program {
 export function wgetProgram(surroundings: ProgramContext): Program {
   return terminalProgram(surroundings, function* (args, terminal) {
     const commands = curlArguments(args);
-    if (typeof commands === 'string') {
-      terminal.err(`wget: ${commands}\n`);
+    if ('what' in commands) {
+      terminal.err(`${omit(surroundings.session, terminal, omissionOf('wget', commands))}\n`);
       return 2;
     }
     const failures: number[] = [];

@@ -30,8 +30,8 @@ const fixedParameters: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Reports that a command is not simulated, and returns its exit code. */
-export function refuse({ errors }: Call, name: string, what: string, remedy: string): number {
-  errors.print(`${name}: ${what} is not simulated in swarmlab; ${remedy}\n`);
+export function refuse({ errors, shell }: Call, name: string, what: string, remedy: string): number {
+  errors.print(`${shell.omit(name, { what: `${what} is not simulated in swarmlab`, remedy })}\n`);
   return 1;
 }
 
@@ -65,7 +65,8 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
       return 0;
     }
     if (is(object, 'link') && !isQuery) return refuse(call, 'ip', 'changing links', forLinks);
-    call.errors.print('ip: only `ip addr` and `ip route` are supported in swarmlab\n');
+    const what = 'only `ip addr` and `ip route` are supported in swarmlab';
+    call.errors.print(`${call.shell.omit('ip', { what })}\n`);
     return 1;
   };
 
@@ -100,9 +101,8 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
       /^--(?:state|version|list-[\w-]+|get-[\w-]+)$/.test(arg);
     const other = call.args.find((arg) => !isHarmless(arg));
     if (other !== undefined) return refuse(call, 'firewall-cmd', `'${other}'`, forPorts);
-    call.errors.print(
-      `firewall-cmd: firewalld is not simulated and blocks nothing in swarmlab; ${forPorts}\n`,
-    );
+    const what = 'firewalld is not simulated and blocks nothing in swarmlab';
+    call.errors.print(`${call.shell.omit('firewall-cmd', { what, remedy: forPorts })}\n`);
     yield* [];
     return 0;
   };

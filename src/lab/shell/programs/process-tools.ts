@@ -3,7 +3,7 @@
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { isSignal, parseSignal } from '../../../simulation/model/signal.ts';
-import { ToolFailure } from '../../../simulation/text/failure.ts';
+import { refusal, ToolFailure } from '../../../simulation/text/failure.ts';
 import { Matcher } from '../../../simulation/text/matcher/matcher.ts';
 import { type Tool, type ToolCall, tool } from '../../bash/tools/tool.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
@@ -51,8 +51,9 @@ export function processTools({ session }: ProgramContext): readonly Tool[] {
   /** The ID of dockerd. If it does not run, the exit code is 1. */
   function find(call: ToolCall, isDaemon: boolean): number | undefined {
     if (!isDaemon) {
-      throw new ToolFailure(
-        'only the process dockerd is simulated in swarmlab; use `kill` for a job, or `docker kill` for a container',
+      throw refusal(
+        'only the process dockerd is simulated in swarmlab',
+        'use `kill` for a job, or `docker kill` for a container',
       );
     }
     const pid = daemonPid(session.swarm, call.shell.host);

@@ -4,7 +4,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { hour, minute } from '../../../simulation/model/duration.ts';
 import { strftime } from '../../../simulation/text/calendar.ts';
-import { ToolFailure } from '../../../simulation/text/failure.ts';
+import { refusal, ToolFailure } from '../../../simulation/text/failure.ts';
 import { type Tool, type ToolCall, tool } from '../../bash/tools/tool.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import { controlDaemon, daemonPid, shutDownMachine, signalDaemon, unitState, waitForUnit } from './daemon.ts';
@@ -98,7 +98,9 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
       case 'show':
         return yield* output.write(propertiesText(call, { MainPID: String(pid ?? 0), ActiveState: state }));
       case 'disable':
-        call.errors.print('systemctl: `disable` has no effect in swarmlab: docker starts at every boot\n');
+        call.errors.print(
+          `${call.shell.omit('systemctl', { what: '`disable` has no effect in swarmlab: docker starts at every boot' })}\n`,
+        );
         return;
       default:
         if (!harmlessActions.includes(action)) throw notSimulated(`'${action}'`);
@@ -121,9 +123,9 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
       /^containerd(?:\.service)?$/.test(unit) && /^(?:enable|start)$/.test(action);
     const unknown = units.find((unit) => !isDocker(unit) && !isFirewall(unit) && !isRuntime(unit));
     if (unknown !== undefined) {
-      call.errors.print(
-        `Failed to ${action} ${unknown}: Unit ${unknown} not found: swarmlab only simulates docker.\n`,
-      );
+      const what = `Failed to ${action} ${unknown}: Unit ${unknown} not found: swarmlab only simulates docker`;
+      call.shell.omit('systemctl', { what });
+      call.errors.print(`${what}.\n`);
       call.status = noSuchUnit;
     }
     if (units.some(isDocker) && action === 'stop') {
@@ -150,8 +152,9 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
 }
 
 function notSimulated(what: string): ToolFailure {
-  return new ToolFailure(
-    `${what} is not simulated in swarmlab; use \`systemctl stop docker\`, \`lab crash\` or \`lab pause\``,
+  return refusal(
+    `${what} is not simulated in swarmlab`,
+    `use \`systemctl stop docker\`, \`lab crash\` or \`lab pause\``,
   );
 }
 
@@ -161,7 +164,7 @@ function propertiesText({ options }: ToolCall, properties: Readonly<Record<strin
   const asked = [...options.values('p'), ...options.values('P')].flatMap((list) => list.split(','));
   const unknown = asked.find((name) => !known.includes(name));
   if (unknown !== undefined) {
-    throw new ToolFailure(`the property ${unknown} is not simulated in swarmlab; use ${known.join(' or ')}`);
+    throw refusal(`the property ${unknown} is not simulated in swarmlab`, `use ${known.join(' or ')}`);
   }
   return known
     .filter((name) => asked.length === 0 || asked.includes(name))

@@ -1,13 +1,19 @@
 // The rule syntax of ufw 0.36, and its table of rules.
 
 import { formatIp, maskIp, parseCidr, parseIp } from '../../../simulation/model/networking/ip.ts';
+import { omissionText } from '../../../simulation/model/not-simulated.ts';
 import { allowAll, type FirewallRule } from '../../../simulation/sim/firewall.ts';
+import { ToolFailure } from '../../../simulation/text/failure.ts';
 
 /** An error that ufw prints after `ERROR: `. */
-export class UfwError extends Error {}
+export class UfwError extends ToolFailure {}
 
-export function notSimulated(what: string): UfwError {
-  return new UfwError(`${what} is not simulated in swarmlab`);
+export function notSimulated(feature: string, remedy?: string): UfwError {
+  const omission = {
+    what: `${feature} is not simulated in swarmlab`,
+    ...(remedy !== undefined && { remedy }),
+  };
+  return new UfwError(omissionText(omission), undefined, omission);
 }
 
 /** Application profiles, and the common names of /etc/services. */

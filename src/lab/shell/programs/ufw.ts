@@ -43,6 +43,7 @@ export function ufwProgram({ session }: ProgramContext): Program {
       return 0;
     } catch (error) {
       if (!(error instanceof UfwError)) throw error;
+      if (error.omission !== undefined) shell.omit('ufw', error.omission);
       errors.print(`ERROR: ${error.message}\n`);
       return 1;
     }
@@ -126,9 +127,7 @@ function setPolicy(firewall: Firewall, word: string, given: string): Outcome {
 }
 
 function filteringError(): UfwError {
-  return new UfwError(
-    'Blocking outgoing or routed traffic is not simulated in swarmlab; use `lab cut FROM TO`',
-  );
+  return notSimulated('Blocking outgoing or routed traffic', 'use `lab cut FROM TO`');
 }
 
 function status({ enabled, policy, rules }: Firewall, style: string): string {

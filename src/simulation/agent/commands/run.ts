@@ -8,6 +8,7 @@ import { interruptSignal } from '../../container/signals.ts';
 import { mainSession } from '../../container/system.ts';
 import type { LogLine, LogStream } from '../../model/messages.ts';
 import type { HttpRequest } from '../../model/networking/traffic.ts';
+import type { Omission } from '../../model/not-simulated.ts';
 import { killSignal } from '../../model/signal.ts';
 import { argvOf, type Container, isStandalone } from '../container.ts';
 import type { AgentContext } from '../context.ts';
@@ -16,7 +17,7 @@ import type { AgentState } from '../state.ts';
 import { fileSystemOf } from './files.ts';
 import { interfacesOf } from './interfaces.ts';
 import { hasRoute, resolve, sendRequest } from './network.ts';
-import { noteNotSimulated } from './start.ts';
+import { noteNotSimulated, noteRefused } from './start.ts';
 import { type Commands, probeSession } from './state.ts';
 
 /** The daemon keeps this much of a health check's output, and splits longer log lines. */
@@ -142,6 +143,10 @@ class ContainerHost implements Host {
       this.#context.note({ kind: 'container.command-ended', role: 'command', ...ended });
       this.#exit(exitCode);
     }
+  }
+
+  refused(omission: Omission): void {
+    noteRefused(this.#context, this.#container, omission);
   }
 
   abandoned(session: string, what: string): void {

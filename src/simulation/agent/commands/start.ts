@@ -8,6 +8,7 @@ import type { User } from '../../container/state.ts';
 import { mainSession } from '../../container/system.ts';
 import { serverOf } from '../../model/images/image-config.ts';
 import { missingVariables } from '../../model/images/known-images.ts';
+import type { Omission } from '../../model/not-simulated.ts';
 import { argvOf, type Container, isStandalone, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { fileSystemOf, workingDirOf } from './files.ts';
@@ -151,6 +152,10 @@ export function noteNotSimulated(
   // The image's profile stands for the command.
   if (role === 'command' && behaviour.run !== undefined) return;
   context.note({ kind: 'container.not-simulated', container: key, name: ownerOf(container), role, what });
+}
+
+export function noteRefused(context: AgentContext, container: Container, omission: Omission): void {
+  context.note({ kind: 'container.omission', omission: { ...omission, subject: ownerOf(container) } });
 }
 
 function noteMissingVariables(context: AgentContext, container: Container, args: readonly string[]): void {

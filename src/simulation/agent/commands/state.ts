@@ -4,7 +4,7 @@ import type { ConnectionReport } from '../../container/host.ts';
 import { createProcessTable, type SessionSpec } from '../../container/sessions.ts';
 import type { ProcessTable } from '../../container/state.ts';
 import type { LogStream } from '../../model/messages.ts';
-import type { NotSimulatedNote } from '../../model/not-simulated.ts';
+import type { NotSimulatedNote, Omission } from '../../model/not-simulated.ts';
 import type { Container } from '../container.ts';
 import type { RefusalReason } from '../network/serve.ts';
 
@@ -87,6 +87,8 @@ export type CommandNote =
     }
   /** A stand-in has answered a ping to the internet. */
   | { readonly kind: 'container.internet'; readonly address: string }
+  /** A client's command in a container, or its copy of files, has failed for something that is not simulated. */
+  | { readonly kind: 'container.omission'; readonly omission: Omission }
   /** The image's default behaviour applies in place of a command, because it needs `what`. */
   | {
       readonly kind: 'container.not-simulated';

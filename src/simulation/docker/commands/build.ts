@@ -10,6 +10,7 @@ import { bool, type Flag, int, labels, list, string, strings, text } from '../co
 import { CommandFailure } from '../failure.ts';
 import { eachLine } from '../lines.ts';
 import type { DockerConfig } from '../process.ts';
+import { omit } from '../process.ts';
 import { registryAuth } from '../service/auth.ts';
 
 /** These only affect caching and the containers of `RUN`, so they are accepted and have no effect. */
@@ -102,13 +103,12 @@ export const build: Command = { ...imageBuild, section: 'common' };
 function* run({ args: [context = ''], flags, client, host }: Invocation): Fiber<number> {
   if (flags.changed('iidfile')) {
     throw new CommandFailure(
-      'docker build --iidfile is not simulated: use --quiet, which prints the image ID',
+      omit(host, 'docker build --iidfile is not simulated', 'use --quiet, which prints the image ID'),
     );
   }
   if (flags.changed('platform')) {
-    host.err(
-      'WARNING: --platform is not simulated: the image runs on every node unless lab image sets its platforms\n',
-    );
+    const remedy = 'the image runs on every node unless lab image sets its platforms';
+    host.err(`WARNING: ${omit(host, '--platform is not simulated', remedy)}\n`);
   }
   const { dockerfile, hash } = readBuildContext(host, context, flags.text('file'));
   const body: BuildRequest = {

@@ -13,6 +13,7 @@ import { CommandFailure } from '../failure.ts';
 import { decimalSize, preciseSize, shortId } from '../output/format.ts';
 import { type Listing, listFormat, printRows } from '../output/listing.ts';
 import { formatUnixSeconds } from '../output/time-format.ts';
+import { omit } from '../process.ts';
 
 /** docker image ls */
 export const imageLs: Command = {
@@ -100,7 +101,9 @@ const digestsTable = '{{.Repository}}\t{{.Tag}}\t{{.Digest}}\t{{.ID}}\t{{.Create
 
 function* run({ args: [reference], flags, client, host }: Invocation): Fiber<number> {
   if (flags.on('tree'))
-    throw new CommandFailure('docker images --tree is not simulated: run the command without it');
+    throw new CommandFailure(
+      omit(host, 'docker images --tree is not simulated', 'run the command without it'),
+    );
   const filters = readFilters(flags.list('filter'));
   if (reference !== undefined) addFilter(filters, 'reference', reference);
   const found = yield* fetchList<ImageSummary>(client, '/images/json', {

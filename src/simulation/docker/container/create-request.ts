@@ -31,7 +31,7 @@ export type CreateRequest = TypeOf<typeof containerConfig> & {
 
 /** @throws ParseFailure, FileError or CommandFailure with docker's message */
 export function createRequest({ args: [image = '', ...command], flags, host }: Invocation): CreateRequest {
-  rejectUnsupportedFlags(flags);
+  rejectUnsupportedFlags(flags, host);
   const { binds, anonymous } = parseVolumes(flags.list('volume'), host.cwd);
   const { exposed, bindings } = parsePorts(flags.list('publish'), flags.list('expose'));
   const variables = new Map(
@@ -45,7 +45,7 @@ export function createRequest({ args: [image = '', ...command], flags, host }: I
   if (settings.AutoRemove && !['', 'no'].includes(settings.RestartPolicy.Name)) {
     throw new ParseFailure('conflicting options: cannot specify both --restart and --rm');
   }
-  const { mode, endpoints } = parseNetworks(flags);
+  const { mode, endpoints } = parseNetworks(flags, host);
   const attached = flags.list('attach').map((name) => name.toLowerCase());
   return {
     ...containerConfig.zero(),

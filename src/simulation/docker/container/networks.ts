@@ -6,6 +6,7 @@ import { quote } from '../../model/encoding/quote.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { isMacAddress } from '../../model/networking/ip.ts';
 import type { Flags } from '../command-line/flags.ts';
+import { type DockerHost, omit } from '../process.ts';
 import { type NetworkOption, parseNetworkOption } from '../service/attachments.ts';
 
 export interface ContainerNetworks {
@@ -17,14 +18,14 @@ export interface ContainerNetworks {
 const unsupportedKeys: readonly string[] = ['ip6', 'link-local-ip'];
 
 /** @throws ParseFailure with docker's message */
-export function parseNetworks(flags: Flags): ContainerNetworks {
+export function parseNetworks(flags: Flags, host: DockerHost): ContainerNetworks {
   const given = [...flags.list('network'), ...flags.list('net')];
   const options = (given.length > 0 ? given : ['default']).map(parseNetworkOption);
   const names = options.map(({ attachment }) => attachment.Target ?? '');
   const endpoints = new Map<string, ContainerEndpoint>();
   for (const [i, option] of options.entries()) {
     const name = names[i] ?? '';
-    const endpoint = endpointOf(name, i === 0 ? withFlags(option, flags) : option);
+    const endpoint = endpointOf(name, i === 0 ? withFlags(option, flags) : option, host);
     if (endpoints.has(name)) throw new ParseFailure(`network ${quote(name)} is specified multiple times`);
     // A single network without settings is sent as the network mode only.
     const { Aliases, DriverOpts, IPAMConfig, GwPriority, MacAddress } = endpoint;
@@ -63,7 +64,11 @@ function withFlags({ attachment, settings }: NetworkOption, flags: Flags): Netwo
   };
 }
 
-function endpointOf(name: string, { attachment, settings }: NetworkOption): ContainerEndpoint {
+function endpointOf(
+  name: string,
+  { attachment, settings }: NetworkOption,
+  host: DockerHost,
+): ContainerEndpoint {
   if (name.trim() === '') throw new ParseFailure('no name set for network');
   if (attachment.Aliases !== undefined && !isUserDefined(name)) {
     throw new ParseFailure('network-scoped aliases are only supported for user-defined networks');
@@ -71,7 +76,7 @@ function endpointOf(name: string, { attachment, settings }: NetworkOption): Cont
   const unsupported = unsupportedKeys.find((key) => settings.has(key));
   if (unsupported !== undefined) {
     throw new ParseFailure(
-      `the ${unsupported} option of --network is not simulated: run the command without it`,
+      omit(host, `the ${unsupported} option of --network is not simulated`, 'run the command without it'),
     );
   }
   const ip = settings.get('ip');

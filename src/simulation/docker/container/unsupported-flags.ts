@@ -3,6 +3,7 @@
 import { ParseFailure } from '../../model/failure.ts';
 import { bool, type Flag, int, list, map, string, text, uint } from '../command-line/flag.ts';
 import type { Flags } from '../command-line/flags.ts';
+import { type DockerHost, omit } from '../process.ts';
 import { bytes } from '../service/flag-types.ts';
 
 export const unsupportedFlags: readonly Flag[] = [
@@ -114,7 +115,8 @@ export const unsupportedFlags: readonly Flag[] = [
 ];
 
 /** @throws ParseFailure naming the first such flag that was given */
-export function rejectUnsupportedFlags(flags: Flags): void {
+export function rejectUnsupportedFlags(flags: Flags, host: DockerHost): void {
   const given = flags.given.find((name) => unsupportedFlags.some((flag) => flag.name === name));
-  if (given !== undefined) throw new ParseFailure(`--${given} is not simulated: run the command without it`);
+  if (given !== undefined)
+    throw new ParseFailure(omit(host, `--${given} is not simulated`, 'run the command without it'));
 }

@@ -11,7 +11,7 @@ import { quote } from '../../model/encoding/quote.ts';
 import type { ImageConfig } from '../../model/images/image-config.ts';
 import { parseIp } from '../../model/networking/ip.ts';
 import type * as api from '../api.ts';
-import { notSimulatedOption, RequestFailure } from '../failure.ts';
+import { NotSimulatedRequest, notSimulatedOption, RequestFailure } from '../failure.ts';
 import type { Engine } from '../node.ts';
 import { fromMap } from '../wire/common.ts';
 import { fromContainerSpec } from '../wire/container-spec.ts';
@@ -162,9 +162,9 @@ function portsOf(
   exposed: readonly string[],
 ): readonly PortBinding[] {
   if (PublishAllPorts && exposed.length === 0) {
-    throw new RequestFailure(
-      501,
-      '--publish-all is not simulated for an image whose exposed ports are unknown: use --publish or --expose',
+    throw new NotSimulatedRequest(
+      '--publish-all is not simulated for an image whose exposed ports are unknown',
+      'use --publish or --expose',
     );
   }
   const anyPort = [{ HostIp: '', HostPort: '' }];

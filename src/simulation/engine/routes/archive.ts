@@ -18,7 +18,7 @@ import { boolParameter } from '../encoding/query.ts';
 import { formatInstant } from '../encoding/time.ts';
 import { addRequestEvent } from '../events/events.ts';
 import { containerEvent } from '../events/exec-events.ts';
-import { engineFailure, RequestFailure } from '../failure.ts';
+import { engineFailure, NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Engine, instantOf, requestFromNode } from '../node.ts';
 import { binaryBody, empty, type Reply, type Route, type RouteCall } from '../route.ts';
@@ -117,11 +117,11 @@ function ownerOf({ config, image }: Container): Pick<TarMember, 'uid' | 'gid'> |
 function membersOf(body: string): readonly TarMember[] {
   const bytes = toBytes(body);
   if (/^(?:BZh\d1AY&SY|\xfd7zXZ|\(\xb5\/\xfd)/.test(bytes))
-    throw new RequestFailure(501, 'bzip2, xz and zstd are not simulated: send a plain or gzip archive');
+    throw new NotSimulatedRequest('bzip2, xz and zstd are not simulated', 'send a plain or gzip archive');
   try {
     return [...unpackTar(isGzip(bytes) ? gunzip(bytes) : bytes)];
   } catch (error) {
-    if (error instanceof UnsupportedFeature) throw new RequestFailure(501, error.message);
+    if (error instanceof UnsupportedFeature) throw new NotSimulatedRequest(error.message);
     if (!(error instanceof ToolFailure)) throw error;
     const isTruncated = bytes.length < 512 || error.message.includes('EOF');
     throw new RequestFailure(500, isTruncated ? 'unexpected EOF' : 'archive/tar: invalid tar header');
@@ -130,7 +130,7 @@ function membersOf(body: string): readonly TarMember[] {
 
 function toEntry({ name, kind, content, mode, uid, gid }: TarMember): CopiedEntry {
   if (kind === 'link')
-    throw new RequestFailure(501, `symbolic links in containers are not simulated: leave out ${name}`);
+    throw new NotSimulatedRequest('symbolic links in containers are not simulated', `leave out ${name}`);
   const path = absolute(`top/${name}`, '/');
   if (path !== '/top' && !path.startsWith('/top/'))
     throw new RequestFailure(500, `${JSON.stringify(name)} is outside of the extraction point`);

@@ -22,7 +22,7 @@ import { findContainer, isGone, matchingContainers } from '../containers/local-c
 import { createRequest } from '../containers/request.ts';
 import { createRequestAsOf } from '../containers/request-versions.ts';
 import { readBody } from '../encoding/body.ts';
-import { engineFailure, RequestFailure } from '../failure.ts';
+import { engineFailure, NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { inspectSwarmNetworks } from '../networks/endpoints.ts';
 import { localNetworks } from '../networks/local-networks.ts';
@@ -71,9 +71,9 @@ export const disconnectRequest = struct('network.DisconnectOptions', { Container
 function findStandalone(engine: Engine, key: string): Container {
   const { container } = findContainer(engine, key);
   if (isStandalone(container)) return container;
-  throw new RequestFailure(
-    501,
-    "connecting or disconnecting a task's container is not simulated: set the networks of its service",
+  throw new NotSimulatedRequest(
+    "connecting or disconnecting a task's container is not simulated",
+    'set the networks of its service',
   );
 }
 
@@ -152,9 +152,9 @@ function notConnected(engine: Engine, container: Container, key: string, force: 
 function noEndpoint(engine: Engine, key: string, name: string): RequestFailure {
   const { Containers } = findNetworkHere(engine, key);
   return Object.values(Containers ?? {}).some(({ Name }) => Name === name)
-    ? new RequestFailure(
-        501,
-        `removing the endpoint ${name} is not simulated: only containers can be disconnected`,
+    ? new NotSimulatedRequest(
+        `removing the endpoint ${name} is not simulated`,
+        'only containers can be disconnected',
       )
     : new RequestFailure(404, `endpoint ${name} not found`);
 }

@@ -8,7 +8,7 @@ import type { ProcessList } from '../api/container.ts';
 import { findContainer, stateOf } from '../containers/local-containers.ts';
 import { addRequestEvent } from '../events/events.ts';
 import { containerEvent } from '../events/exec-events.ts';
-import { RequestFailure } from '../failure.ts';
+import { NotSimulatedRequest } from '../failure.ts';
 import { type Engine, instantOf, requireWritable } from '../node.ts';
 import { json, type Reply, type RouteCall } from '../route.ts';
 import { shownPid } from '../view.ts';
@@ -47,7 +47,7 @@ export function top(engine: Engine, { query, params: [key = ''] }: RouteCall): R
   const options = query.get('ps_args') || '-ef';
   const isFull = /^-(?:ef|fe)w*$/.test(options);
   if (!isFull && !/^-?w*auxw*$/.test(options))
-    throw new RequestFailure(501, `ps ${options} is not simulated: use -ef or aux`);
+    throw new NotSimulatedRequest(`ps ${options} is not simulated`, 'use -ef or aux');
   const start = strftime('%H:%M', instantOf(engine, container.startedAt));
   const Processes = processesOf(container).map(({ pid, parent, uid, tty, argv }) => {
     const [user, id] = [uid === 0 ? 'root' : String(uid), String(shownPid(engine.view, pid))];

@@ -14,7 +14,7 @@ import { requestOf, storeRequest } from '../containers/request.ts';
 import { readBody } from '../encoding/body.ts';
 import { addRequestEvent } from '../events/events.ts';
 import { containerEvent } from '../events/exec-events.ts';
-import { engineFailure, RequestFailure } from '../failure.ts';
+import { engineFailure, NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Engine, requestFromNode } from '../node.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
@@ -28,9 +28,9 @@ export const containerUpdateRoutes: readonly Route[] = [
 function findStandalone(engine: Engine, key: string): LocalContainer {
   const local = findContainer(engine, key);
   if (isStandalone(local.container)) return local;
-  throw new RequestFailure(
-    501,
-    "renaming or updating a task's container is not simulated: its name and limits come from its service",
+  throw new NotSimulatedRequest(
+    "renaming or updating a task's container is not simulated",
+    'its name and limits come from its service',
   );
 }
 

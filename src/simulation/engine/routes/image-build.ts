@@ -10,7 +10,7 @@ import { type BuildMessage, buildRequest } from '../api/image.ts';
 import { Build, type Image } from '../build/builder.ts';
 import type { Instruction } from '../build/dockerfile.ts';
 import { readBody } from '../encoding/body.ts';
-import { RequestFailure } from '../failure.ts';
+import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { requireImage, tagImage } from '../images.ts';
 import { configOf, type Engine, requestFromNode, sendCommand, volatileStateOf, waitFor } from '../node.ts';
@@ -23,7 +23,7 @@ import { jsonLines } from './image-push.ts';
 export function* build(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   if (request.headers.get('content-type') !== 'application/json') {
     const remedy = 'run docker build in a swarmlab script or shell, or describe the image with lab image';
-    throw new RequestFailure(501, `building from a real Docker client is not simulated: ${remedy}`);
+    throw new NotSimulatedRequest('building from a real Docker client is not simulated', remedy);
   }
   const body = readBody(request, buildRequest);
   const tags = (body.Tags ?? []).map(readTag);
@@ -56,7 +56,11 @@ export function* build(engine: Engine, { request }: RouteCall): Fiber<Reply> {
     if (!(error instanceof ParseFailure || error instanceof RequestFailure)) throw error;
     messages.push({ error: error.message });
   }
-  return jsonLines(messages);
+  const { skipped } = planned;
+  return {
+    ...jsonLines(messages),
+    ...(skipped.length > 0 && { omission: { what: skippedWarning(skipped) } }),
+  };
 }
 
 function readTag(text: string): string {

@@ -10,7 +10,7 @@ import { containerConfig } from '../api/container.ts';
 import { findContainer, labelsOf } from '../containers/local-containers.ts';
 import { readBody } from '../encoding/body.ts';
 import { encodeAs } from '../encoding/json.ts';
-import { RequestFailure } from '../failure.ts';
+import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import { tagImage } from '../images.ts';
 import { type Engine, sendCommand, volatileStateOf, waitFor } from '../node.ts';
@@ -24,9 +24,9 @@ export function* commit(engine: Engine, { request, query }: RouteCall): Fiber<Re
     encodeAs(containerConfig, readBody(request, containerConfig)) !==
     encodeAs(containerConfig, containerConfig.zero());
   if (query.get('changes') || hasConfig) {
-    throw new RequestFailure(
-      501,
-      'changes in a commit are not simulated: build an image FROM the committed one',
+    throw new NotSimulatedRequest(
+      'changes in a commit are not simulated',
+      'build an image FROM the committed one',
     );
   }
   const { container } = local;

@@ -5,7 +5,7 @@ import { canonicalImage, familiarImage, parseImage, withDefaultTag } from '../..
 import { assert } from '../../sim/assert.ts';
 import type * as api from '../api.ts';
 import { encodeJson } from '../encoding/json.ts';
-import { RequestFailure } from '../failure.ts';
+import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Fiber } from '../fiber.ts';
 import type { Stream } from '../http.ts';
 import { type Engine, requireWritable, volatileStateOf, waitFor } from '../node.ts';
@@ -16,7 +16,7 @@ import type { Reply, RouteCall } from '../route.ts';
 export function* pull(engine: Engine, { request, query }: RouteCall): Fiber<Reply> {
   const image = (query.get('fromImage') ?? '').replace(/:$/, '');
   if (image === '')
-    throw new RequestFailure(501, 'importing images is not simulated: pull the image from the registry');
+    throw new NotSimulatedRequest('importing images is not simulated', 'pull the image from the registry');
   checkPlatform(engine, query.get('platform'));
   const tag = query.get('tag') ?? '';
   const reference = tag === '' ? image : `${image}${tag.includes(':') ? '@' : ':'}${tag}`;

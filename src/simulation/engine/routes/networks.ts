@@ -10,7 +10,7 @@ import { containersOnLocal } from '../containers/networks.ts';
 import { readBody } from '../encoding/body.ts';
 import { checkFilterKeys, matchesExactly, matchesPrefix, parseFilters } from '../encoding/filters.ts';
 import { boolParameter, parseBool } from '../encoding/query.ts';
-import { RequestFailure } from '../failure.ts';
+import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import { attemptFiber, type Fiber } from '../fiber.ts';
 import { createNetwork, nameTaken } from '../networks/create-network.ts';
 import { inspectSwarmNetworks, withVerboseDetails } from '../networks/endpoints.ts';
@@ -135,7 +135,7 @@ function* create(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   const body = readBody(request, networkCreateRequest);
   const hasOnlySize = body.IPAM?.Config?.some(({ Subnet = '' }) => /^(?:0\.0\.0\.0|::)\//.test(Subnet));
   if (hasOnlySize && hasChange(engineRelease(engine).version, 'subnetBySize'))
-    throw new RequestFailure(501, 'a subnet that has only a size is not simulated: give its address');
+    throw new NotSimulatedRequest('a subnet that has only a size is not simulated', 'give its address');
   const tables = yield* swarmTables(engine);
   if (tables?.network.some(({ spec }) => spec.name.toLowerCase() === body.Name.toLowerCase()))
     throw nameTaken(body.Name);

@@ -1,27 +1,41 @@
 // Engine API routes that are not simulated. Each responds with the reason.
 
-import { RequestFailure } from '../failure.ts';
+import type { Omission } from '../../model/not-simulated.ts';
+import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import type { Engine } from '../node.ts';
 import { json, type Route, type RouteCall } from '../route.ts';
 
 type Method = Route['method'];
 
-const noContent =
-  'image content is not simulated: an image has only a name, a digest and a behaviour profile';
-const noBuilds =
-  'BuildKit is not simulated: run docker build in a swarmlab script or shell, or describe the image with lab image';
-const noPlugins =
-  'installing plugins is not simulated: machines have the built-in drivers and the driver of every cluster volume';
-const noFiles = 'the whole file system of a container is not simulated: copy a path with docker cp';
+const noContent = {
+  what: 'image content is not simulated',
+  remedy: 'an image has only a name, a digest and a behaviour profile',
+};
+const noBuilds = {
+  what: 'BuildKit is not simulated',
+  remedy: 'run docker build in a swarmlab script or shell, or describe the image with lab image',
+};
+const noPlugins = {
+  what: 'installing plugins is not simulated',
+  remedy: 'machines have the built-in drivers and the driver of every cluster volume',
+};
+const noFiles = {
+  what: 'the whole file system of a container is not simulated',
+  remedy: 'copy a path with docker cp',
+};
 
-const reasons: readonly (readonly [reason: string, method: Method, ...paths: readonly string[]])[] = [
+const reasons: readonly (readonly [reason: Omission, method: Method, ...paths: readonly string[]])[] = [
   [noBuilds, 'POST', '/build/cancel', '/session', '/grpc'],
   [noContent, 'GET', '/images/get', '/images/{*}/get', '/images/{*}/history'],
   [noContent, 'POST', '/images/load'],
-  ['registry search is not simulated: the registry has an image for any name', 'GET', '/images/search'],
+  [
+    { what: 'registry search is not simulated', remedy: 'the registry has an image for any name' },
+    'GET',
+    '/images/search',
+  ],
   [noFiles, 'GET', '/containers/{}/export', '/containers/{}/changes'],
   [
-    'attaching over a WebSocket is not simulated: use POST /containers/ID/attach',
+    { what: 'attaching over a WebSocket is not simulated', remedy: 'use POST /containers/ID/attach' },
     'GET',
     '/containers/{}/attach/ws',
   ],
@@ -34,7 +48,7 @@ const rejectedRoutes: readonly Route[] = reasons.flatMap(([reason, method, ...pa
     method,
     path,
     handle: () => {
-      throw new RequestFailure(501, reason);
+      throw new NotSimulatedRequest(reason.what, reason.remedy);
     },
   })),
 );

@@ -18,7 +18,7 @@ import type {
 } from '../../model/spec.ts';
 import { taskSpec, updateConfig } from '../api/service.ts';
 import type * as api from '../api.ts';
-import { RequestFailure } from '../failure.ts';
+import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
 import {
   fromDriver,
   fromGenericResources,
@@ -231,7 +231,7 @@ export function fromServiceSpec(spec: api.ServiceSpec, name: string): ServiceSpe
 /** @param serviceNetworks used if the task has none */
 function fromTaskSpec(spec: api.TaskSpec, serviceNetworks: readonly api.NetworkAttachmentConfig[]): TaskSpec {
   const { Runtime = '', ContainerSpec, Resources, RestartPolicy, LogDriver } = spec;
-  if (Runtime === 'plugin') throw new RequestFailure(501, 'plugin services are not simulated');
+  if (Runtime === 'plugin') throw new NotSimulatedRequest('plugin services are not simulated');
   if (Runtime !== '' && Runtime !== 'container') throw invalid('unsupported runtime');
   if (ContainerSpec === undefined) throw invalid('mismatched Runtime and *Spec fields');
   const container = fromContainerSpec(ContainerSpec);
@@ -371,8 +371,10 @@ function fromMode(mode: api.ServiceMode): ServiceMode {
 function countOfTasks(count: Integer): number {
   const { tasksPerService } = sizeLimits;
   if (count > tasksPerService) {
-    throw invalid(
-      `swarmlab simulates at most ${tasksPerService} tasks per service, not ${count}: use fewer replicas`,
+    throw new NotSimulatedRequest(
+      `swarmlab simulates at most ${tasksPerService} tasks per service, not ${count}`,
+      'use fewer replicas',
+      400,
     );
   }
   return Number(count);

@@ -62,6 +62,7 @@ export const controlReactor: Reactor<ControlState, never, ControlJob> = {
   },
 
   refused(context: ControlContext, _state: ControlState, job: ControlJob, failure: CallFailure): void {
+    if (failure.simplification !== undefined) context.simplified(failure.simplification);
     // A demoted leader may hand over before its first transaction. Its successor has one of its own.
     if (job.kind === 'bootstrap') return;
     const { code, message } = failure;

@@ -2,6 +2,7 @@
 
 import { CallFailure } from '../../model/failure.ts';
 import { sizeLimits } from '../../model/limits.ts';
+import { omissionText } from '../../model/not-simulated.ts';
 import type { ServiceSpec } from '../../model/spec.ts';
 import type { Reader } from '../../store/reader.ts';
 import { meetsConstraints } from '../orchestrator/placement.ts';
@@ -16,10 +17,12 @@ export function checkTaskLimit(reader: Reader, before: ServiceSpec | undefined, 
   if (desiredTasks(reader, after) <= (before === undefined ? 0 : desiredTasks(reader, before))) return;
   const total = reader.list('service').reduce((sum, { spec }) => sum + desiredTasks(reader, spec), 0);
   if (total <= sizeLimits.tasks) return;
-  throw new CallFailure(
-    'InvalidArgument',
-    `swarmlab simulates at most ${sizeLimits.tasks} tasks in a swarm, and service ${after.name} would make it ${total}: scale down or remove a service`,
-  );
+  const limit = {
+    id: 'task-limit',
+    what: `swarmlab simulates at most ${sizeLimits.tasks} tasks in a swarm, and service ${after.name} would make it ${total}`,
+    remedy: 'scale down or remove a service',
+  };
+  throw new CallFailure('InvalidArgument', omissionText(limit, ': '), limit);
 }
 
 function desiredTasks(reader: Reader, { mode, task }: ServiceSpec): number {

@@ -28,6 +28,8 @@ import {
 import type { DispatcherCallOf, DispatcherState } from './state.ts';
 
 export const lateRegistration: Simplification = {
+  id: 'late-registration',
+  isIncidental: true,
   what: 'a node that registers at the last moment, or during a leadership transfer, becomes ready, but a real one can stay down or unknown until its session ends',
 };
 

@@ -56,6 +56,7 @@ export const enforcerReactor: Reactor<EnforcerState, never, EnforcerJob> = {
       if (wouldEvictMore(tx, nodeId, found))
         context.simplified(
           {
+            id: 'job-eviction-bug',
             what: 'finished job tasks reserve nothing, but Docker Engine 28.2.2 counts them and would evict a running task',
             remedy: `remove a job when it has completed, or use ${changedIn.jobEviction} or later`,
           },

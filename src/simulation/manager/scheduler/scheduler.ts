@@ -62,6 +62,7 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
     pass.decisions ??= decide(state, job, tx, context.now(), context.mapOrder(), ({ serviceId }) =>
       context.simplified(
         {
+          id: 'placement-loop-bug',
           what: `the scheduler goes on, but that of Docker Engine 28.2.2 hangs at the placement preferences of ${tx.get('service', serviceId)?.spec.name}`,
           remedy: `use ${changedIn.placementLoop} or later`,
         },

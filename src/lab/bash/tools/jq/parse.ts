@@ -1,5 +1,6 @@
 // Parses a jq program, and checks that every name in it is defined.
 
+import type { Omission } from '../../../../simulation/model/not-simulated.ts';
 import { ToolFailure } from '../../../../simulation/text/failure.ts';
 import { Scanner } from '../../../../simulation/text/text.ts';
 import { JqError, type Json, unquote } from './json.ts';
@@ -94,17 +95,18 @@ export class Parser extends Scanner {
 
   #error(
     message = `syntax error, unexpected ${this.#token === '' ? 'end of file' : `'${this.#token}'`}`,
+    omission?: Omission,
   ): ToolFailure {
     const line = this.text.slice(0, this.at).split('\n').length;
-    return new ToolFailure(`error: ${message} at <top-level>, line ${line}`, compileError);
+    return new ToolFailure(`error: ${message} at <top-level>, line ${line}`, compileError, omission);
   }
 
   #known(name: string): string {
     this.used.add(name);
     if (this.#names.includes(name)) return name;
-    throw this.#error(
-      `${name} is not defined${name.startsWith('$') ? '' : ', or is not supported in swarmlab,'}`,
-    );
+    if (name.startsWith('$')) throw this.#error(`${name} is not defined`);
+    const what = `${name} is not defined, or is not supported in swarmlab`;
+    throw this.#error(`${what},`, { what });
   }
 
   #scoped<R>(names: readonly string[], parse: () => R): R {

@@ -50,7 +50,10 @@ function compile(
     } = perlSource(pattern, flags.replace(/[gns]/g, '').replace('p', 's'));
     return { regex: compileRegex(source, `${used}d`, false), groups };
   } catch (error) {
-    throw error instanceof ToolFailure ? new JqError(`${pattern}: ${error.message}`) : error;
+    // `try` must not take a pattern that is not simulated for an invalid one.
+    throw error instanceof ToolFailure && error.omission === undefined
+      ? new JqError(`${pattern}: ${error.message}`)
+      : error;
   }
 }
 

@@ -45,7 +45,7 @@ export function parseScript(script: string, extended: boolean): readonly Command
     return parser.commands();
   } catch (error) {
     if (!(error instanceof ToolFailure)) throw error;
-    throw new ToolFailure(`-e expression #1, char ${parser.at}: ${error.message}`);
+    throw new ToolFailure(`-e expression #1, char ${parser.at}: ${error.message}`, undefined, error.omission);
   }
 }
 

@@ -129,6 +129,6 @@ function parse(parser: Parser): Filter {
   } catch (error) {
     // Only an unknown name has the exit code of jq.
     if (!(error instanceof ToolFailure) || error.message.includes('is not defined')) throw error;
-    throw new ToolFailure(error.message, failedStatus);
+    throw new ToolFailure(error.message, failedStatus, error.omission);
   }
 }
