@@ -28,6 +28,7 @@ import {
   addSweepOptions,
   engineOption,
   FlagAlias,
+  failOnOption,
   isOneOf,
   propertyOption,
   spareOption,
@@ -126,6 +127,7 @@ const run = program
   .option('--no-repair', 'leave the faults in force for the `eventually` properties')
   .option('--invariants', "check the simulator's invariants after every event")
   .addOption(strictOption())
+  .addOption(failOnOption())
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
   .option('--json', 'print the outcome as a line of JSON, after those of the story of a scenario')
   .option('--quiet', 'print only the outcome')
@@ -148,6 +150,7 @@ const campaign = program
   )
   .addOption(propertyOption())
   .addOption(strictOption())
+  .addOption(failOnOption())
   .action(async (file: string | undefined, flags: CampaignFlags, command: Command) => {
     const given = programOf(command, args);
     if (given !== undefined) {
@@ -160,7 +163,7 @@ const campaign = program
   });
 addSweepOptions(addReportOptions(addFaultOptions(addSeedOptions(campaign)), campaignJson));
 addProgramOptions(addStackOptions(campaign));
-addCampaignMerge(campaign, '--strict', '--regressions');
+addCampaignMerge(campaign, '--strict', '--fail-on', '--regressions');
 
 const selfTest = program
   .command('self-test')
@@ -191,6 +194,12 @@ addReportOptions(
 )
   .helpOption('-h, --help', 'display help for command')
   .addOption(engineOption())
+  .addOption(
+    new Option(
+      '--fail-on <level>',
+      'the lowest severity that fails the check of a stack file; without the flag, warning. caveat also fails for each caveat that accept: does not list',
+    ).choices(['caveat', 'warning', 'error']),
+  )
   .optionsGroup(checkSections.stack)
   .option('-c, --compose-file <file>', 'a stack file, as for docker stack deploy; repeatable', collect)
   .option('--name <stack>', 'the name of the stack (default: from the name of the file or its folder)')
@@ -211,12 +220,6 @@ addReportOptions(
   .option('--diff', 'end the report with all fixes as a unified diff')
   .option('--markdown', 'print the report as Markdown')
   .option('--verbose', 'print every finding and assumption in full, however long the report gets')
-  .addOption(
-    new Option(
-      '--fail-on <severity>',
-      'the lowest severity that fails the check; without the flag, warning',
-    ).choices(['warning', 'error']),
-  )
   .option('--sarif <file>', 'write a SARIF report, for code scanning')
   .option('--annotations', 'also print the findings as annotations for GitHub Actions')
   .option('--write-baseline', 'add the current findings to accept: in swarmlab.yml')
@@ -243,7 +246,7 @@ addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
     await judged(() => checkCommand(file, flags));
   },
 );
-addCampaignMerge(check, '--regressions');
+addCampaignMerge(check, '--fail-on', '--regressions');
 
 const tolerance = program
   .command('tolerance')
@@ -288,11 +291,15 @@ const tolerance = program
     const { toleranceCommand } = await import('./apps/cli/tolerance.ts');
     await judged(() => toleranceCommand(files, flags));
   });
-addSweepOptions(addStackOptions(tolerance.addOption(strictOption())));
-addMerge(tolerance, ['--require', '--strict', '--verbose', '--json', '--html'], async (paths, merge) => {
-  const { toleranceMergeCommand } = await import('./apps/cli/tolerance.ts');
-  await judged(() => toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>()));
-});
+addSweepOptions(addStackOptions(tolerance.addOption(strictOption()).addOption(failOnOption())));
+addMerge(
+  tolerance,
+  ['--require', '--strict', '--fail-on', '--verbose', '--json', '--html'],
+  async (paths, merge) => {
+    const { toleranceMergeCommand } = await import('./apps/cli/tolerance.ts');
+    await judged(() => toleranceMergeCommand(paths, merge.optsWithGlobals<ToleranceFlags>()));
+  },
+);
 
 program
   .command('worker')

@@ -20,9 +20,12 @@ export type { Plan, PlanLine } from './lab/session/plan/plan.ts';
 export type { ClusterRequest } from './lab/setup/cluster.ts';
 export type { FaultKind, FaultName } from './simulation/faults/kinds.ts';
 export type { FaultOptions } from './tools/campaign/fault-options.ts';
+export type { CaveatAcceptance } from './tools/project/load/settings.ts';
 export { toleranceText } from './tools/report/tolerance-content.ts';
 export type { Client, ClientOptions, ClientRequest, Program, ServedSwarm } from './tools/run/client.ts';
 export type { FaultCounts } from './tools/run/fault-counts.ts';
+export type { Caveat } from './tools/sweep/caveats.ts';
+export type { CaveatOptions } from './tools/sweep/review.ts';
 export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tools/tolerance/result.ts';
 
 /** @deprecated Use {@link LabProperty}. */

@@ -44,7 +44,14 @@ export function propertyOption(): Option {
 }
 
 export function strictOption(): Option {
-  return new Option('--strict', 'fail if a run asks for something that is not simulated');
+  return new Option('--strict', 'fail if the workload asks for something that is not simulated');
+}
+
+export function failOnOption(): Option {
+  return new Option(
+    '--fail-on <level>',
+    'also fail for each caveat that accept: in swarmlab.yml does not list',
+  ).choices(['caveat']);
 }
 
 export function engineOption(): Option {

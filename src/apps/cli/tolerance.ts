@@ -5,9 +5,9 @@ import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { toleranceHint, toleranceText } from '../../tools/report/tolerance-content.ts';
-import { notSimulatedIn, strictProblem } from '../../tools/run/not-simulated.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
-import { answerOf, reportOf, verdictOf } from '../../tools/tolerance/answer.ts';
+import type { CaveatOptions } from '../../tools/sweep/review.ts';
+import { answerOf, verdictOf } from '../../tools/tolerance/answer.ts';
 import { countRuns } from '../../tools/tolerance/plan.ts';
 import {
   defaultUpTo,
@@ -16,22 +16,27 @@ import {
   type SearchOptions,
 } from '../../tools/tolerance/prepare.ts';
 import type { ToleranceReport } from '../../tools/tolerance/result.ts';
+import { type ReviewedReport, reviewedReport } from '../../tools/tolerance/review.ts';
 import { searchResults } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
 import { type ShardJson, searchFormat, searchId, shardJson } from '../../tools/tolerance/shards.ts';
 import { announcement } from '../../tools/tolerance/text.ts';
+import { caveatOptionsOf } from './caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from './html-file.ts';
 import { runSweep, type SweepFlags, type SweepRuns } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';
 import { createStopControl, type StopControl } from './stop.ts';
 
-export interface ToleranceFlags extends Omit<SearchOptions, 'properties'>, HtmlFlags, SweepFlags {
+export interface ToleranceFlags
+  extends Omit<SearchOptions, 'properties'>,
+    HtmlFlags,
+    SweepFlags,
+    Pick<CaveatOptions, 'strict' | 'failOn'> {
   readonly property?: readonly string[];
   /** The exit code is 1 unless this many failures are tolerated. */
   readonly require?: number;
   readonly json?: boolean;
   readonly verbose?: boolean;
-  readonly strict?: boolean;
 }
 
 /** @returns the exit code */
@@ -43,8 +48,11 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
         `--up-to ${upTo} cannot show that ${required} failures are tolerated: raise it, or lower --require`,
       );
     const prepared: PreparedSearch[] = [];
-    for (const file of files.length === 0 ? [undefined] : files)
+    const options: CaveatOptions[] = [];
+    for (const file of files.length === 0 ? [undefined] : files) {
       prepared.push(await prepareSearch(file, { ...flags, upTo, properties: flags.property }, true));
+      options.push(await caveatOptionsOf(file, flags));
+    }
     if (flags.momentSeeds !== undefined && !prepared.some(({ hasMoments }) => hasMoments))
       printError('warning: --moment-seeds applies only to a workload with `lab faults begin` and is ignored');
     if (shard !== undefined && flags.require !== undefined)
@@ -58,14 +66,18 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     } finally {
       stop.end();
     }
-    const report = reportOf(
-      searches.map(({ plan, outcomes, problems }) => answerOf(plan, outcomes, problems)),
+    const reviewed = reviewedReport(
+      searches.map(({ plan, outcomes, problems }, i) => [
+        answerOf(plan, outcomes, problems),
+        options[i] ?? {},
+      ]),
     );
+    const { report } = reviewed;
     printReport(report, flags, shard && shardJson(shard, id, searches));
     const subjects = prepared.map(({ runner }) => runner.subject);
-    await html?.writeTolerance(report, { subjects, required: flags.require });
+    await html?.writeTolerance(report, { subjects, required: flags.require, problems: reviewed.problems });
     // The answer of a shard is never complete, so it is `merge` that passes or fails.
-    if (shard === undefined) return exitCodeOf(report, flags);
+    if (shard === undefined) return exitCodeOf(reviewed, flags);
     return searches.every(({ problems }) => problems.length === 0) ? exitCodes.passed : exitCodes.failed;
   });
 }
@@ -82,10 +94,20 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
     if (first === undefined || records.some(({ campaign }) => campaign !== first.campaign))
       throw new ScenarioFailure(messages.join('\n'));
     const outcomesOf = (i: number) => outcomes.filter(({ search }) => search === i);
-    const report = reportOf(first.plans.map((plan, i) => answerOf(plan, outcomesOf(i), messages)));
+    const { strict, failOn } = flags;
+    const answers = first.plans.map(async (plan, i) => {
+      const options = await caveatOptionsOf(plan.file, { ...plan.properties[0]?.flags, strict, failOn });
+      return [answerOf(plan, outcomesOf(i), messages), options] as const;
+    });
+    const reviewed = reviewedReport(await Promise.all(answers));
+    const { report } = reviewed;
     printReport(report, flags);
-    await html?.writeTolerance(report, { subjects: [], required: flags.require });
-    return exitCodeOf(report, flags);
+    await html?.writeTolerance(report, {
+      subjects: [],
+      required: flags.require,
+      problems: reviewed.problems,
+    });
+    return exitCodeOf(reviewed, flags);
   });
 }
 
@@ -131,15 +153,17 @@ function printReport(
   }
 }
 
-function exitCodeOf(report: ToleranceReport, { require: required, strict }: ToleranceFlags): number {
-  const problem = strict === true ? strictProblem(notSimulatedIn(report.files)) : undefined;
-  if (problem !== undefined) printError(problem);
+function exitCodeOf(
+  { report, problems, warnings }: ReviewedReport,
+  { require: required }: ToleranceFlags,
+): number {
+  for (const line of [...warnings, ...problems]) printError(line);
   const { tolerates } = report;
   if (required !== undefined && tolerates < required)
     printError(
       `--require ${required} is not met: ${tolerates < 0 ? 'a property does not hold without faults' : `the tolerance shown is ${tolerates}`}`,
     );
-  return problem === undefined && verdictOf(report, required) === 'held'
+  return problems.length === 0 && verdictOf(report, required) === 'held'
     ? exitCodes.passed
     : exitCodes.failed;
 }

@@ -4,11 +4,12 @@ import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
 import { scheduleReport } from '../../tools/campaign/report-text.ts';
 import { propertySection } from '../../tools/report/campaign-content.ts';
-import { listed, notSimulatedSection } from '../../tools/report/content.ts';
+import { caveatSections } from '../../tools/report/caveat-content.ts';
+import { listed } from '../../tools/report/content.ts';
 import { sectionLines } from '../../tools/report/text.ts';
-import { notSimulatedIn } from '../../tools/run/not-simulated.ts';
 import { injectedText } from '../../tools/sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../../tools/sweep/judge.ts';
+import type { Review } from '../../tools/sweep/review.ts';
 import type { Finding, SearchResult } from './search.ts';
 
 const maxOthers = 10;
@@ -34,12 +35,11 @@ export function summaryLines({
   requests,
   faults,
   properties,
-  notes,
-}: SearchResult): readonly string[] {
+  caveats,
+}: SearchResult & Review): readonly string[] {
   const remarks = outcomes.flatMap((outcome) => outcome.remarks);
   const accepted = groupsOf(remarks, String).map((same) => `${same[0]} (${count(same.length, 'run')})`);
   const evidence = properties.map((each) => numbered(each, outcomes));
-  const gaps = notes.map(({ message }) => message);
   return [
     ...(requests === undefined
       ? []
@@ -47,12 +47,9 @@ export function summaryLines({
           `Requests without faults: ${requests.sent} (${count(requests.writes, 'write')}), with faults at ${requests.tried}`,
         ]),
     `Faults injected: ${injectedText({ outcomes, faults })}`,
-    ...[
-      propertySection(evidence, 'run'),
-      listed('Accepted', accepted),
-      listed('Not tested', gaps),
-      notSimulatedSection(notSimulatedIn(outcomes)),
-    ].flatMap(sectionLines),
+    ...[propertySection(evidence, 'run'), listed('Accepted', accepted), ...caveatSections(caveats)].flatMap(
+      sectionLines,
+    ),
   ];
 }
 

@@ -229,21 +229,24 @@ function missedGap(missed: readonly RunOutcome[], prefix = ''): readonly Gap[] {
     2,
   );
   const message = `${prefix}${count(missed.length, 'fault')} hit nothing, as when a request does not come again: ${names}`;
-  return [{ subject: 'fault injection', message }];
+  return [{ id: 'fault-hit-nothing', subject: 'fault injection', message }];
 }
 
 function leftOut(seen: readonly SeenRequest[]): readonly Gap[] {
   const { chosen, folded } = placesAmong(seen);
   const routes = listOf([...new Set(folded.map(({ route }) => route))]);
-  const messages = [
-    ...(folded.length === 0
-      ? []
-      : [
-          `${count(folded.length, 'repeated poll')} (${routes}): of identical reads between two writes, the first two and the last get faults`,
-        ]),
-    ...(chosen.every(({ machine, leader }) => machine === leader)
-      ? ['a manager that does not lead: every request went to the leader']
-      : []),
+  const gapIf = (isOpen: boolean, id: string, message: string): readonly Gap[] =>
+    isOpen ? [{ id, subject: 'the requests', message }] : [];
+  return [
+    ...gapIf(
+      folded.length > 0,
+      'repeated-polls',
+      `${count(folded.length, 'repeated poll')} (${routes}): of identical reads between two writes, the first two and the last get faults`,
+    ),
+    ...gapIf(
+      chosen.every(({ machine, leader }) => machine === leader),
+      'only-the-leader',
+      'a manager that does not lead: every request went to the leader',
+    ),
   ];
-  return messages.map((message) => ({ subject: 'the requests', message }));
 }

@@ -11,21 +11,23 @@ import { boolean, checkedLater, seed as checkSeed, list, options, text } from '.
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { choices } from '../../tools/campaign/fault-options.ts';
 import { eventSections } from '../../tools/campaign/report-text.ts';
-import { printErrorOnce } from '../../tools/io/output.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import { checkTest } from '../../tools/run/check-test.ts';
-import { notSimulatedIn, notSimulatedText } from '../../tools/run/not-simulated.ts';
 import { scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
+import { caveatsOf } from '../../tools/sweep/caveats.ts';
 import { judge } from '../../tools/sweep/judge.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
+import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
+import { caveatChecks, withSettings } from './caveat-options.ts';
 import { fromProject } from './from-project.ts';
+import { printCaveats, problemsText } from './review-text.ts';
 import type { Schedule } from './schedule.ts';
 import { readSchedule } from './schedule.ts';
 
-export interface ScenarioOptions {
+export interface ScenarioOptions extends CaveatOptions {
   /** A stack file, a folder or its `swarmlab.yml`. It is deployed first, on its own swarm. */
   readonly project?: string;
 
@@ -39,8 +41,6 @@ export interface ScenarioOptions {
   readonly repair?: boolean;
   /** Goes on after a violation, so that every property gets its verdict. Default: false. */
   readonly keepGoing?: boolean;
-  /** Fails if something was not simulated, which is otherwise a warning. Default: false. */
-  readonly strict?: boolean;
   /** Also checks the invariants of the simulator itself. Default: false. */
   readonly invariants?: boolean;
 }
@@ -56,7 +56,7 @@ const checkOptions = options<ScenarioOptions>({
   project: text,
   repair: boolean,
   keepGoing: boolean,
-  strict: boolean,
+  ...caveatChecks,
   invariants: boolean,
 });
 
@@ -75,12 +75,12 @@ export async function assertScenario(scenario: Scenario, given: ScenarioOptions 
   const properties = (given.properties ?? []).map((each) =>
     typeof each === 'string' ? each : Lab.propertyOf(each),
   );
-  const test = {
-    ...(given.project === undefined
-      ? { workload, properties }
-      : await fromProject(given.project, workload, properties)),
-    faults: schedule && fromSchedule(schedule),
-  };
+  const caveatOptions = withSettings(given, given.project);
+  const { guesses, ...subject } =
+    given.project === undefined
+      ? { workload, properties, guesses: undefined }
+      : await fromProject(given.project, workload, properties);
+  const test = { ...subject, faults: schedule && fromSchedule(schedule) };
   const isUnderFaults = schedule !== undefined && schedule.faults.length > 0;
   const settings = { strict, invariants, keepsGoing: keepGoing, skipsRepair: !repair, sharesSometimes: true };
   const runs = [...new Set(seeds.map(String))];
@@ -96,12 +96,10 @@ export async function assertScenario(scenario: Scenario, given: ScenarioOptions 
       );
     outcomes.push(outcomeOf(seed, checked));
   }
-  const { problems, notes } = judge({ runs, isUnderFaults }, outcomes);
-  if (problems.length > 0)
-    throw extended(verdictError, problems.map(({ message }) => `${message}.`).join('\n'));
-  for (const { message } of notes) printErrorOnce(`swarmlab: ${scenario.title}: ${message}`);
-  for (const entry of notSimulatedIn(outcomes).notSimulated ?? [])
-    printErrorOnce(`swarmlab: ${scenario.title}: not simulated: ${notSimulatedText(entry)}`);
+  const judgement = judge({ runs, isUnderFaults }, outcomes);
+  const result = reviewed(judgement, caveatsOf(judgement, guesses), caveatOptions);
+  if (result.problems.length > 0) throw extended(verdictError, problemsText(result));
+  printCaveats(scenario.title, result);
 }
 
 function errorOf({ title }: Scenario, seed: string, { run }: CheckedRun, verdictError: Error): Error {

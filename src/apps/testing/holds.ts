@@ -8,7 +8,10 @@ import { boolean, isRecord, options, rejectMisspelt } from '../../lab/base/valid
 import { count } from '../../lab/base/wording.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { areDefaults } from '../../tools/campaign/fault-options.ts';
+import type { Assumption } from '../../tools/project/assumptions.ts';
+import { caveatLines } from '../../tools/report/caveat-content.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
+import { type Caveat, caveatsOf } from '../../tools/sweep/caveats.ts';
 import { evidenceText } from '../../tools/sweep/evidence-text.ts';
 import {
   type Gap,
@@ -18,11 +21,14 @@ import {
   type Verdict,
 } from '../../tools/sweep/judge.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
+import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
 import { countsText, summaryLines } from '../client/search-text.ts';
+import { caveatChecks, withSettings } from './caveat-options.ts';
 import { hasGeneratedFaults, lossPlanOf } from './generators.ts';
 import type { TestPlan } from './plan-options.ts';
 import { hasClient } from './plan-subject.ts';
 import { testEveryRequest, testPlan } from './plan-test.ts';
+import { printCaveats, problemsText } from './review-text.ts';
 
 /**
  * The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report
@@ -39,8 +45,10 @@ export interface PlanPredicate {
   readonly runs: number;
   /** The verdict of those runs together: `not tested` while no fault has exposed a property. */
   readonly verdict: Verdict;
-  /** For people: the faults of those runs, and each property's exposure and outages. */
+  /** For people: the faults of those runs, each property's exposure and outages, and the caveats. */
   readonly summary: string;
+  /** What the verdict rests on, and the runs have not shown. */
+  readonly caveats: readonly Caveat[];
   /**
    * Runs `fc.assert` with this predicate as one campaign, and then meets the obligations that its plans have left
    * open. It also rejects if a property is not tested, and a
@@ -55,12 +63,13 @@ export interface PlanPredicate {
   assertEveryRequest(plans: fc.Arbitrary<TestPlan>, parameters?: { readonly seed?: number }): Promise<void>;
 }
 
-export interface HoldsOptions {
+export interface HoldsOptions extends CaveatOptions {
   /** Also checks the invariants of the simulator itself. Default: false. */
   readonly invariants?: boolean;
 }
 
-const checkOptions = options<HoldsOptions>({ invariants: boolean });
+const optionChecks = { invariants: boolean, ...caveatChecks };
+const checkOptions = options<HoldsOptions>(optionChecks);
 
 /**
  * Checks properties while a plan runs. The predicate rejects if a property or assertion is violated or not tested,
@@ -79,8 +88,18 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
   const outcomes: RunOutcome[] = [];
   let isUnderFaults = false;
+  const chosen: CaveatOptions = Object.assign({}, ...settings);
+  let caveatOptions = withSettings(chosen, undefined);
+  const guesses = new Map<string, Assumption>();
+  const addProject = ({ project, file }: TestPlan, own: readonly Assumption[] = []): void => {
+    caveatOptions = withSettings(chosen, project ?? file);
+    for (const guess of own) guesses.set(guess.text, guess);
+  };
+  const withCaveats = <J extends Judgement>(judgement: J): J & Review =>
+    reviewed(judgement, caveatsOf(judgement, [...guesses.values()]), caveatOptions);
   const run = async (plan: TestPlan): Promise<RunOutcome> => {
-    const { checked, report, cause } = await testPlan(plan, expectations);
+    const { checked, report, cause, guesses: own } = await testPlan(plan, expectations);
+    addProject(plan, own);
     const { options } = (lossPlanOf(plan) ?? plan).faults ?? {};
     const outcome: RunOutcome = {
       ...outcomeOf(String(outcomes.length + 1), checked),
@@ -99,12 +118,12 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
       throw new Error('Property failed after the loss of a machine that it depends on', { cause });
     });
   };
-  const judgeAll = () => judgeRuns(outcomes, isUnderFaults);
-  const predicate = async (plan: TestPlan): Promise<void> =>
-    requireEvidence(
-      judgeRuns([await run(plan)], false),
-      '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).',
-    );
+  const predicate = async (plan: TestPlan): Promise<void> => {
+    const judgement = judgeRuns([await run(plan)], false);
+    const remedy = '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).';
+    // An entry that this plan does not need may apply to another.
+    requireEvidence({ ...withCaveats(judgement), warnings: [] }, judgement.problems.length > 0 ? remedy : '');
+  };
   const assert: PlanPredicate['assert'] = async (plans, parameters) => {
     checkParameters(parameters ?? {});
     const own: RunOutcome[] = [];
@@ -120,16 +139,23 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
     await fc.assert(property, parameters);
     for (const plan of lossPlans.values())
       if (judgeRuns(own, hasFaults).properties.some(hasOpenObligation)) own.push(await runLosses(plan));
-    requireEvidence(judgeRuns(own, hasFaults));
+    requireEvidence(withCaveats(judgeRuns(own, hasFaults)));
   };
   /** What the latest search has left out. */
-  let notTested: readonly Gap[] = [];
+  let leftOut: Pick<Judgement, 'problems' | 'notes'> = { problems: [], notes: [] };
+  const judgeAll = (): Judgement & Review => {
+    const judgement = judgeRuns(outcomes, isUnderFaults);
+    const notes = [...judgement.notes, ...leftOut.notes].map((note) => [note.message, note] as const);
+    return withCaveats({ ...judgement, notes: [...new Map(notes).values()] });
+  };
   const assertEveryRequest: PlanPredicate['assertEveryRequest'] = async (plans, { seed = 1 } = {}) => {
     for (const plan of fc.sample(plans, { seed, numRuns: 1 })) {
-      const { result, findings } = await testEveryRequest(plan, expectations);
+      const { result: found, findings, guesses: own } = await testEveryRequest(plan, expectations);
+      addProject(plan, own);
+      const result = withCaveats(found);
       for (const outcome of result.outcomes) outcomes.push({ ...outcome, run: String(outcomes.length + 1) });
       isUnderFaults = true;
-      notTested = [...result.problems, ...result.notes];
+      leftOut = found;
       const [first] = findings;
       if (first === undefined) return requireEvidence(result);
       const summary = [
@@ -140,20 +166,27 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
       throw new Error(report, first.cause === undefined ? {} : { cause: first.cause });
     }
   };
-  const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '' } as const;
+  const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
   return Object.defineProperties(Object.assign(predicate, figures, { assert, assertEveryRequest }), {
     runs: { get: () => outcomes.length - lossRuns },
     faults: { get: () => judgeAll().faults },
     verdict: { get: () => judgeAll().verdict },
-    summary: { get: () => summaryText(judgeAll(), notTested) },
+    summary: { get: () => summaryText(judgeAll(), leftOut.problems) },
+    caveats: { get: () => judgeAll().caveats },
   });
 }
 
 /** fast-check ignores the keys that it does not know, and each of its versions has others. */
 function checkParameters(parameters: object): void {
-  const misplaced = ['properties', 'invariants', 'faults', 'replay', 'setup', 'runs', 'strict'].find(
-    (key) => key in parameters,
-  );
+  const misplaced = [
+    'properties',
+    'invariants',
+    'faults',
+    'replay',
+    'setup',
+    'runs',
+    ...Object.keys(caveatChecks),
+  ].find((key) => key in parameters);
   if (misplaced !== undefined)
     throw new ScenarioFailure(
       `assert has no option ${misplaced}: it takes those of fc.assert, such as numRuns and seed`,
@@ -169,21 +202,26 @@ function judgeRuns(outcomes: readonly RunOutcome[], isUnderFaults: boolean): Jud
   return judge({ runs: outcomes.map(({ run }) => run), isUnderFaults }, outcomes);
 }
 
-function summaryText({ faults, properties, problems, notes }: Judgement, more: readonly Gap[]): string {
+function summaryText(
+  { faults, properties, problems, caveats }: Judgement & Review,
+  more: readonly Gap[],
+): string {
   return [
     `Faults injected: ${faultCountsText(faults)}`,
     ...properties.map((each) => evidenceText(each, 'run')),
-    ...new Set([...problems, ...notes, ...more].map(({ message }) => message)),
+    ...new Set([...problems, ...more].map(({ message }) => message)),
+    ...caveatLines(caveats),
   ].join('\n');
 }
 
 function isOptions(given: LabProperty | HoldsOptions): given is HoldsOptions {
-  return isRecord(given) && 'invariants' in given;
+  return isRecord(given) && Object.keys(optionChecks).some((key) => key in given);
 }
 
-/** @throws Error if runs that have passed lack the evidence for a property */
-function requireEvidence({ problems }: Judgement, remedy = ''): void {
-  if (problems.length > 0) throw new Error(problems.map(({ message }) => `${message}.`).join('\n') + remedy);
+/** @throws Error if runs that have passed lack the evidence for a property, or have a caveat that is not allowed */
+function requireEvidence(result: Review, remedy = ''): void {
+  if (result.problems.length > 0) throw new Error(problemsText(result, remedy));
+  printCaveats('holds', result);
 }
 
 /** @deprecated Use {@link holds}. */

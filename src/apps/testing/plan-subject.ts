@@ -6,6 +6,7 @@ import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { withMachines } from '../../lab/setup/cluster.ts';
 import { readFolder } from '../../tools/io/folder.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
+import type { Assumption } from '../../tools/project/assumptions.ts';
 import type { Subject } from '../../tools/run/check-test.ts';
 import { planWorkload } from '../../tools/run/plan-workload.ts';
 import { scenarioWorkload } from '../../tools/run/scenario-workload.ts';
@@ -28,6 +29,8 @@ export interface PlanSubject extends Subject {
   readonly cluster?: ClusterRequest;
   /** Whether a part of it exists only in the user's test, so that no command can repeat it. */
   readonly needsTypeScript: boolean;
+  /** Only with a project. */
+  readonly guesses?: readonly Assumption[] | undefined;
 }
 
 export function hasClient({ client, program }: TestPlan): boolean {
@@ -40,14 +43,15 @@ export async function subjectOf(
 ): Promise<PlanSubject> {
   const { workload: own, needsTypeScript, ...rest } = setupOf(plan);
   const all = [...lines, ...custom];
-  const { workload, properties } =
+  const { workload, properties, guesses } =
     plan.project === undefined
-      ? { workload: own, properties: all }
+      ? { workload: own, properties: all, guesses: undefined }
       : await fromProject(plan.project, plan.file ?? own, all);
   return {
     ...rest,
     workload: await withClient(workload, plan),
     properties,
+    guesses,
     needsProperty: plan.project === undefined,
     invariants,
     needsTypeScript: needsTypeScript || hasClient(plan) || custom.length > 0 || plan.project !== undefined,

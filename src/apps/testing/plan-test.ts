@@ -16,24 +16,25 @@ import { findingText } from '../client/search-text.ts';
 import type { TestPlan } from './plan-options.ts';
 import type { PlanFailure } from './plan-report.ts';
 import { describeFailure, isPaced } from './plan-report.ts';
-import type { Expectations } from './plan-subject.ts';
+import type { Expectations, PlanSubject } from './plan-subject.ts';
 import { hasClient, subjectOf } from './plan-subject.ts';
 import { replayText } from './replay.ts';
 
 /** It has no report if the plan has passed. */
-export interface PlanVerdict extends PlanFailure {
+export interface PlanVerdict extends PlanFailure, Pick<PlanSubject, 'guesses'> {
   readonly checked: CheckedRun;
 }
 
 export async function testPlan(plan: TestPlan, given: Expectations): Promise<PlanVerdict> {
   const subject = await subjectOf(plan, given);
+  const { guesses } = subject;
   const checked = await runPlanOnce(plan, subject);
   const problem = await whyNotTested(plan, subject, checked);
-  if (problem !== undefined) return { checked, report: `The plan was not tested: ${problem}.` };
+  if (problem !== undefined) return { checked, guesses, report: `The plan was not tested: ${problem}.` };
   const { broken } = checked;
-  if (broken === undefined) return { checked, report: undefined };
+  if (broken === undefined) return { checked, guesses, report: undefined };
   const { report = verdictText(broken), cause } = await describeFailure(plan, subject, checked, broken);
-  return { checked, report, cause };
+  return { checked, guesses, report, cause };
 }
 
 function runPlanOnce(plan: TestPlan, subject: Subject): Promise<CheckedRun> {
@@ -69,7 +70,9 @@ async function whyNotTested(
 export async function testEveryRequest(
   plan: TestPlan,
   given: Expectations,
-): Promise<{ readonly result: SearchResult; readonly findings: readonly PlanFailure[] }> {
+): Promise<
+  { readonly result: SearchResult; readonly findings: readonly PlanFailure[] } & Pick<PlanSubject, 'guesses'>
+> {
   if (!hasClient(plan) || plan.schedule !== undefined)
     throw new ScenarioFailure(
       'assertEveryRequest needs plans with `client` or `program`, and without `replay`',
@@ -82,7 +85,7 @@ export async function testEveryRequest(
     const replay = replayText(plan, finding.outcome.schedule, await search.isFlaky(finding));
     findings.push({ report: findingText(finding, replay), cause: finding.checked.run.failure?.cause });
   }
-  return { result, findings };
+  return { result, findings, guesses: subject.guesses };
 }
 
 function clientTestOf(plan: TestPlan, subject: Subject): ClientTest {

@@ -22,19 +22,23 @@ import { inUserCode } from '../../tools/io/source-location.ts';
 import { rejectStackOptions } from '../../tools/project/load/files.ts';
 import type { Source, SourceSpec } from '../../tools/project/source.ts';
 import { openSource, readSource, sourceOfWorkload } from '../../tools/project/source.ts';
+import { caveatLines } from '../../tools/report/caveat-content.ts';
 import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
+import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
-import { answerOf, reportOf } from '../../tools/tolerance/answer.ts';
+import { answerOf } from '../../tools/tolerance/answer.ts';
 import { planSearch, type SearchOptions } from '../../tools/tolerance/prepare.ts';
 import type { FileTolerance, ToleranceReport } from '../../tools/tolerance/result.ts';
+import { reviewedReport } from '../../tools/tolerance/review.ts';
 import type { Runner } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
+import { caveatChecks, withSettings } from './caveat-options.ts';
 import type { Replay } from './replay.ts';
 import { checkReplay } from './replay.ts';
 
-export interface ToleranceOptions extends Omit<SearchOptions, 'properties'> {
+export interface ToleranceOptions extends Omit<SearchOptions, 'properties'>, CaveatOptions {
   /** Strings, or conditions in TypeScript. Default: the workload's own; without those, the default ones. */
   readonly properties?: readonly (string | LabProperty)[] | undefined;
   /** A run of a report, which is repeated before the search. If it fails, the call rejects with its last events. */
@@ -64,13 +68,15 @@ const checkOptions = options<ToleranceOptions>({
   name: text,
   envFile: list(text),
   engine: checkEngine,
+  ...caveatChecks,
 });
 
 /**
  * Tries every set of failures up to a size, in this process (docs/guides/tolerance.md).
  * @param targets scenario objects, or the paths of scripts, scenarios, plans, saved sessions or projects; none for the
  * services of `given.swarm`
- * @throws Error for a file or an option with which the search would test nothing, or take too long
+ * @throws Error for a file or an option with which the search would test nothing, or take too long; and for a
+ * caveat that `strict` or `failOn` does not allow
  */
 export async function tolerance(
   targets: string | Scenario | readonly (string | Scenario)[],
@@ -81,16 +87,26 @@ export async function tolerance(
   checkOptions('tolerance', given);
   if (given.seeds?.length === 0)
     throw new ScenarioFailure('tolerance.seeds is empty: give at least one seed');
-  const answers: FileTolerance[] = [];
+  const answers: (readonly [FileTolerance, CaveatOptions])[] = [];
   for (const target of all.length === 0 ? [undefined] : all) {
     const name = typeof target === 'object' ? target.title : (target ?? given.swarm ?? '');
     try {
-      answers.push(await search(target, name, given));
+      const caveatOptions = withSettings(
+        given,
+        given.project ?? (typeof target === 'string' ? target : given.swarm),
+      );
+      answers.push([await search(target, name, given), caveatOptions]);
     } catch (error) {
       throw inFile(name, error);
     }
   }
-  return reportOf(answers);
+  const { report, problems, warnings } = reviewedReport(answers);
+  if (problems.length > 0) {
+    const caveats = report.files.flatMap((file) => caveatLines(file.caveats ?? []));
+    throw new ScenarioFailure([...problems, ...caveats, ...warnings].join('\n'));
+  }
+  for (const line of warnings) printError(line);
+  return report;
 }
 
 async function search(

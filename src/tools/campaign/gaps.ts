@@ -10,6 +10,7 @@ import {
   faultKinds,
   usualName,
 } from '../../simulation/faults/kinds.ts';
+import type { Caveat } from '../sweep/caveats.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
 import { type CoverageTable, coverageTable } from './coverage-table.ts';
 
@@ -109,9 +110,17 @@ function hitAt(faults: readonly ScheduledFault[], time: number): ReadonlySet<str
 
 const maxListed = 12;
 
-/** One line for each thing that the campaign could not have found, with the option that adds it. */
+/** The obligations of a property are about single machines, so they do not tell that a zone was never lost. */
+export function gapCaveats({ neverLost }: Gaps): readonly Caveat[] {
+  const text = `the loss of all machines with ${neverLost.slice(0, maxListed).join(' or ')} (--by)`;
+  return neverLost.length === 0
+    ? []
+    : [{ id: 'zone-never-lost', kind: 'not tested', subject: neverLost.join(','), text }];
+}
+
+/** One line for each other thing that the campaign could not have found, with the option that adds it. */
 export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[] {
-  const { neverHit, neverLostForLong, kindsNotTried, neverLost, mostAtOnce, hitQuorum } = gaps;
+  const { neverHit, neverLostForLong, kindsNotTried, mostAtOnce, hitQuorum } = gaps;
   const more = [
     ...(mostAtOnce < machines.length ? [`more than ${count(mostAtOnce, 'machine')} at once`] : []),
     ...(hitQuorum ? [] : ['the loss of a majority of the managers']),
@@ -123,9 +132,6 @@ export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[]
       : []),
     ...(kindsNotTried.length > 0
       ? [`faults of the kinds ${listOf(kindsNotTried, faultKinds.length)} (--fault-kinds, --seeds)`]
-      : []),
-    ...(neverLost.length > 0
-      ? [`the loss of all machines with ${neverLost.slice(0, maxListed).join(' or ')} (--by)`]
       : []),
     ...(more.length > 0 ? [`${more.join(', and ')} (--concurrent)`] : []),
   ];

@@ -5,10 +5,11 @@ import { count } from '../../lab/base/wording.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { coveragePoints, coveragePointText } from '../self-test/coverage.ts';
 import { exemptionCountsText } from '../self-test/self-test.ts';
+import { type Caveat, caveatsOf } from '../sweep/caveats.ts';
 import { injectedText } from '../sweep/evidence-text.ts';
 import { type Gap, type Judgement, judge } from '../sweep/judge.ts';
 import { compareSeeds, seedsText } from '../sweep/shard.ts';
-import { type Gaps, gapLines, gapsOf } from './gaps.ts';
+import { type Gaps, gapCaveats, gapLines, gapsOf } from './gaps.ts';
 import { isSaved, type SeedOutcome } from './outcome.ts';
 import type { RunRecord } from './record.ts';
 
@@ -29,8 +30,9 @@ export interface CampaignSummary extends Judgement<SeedOutcome>, Pick<CampaignRu
   readonly facts: readonly string[];
   /** Undefined if it is not known what the faults have left out, as for generated swarms. */
   readonly gaps: Gaps | undefined;
-  /** The same as lines, with the judge's notes. */
-  readonly notTested: readonly string[] | undefined;
+  /** The faults that lie outside it, a line for each kind. */
+  readonly scope: readonly string[];
+  readonly caveats: readonly Caveat[];
 }
 
 export function summaryOf({ outcomes: given, problems, run }: CampaignRuns): CampaignSummary {
@@ -48,7 +50,7 @@ export function summaryOf({ outcomes: given, problems, run }: CampaignRuns): Cam
     },
     given,
   );
-  const { outcomes, failed, properties, notes } = judgement;
+  const { outcomes, failed, properties } = judgement;
   const inventory = run?.test?.inventory;
   const schedules = outcomes.map(({ schedule = 'none' }) => parseSchedule('schedule', schedule));
   const gaps = inventory && gapsOf(inventory, schedules, properties);
@@ -70,7 +72,8 @@ export function summaryOf({ outcomes: given, problems, run }: CampaignRuns): Cam
     ].join(', '),
     facts: [...faultLines(judgement), ...(run?.file === undefined ? coverageLines(outcomes) : [])],
     gaps,
-    notTested: inventory && gaps && [...notes.map(({ message }) => message), ...gapLines(gaps, inventory)],
+    scope: inventory && gaps ? gapLines(gaps, inventory) : [],
+    caveats: [...caveatsOf(judgement, run?.guesses), ...(gaps ? gapCaveats(gaps) : [])],
   };
 }
 

@@ -16,6 +16,9 @@ import { configuredScope } from './services/storage.ts';
 
 /** Something that the stack file does not say. */
 export interface Assumption {
+  /** The ID and the subject of its caveat. */
+  readonly id: string;
+  readonly subject?: string;
   readonly about:
     | 'label'
     | 'path'
@@ -72,12 +75,14 @@ function memoryAssumptions(services: readonly StackService[], isSizeKnown: boole
   const assumptions: Assumption[] = [];
   if (guessed.length > 0)
     assumptions.push({
+      id: 'heap-in-use',
       about: 'program',
       text: `the whole initial heap is in use in ${names(guessed)}`,
       isCondition: false,
     });
   if (counted.length > 0 && !isSizeKnown)
     assumptions.push({
+      id: 'enough-memory',
       about: 'swarm',
       text: `every machine has enough memory for ${names(counted)} (to test that, set memory: in swarmlab.yml)`,
       isCondition: true,
@@ -86,11 +91,12 @@ function memoryAssumptions(services: readonly StackService[], isSizeKnown: boole
 }
 
 function programAssumptions(services: readonly StackService[]): readonly Assumption[] {
-  const about = (some: readonly StackService[], text: string): readonly Assumption[] =>
+  const about = (id: string, some: readonly StackService[], text: string): readonly Assumption[] =>
     some.length === 0
       ? []
       : [
           {
+            id,
             about: 'program',
             text: `${text}: ${listOf(
               some.map(({ name }) => name),
@@ -101,10 +107,15 @@ function programAssumptions(services: readonly StackService[]): readonly Assumpt
         ];
   return [
     ...about(
+      'health-check-passes',
       services.filter(definesHealthCheck),
       'a health check that needs the real image passes once the program responds',
     ),
-    ...about(services.filter(ends), `a job that needs the real image succeeds after ${jobTime}`),
+    ...about(
+      'job-succeeds',
+      services.filter(ends),
+      `a job that needs the real image succeeds after ${jobTime}`,
+    ),
   ];
 }
 
@@ -141,7 +152,7 @@ function labelAssumptions(
       pinned.length === 0
         ? `${have} the label ${label}`
         : `exactly ${have} the label ${label}; with more, ${listOf(pinned)} can start without the data`;
-    return { about: 'label', text, isCondition: pinned.length > 0 };
+    return { id: 'node-label', subject: label, about: 'label', text, isCondition: pinned.length > 0 };
   });
 }
 
@@ -156,7 +167,7 @@ function variableAssumptions(unset: readonly UnsetVariable[]): readonly Assumpti
     ...(forContainers.length === 0
       ? []
       : [`not set, and read only by containers: ${forContainers.join(', ')}`]),
-  ].map((text) => ({ about: 'variable', text, isCondition: false }));
+  ].map((text) => ({ id: 'unset-variables', about: 'variable', text, isCondition: false }));
 }
 
 function serviceAssumptions(services: readonly StackService[], settings: Settings): readonly Assumption[] {
@@ -172,6 +183,8 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
         if (scope === 'shared' && driver !== '' && driver !== 'local')
           return [
             {
+              id: 'shared-volume-driver',
+              subject: driver,
               about: 'volume',
               text: `the volume driver ${driver} gives every machine the same files`,
               isCondition: true,
@@ -180,6 +193,8 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
         if (type === 'bind' && scope === 'shared')
           return [
             {
+              id: 'shared-path',
+              subject: name,
               about: 'path',
               text: `every machine mounts the same file system at ${name}`,
               isCondition: true,
@@ -188,6 +203,8 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
         if (type === 'bind' && scope === 'local' && new Set(service.hosts).size > 1)
           return [
             {
+              id: 'path-on-each-machine',
+              subject: name,
               about: 'path',
               text: `every machine that runs ${service.name} has its own ${name}`,
               isCondition: true,
@@ -196,6 +213,8 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
         if (type === 'bind' && scope === 'local')
           return [
             {
+              id: 'path-on-first-machines',
+              subject: name,
               about: 'path',
               text: `${name} exists only on the machines where it is first mounted`,
               isCondition: false,
@@ -204,7 +223,15 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
         const isDisposable =
           scope === 'local' && !holdsData && !readOnly && service.spec.mode.kind === 'replicated';
         return isDisposable
-          ? [{ about: 'volume', text: `${service.name} can lose the files in ${target}`, isCondition: true }]
+          ? [
+              {
+                id: 'disposable-files',
+                subject: `${service.name}:${target}`,
+                about: 'volume',
+                text: `${service.name} can lose the files in ${target}`,
+                isCondition: true,
+              },
+            ]
           : [];
       }),
   );
@@ -218,6 +245,8 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
     ...mounts,
     ...services.filter(forgetsData).map(
       ({ name }): Assumption => ({
+        id: 'starts-empty',
+        subject: name,
         about: 'volume',
         text: `${name} has no volume for its data, and is allowed to start empty`,
         isCondition: true,
@@ -226,6 +255,8 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
     ...services.flatMap(startConditions),
     ...withCheck.map(
       ({ image }): Assumption => ({
+        id: 'image-health-check',
+        subject: image,
         about: 'health check',
         text: `${image} has a HEALTHCHECK of its own`,
         isCondition: true,
@@ -235,6 +266,7 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
       ? []
       : [
           {
+            id: 'proxy-stand-in',
             about: 'proxy',
             text: `the proxy reaches ${listOf(proxied, 6)} by service name, and does not retry`,
             isCondition: false,
@@ -256,6 +288,8 @@ function startConditions({
   const conditions: Assumption[] = [];
   if (variable !== undefined && volume !== undefined)
     conditions.push({
+      id: 'existing-data',
+      subject: name,
       about: 'variable',
       text: `${volume.name} already has the data of ${name}: without ${variable}, ${image} exits instead of creating it`,
       isCondition: true,
@@ -263,6 +297,8 @@ function startConditions({
   const usual = rowOf(profile).respondsAfter;
   if (respondsWithin !== undefined)
     conditions.push({
+      id: 'responds-before-health-check',
+      subject: name,
       about: 'health check',
       text: `${image} responds within ${respondsWithin}, after which its health check kills it${usual === undefined ? '' : `; it can need ${usual}, so consider a longer start_period`}`,
       isCondition: true,

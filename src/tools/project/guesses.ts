@@ -12,11 +12,12 @@ export function guessesOf(project: OpenProject, services: readonly StackService[
     setup: { cluster },
   } = project;
   const guess = (
+    id: string,
     about: Assumption['about'],
     text: string,
     items: readonly string[],
   ): readonly Assumption[] =>
-    items.length === 0 ? [] : [{ about, text: `${text} ${listOf(items, 6)}`, isCondition: false }];
+    items.length === 0 ? [] : [{ id, about, text: `${text} ${listOf(items, 6)}`, isCondition: false }];
   const size = [
     settings.managers === undefined ? count(cluster.managers, 'manager') : [],
     settings.workers === undefined ? count(cluster.workers ?? 0, 'worker') : [],
@@ -41,12 +42,12 @@ export function guessesOf(project: OpenProject, services: readonly StackService[
     .filter(({ spec }) => spec.task.restart?.condition === 'on-failure')
     .map(({ name }) => name);
   return [
-    ...guess('swarm', 'the swarm has', isReal ? [] : size),
-    ...guess('program', 'the startup takes', [...new Set(times)]),
-    ...guess('program', 'the stop signal leads to exit code 0 in', final),
-    ...guess('volume', 'the files must be kept in', kept),
-    ...guess('volume', 'each machine has its own', [...new Set(external)]),
-    ...guess('variable', 'stand-ins replace the unset variables', [...new Set(unset)]),
+    ...guess('swarm-size', 'swarm', 'the swarm has', isReal ? [] : size),
+    ...guess('startup-time', 'program', 'the startup takes', [...new Set(times)]),
+    ...guess('exit-code-on-stop', 'program', 'the stop signal leads to exit code 0 in', final),
+    ...guess('files-are-data', 'volume', 'the files must be kept in', kept),
+    ...guess('local-external-volume', 'volume', 'each machine has its own', [...new Set(external)]),
+    ...guess('unset-variables', 'variable', 'stand-ins replace the unset variables', [...new Set(unset)]),
     // Only the stack check sends requests in the place of a proxy.
     ...assumptionsOf(project, services).filter(
       ({ about, isCondition }) => isCondition || (about !== 'proxy' && about !== 'variable'),

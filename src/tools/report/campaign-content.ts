@@ -7,11 +7,11 @@ import { type SeedOutcome, violationsOf } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
 import { causeKinds } from '../run/cause.ts';
 import { exportHint } from '../run/command-line.ts';
-import { notSimulatedIn } from '../run/not-simulated.ts';
 import { observedText, rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
 import { campaignAddresses } from './address-content.ts';
-import { guessSection, listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
+import { caveatSections } from './caveat-content.ts';
+import { listed, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 
 export interface CampaignContent {
@@ -24,7 +24,7 @@ export interface CampaignContent {
 type ReplayOf = (outcome: SeedOutcome) => string | undefined;
 
 export function campaignContent(summary: CampaignSummary, replayOf: ReplayOf): CampaignContent {
-  const { verdict, run, outcomes, failed, properties, gaps, notTested = [] } = summary;
+  const { verdict, run, outcomes, failed, properties, gaps, scope, caveats } = summary;
   const others = failed.filter(
     ({ broken }) => properties.length > 0 && !properties.some(({ property }) => property === broken?.promise),
   );
@@ -53,10 +53,9 @@ export function campaignContent(summary: CampaignSummary, replayOf: ReplayOf): C
         'Commands that failed without stopping the workload',
         tally(outcomes, ({ failedCommands = [] }) => failedCommands, replayOf),
       ),
-      guessSection(run?.guesses),
-      notSimulatedSection(notSimulatedIn(outcomes)),
+      ...caveatSections(caveats),
       { heading: 'Faults by machine and kind', kind: 'counts', columns, items: counts },
-      listed('Not tested', notTested),
+      listed('Outside this campaign', scope),
     ],
     hint: verdict === 'violated' || slowest.length > 0 ? exportHint(run?.file) : undefined,
   };

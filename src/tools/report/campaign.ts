@@ -9,6 +9,7 @@ import type { SeedOutcome } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
 import { checkTest, type Subject } from '../run/check-test.ts';
 import { planWorkload } from '../run/plan-workload.ts';
+import { withCaveatCount } from '../sweep/caveat-text.ts';
 import { rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
 import type { CampaignContent } from './campaign-content.ts';
@@ -69,7 +70,7 @@ export async function campaignHtml(summary: CampaignReport): Promise<string> {
     {
       title: title.filter((word) => word !== undefined).join(' '),
       verdict,
-      headline: `${count(outcomes.length, 'seed')}: ${counts}`,
+      headline: withCaveatCount(`${count(outcomes.length, 'seed')}: ${counts}`, summary.caveats),
       facts: outcomes.length > 0 ? facts : [],
     },
     [

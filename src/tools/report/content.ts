@@ -1,9 +1,6 @@
 // What the report of a sweep says, as data. `text.ts` prints it, and `sections.ts` draws it.
 
-import type { Assumption } from '../project/assumptions.ts';
-import { guessesTitle } from '../project/guess-lines.ts';
 import type { AddressAnswer } from '../project/routes/answers.ts';
-import { notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
 import type { Verdict } from '../sweep/judge.ts';
 
 /** One without items is left out. */
@@ -34,15 +31,4 @@ export interface VerdictRow {
 
 export function listed(heading: string, items: readonly string[]): Section {
   return { heading, kind: 'list', items };
-}
-
-export function notSimulatedSection({ notSimulated = [] }: WithNotSimulated): Section {
-  return listed('Not simulated', notSimulated.map(notSimulatedText));
-}
-
-export function guessSection(guesses: readonly Assumption[] = []): Section {
-  return listed(
-    guessesTitle,
-    guesses.map(({ text }) => text),
-  );
 }

@@ -7,6 +7,7 @@ import { millisecond, second } from '../../simulation/model/duration.ts';
 import { causeKinds } from '../run/cause.ts';
 import { exportHint } from '../run/command-line.ts';
 import { printable } from '../stack-check/report/format.ts';
+import { caveatCount } from '../sweep/caveat-text.ts';
 import { type Breakage, type CauseGroup, causeGroups } from '../tolerance/cause-groups.ts';
 import type {
   Answer,
@@ -18,7 +19,8 @@ import type {
 } from '../tolerance/result.ts';
 import { certaintyText, scopeText, toleratesText, unitOf } from '../tolerance/text.ts';
 import { toleranceAddresses } from './address-content.ts';
-import { guessSection, listed, notSimulatedSection, type RunEntry, type Section } from './content.ts';
+import { caveatSections } from './caveat-content.ts';
+import { listed, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 import { sectionLines } from './text.ts';
 
@@ -72,9 +74,13 @@ export function fileContent(file: FileTolerance): FileContent {
     all.length > causes.length
       ? ` (and ${count(all.length - causes.length, 'more cause')} in the details)`
       : '';
+  const caveats = caveatCount(file.caveats);
+  // The released key `notes` also has the caveats that are gaps.
+  const notes = file.notes.filter((note) => !file.caveats?.some(({ text }) => note === `${text}.`));
   return {
     facts: [
       scopeText(search),
+      ...(caveats === undefined ? [] : [`The answers have ${caveats}.`]),
       certaintyText(search),
       ...(search.hasDefaultProperties
         ? ['No property was given, so these are the default ones. Set others with --property.']
@@ -88,9 +94,8 @@ export function fileContent(file: FileTolerance): FileContent {
       { heading: `Failures of several ${unitOf(search)}s${omitted}`, kind: 'runs', items: larger },
       answers(file),
       { heading: 'The slowest run that was survived', kind: 'runs', items: slowestRun(properties) },
-      listed('Notes', [...file.notes, ...remarks(file)]),
-      guessSection(search.guesses),
-      notSimulatedSection(file),
+      listed('Notes', [...notes, ...remarks(file)]),
+      ...caveatSections(file.caveats),
     ],
   };
 }
@@ -191,15 +196,8 @@ function slowestRun(properties: readonly PropertyTolerance[]): readonly RunEntry
 }
 
 function remarks({ properties, search }: FileTolerance): readonly string[] {
-  const all = properties.flatMap(({ property, assumes, moments, tolerates }) => [
-    ...(assumes === undefined ? [] : [{ property, text: `assumes ${assumes}` }]),
-    ...(moments && tolerates > 0
-      ? [{ property, text: `no moment at which one ${unitOf(search)} breaks it` }]
-      : []),
-  ]);
-  return groupsOf(all, ({ text }) => text).flatMap((alike) =>
-    namedTogether(alike).map(({ name }) => `${name}: ${alike[0].text}`),
-  );
+  const all = properties.filter(({ moments, tolerates }) => moments && tolerates > 0);
+  return namedTogether(all).map(({ name }) => `${name}: no moment at which one ${unitOf(search)} breaks it`);
 }
 
 /** One row for each property, and one column for each file. */

@@ -17,13 +17,15 @@ import { toleratesText, unitOf } from '../tolerance/text.ts';
 import type { RunEntry } from './content.ts';
 import { histogram } from './histogram.ts';
 import { type Content, html } from './html.ts';
-import { folded, list, note, notMeasured, page, plate, section } from './page.ts';
+import { folded, list, listSection, note, notMeasured, page, plate, section } from './page.ts';
 import { type PairCell, pairGrid } from './pair-grid.ts';
 import { rerun, underSchedule } from './rerun.ts';
 import { entryHtml, sectionHtml } from './sections.ts';
 import { comparison, detailsOf, fileContent, toleranceHint } from './tolerance-content.ts';
 
 export interface ToleranceContext {
+  /** Why the search does not pass, whatever it tolerates. */
+  readonly problems?: readonly string[];
   /** The test of each file; none after a merge. */
   readonly subjects: readonly Subject[];
   /** The value of `--require`. */
@@ -35,11 +37,14 @@ const maxTimelines = 24;
 
 export async function toleranceHtml(
   report: ToleranceReport,
-  { subjects, required }: ToleranceContext,
+  { subjects, required, problems = [] }: ToleranceContext,
 ): Promise<string> {
   const { files } = report;
   const [only] = files.length === 1 ? files : [];
-  const body: Content[] = [only === undefined && sectionHtml(comparison(files))];
+  const body: Content[] = [
+    listSection('Why this search cannot pass', problems),
+    only === undefined && sectionHtml(comparison(files)),
+  ];
   for (const [i, file] of files.entries())
     body.push(await fileSections(file, subjects[i], only === undefined));
   const hint = toleranceHint(report);
@@ -48,7 +53,8 @@ export async function toleranceHtml(
     only === undefined
       ? `${files.length} files compared`
       : `${only.file}: ${toleratesText(only, only.search)}`;
-  const verdict = verdictOf(report, required);
+  const shown = verdictOf(report, required);
+  const verdict = shown === 'held' && problems.length > 0 ? 'not tested' : shown;
   // Without `--require`, a complete search has an answer, and neither passes nor fails.
   const hasVerdict = required !== undefined || verdict !== 'held';
   return page(
@@ -86,7 +92,7 @@ async function fileSections(
   return [
     isOneOfSeveral && section(file.file, note(facts.join(' '))),
     sections.map((each) => sectionHtml({ ...each, heading: heading(each.heading) }, charts)),
-    section(heading('Not tested'), plate(list(limitsOf(search)))),
+    section(heading('Outside this search'), plate(list(limitsOf(search)))),
     section(heading('Details'), plate(sorted.map((each) => folded(each.property, details(each, search))))),
   ];
 }

@@ -21,12 +21,6 @@ export function notSimulatedText({ what, remedy, locations }: NotSimulatedEntry)
   return `${locations === undefined ? '' : `${locations.join(', ')}: `}${what}${remedy === undefined ? '' : `; ${remedy}`}`;
 }
 
-/** A heading and a line for each entry; no lines if there is none. */
-export function notSimulatedLines({ notSimulated = [] }: WithNotSimulated): readonly string[] {
-  if (notSimulated.length === 0) return [];
-  return ['Not simulated:', ...notSimulated.map((entry) => `  ${notSimulatedText(entry)}`)];
-}
-
 /** Why a strict run or sweep does not pass; undefined if all that its workload asked for was simulated. */
 export function strictProblem({ notSimulated = [] }: WithNotSimulated): string | undefined {
   const entries = notSimulated.filter(({ isIncidental }) => !isIncidental);

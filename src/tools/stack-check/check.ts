@@ -5,14 +5,16 @@ import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
 import { deploy, describeServices } from '../project/deploy/deploy.ts';
-import { findingNames, type Severity } from '../project/load/finding-names.ts';
+import { findingNames } from '../project/load/finding-names.ts';
 import { locator } from '../project/load/locate.ts';
 import { noSettings, type Settings } from '../project/load/settings.ts';
 import { type OpenStack, type StackFile, sourcesOf } from '../project/load/stack-file.ts';
 import { type OpenProject, openProject } from '../project/project.ts';
 import { serviceCalled, serviceNamesIn } from '../project/services/names.ts';
+import { review } from '../sweep/review.ts';
 import { withAcceptances } from './acceptance.ts';
 import { byCause, type Locate } from './causes.ts';
+import { stackCaveats } from './caveats.ts';
 import type { Finding } from './finding.ts';
 import {
   fixedFiles,
@@ -30,13 +32,13 @@ import {
   withRepaired,
   workingImages,
 } from './repairs.ts';
-import type { Fact, StackResult } from './result.ts';
+import type { Fact, FailOn, StackResult } from './result.ts';
 import { runTrials, type TrialOptions, type Trials } from './trials/run-trials.ts';
 
 export interface CheckSettings extends Partial<Settings>, TrialOptions {
   readonly seed?: string;
   /** The lowest severity that fails the check. Default: `warning`. */
-  readonly failOn?: Severity;
+  readonly failOn?: FailOn;
   /** The nodes and objects of an existing swarm. Default: a swarm generated for the stack. */
   readonly cluster?: ClusterRequest;
 }
@@ -143,15 +145,16 @@ async function resultOf(
     ...locate(finding.service, finding.cause)?.place,
   }));
   const judged = withAcceptances({ cells, findings: located }, services, settings.accept);
+  const guesses = { assumptions: assumptionsOf(project, services), assumed: imageAssumptions(services) };
   return {
     failOn: settings.failOn,
     ...trials,
     services,
     ...judged,
     weaknesses: byCause(judged.weaknesses, services, locate),
-    assumptions: assumptionsOf(project, services),
+    ...guesses,
+    caveats: review(stackCaveats(guesses), { accept: settings.acceptedCaveats }, false).caveats,
     made: setup.made,
-    assumed: imageAssumptions(services),
   };
 }
 

@@ -7,7 +7,9 @@ import type { FindingName, Severity } from '../project/load/finding-names.ts';
 import type { Acceptance } from '../project/load/settings.ts';
 import type { AddressAnswer } from '../project/routes/answers.ts';
 import type { StackService } from '../project/services/services.ts';
+import type { Caveat } from '../sweep/caveats.ts';
 import type { Verdict } from '../sweep/judge.ts';
+import { openCaveats } from '../sweep/review.ts';
 import type { Finding } from './finding.ts';
 
 /**
@@ -100,13 +102,16 @@ export interface Measurements {
   readonly update?: 'completed' | 'paused' | 'rolled back' | 'never ended';
 }
 
+/** `caveat` fails for every finding too. */
+export type FailOn = Severity | 'caveat';
+
 export interface StackResult {
   /** The name of the stack, or those of all. */
   readonly stack: string;
   /** The user has not given the name of the stack. */
   readonly isNameGuessed?: true;
   /** The lowest severity that fails the check. */
-  readonly failOn: Severity;
+  readonly failOn: FailOn;
   readonly managers: number;
   readonly workers: number;
   /** The number of trials. */
@@ -127,6 +132,8 @@ export interface StackResult {
   readonly facts: readonly Fact[];
   readonly assumptions: readonly Assumption[];
   readonly assumed: readonly ImageAssumption[];
+  /** The two lists above, as every command has them. */
+  readonly caveats: readonly Caveat[];
   /** Descriptions of what was created for the stack: machines, networks, secrets. */
   readonly made: readonly string[];
 }
@@ -140,15 +147,22 @@ export function missingCells({ cells }: Pick<StackResult, 'cells'>): readonly Ce
   return cells.filter(({ verdict, accepted }) => verdict === 'not tested' && !accepted);
 }
 
-export function failsCheck(severity: Severity, failOn: Severity): boolean {
-  return severity === 'error' || failOn === 'warning';
+export function failsCheck(severity: Severity, failOn: FailOn): boolean {
+  return severity === 'error' || failOn !== 'error';
 }
 
 /**
  * A check passes if every cell that applies has held, is accepted or has only warnings that may pass, and a
  * service was judged under a failure.
  */
-export function verdictOf({ cells, failOn }: Pick<StackResult, 'cells' | 'failOn'>): Verdict {
+export function verdictOf(result: Pick<StackResult, 'cells' | 'failOn' | 'caveats'>): Verdict {
+  const verdict = verdictOfCells(result);
+  const isOpen = result.failOn === 'caveat' && openCaveats(result.caveats).length > 0;
+  return verdict === 'held' && isOpen ? 'not tested' : verdict;
+}
+
+/** The verdict without the caveats. */
+export function verdictOfCells({ cells, failOn }: Pick<StackResult, 'cells' | 'failOn'>): Verdict {
   if (cells.some(({ severity }) => severity !== undefined && failsCheck(severity, failOn))) return 'violated';
   const hasEvidence = cells.some((cell) => cell.service !== '' && cell.group !== 'deploy' && wasJudged(cell));
   return hasEvidence && missingCells({ cells }).length === 0 ? 'held' : 'not tested';

@@ -19,7 +19,7 @@ export function evidenceText(evidence: PropertyEvidence, noun = 'seed'): string 
 
 /** `evidenceText` without the property. */
 export function observedText(evidence: PropertyEvidence, noun = 'seed'): string {
-  const { operator, verdict, wasTrue, held, failed, notJudged, exposed, assumes } = evidence;
+  const { operator, verdict, wasTrue, held, failed, notJudged, exposed } = evidence;
   if (operator === 'sometimes') return wasTrue ? 'reached' : 'never reached';
   const lacksEvidence = verdict === 'not tested' && failed + notJudged === 0;
   const counts = Object.entries({
@@ -33,7 +33,6 @@ export function observedText(evidence: PropertyEvidence, noun = 'seed'): string 
     counts.join(', '),
     exposed === undefined ? 'exposure not recorded' : `exposed in ${exposed || 'none'}`,
     ...outageTexts(evidence, noun),
-    ...(assumes === undefined ? [] : [`assumes ${assumes}`]),
   ].join('; ');
 }
 

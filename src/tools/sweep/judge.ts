@@ -34,6 +34,8 @@ export interface SweepPlan {
 
 /** Something that a sweep has not shown. */
 export interface Gap {
+  /** The ID of its caveat, if it is a note. Default: `not-exposed`. */
+  readonly id?: string;
   /** What it concerns, such as a property or `shard 2/4`: the name of its JUnit test case. */
   readonly subject: string;
   readonly message: string;
@@ -140,6 +142,7 @@ function whyIncomplete(
 function staleGap({ run }: RunOutcome): Gap {
   const { seed, faults } = readRunName(run);
   return {
+    id: 'stale-counterexample',
     subject: run,
     message: `the saved counterexample "${faults}" (seed ${seed}) is stale, because it no longer touches its property: remove it from the file`,
   };
@@ -150,6 +153,7 @@ function waitGap(outcomes: readonly RunOutcome[]): readonly Gap[] {
     waitedForRepair !== undefined && workload.verdict === 'held' ? { run, ...waitedForRepair } : [],
   );
   return waits.slice(0, 1).map(({ run, took, usual }) => ({
+    id: 'waits-for-repair',
     subject: 'the workload',
     message: `the workload may wait for ever for a lost machine: in run ${run} it ended only after the repair, and took ${rounded(took)} instead of ${rounded(usual)} (\`swarmlab tolerance\` repairs nothing)`,
   }));

@@ -8,7 +8,8 @@ import { count } from '../../lab/base/wording.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
-import { type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
+import { caveatsMember, caveatsOf } from '../sweep/caveats.ts';
+import { type Gap, type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
 import { type Failure, isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { type RunIdentity, readRunName } from '../sweep/run-name.ts';
 import { closerRuns } from './closer-look.ts';
@@ -127,6 +128,9 @@ export function answerOf(
       ...failedCommandNotes(plan, made),
     ],
     ...notSimulatedIn(made),
+    ...caveatsMember(
+      caveatsOf({ outcomes: made, properties, notes: answers.flatMap(({ gaps }) => gaps) }, plan.guesses),
+    ),
   };
 }
 
@@ -172,6 +176,7 @@ function propertyAnswer(
   all: readonly SetRuns[],
 ): {
   readonly answer: PropertyTolerance;
+  readonly gaps: readonly Gap[];
   readonly notes: readonly string[];
   /** The sets that got a closer look. */
   readonly closer: readonly SetRuns[];
@@ -279,6 +284,7 @@ function propertyAnswer(
   return {
     answer,
     closer,
+    gaps: whole.notes,
     notes: [...[...lacks, ...whole.notes].map(({ message }) => message), ...untested],
   };
 }

@@ -6,6 +6,7 @@ import type { Assumption } from '../project/assumptions.ts';
 import type { ProjectAddress } from '../project/routes/addresses.ts';
 import type { Cause } from '../run/cause.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
+import type { WithCaveats } from '../sweep/caveats.ts';
 
 /** The faults that a search can try: those that several machines can have at the same moment. */
 export const toleranceFaults = [
@@ -37,7 +38,7 @@ export interface ToleranceReport extends Answer {
 }
 
 /** The answer for a file is the worst of those for its properties. */
-export interface FileTolerance extends Answer, WithNotSimulated {
+export interface FileTolerance extends Answer, WithNotSimulated, WithCaveats {
   readonly file: string;
   /** Set for a scenario object or a condition in TypeScript, whose runs no command can repeat. */
   readonly needsTypeScript?: true;

@@ -3,10 +3,12 @@
 import { expect, test } from 'vitest';
 import { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
+import { caveatLines } from '../../../src/tools/report/caveat-content.ts';
 import { checkTest } from '../../../src/tools/run/check-test.ts';
-import { notSimulatedIn, notSimulatedLines, strictProblem } from '../../../src/tools/run/not-simulated.ts';
+import { notSimulatedIn, strictProblem } from '../../../src/tools/run/not-simulated.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
+import { caveatsOf } from '../../../src/tools/sweep/caveats.ts';
 import { runWith } from '../../lab/shell/run.ts';
 
 const oneNode = 'lab cluster --managers 1 --workers 1\n';
@@ -174,7 +176,7 @@ test('a strict run is not tested if its list has an entry', async () => {
 test('the summary of a sweep joins the lists of its runs', () => {
   const entry = { kind: 'command', what: 'x is not simulated', remedy: 'use y' } as const;
   const runs = [{}, ...['a', 'b'].map((place) => ({ notSimulated: [{ ...entry, locations: [place] }] }))];
-  expect(notSimulatedLines(notSimulatedIn(runs))).toEqual([
+  expect(caveatLines(caveatsOf({ outcomes: runs, properties: [], notes: [] }))).toEqual([
     'Not simulated:',
     '  a, b: x is not simulated; use y',
   ]);

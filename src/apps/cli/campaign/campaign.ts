@@ -17,6 +17,7 @@ import { optionsOf } from '../../../tools/project/source.ts';
 import { earlyAssertionsHint } from '../../../tools/run/early-assertions.ts';
 import { runName } from '../../../tools/sweep/run-name.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
+import { caveatOptionsOf } from '../caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
 import { runSweep, type SweepFlags } from '../run-sweep.ts';
 import { createStopControl } from '../stop.ts';
@@ -57,16 +58,21 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
     if (regressions?.isForOthers)
       printError(`note: no counterexample in ${flags.regressions} is for ${name}`);
     const options = { properties, faults, invariants, ...(saved.length > 0 && { saved }) };
+    const caveatOptions = await caveatOptionsOf(file, flags);
     const campaign = await prepareCampaign(file, options, flags);
     const { workload } = campaign.spec;
     if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
       printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
     if (campaign.hasEarlyAssertions) printError(`note: ${earlyAssertionsHint}`);
-    return await runCampaign(campaign, flags, {
-      html,
-      name,
-      savesTo: flags.shard === undefined ? regressions : undefined,
-    });
+    return await runCampaign(
+      campaign,
+      { ...flags, ...caveatOptions },
+      {
+        html,
+        name,
+        savesTo: flags.shard === undefined ? regressions : undefined,
+      },
+    );
   });
 }
 

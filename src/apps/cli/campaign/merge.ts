@@ -11,6 +11,7 @@ import { checkWritable } from '../../../tools/io/session-file.ts';
 import { requireOwnScenario } from '../../../tools/jobs/job.ts';
 import { readSource } from '../../../tools/project/source.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
+import { caveatOptionsOf } from '../caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
 import { readShards } from '../shard-files.ts';
 import { Regressions } from './regressions.ts';
@@ -36,7 +37,15 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
     const { regressions } = flags;
     const savesTo =
       regressions !== undefined && run?.file ? new Regressions(regressions, run.file) : undefined;
-    return await printReport(summaryOf({ outcomes, problems, run }), { ...flags, html, subject, savesTo });
+    const { strict, failOn } = flags;
+    const caveatOptions = await caveatOptionsOf(run?.file, { ...run?.test?.stack, strict, failOn });
+    return await printReport(summaryOf({ outcomes, problems, run }), {
+      ...flags,
+      ...caveatOptions,
+      html,
+      subject,
+      savesTo,
+    });
   });
 }
 

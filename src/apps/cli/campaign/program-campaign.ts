@@ -10,14 +10,18 @@ import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { checkWritable } from '../../../tools/io/session-file.ts';
-import { guessLines } from '../../../tools/project/guess-lines.ts';
+import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
 import type { ClientOptions, Program } from '../../../tools/run/client.ts';
+import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
+import { caveatsMember, caveatsOf } from '../../../tools/sweep/caveats.ts';
+import { type Review, reviewed } from '../../../tools/sweep/review.ts';
 import { checkProgram } from '../../client/options.ts';
 import { programWorkload } from '../../client/program.ts';
 import { type ClientOutcome, ClientSearch, type SearchResult } from '../../client/search.ts';
 import { countsText, findingText, summaryLines } from '../../client/search-text.ts';
+import { caveatOptionsOf } from '../caveat-flags.ts';
 import { reportingFailure } from '../report-failure.ts';
 import { painted, runSweep } from '../run-sweep.ts';
 import { createStopControl, type StopControl } from '../stop.ts';
@@ -46,8 +50,11 @@ export function programCampaign(
     const stop = createStopControl();
     try {
       const start = performance.now();
-      const search = await prepare(file, { ...flags, command }, stop.signal);
-      const result = await runAll(search, flags, stop);
+      const { search, guesses } = await prepare(file, { ...flags, command }, stop.signal);
+      const options = await caveatOptionsOf(file, flags);
+      const found = await runAll(search, flags, stop);
+      // Each run has applied `--strict` itself.
+      const result = reviewed(found, caveatsOf(found, guesses), { ...options, strict: false });
       const replayOf = (outcome: ClientOutcome): string => replayLine(file, command, flags, outcome);
       if (flags.junit !== undefined) writeFileSync(flags.junit, junitText(result, replayOf));
       for (const finding of flags.json === true ? [] : result.findings) {
@@ -72,7 +79,7 @@ async function prepare(
   file: string | undefined,
   given: ProgramFlags & Program,
   signal: AbortSignal,
-): Promise<ClientSearch> {
+): Promise<{ readonly search: ClientSearch; readonly guesses: readonly Assumption[] | undefined }> {
   const { property = [], invariants = false, strict = false, seeds, junit, queue } = given;
   if (queue !== undefined)
     throw new UsageError(
@@ -94,7 +101,7 @@ async function prepare(
   const { spec, files } = readSource(file, given, { isRedeployed: true });
   const { subject, deployments } = openSource(spec, files, true);
   const { workload: setup, properties } = subject(property);
-  for (const line of guessLines(await deployments?.guesses())) printError(line);
+  const guesses = await deployments?.guesses();
   const workload = programWorkload(setup, given, given, signal);
   const test = {
     subject: { workload, properties, invariants, strict, needsProperty: true },
@@ -102,8 +109,11 @@ async function prepare(
     faults,
     isPaced: true,
   };
-  if (schedule !== undefined) return await ClientSearch.underSchedule(test, schedule, seeds ?? ['1']);
-  return await ClientSearch.atEveryRequest(test, seeds);
+  const search =
+    schedule === undefined
+      ? ClientSearch.atEveryRequest(test, seeds)
+      : ClientSearch.underSchedule(test, schedule, seeds ?? ['1']);
+  return { search: await search, guesses };
 }
 
 function flagOf(key: string): string {
@@ -178,8 +188,9 @@ function junitText(
 }
 
 /** @param wall wall-clock time, milliseconds */
-function printSummary(result: SearchResult, { json }: ProgramFlags, wall: number): void {
-  const { verdict, outcomes, failed, requests, faults, properties, notes, problems } = result;
+function printSummary(result: SearchResult & Review, { json }: ProgramFlags, wall: number): void {
+  const { verdict, outcomes, failed, requests, faults, properties, notes, problems, caveats, warnings } =
+    result;
   if (json === true) {
     const counts = {
       runs: outcomes.length,
@@ -195,13 +206,16 @@ function printSummary(result: SearchResult, { json }: ProgramFlags, wall: number
         faults,
         properties,
         notTested,
+        ...caveatsMember(caveats),
         wallMilliseconds: Math.round(wall),
       }),
     );
   } else {
     const counts = painted(verdict, countsText(result));
-    print(`${count(outcomes.length, 'run')}: ${counts} (${(wall / 1000).toFixed(1)} s)`);
+    print(
+      withCaveatCount(`${count(outcomes.length, 'run')}: ${counts} (${(wall / 1000).toFixed(1)} s)`, caveats),
+    );
     for (const line of summaryLines(result)) print(line);
   }
-  for (const { message } of problems) printError(message);
+  for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
 }

@@ -12,14 +12,15 @@ import { type CampaignContent, campaignContent } from '../../../tools/report/cam
 import { sectionLines } from '../../../tools/report/text.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
-import { strictly } from '../../../tools/sweep/strict.ts';
+import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
+import { caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { type CaveatOptions, reviewed } from '../../../tools/sweep/review.ts';
 import type { HtmlFile } from '../html-file.ts';
 import { painted } from '../run-sweep.ts';
 import { Findings } from './findings.ts';
 import type { Regressions } from './regressions.ts';
 
-export interface ReportFlags {
-  readonly strict?: boolean;
+export interface ReportFlags extends CaveatOptions {
   readonly json?: boolean;
   readonly junit?: string;
   /** The file of saved counterexamples. */
@@ -40,8 +41,8 @@ export interface ReportOptions extends ReportFlags {
 
 /** @returns the exit code */
 export async function printReport(given: CampaignSummary, options: ReportOptions): Promise<number> {
-  const summary = options.strict === true ? strictly(given) : given;
-  const { verdict, outcomes, problems, notes, run } = summary;
+  const summary = reviewed(given, given.caveats, options);
+  const { verdict, outcomes, problems, warnings, notes, run } = summary;
   const { json, junit, html, subject, wall, skipsShrinking = false } = options;
   const findings = new Findings(run, subject);
   const writeJunit = (): void => {
@@ -61,7 +62,7 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
   }
   const added = options.savesTo?.add(await findings.unsaved(outcomes)) ?? 0;
   if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
-  for (const { message } of problems) printError(message);
+  for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
   await html?.writeCampaign({ ...summary, ...content, subject, findings: findings.list(outcomes) });
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
@@ -79,6 +80,7 @@ function summaryJson(summary: CampaignSummary, wall: number | undefined): string
     ...run,
     ...(gaps && { properties, notTested: gaps }),
     ...notSimulatedIn(outcomes),
+    ...caveatsMember(summary.caveats),
   });
 }
 
@@ -103,6 +105,7 @@ function printSummary(
   const figures = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
   const saved = outcomes.filter(isSaved).length;
   const others = saved > 0 ? ` and ${count(saved, 'saved counterexample')}` : '';
-  print(`${count(outcomes.length - saved, 'seed')}${others}: ${painted(verdict, counts)} (${figures})`);
+  const headline = `${count(outcomes.length - saved, 'seed')}${others}: ${painted(verdict, counts)} (${figures})`;
+  print(withCaveatCount(headline, summary.caveats));
   print([...facts, ...sections.flatMap(sectionLines)].concat(hint ?? []).join('\n'));
 }

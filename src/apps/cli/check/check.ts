@@ -1,10 +1,11 @@
 // `swarmlab check`: picks the stack check, a campaign or the self-test by the type of the file.
 
+import { printError } from '../../../tools/io/output.ts';
 import { isProject } from '../../../tools/project/load/files.ts';
 import { type CampaignFlags, campaignCommand } from '../campaign/campaign.ts';
 import { type StackFlags, stackCommand, swarmCommand } from './stack.ts';
 
-export type CheckFlags = CampaignFlags & StackFlags;
+export type CheckFlags = Omit<CampaignFlags, 'failOn'> & StackFlags;
 
 /** Whether the command line asks for the check of a stack or swarm, as opposed to a campaign. */
 export function isStackCheck(file: string | undefined, { swarm, composeFile }: StackFlags): boolean {
@@ -20,5 +21,14 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
   if (first === undefined && flags.swarm !== undefined) return await swarmCommand(flags.swarm, flags);
   if (first !== undefined && isStackCheck(file, flags))
     return await stackCommand([first, ...overrides], flags);
-  return await campaignCommand(file, { ...flags, swarm: undefined, name: undefined, envFile: undefined });
+  const failOn = flags.failOn === 'caveat' ? flags.failOn : undefined;
+  if (failOn !== flags.failOn)
+    printError(`warning: --fail-on ${flags.failOn} applies only to stack files and is ignored`);
+  return await campaignCommand(file, {
+    ...flags,
+    failOn,
+    swarm: undefined,
+    name: undefined,
+    envFile: undefined,
+  });
 }

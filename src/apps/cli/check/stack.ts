@@ -19,7 +19,6 @@ import {
   settingsBeside,
   settingsPath,
 } from '../../../tools/project/load/files.ts';
-import type { Severity } from '../../../tools/project/load/finding-names.ts';
 import { locator } from '../../../tools/project/load/locate.ts';
 import { readProject } from '../../../tools/project/load/read-project.ts';
 import { StackRejection } from '../../../tools/project/load/rejection.ts';
@@ -38,15 +37,21 @@ import { fenced, printable } from '../../../tools/stack-check/report/format.ts';
 import { errorJson, reportJson } from '../../../tools/stack-check/report/json.ts';
 import { reportMarkdown } from '../../../tools/stack-check/report/markdown.ts';
 import { findingsSummary, reportText, type TextOptions } from '../../../tools/stack-check/report/text.ts';
-import { type StackResult, verdictOf } from '../../../tools/stack-check/result.ts';
+import {
+  type FailOn,
+  type StackResult,
+  verdictOf,
+  verdictOfCells,
+} from '../../../tools/stack-check/result.ts';
 import { showFinding } from '../../../tools/stack-check/show.ts';
+import { review } from '../../../tools/sweep/review.ts';
 import { HtmlFile, type HtmlFlags } from '../html-file.ts';
 import { type CiFlags, CiReports } from './ci.ts';
 
 export interface StackFlags extends HtmlFlags, CiFlags {
   /** The stack files, if there are several or they are given with `-c`. */
   readonly composeFile?: readonly string[];
-  readonly failOn?: Severity;
+  readonly failOn?: FailOn | undefined;
   /** Whether to accept the findings in `swarmlab.yml`, instead of reporting them. */
   readonly writeBaseline?: boolean;
   readonly property?: readonly string[];
@@ -199,6 +204,11 @@ async function runCheck(
     ci?.write(withFixes, settings);
     if (diff === true && json !== true)
       for (const { original, edited } of edits) printDiff(original, edited, markdown === true);
+    if (flags.failOn === 'caveat') {
+      const options = { failOn: flags.failOn, accept: settings.acceptedCaveats };
+      const { warnings, problems } = review(result.caveats, options, verdictOfCells(result) === 'held');
+      for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
+    }
     return verdictOf(result) === 'held' ? exitCodes.passed : exitCodes.failed;
   } catch (thrown) {
     progress.end();

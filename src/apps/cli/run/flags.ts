@@ -1,8 +1,9 @@
 // The flags of `swarmlab run`.
 
 import type { ReplayFlags } from '../../../tools/run/command-line.ts';
+import type { CaveatOptions } from '../../../tools/sweep/review.ts';
 
-export interface RunFlags extends Omit<ReplayFlags, 'seed'> {
+export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions, 'failOn'> {
   /** Default: that of a plan, or else 1. */
   readonly seed?: string | undefined;
   readonly seeds?: readonly string[];

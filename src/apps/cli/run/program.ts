@@ -8,9 +8,12 @@ import { WorldError } from '../../../simulation/sim/world.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
 import { failureText } from '../../../tools/run/scenario-workload.ts';
 import { problemLines, type ScriptOutcome, scriptOutcome, stopText } from '../../../tools/run/session-run.ts';
+import { caveatsOf } from '../../../tools/sweep/caveats.ts';
 import { rounded } from '../../../tools/sweep/evidence-text.ts';
 import { type Judgement, judge } from '../../../tools/sweep/judge.ts';
 import { outcomeOf, type RunOutcome } from '../../../tools/sweep/outcome.ts';
+import { type Review, reviewed } from '../../../tools/sweep/review.ts';
+import { caveatOptionsOf } from '../caveat-flags.ts';
 import type { RunFlags } from './flags.ts';
 import type { Program } from './programs.ts';
 
@@ -80,24 +83,27 @@ function withoutSwarm({ file, seed, name }: RunRequest, failure: string): Progra
   };
 }
 
-/** @param runs the names of the runs that were to be made */
-export function judgeRuns<O extends RunOutcome>(
+/**
+ * @param runs the names of the runs that were to be made
+ * @throws ScenarioFailure if the verdict depends on a `swarmlab.yml` that has a mistake
+ */
+export async function judgeRuns<O extends RunOutcome>(
+  { file, guesses }: Pick<RunRequest, 'file'> & Pick<Program, 'guesses'>,
   runs: readonly string[],
   outcomes: readonly O[],
-  { faults = 'none' }: RunFlags,
-): Judgement<O> {
-  return judge({ runs, isUnderFaults: parseSchedule('--faults', faults).faults.length > 0 }, outcomes);
+  flags: RunFlags,
+): Promise<Judgement<O> & Review> {
+  const isUnderFaults = parseSchedule('--faults', flags.faults ?? 'none').faults.length > 0;
+  const judgement = judge({ runs, isUnderFaults }, outcomes);
+  const caveats = caveatsOf(judgement, guesses);
+  const options = caveats.length > 0 || flags.failOn !== undefined ? await caveatOptionsOf(file, flags) : {};
+  // Each run has applied `--strict` itself.
+  return reviewed(judgement, caveats, { ...options, strict: false });
 }
 
-/** What stands beside the verdicts: their gaps, and what they assume. */
-export function remarksOn({ problems, notes, properties }: Judgement): readonly string[] {
-  return [
-    ...problems.map(({ message }) => message),
-    ...notes.map(({ message }) => `note: ${message}`),
-    ...properties.flatMap(({ property, assumes, failed }) =>
-      assumes === undefined || failed > 0 ? [] : `note: ${property}: assumes ${assumes}`,
-    ),
-  ];
+/** Why runs that have passed are not enough. */
+export function remarksOn({ problems, warnings }: Review): readonly string[] {
+  return [...warnings, ...problems.map(({ message }) => message)];
 }
 
 /** What the faults of `--faults` have cost the properties that held. */

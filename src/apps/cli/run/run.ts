@@ -19,9 +19,10 @@ import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
 import { outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
 import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
-import { guessLines } from '../../../tools/project/guess-lines.ts';
+import { caveatLines } from '../../../tools/report/caveat-content.ts';
 import type { CheckOptions } from '../../../tools/run/check-test.ts';
-import { notSimulatedLines } from '../../../tools/run/not-simulated.ts';
+import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
+import { caveatsMember } from '../../../tools/sweep/caveats.ts';
 import { reportingFailure } from '../report-failure.ts';
 import type { RunFlags } from './flags.ts';
 import { judgeRuns, outageNotes, type RunRequest, remarksOn, resultJson, runProgram } from './program.ts';
@@ -48,7 +49,6 @@ export function runCommand(path: string | undefined, flags: RunFlags): Promise<n
       throw new ScenarioFailure(
         `--plan: ${file} has ${programs.length} scenarios, but a plan records one: use a file that exports only one`,
       );
-    for (const line of guessLines(programs[0]?.guesses)) printError(line);
     if (seeds !== undefined) return await runSeeds(file, programs, seeds, flags).catch(naming);
     const runAll = (): Promise<number> =>
       withTrace(trace, async (options) => {
@@ -103,7 +103,8 @@ async function runOnce(request: RunRequest, flags: RunFlags, options: CheckOptio
     },
   }).finally(() => progress?.end());
   const wall = performance.now() - start;
-  const judgement = judgeRuns([name], [outcome], flags);
+  const judgement = await judgeRuns({ file, guesses: program.guesses }, [name], [outcome], flags);
+  const { caveats } = judgement;
   const [gap] = judgement.problems;
   const result =
     gap !== undefined && outcome.result.passed
@@ -112,19 +113,31 @@ async function runOnce(request: RunRequest, flags: RunFlags, options: CheckOptio
   const printRemarks = (): void => {
     for (const line of outcome.problems)
       printError(painter(process.stderr)(isScenario ? 'red' : undefined, line));
-    if (outcome.result.passed)
-      for (const line of [...outageNotes(outcome), ...remarksOn(judgement)]) printError(line);
-    for (const line of notSimulatedLines(result)) printError(line);
+    const { passed } = outcome.result;
+    const lines = [
+      passed ? outageNotes(outcome) : [],
+      caveatLines(caveats),
+      passed ? remarksOn(judgement) : [],
+    ];
+    for (const line of lines.flat()) printError(line);
     if (flags.seed !== undefined && flags.seed !== result.seed)
       printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);
   };
+  const headline = (stream: NodeJS.WriteStream): string =>
+    withCaveatCount(outcomeText(program.name, result, wall, painter(stream)), caveats);
   writer.endLine();
   if (hasStory) print('');
   if (!isScenario) printRemarks();
   if (json)
-    print(JSON.stringify({ ...resultJson(file, program, result), wallMilliseconds: Math.round(wall) }));
-  else if (isScenario) print(outcomeText(program.name, result, wall, painter(process.stdout)));
-  else printError(outcomeText(program.name, result, wall, painter(process.stderr)));
+    print(
+      JSON.stringify({
+        ...resultJson(file, program, result),
+        ...caveatsMember(caveats),
+        wallMilliseconds: Math.round(wall),
+      }),
+    );
+  else if (isScenario) print(headline(process.stdout));
+  else printError(headline(process.stderr));
   if (isScenario) printRemarks();
   if (checked === undefined) return result.exitCode;
   const { session, plan } = checked.run;

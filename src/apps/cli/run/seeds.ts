@@ -8,8 +8,11 @@ import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { followOutages, type Outages } from '../../../tools/export/outages.ts';
 import { print, printError } from '../../../tools/io/output.ts';
+import { caveatLines } from '../../../tools/report/caveat-content.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
-import { notSimulatedIn, notSimulatedLines } from '../../../tools/run/not-simulated.ts';
+import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
+import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
+import { caveatsMember } from '../../../tools/sweep/caveats.ts';
 import { hasFailed } from '../../../tools/sweep/outcome.ts';
 import { painted, runSweep } from '../run-sweep.ts';
 import type { RunFlags } from './flags.ts';
@@ -58,7 +61,13 @@ export async function runSeeds(
     { size: () => requests.size },
   );
   const wallMilliseconds = Math.round(wall);
-  const judgement = judgeRuns([...requests.keys()], outcomes, flags);
+  const judgement = await judgeRuns(
+    { file, guesses: programs[0]?.guesses },
+    [...requests.keys()],
+    outcomes,
+    flags,
+  );
+  const { caveats } = judgement;
   // A file can set its own seed, so these are the seeds that ran, not the requested ones.
   const ran = [...new Set(outcomes.map(({ result }) => result.seed))];
   const runs = distinctRuns(outcomes).length;
@@ -71,8 +80,7 @@ export async function runSeeds(
     );
   }
   for (const line of failedCommandLines(outcomes)) printError(line);
-  const notSimulated = notSimulatedIn(outcomes);
-  for (const line of [...remarksOn(judgement), ...notSimulatedLines(notSimulated)]) printError(line);
+  for (const line of [...caveatLines(caveats), ...remarksOn(judgement)]) printError(line);
   const isScenario = programs.some(({ title }) => title !== undefined);
   const outages = distinctRuns(outcomes).flatMap((run) =>
     Array.from(run.outages ?? [], ([property, longest]) => ({
@@ -94,12 +102,17 @@ export async function runSeeds(
     wallMilliseconds,
     verdict: judgement.verdict,
     ...(outages.length > 0 && { outages }),
-    ...notSimulated,
+    ...notSimulatedIn(outcomes),
+    ...caveatsMember(caveats),
   };
   const verdict = painted(judgement.verdict, `${summary.passed} passed, ${failed.length} failed`);
   const counts = `${count(ran.length, 'seed')}${runs === ran.length ? '' : `, ${runs} runs`}`;
   const cost = `${(wallMilliseconds / 1000).toFixed(2)} s wall, ${summary.events} events`;
-  print(flags.json ? JSON.stringify(summary) : `${basename(file)}: ${counts}: ${verdict} (${cost})`);
+  print(
+    flags.json
+      ? JSON.stringify(summary)
+      : withCaveatCount(`${basename(file)}: ${counts}: ${verdict} (${cost})`, caveats),
+  );
   return judgement.verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 

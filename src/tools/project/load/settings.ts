@@ -51,7 +51,17 @@ export interface Settings {
   /** The services for which any downtime in an update is a finding, or all. */
   readonly zeroDowntime?: readonly string[] | true;
   readonly accept: readonly Acceptance[];
+  readonly acceptedCaveats: readonly CaveatAcceptance[];
   readonly survive: readonly string[];
+}
+
+/** An entry under `accept:` for a caveat. */
+export interface CaveatAcceptance {
+  /** Its ID. */
+  readonly caveat: string;
+  /** Absent: every subject. */
+  readonly subject?: string;
+  readonly reason: string;
 }
 
 export interface Acceptance {
@@ -77,7 +87,7 @@ interface ImageYaml {
   readonly retries_connections?: boolean;
 }
 
-interface AcceptanceYaml extends Partial<Acceptance> {
+interface AcceptanceYaml extends Partial<Acceptance>, Partial<CaveatAcceptance> {
   /** The released name of `finding`. */
   readonly weakness?: Acceptance['finding'];
 }
@@ -181,6 +191,8 @@ const check = options<SettingsYaml>({
     options<AcceptanceYaml>({
       finding: findingName,
       weakness: findingName,
+      caveat: text,
+      subject: text,
       service: text,
       severity: oneOf('warning', 'error'),
       reason: text,
@@ -196,6 +208,7 @@ export const noSettings: Settings = {
   labels: new Map(),
   properties: [],
   accept: [],
+  acceptedCaveats: [],
   survive: [],
 };
 
@@ -257,6 +270,9 @@ function assertSettings(yaml: unknown, file: string): asserts yaml is SettingsYa
 function settingsFrom(yaml: SettingsYaml, file: string): Settings {
   const { images = {}, properties = [], promises = [], accept = [], survive = [], needs, ...rest } = yaml;
   const { roles: roleByService = {}, storage = {}, labels = {}, zero_downtime: zeroDowntime, ...size } = rest;
+  const entries = accept.map((entry, i) =>
+    (entry.caveat === undefined ? acceptanceOf : caveatAcceptanceOf)(`${file}.accept[${i}]`, entry),
+  );
   return {
     ...size,
     ...(needs && {
@@ -272,9 +288,24 @@ function settingsFrom(yaml: SettingsYaml, file: string): Settings {
       Object.entries(images).map(([name, image]) => [name, imageSettingsOf(`${file}.images.${name}`, image)]),
     ),
     properties: [...properties, ...promises],
-    accept: accept.map((entry, i) => acceptanceOf(`${file}.accept[${i}]`, entry)),
+    accept: entries.filter((entry) => 'finding' in entry),
+    acceptedCaveats: entries.filter((entry) => 'caveat' in entry),
     survive,
   };
+}
+
+/** @throws ScenarioFailure if the entry lacks its ID or its reason, or has a key of a finding */
+export function caveatAcceptanceOf(place: string, entry: AcceptanceYaml): CaveatAcceptance {
+  const { caveat, subject, reason = '', ...others } = entry;
+  const [other] = Object.keys(others);
+  if (caveat === undefined) throw new ScenarioFailure(`${place} needs a caveat: the ID in the report`);
+  if (other !== undefined)
+    throw new ScenarioFailure(
+      `${place} accepts a caveat, which has no ${other}: give caveat, subject and reason`,
+    );
+  if (reason.trim() === '')
+    throw new ScenarioFailure(`${place} needs a reason: say why the caveat is acceptable`);
+  return { caveat, ...(subject !== undefined && { subject }), reason };
 }
 
 function acceptanceOf(place: string, entry: AcceptanceYaml): Acceptance {
@@ -282,6 +313,8 @@ function acceptanceOf(place: string, entry: AcceptanceYaml): Acceptance {
   const { service, severity, reason } = entry;
   if (finding === undefined)
     throw new ScenarioFailure(`${place} needs a finding: the name in parentheses in the report`);
+  if (entry.subject !== undefined)
+    throw new ScenarioFailure(`${place} accepts a finding, which has no subject: write service`);
   if (reason === undefined)
     throw new ScenarioFailure(`${place} needs a reason: say why the finding is acceptable`);
   return {

@@ -119,18 +119,23 @@ export function routingAssumptions(services: readonly StackService[]): readonly 
     );
     return texts.length === 0 ? [] : `${name} needs ${texts.join(', ')}`;
   });
+  const guess =
+    (id: string) =>
+    (text: string): Assumption => ({ id, about: 'route', text, isCondition: false });
   return [
-    ...groupsOf(byName, (each) => [each.proxy, each.byName]).map(
-      (alike) =>
-        `${alike[0].proxy} reaches ${listOf(
-          alike.map(({ name }) => name),
-          6,
-        )} by service name: ${alike[0].byName}`,
-    ),
-    ...groupsOf(needs, (text) => Math.floor(needs.indexOf(text) / needsInLine)).map((some) =>
-      some.join('; '),
-    ),
-  ].map((text) => ({ about: 'route', text, isCondition: false }));
+    ...groupsOf(byName, (each) => [each.proxy, each.byName])
+      .map(
+        (alike) =>
+          `${alike[0].proxy} reaches ${listOf(
+            alike.map(({ name }) => name),
+            6,
+          )} by service name: ${alike[0].byName}`,
+      )
+      .map(guess('proxy-by-name')),
+    ...groupsOf(needs, (text) => Math.floor(needs.indexOf(text) / needsInLine))
+      .map((some) => some.join('; '))
+      .map(guess('inferred-needs')),
+  ];
 }
 
 const needsInLine = 3;

@@ -1,9 +1,9 @@
 // The content of a report, which each format lays out in its own way.
 
 import { count, listOf } from '../../../lab/base/wording.ts';
-import { guessesTitle } from '../../project/guess-lines.ts';
 import type { Acceptance } from '../../project/load/settings.ts';
 import type { StackService } from '../../project/services/services.ts';
+import { caveatCount, caveatHeadings, caveatTexts } from '../../sweep/caveat-text.ts';
 import { occurrences } from '../finding.ts';
 import {
   type Cell,
@@ -11,12 +11,13 @@ import {
   type StackResult,
   type TrialGroup,
   verdictOf,
+  verdictOfCells,
   wasJudged,
 } from '../result.ts';
 
 /** The verdict in one sentence, and what was simulated in another. */
 export function headline(result: StackResult): readonly [string, string] {
-  const { stack, managers, workers, tried, weaknesses, accepted, assumptions, cells } = result;
+  const { stack, managers, workers, tried, weaknesses, accepted, cells } = result;
   const number = (verdict: Cell['verdict']): number =>
     shownCells(result).filter((cell) => cell.verdict === verdict).length;
   const untested = result.services.filter(({ name }) =>
@@ -27,30 +28,36 @@ export function headline(result: StackResult): readonly [string, string] {
   const errors = weaknesses.filter(({ severity }) => severity === 'error').length;
   const warnings = weaknesses.length - errors;
   const aboutData = weaknesses.filter(({ promise }) => promise === 'data').length;
-  const caveats = [
+  const limits = [
     warnings > 0 &&
       `with ${count(warnings, 'warning')}${aboutData === 0 ? '' : ` (${aboutData} about lost or split data)`}`,
     accepted.length > 0 && count(accepted.length, 'accepted finding'),
-    assumptions.some(({ isCondition }) => isCondition) && 'on the conditions below',
+    caveatTexts(result.caveats, 'condition').length > 0 && 'on the conditions below',
     excused > 0 && `${count(excused, 'check')} accepted as not tested`,
     untested.length > 0 && `without ${listOf(untested.map(({ name }) => name))}`,
     cells.every(({ requests }) => requests === undefined) &&
       'by replica counts only: no service gets requests',
-  ].filter((caveat) => caveat !== false);
+  ].filter((limit) => limit !== false);
+  const caveats = caveatCount(result.caveats);
   const verdicts = {
     violated: `failed with ${count(weaknesses.length, 'finding')}`,
-    held: ['passed', ...caveats].join(', '),
+    held: ['passed', ...limits].join(', '),
     'not tested':
-      missing.length === 0
-        ? 'not tested, because no service keeps running'
-        : `incomplete, because ${count(missing.length, 'check')} could not be run`,
+      verdictOfCells(result) === 'held'
+        ? 'incomplete, because not every caveat is accepted'
+        : missing.length === 0
+          ? 'not tested, because no service keeps running'
+          : `incomplete, because ${count(missing.length, 'check')} could not be run`,
   };
   return [
     `${stack}: ${verdicts[verdictOf(result)]}.`,
     `Simulated ${count(tried, 'failure')} on ${count(managers, 'manager')} and ${count(workers, 'worker')}. ` +
       `Checks: ${number('held')} held, ${number('violated')} violated, ${number('not tested')} not tested` +
       `${number('not applicable') > 0 ? `, ${number('not applicable')} not applicable` : ''}.` +
-      (weaknesses.length === 0 ? '' : ` Findings: ${count(errors, 'error')}, ${count(warnings, 'warning')}.`),
+      (weaknesses.length === 0
+        ? ''
+        : ` Findings: ${count(errors, 'error')}, ${count(warnings, 'warning')}.`) +
+      (caveats === undefined ? '' : ` It has ${caveats}.`),
   ];
 }
 
@@ -144,15 +151,13 @@ export interface Section {
 
 /** The sections after the table. Empty ones are left out. */
 export function sections(result: StackResult): readonly Section[] {
-  const { services, facts, accepted, assumptions, assumed, made } = result;
-  const assumptionTexts = (isCondition: boolean) =>
-    assumptions.filter((each) => each.isCondition === isCondition).map(({ text }) => text);
+  const { services, facts, accepted, caveats, made } = result;
   const reasons = (verdict: Cell['verdict']): readonly string[] =>
     unjudged(result.cells.filter((cell) => cell.verdict === verdict)).map(
       ({ what, why }) => `${what}: ${why}`,
     );
   const all: readonly Section[] = [
-    { title: 'This result holds only if', lines: assumptionTexts(true) },
+    { title: caveatHeadings.condition, lines: caveatTexts(caveats, 'condition') },
     { title: 'Not tested', lines: reasons('not tested') },
     { title: 'Not applicable', lines: reasons('not applicable'), isBackground: true },
     {
@@ -168,19 +173,7 @@ export function sections(result: StackResult): readonly Section[] {
         ([text, same]) => `${same.map(({ name }) => name).join(', ')}: ${text}`,
       ),
     },
-    {
-      title: guessesTitle,
-      lines: [
-        ...assumptionTexts(false),
-        ...grouped(assumed, ({ what }) => what).map(
-          ([what, same]) =>
-            `${what}: ${listOf(
-              same.map(({ image }) => image),
-              8,
-            )}`,
-        ),
-      ],
-    },
+    { title: caveatHeadings.guess, lines: caveatTexts(caveats, 'guess') },
   ];
   return all.filter(({ lines }) => lines.length > 0);
 }

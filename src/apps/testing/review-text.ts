@@ -1,0 +1,19 @@
+// The caveats of a test, in the error that fails it or beside its pass.
+
+import { printErrorOnce } from '../../tools/io/output.ts';
+import { caveatLines } from '../../tools/report/caveat-content.ts';
+import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
+import type { Review } from '../../tools/sweep/review.ts';
+
+/** @param remedy follows the problems */
+export function problemsText({ problems, caveats, warnings }: Review, remedy = ''): string {
+  const messages = problems.map(({ message }) => (message.includes('\n') ? message : `${message}.`));
+  return [messages.join('\n') + remedy, ...caveatLines(caveats), ...warnings].join('\n');
+}
+
+/** Tests often share their caveats, so the same text is printed once. */
+export function printCaveats(title: string, { caveats, warnings }: Review): void {
+  const lines = [...caveatLines(caveats), ...warnings];
+  if (lines.length > 0)
+    printErrorOnce([withCaveatCount(`swarmlab: ${title}: passed`, caveats), ...lines].join('\n'));
+}

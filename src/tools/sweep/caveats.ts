@@ -1,0 +1,92 @@
+// Caveats: what a verdict rests on, and what no run has shown. Every front end makes them here.
+
+import { groupsOf } from '../../lab/base/groups.ts';
+import { listOf } from '../../lab/base/wording.ts';
+import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
+import type { Assumption } from '../project/assumptions.ts';
+import { notSimulatedIn, notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
+import type { Gap, PropertyEvidence } from './judge.ts';
+
+/** Part of the JSON of every command, so the keys are fixed. */
+export interface Caveat {
+  /** Such as `startup-time`. Users write it under `accept:`, so it never changes. */
+  readonly id: string;
+  /** A `condition` is a guess without which a pass would be a failure. */
+  readonly kind: 'condition' | 'guess' | 'not simulated' | 'not tested';
+  /** The service, machine, program or property that it is about. Absent if it is about no single one. */
+  readonly subject?: string;
+  /** The properties whose verdict rests on it. Absent if all may. */
+  readonly properties?: readonly string[];
+  /** One sentence without a full stop. */
+  readonly text: string;
+  /** Absent if nothing helps, or the text says what does. */
+  readonly remedy?: string;
+  /** The reason of the entry under `accept:` that lists it. */
+  readonly accepted?: string;
+}
+
+export interface WithCaveats {
+  /** Absent if there is none. */
+  readonly caveats?: readonly Caveat[];
+}
+
+/** A member for JSON. */
+export function caveatsMember(caveats: readonly Caveat[]): WithCaveats {
+  return caveats.length === 0 ? {} : { caveats };
+}
+
+/** The part of a judgement from which caveats arise. */
+export interface Evidence {
+  readonly outcomes: readonly WithNotSimulated[];
+  readonly properties: readonly (Pick<PropertyEvidence, 'property' | 'assumes'> & {
+    readonly failed?: number;
+  })[];
+  readonly notes: readonly Gap[];
+}
+
+/** @param guesses those about the project, if the runs have one */
+export function caveatsOf(
+  { outcomes, properties, notes }: Evidence,
+  guesses: readonly Assumption[] = [],
+): readonly Caveat[] {
+  const { notSimulated = [] } = notSimulatedIn(outcomes);
+  return [
+    ...guesses.map(caveatOfGuess),
+    ...notSimulated.map(caveatOfEntry),
+    ...balancerCaveats(properties),
+    ...notes.map((gap) => caveatOfGap(gap, properties)),
+  ];
+}
+
+export function caveatOfGuess({ id, subject, text, isCondition }: Assumption): Caveat {
+  return { id, kind: isCondition ? 'condition' : 'guess', ...(subject !== undefined && { subject }), text };
+}
+
+function caveatOfEntry({ remedy, ...entry }: NotSimulatedEntry): Caveat {
+  const { kind, subject, id = `unsimulated-${kind.replace(' ', '-')}` } = entry;
+  return {
+    id,
+    kind: 'not simulated',
+    ...(subject !== undefined && { subject }),
+    text: notSimulatedText(entry),
+    ...(remedy !== undefined && { remedy }),
+  };
+}
+
+/** An ideal load balancer is all that a property can assume. One that has failed in spite of it needs no caveat. */
+function balancerCaveats(evidence: Evidence['properties']): readonly Caveat[] {
+  const assuming = evidence.filter(({ assumes, failed = 0 }) => assumes !== undefined && failed === 0);
+  return groupsOf(assuming, ({ assumes }) => assumes).map((alike) => {
+    const properties = alike.map(({ property }) => property);
+    const text = `${listOf(properties, 3)}: assumes ${alike[0].assumes}`;
+    return { id: 'ideal-load-balancer', kind: 'not simulated', properties, text };
+  });
+}
+
+function caveatOfGap(
+  { id = 'not-exposed', subject, message }: Gap,
+  evidence: Evidence['properties'],
+): Caveat {
+  const isProperty = evidence.some(({ property }) => property === subject);
+  return { id, kind: 'not tested', subject, ...(isProperty && { properties: [subject] }), text: message };
+}

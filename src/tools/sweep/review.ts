@@ -1,0 +1,94 @@
+// What `--strict`, `--fail-on caveat` and the entries under `accept:` make of the caveats of a verdict.
+
+import { count } from '../../lab/base/wording.ts';
+import type { CaveatAcceptance } from '../project/load/settings.ts';
+import { notSimulatedIn, strictProblem } from '../run/not-simulated.ts';
+import type { Caveat } from './caveats.ts';
+import type { Gap, Judgement } from './judge.ts';
+
+export interface CaveatOptions {
+  /** Fails if the workload has asked for something that is not simulated. Default: false. */
+  readonly strict?: boolean | undefined;
+  /** `caveat` also fails for every caveat that is not accepted. */
+  readonly failOn?: 'caveat' | undefined;
+  /** The caveats that are accepted, besides those under `accept:` in `swarmlab.yml`. */
+  readonly accept?: readonly CaveatAcceptance[] | undefined;
+}
+
+export interface Review {
+  /** Those that are accepted have their reason. */
+  readonly caveats: readonly Caveat[];
+  /** Why a result that would pass does not. */
+  readonly problems: readonly Gap[];
+  /** One for each entry that accepts nothing. */
+  readonly warnings: readonly string[];
+}
+
+/** @param hasPassed false if the result fails anyway. Its runs may have ended early, so its caveats are not all known */
+export function review(
+  given: readonly Caveat[],
+  { failOn, accept = [] }: CaveatOptions,
+  hasPassed: boolean,
+): Review {
+  const caveats = given.map((caveat) => {
+    const entry = accept.find((each) => accepts(each, caveat));
+    return entry === undefined ? caveat : { ...caveat, accepted: entry.reason };
+  });
+  if (failOn !== 'caveat' || !hasPassed) return { caveats, problems: [], warnings: [] };
+  const open = openCaveats(caveats);
+  return {
+    caveats,
+    problems: open.length === 0 ? [] : [{ subject: 'every caveat is accepted', message: pasteText(open) }],
+    warnings: accept
+      .filter((entry) => !caveats.some((caveat) => accepts(entry, caveat)))
+      .map((entry) => `warning: { ${keysText(entry)} } under accept: no longer applies to this test`),
+  };
+}
+
+/** The judgement with its caveats. It does not pass if the options allow none of them. */
+export function reviewed<J extends Judgement>(
+  judgement: J,
+  caveats: readonly Caveat[],
+  options: CaveatOptions,
+): J & Review {
+  const message = options.strict === true ? strictProblem(notSimulatedIn(judgement.outcomes)) : undefined;
+  const result = review(caveats, options, judgement.verdict === 'held');
+  const added = [
+    ...(message === undefined ? [] : [{ subject: 'everything is simulated', message }]),
+    ...result.problems,
+  ];
+  return {
+    ...judgement,
+    ...result,
+    verdict: judgement.verdict === 'held' && added.length > 0 ? 'not tested' : judgement.verdict,
+    problems: [...judgement.problems, ...added],
+  };
+}
+
+export function openCaveats(caveats: readonly Caveat[] = []): readonly Caveat[] {
+  return caveats.filter(({ accepted }) => accepted === undefined);
+}
+
+function accepts({ caveat, subject }: CaveatAcceptance, given: Caveat): boolean {
+  return caveat === given.id && (subject === undefined || subject === given.subject);
+}
+
+/** The reasons are left empty, so that pasting alone accepts nothing. */
+function pasteText(open: readonly Caveat[]): string {
+  const entries = open.map(({ id, subject }) => `  - { ${keysText({ caveat: id, subject })}, reason: "" }`);
+  return [
+    `${count(open.length, 'caveat')} ${open.length === 1 ? 'is' : 'are'} not accepted. Remove each cause, or add these lines to swarmlab.yml, with your reasons:`,
+    'accept:',
+    ...new Set(entries),
+  ].join('\n');
+}
+
+function keysText({
+  caveat,
+  subject,
+}: {
+  readonly caveat: string;
+  readonly subject?: string | undefined;
+}): string {
+  return `caveat: ${caveat}${subject === undefined ? '' : `, subject: ${JSON.stringify(subject)}`}`;
+}
