@@ -151,6 +151,10 @@ const campaign = program
   .addOption(propertyOption())
   .addOption(strictOption())
   .addOption(failOnOption())
+  .option(
+    '--verbose',
+    'also print every property, the faults by machine and kind, and those that were not tried',
+  )
   .action(async (file: string | undefined, flags: CampaignFlags, command: Command) => {
     const given = programOf(command, args);
     if (given !== undefined) {
@@ -163,7 +167,7 @@ const campaign = program
   });
 addSweepOptions(addReportOptions(addFaultOptions(addSeedOptions(campaign)), campaignJson));
 addProgramOptions(addStackOptions(campaign));
-addCampaignMerge(campaign, '--strict', '--fail-on', '--regressions');
+addCampaignMerge(campaign, '--strict', '--fail-on', '--verbose', '--regressions');
 
 const selfTest = program
   .command('self-test')
@@ -200,6 +204,7 @@ addReportOptions(
       'the lowest severity that fails the check of a stack file; without the flag, warning. caveat also fails for each caveat that accept: does not list',
     ).choices(['caveat', 'warning', 'error']),
   )
+  .option('--verbose', 'print the whole report, however long it gets')
   .optionsGroup(checkSections.stack)
   .option('-c, --compose-file <file>', 'a stack file, as for docker stack deploy; repeatable', collect)
   .option('--name <stack>', 'the name of the stack (default: from the name of the file or its folder)')
@@ -219,7 +224,6 @@ addReportOptions(
   .addOption(new FlagAlias('--mended <file>', 'fixed'))
   .option('--diff', 'end the report with all fixes as a unified diff')
   .option('--markdown', 'print the report as Markdown')
-  .option('--verbose', 'print every finding and assumption in full, however long the report gets')
   .option('--sarif <file>', 'write a SARIF report, for code scanning')
   .option('--annotations', 'also print the findings as annotations for GitHub Actions')
   .option('--write-baseline', 'add the current findings to accept: in swarmlab.yml')
@@ -246,7 +250,7 @@ addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
     await judged(() => checkCommand(file, flags));
   },
 );
-addCampaignMerge(check, '--fail-on', '--regressions');
+addCampaignMerge(check, '--fail-on', '--verbose', '--regressions');
 
 const tolerance = program
   .command('tolerance')

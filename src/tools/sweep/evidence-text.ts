@@ -2,6 +2,7 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
+import { limitsOutages } from '../../lab/properties/result.ts';
 import { parseSchedule, timeText } from '../../lab/session/faults/schedule.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
@@ -21,6 +22,7 @@ export function evidenceText(evidence: PropertyEvidence, noun = 'seed'): string 
 export function observedText(evidence: PropertyEvidence, noun = 'seed'): string {
   const { operator, verdict, wasTrue, held, failed, notJudged, exposed } = evidence;
   if (operator === 'sometimes') return wasTrue ? 'reached' : 'never reached';
+  const margin = marginOf(evidence);
   const lacksEvidence = verdict === 'not tested' && failed + notJudged === 0;
   const counts = Object.entries({
     failed,
@@ -33,7 +35,16 @@ export function observedText(evidence: PropertyEvidence, noun = 'seed'): string 
     counts.join(', '),
     exposed === undefined ? 'exposure not recorded' : `exposed in ${exposed || 'none'}`,
     ...outageTexts(evidence, noun),
+    ...(margin === undefined ? [] : [`margin ${rounded(margin)}`]),
   ].join('; ');
+}
+
+/** By how much the longest outage of a property that held has stayed below its limit. Undefined without either. */
+export function marginOf(evidence: PropertyEvidence): number | undefined {
+  const { verdict, within, recovery } = evidence;
+  const hasMargin =
+    verdict === 'held' && limitsOutages(evidence) && recovery !== undefined && recovery.longest < within;
+  return hasMargin ? within - recovery.longest : undefined;
 }
 
 function outageTexts(

@@ -8,7 +8,11 @@ import { junitText } from '../../../tools/campaign/junit.ts';
 import { isSaved } from '../../../tools/campaign/outcome.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
-import { type CampaignContent, campaignContent } from '../../../tools/report/campaign-content.ts';
+import {
+  type CampaignContent,
+  campaignContent,
+  type ReplayOf,
+} from '../../../tools/report/campaign-content.ts';
 import { sectionLines } from '../../../tools/report/text.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
@@ -22,6 +26,7 @@ import type { Regressions } from './regressions.ts';
 
 export interface ReportFlags extends CaveatOptions {
   readonly json?: boolean;
+  readonly verbose?: boolean;
   readonly junit?: string;
   /** The file of saved counterexamples. */
   readonly regressions?: string;
@@ -52,19 +57,31 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
   writeJunit();
   // Shrinking can change the cause, so these commands have all the faults of their seeds.
   const content = campaignContent(summary, findings.replayOf);
+  const printed = options.verbose === true ? content : briefContent(summary, findings.replayOf);
   if (json === true) {
     print(summaryJson(summary, wall));
     for (const { message } of notes) printError(`note: ${message}`);
   } else if (outcomes.length > 0) {
     await findings.print(outcomes, skipsShrinking);
     writeJunit();
-    printSummary(summary, content, wall);
+    printSummary(summary, printed, wall);
   }
   const added = options.savesTo?.add(await findings.unsaved(outcomes)) ?? 0;
   if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
   for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
   await html?.writeCampaign({ ...summary, ...content, subject, findings: findings.list(outcomes) });
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
+}
+
+const moreHint =
+  'A campaign is a sample: --verbose and --html show which faults it has tried, and which not.';
+
+/** A pass ends with one hint, and so does not mention `--export`. */
+function briefContent(summary: CampaignSummary, replayOf: ReplayOf): CampaignContent {
+  const content = campaignContent(summary, replayOf, true);
+  return summary.verdict === 'violated' || summary.gaps === undefined
+    ? content
+    : { ...content, hint: moreHint };
 }
 
 function summaryJson(summary: CampaignSummary, wall: number | undefined): string {
