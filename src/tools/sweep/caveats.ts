@@ -84,9 +84,15 @@ function balancerCaveats(evidence: Evidence['properties']): readonly Caveat[] {
 }
 
 function caveatOfGap(
-  { id = 'not-exposed', subject, message }: Gap,
+  { id = 'not-exposed', subject, message, properties }: Gap,
   evidence: Evidence['properties'],
 ): Caveat {
   const isProperty = evidence.some(({ property }) => property === subject);
-  return { id, kind: 'not tested', subject, ...(isProperty && { properties: [subject] }), text: message };
+  return {
+    id,
+    kind: 'not tested',
+    subject,
+    ...((properties ?? isProperty) && { properties: properties ?? [subject] }),
+    text: message,
+  };
 }

@@ -36,6 +36,8 @@ export interface SweepPlan {
 export interface Gap {
   /** The ID of its caveat, if it is a note. Default: `not-exposed`. */
   readonly id?: string;
+  /** The properties that it affects, unless its subject is the only one. */
+  readonly properties?: readonly string[];
   /** What it concerns, such as a property or `shard 2/4`: the name of its JUnit test case. */
   readonly subject: string;
   readonly message: string;
