@@ -3,6 +3,7 @@
 
 import { parse, type ScriptNode, type StatementNode, serialize, type WordNode } from 'just-bash';
 import { restoreArrays, withArrayMarks, withoutArrayMarks } from './array-arguments.ts';
+import { correctLines } from './line-numbers.ts';
 
 export type { ScriptNode, StatementNode, WordNode };
 export type PipelineNode = StatementNode['pipelines'][number];
@@ -47,6 +48,7 @@ export function parseBash(text: string): ScriptNode {
   for (;;) {
     try {
       const script = parse(source);
+      correctLines(script, source);
       if (hasArrays) restoreArrays(script, original, parseIfValid);
       if (hasArrays || isGuarded) changeStrings(script, unmarked);
       return script;
