@@ -67,6 +67,7 @@ export function scriptWorkload(
     labCalls: [],
     notes: [
       ...notes.flatMap(([pattern, note]) => (pattern.test(text) ? note : [])),
+      ...(commands.has('git') ? ['the workload has no git repository, as in swarmlab'] : []),
       ...[...audit.files.windowsScripts].map(
         (path) => `the copy of ${path} has LF line endings and no byte order mark, as swarmlab reads it`,
       ),

@@ -56,9 +56,21 @@ test('names the line in a function, a substitution, a trap and a called script',
   ]);
 });
 
+test.each(['x=$(cat \\⏎a \\⏎b)', 'x=`cat \\⏎a`', "echo $'a⏎b'", 'echo \\⏎a'])(
+  'counts the lines of %s',
+  (text) => {
+    const script = [text, 'f() {', text, '  halt', '}', text, 'if reboot; then f; fi'].join('⏎');
+    expect(audit(script).unsafeLines.map((each) => each.text)).toEqual(['if reboot; then f; fi', 'halt']);
+  },
+);
+
 test("hides only those of the operator's variables that could make a line unsafe", () => {
   const text = `rm -f "\${LOG:-a.log}" $MORE; for f in $LIST; do rm "$f"; done; echo $NOTE; docker service update --image "web:$TAG" web`;
   expect(guardLines('a.sh', audit(text))).toContain('hide MORE LOG LIST');
+});
+
+test('hides a variable that the script sets in only one branch, also behind `:?`', () => {
+  expect(guardLines('a.sh', audit(`true && D=out; rm -rf "\${D:?}"/*`))).toContain('hide D');
 });
 
 test('names the path that a variable leads to', () => {

@@ -16,10 +16,14 @@ const buildOptions = `t,tag= f,file= q,quiet build-arg= label= target= platform=
 /** Its arguments are not plain, so that the operator's variables still reach the swarm. */
 export const docker: Rule = (args, context) => {
   const { operands } = safeOptions(args, 'c,context= H,host= v,version help', true);
-  const isGrouped = ['container', 'image', 'builder', 'buildx'].includes(plain(operands[0] ?? ''));
+  const group = plain(operands[0] ?? '');
+  const isBuilder = group === 'builder' || group === 'buildx';
+  const isGrouped = isBuilder || group === 'container' || group === 'image';
   const [first = 'help', ...rest] = operands.slice(Number(isGrouped));
   const command = context.relyOn(first);
   const relied = (): readonly string[] => rest.map((arg) => context.relyOn(arg));
+  // A new builder can be on any host.
+  if (isBuilder && command === 'create') throw unknownCommand(context);
   if (engineCommands.includes(command) || (command === 'context' && rest[0] === 'use')) return;
   // The engine pushes, so this registry is in the swarm.
   if (command === 'push' && /^(?:localhost|127\.0\.0\.1)(?::\d+)?\//.test(relied().at(-1) ?? '')) return;

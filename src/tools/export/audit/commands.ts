@@ -108,9 +108,25 @@ const printf: Rule = ([first = '', second = ''], context) => {
   if (first.startsWith('-v')) assign(context.relyOn(first.slice(2) || second), unknown, context);
 };
 
+/** The workload's PATH lacks git, as swarmlab does. If the script appends the operator's, these commands only read. */
+const git: Rule = (args, context) => {
+  if (!/^(?:(?:rev-parse|describe)\b|branch --show-current$|--version$)/.test(args.join(' ')))
+    throw new Unsafe(
+      `this git command is not known to be safe: run it before the test, or ${onMachine(context)}`,
+    );
+};
+
+/** For a program whose work cannot simply move to a machine. */
+function remedyFor(program: string, context: Context): string {
+  const [first] = context.machines;
+  if (program === 'scp' || program === 'rsync') return `copy with \`ssh ${first} 'cat >FILE' <FILE\``;
+  if (program === 'docker-machine') return `use \`ssh ${first} ...\` or \`export DOCKER_CONTEXT=${first}\``;
+  return onMachine(context);
+}
+
 const rules: ReadonlyMap<string, Rule> = new Map([
   ...[...harmlessBuiltins, ...harmlessTools].map((name) => [name, allow] as const),
-  ...Object.entries({ ...builtins, ...tools }).map(
+  ...Object.entries({ ...builtins, ...tools, git }).map(
     ([name, rule]) => [name, withPlainArguments(rule)] as const,
   ),
   ...Object.entries({ ...launchers, ...standIns, printf }),
@@ -135,5 +151,5 @@ export function checkCommand([first = '', ...args]: readonly string[], context: 
   else if (!isKnown(name)) throw new Unsafe('its command is not known before the script runs: write it out');
   else if (rules.has(program)) throw new Unsafe(`its path bypasses the guards: write \`${program}\``);
   else if (program.includes('/')) shell([name, ...args], context);
-  else if (name !== '') throw new Unsafe(`\`${name}\` is not known to be safe: ${onMachine(context)}`);
+  else if (name !== '') throw new Unsafe(`\`${name}\` is not known to be safe: ${remedyFor(name, context)}`);
 }

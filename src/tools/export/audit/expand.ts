@@ -10,6 +10,9 @@ import {
   anyText,
   anyWords,
   combinations,
+  inherited,
+  inheritedIn,
+  isExact,
   isKnown,
   itemsOf,
   plain,
@@ -121,7 +124,7 @@ function expandParameter({ parameter, operation }: PartOf<'ParameterExpansion'>,
       return union([''], expandText(operation.word, context));
     case 'ErrorIfUnset':
       checkInside(operation, context);
-      return values;
+      return operation.checkEmpty ? withoutEmpty(values) : values;
     case 'Length':
       return [anyName];
     case 'PatternRemoval':
@@ -136,12 +139,22 @@ function expandParameter({ parameter, operation }: PartOf<'ParameterExpansion'>,
   }
 }
 
-/** Knows the usual ways to take a path apart. */
+/** An empty value may come from the operator's environment, so the others then depend on its variables. */
+function withoutEmpty(values: Values): Values {
+  const marks = [...new Set(values.flatMap(inheritedIn))].map(inherited).join('');
+  const others = values.map(plain).filter((value) => value !== '');
+  return others.length > 0 ? others.map((value) => value + marks) : values;
+}
+
+/** Knows the usual ways to take a path or an option apart. */
 function withoutPattern(text: string, side: string, isGreedy: boolean, pattern: string): string {
   if (!isKnown(text)) return anyText;
-  if (side === 'prefix') return isGreedy && pattern === '*/' ? text.replace(/.*\//s, '') : anyText;
-  if (!isGreedy && pattern === '/*') return text.replace(/\/[^/]*$/, '');
-  if (!/^[\w./-]+$/.test(pattern)) return anyText;
+  if (side === 'prefix' && isGreedy && pattern === '*/') return text.replace(/.*\//s, '');
+  if (side === 'suffix' && !isGreedy && pattern === '/*') return text.replace(/\/[^/]*$/, '');
+  if (side === 'prefix' && !isExact(text)) return anyText;
+  if (side === 'prefix' && !isGreedy && pattern === '*=') return text.replace(/^.*?=/s, '');
+  if (!/^[\w./=-]+$/.test(pattern)) return anyText;
+  if (side === 'prefix') return text.startsWith(pattern) ? text.slice(pattern.length) : text;
   return text.endsWith(pattern) ? text.slice(0, -pattern.length) : text;
 }
 

@@ -6,6 +6,7 @@ import { FileSystemError, type FileTree } from '../../../lab/bash/files.ts';
 import { type Context, onMachine, Unsafe } from './context.ts';
 import {
   anyName,
+  homeFolder,
   isWithin,
   ownProcess,
   plain,
@@ -13,6 +14,7 @@ import {
   scratchFolder,
   shown,
   startFolder,
+  temporaryFolder,
 } from './values.ts';
 
 const wildcard = new RegExp(`[*?[(${anyName}${ownProcess}].*`, 's');
@@ -42,7 +44,9 @@ export class ScratchFiles {
 
   /** Whether `cd` cannot fail. */
   isFolder(path: string): boolean {
-    return this.#kindOf(path) === 'folder' && this.#writesTo(path).length === 0;
+    const isThere =
+      [scratchFolder, homeFolder, temporaryFolder].includes(path) || this.#kindOf(path) === 'folder';
+    return isThere && this.#writesTo(path).length === 0;
   }
 
   /** @param text the new content; empty for a removal */

@@ -1,7 +1,7 @@
 // What a command substitution prints, for the commands with which scripts make paths and read their settings.
 
 import type { Context } from './context.ts';
-import { pathsOf } from './files.ts';
+import { includeNamed, pathsOf } from './files.ts';
 import { anyName, anyText, isKnown, ownProcess, temporaryFolder, unknown, type Values } from './values.ts';
 
 /** The name of a service has neither dots nor slashes. */
@@ -24,19 +24,20 @@ export function outputOf([name, ...args]: readonly string[], context: Context): 
     case 'readlink':
     case 'realpath':
       return isOnePath && (name === 'realpath' || args.length > 1)
-        ? pathsOf(first, context).map((path) => path ?? anyText)
+        ? [...pathsOf(first, context).map((path) => path ?? anyText), ...unlessPlaced(first, context)]
         : unknown;
-    case 'mktemp':
+    case 'mktemp': {
       if (args.some((arg) => /^-\w*p|^--tmpdir=/.test(arg))) return unknown;
-      return [
-        first === '' || args.some((arg) => /^-\w*t|^--tmpdir/.test(arg))
-          ? `${temporaryFolder}/${anyName}`
-          : first.replace(/X{3,}/, anyName),
-      ];
+      const isTemporary = first === '' || args.some((arg) => /^-\w*t|^--tmpdir/.test(arg));
+      const template = `${isTemporary ? `${temporaryFolder}/` : ''}${first || 'XXX'}`;
+      // macOS also takes a template without XXX.
+      if (!/X{3}[^X/]*$/.test(template)) return ['', `${template}${anyName}`];
+      return [template.replace(/X{3,}(?=[^X/]*$)/, anyName), ...unlessPlaced(template, context)];
+    }
     case 'date':
-      return args.some((arg) => /^\+(?:[\w:-]|%[YymdHMSsFTN])(?:[\w:.-]|%[YymdHMSsFTN])*$/.test(arg))
-        ? [anyName]
-        : unknown;
+      if (!args.some((arg) => /^\+(?:[\w:-]|%[YymdHMSsFTN])(?:[\w:.-]|%[YymdHMSsFTN])*$/.test(arg)))
+        return unknown;
+      return args.every((arg) => /^\+|^-u$|^--utc$/.test(arg)) ? [anyName] : [anyName, ''];
     case 'hostname':
     case 'whoami':
       return args.every((arg) => name === 'hostname' && arg === '-s') ? [anyName] : unknown;
@@ -51,6 +52,16 @@ export function outputOf([name, ...args]: readonly string[], context: Context): 
   }
 }
 
+/** A tool fails, and prints nothing, if the folder of its path is missing. */
+function unlessPlaced(path: string, context: Context): Values {
+  const folder = path.replace(/[^/]*\/*$/, '');
+  includeNamed(folder, context);
+  const isPlaced = pathsOf(folder, context).every(
+    (each) => each !== undefined && context.files.isFolder(each),
+  );
+  return path !== '' && (folder === '' || isPlaced) ? [] : [''];
+}
+
 /** Whether a command only selects or joins lines, or strips their comments and spaces. */
 function keepsSettings([name, ...args]: readonly string[]): boolean {
   if (name === 'xargs') return args.every((arg) => /^-|^\\n$|\.env/.test(arg));
@@ -58,18 +69,29 @@ function keepsSettings([name, ...args]: readonly string[]): boolean {
   return name === 'cat' || name === 'grep' || name === 'egrep' || (name === 'tr' && args[0] === '-d');
 }
 
-/** For a pipeline such as `grep -v '^#' .env | xargs`: the names in the file. Undefined for any other pipeline. */
+/** The texts that a command may read. One is undefined if it is not known. */
+function inputsOf(
+  [name = '', ...args]: readonly string[],
+  context: Context,
+): readonly (readonly string[] | undefined)[] {
+  const files = args.filter((arg) => !arg.startsWith('-')).slice(/grep|sed/.test(name) ? 1 : 0);
+  if (files.length === 0) return [undefined];
+  return files
+    .flatMap((file) => (file === '' ? [] : pathsOf(file, context)))
+    .map((path) => context.files.textsOf(path));
+}
+
+/**
+ * For a pipeline such as `grep -v '^#' .env | xargs`: the names in the file. Undefined for any other pipeline.
+ * @param stages for each command, the lists of arguments that it may have
+ */
 export function settingsFrom(
-  pipeline: readonly (readonly string[])[],
+  stages: readonly (readonly (readonly string[])[])[],
   context: Context,
 ): readonly string[] | undefined {
-  const [[, ...args] = []] = pipeline;
-  if (args.length === 0 || !pipeline.every(keepsSettings)) return undefined;
-  const files = args
-    .filter((arg) => !arg.startsWith('-'))
-    .slice(/grep|sed/.test(pipeline[0]?.[0] ?? '') ? 1 : 0);
-  const texts = files.flatMap((file) => pathsOf(file, context)).map((path) => context.files.textsOf(path));
-  if (texts.length === 0 || texts.includes(undefined)) return undefined;
+  if (!stages.flat().every(keepsSettings)) return undefined;
+  const texts = (stages[0] ?? []).flatMap((args) => inputsOf(args, context));
+  if (texts.includes(undefined)) return undefined;
   return [
     ...new Set(
       texts

@@ -84,19 +84,14 @@ function settingsIn({ parts: [part, ...rest] }: WordNode, context: Context): Val
   if (part?.type !== 'CommandSubstitution' || rest.length > 0) return undefined;
   const [pipeline, ...others] = commandsOf(part.body) ?? [];
   if (pipeline === undefined || others.length > 0) return undefined;
-  const lines = pipeline.flatMap((command) => {
+  const stages = pipeline.map((command) => {
     const inputs = command.redirections.flatMap(({ operator, target }) =>
       operator === '<' && target.type === 'Word' ? target : [],
     );
-    return argumentsOf({ ...command, args: [...command.args, ...inputs] }, context);
+    const lines = argumentsOf({ ...command, args: [...command.args, ...inputs] }, context);
+    return lines.map((args) => args.map((arg) => context.relyOn(arg)));
   });
-  const names =
-    lines.length === pipeline.length
-      ? settingsFrom(
-          lines.map((args) => args.map((arg) => context.relyOn(arg))),
-          context,
-        )
-      : undefined;
+  const names = settingsFrom(stages, context);
   context.substitute(part.body);
   return names && [names.map((name) => `${name}=${anyText}`).join(separator)];
 }

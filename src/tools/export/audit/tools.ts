@@ -20,12 +20,15 @@ function touching(table: string): Rule {
   };
 }
 
+/** Unlike a write, it must not have /dev/null as its path. */
+function checkRemoval(path: string, context: Context): void {
+  requireInScratch(path, context);
+  checkWrite(path, context, '');
+}
+
 function removing(table: string): Rule {
   return (args, context) => {
-    for (const path of safeOptions(args, table).operands) {
-      requireInScratch(path, context);
-      checkWrite(path, context, '');
-    }
+    for (const path of safeOptions(args, table).operands) checkRemoval(path, context);
   };
 }
 
@@ -93,7 +96,7 @@ const find: Rule = (args, context) => {
     0,
     args.findIndex((arg) => /^[-(!]/.test(arg)),
   );
-  for (const path of folders.length > 0 ? folders : ['.']) checkWrite(path, context, '');
+  for (const path of folders.length > 0 ? folders : ['.']) checkRemoval(path, context);
 };
 
 /** For a tool with which an operand would set something. */

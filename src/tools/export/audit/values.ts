@@ -57,6 +57,11 @@ export function isKnown(value: string): boolean {
   return !value.includes(anyText) && !value.includes(anyWords);
 }
 
+/** Whether a value stands for one text, also after pathname expansion. */
+export function isExact(value: string): boolean {
+  return !/[\p{Co}*?[(]/u.test(value);
+}
+
 const maxAlternatives = 64;
 const maxLength = 100_000;
 
