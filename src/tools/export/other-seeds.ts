@@ -7,8 +7,11 @@ import { type Prediction, predict } from './prediction.ts';
 /** A long test gets fewer seeds, so that they have about this many events together. */
 const maxEvents = 1_000_000;
 
+/** Until one seed has had the same targets, this many times as many are tried. */
+const persistence = 4;
+
 export interface Variation extends ScheduledTest {
-  /** How many other seeds to try at most. */
+  /** How many other seeds to try. */
   readonly otherSeeds: number;
 }
 
@@ -24,11 +27,13 @@ export async function runsOfOtherSeeds(
 ): Promise<readonly OtherRun[]> {
   const { test, otherSeeds } = variation;
   const { beginning, swarm } = first.checked.run.session;
-  const seeds = Array.from({ length: otherSeeds + 1 }, (_, i) => String(i + 1))
+  const limit = persistence * otherSeeds;
+  const seeds = Array.from({ length: limit + 1 }, (_, i) => String(i + 1))
     .filter((seed) => seed !== beginning.seed)
-    .slice(0, Math.min(otherSeeds, maxEvents / swarm.world.handled));
+    .slice(0, Math.min(limit, maxEvents / swarm.world.handled));
   const runs: OtherRun[] = [];
-  for (const seed of seeds) {
+  for (const [tried, seed] of seeds.entries()) {
+    if (tried >= otherSeeds && runs.length > 0) break;
     const varied = { ...variation, test: { ...test, seed } };
     const other = await predict(varied);
     const { session } = other.checked.run;

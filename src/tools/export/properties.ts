@@ -90,8 +90,10 @@ export function predictionText(
   let text: string = verdict;
   if (outage !== undefined && verdict !== 'not tested') {
     text += `, outage ${outageText(outage)}`;
-    if (otherOutages.length > 0)
-      text += ` (${rangeText([outage, ...otherOutages])} with ${otherOutages.length + 1} seeds)`;
+    text +=
+      otherOutages.length > 0
+        ? ` (${rangeText([outage, ...otherOutages])} with ${otherOutages.length + 1} seeds)`
+        : ' (only 1 seed)';
   }
   return doubt === undefined ? text : `${text}; ${doubt}`;
 }

@@ -23,6 +23,14 @@ test.each([
   expect(script).toMatch(prediction);
 });
 
+test('tries more seeds until one has the same targets, and says if there is no range', async () => {
+  const rare = pinned.replace('nginx', '--replicas $((RANDOM % 16 + 1)) nginx');
+  const faults = 'pause worker1 for 5s';
+  expect((await new Folder().export('a.sh', rare, { faults })).err).toContain('(5.0 s with 2 seeds)');
+  const fixed = pinned.replace('--workers 1', '--workers 1 --seed 1');
+  expect((await new Folder().export('a.sh', fixed)).err).toContain('0.0 s (only 1 seed)');
+});
+
 test.runIf(isFullRun)('the script follows an outage beyond its limit too', async () => {
   const folder = new Folder();
   await folder.export('a.sh', pinned.replace('nginx', '--restart-delay 70s nginx'), { faults: 'kill db' });
