@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
@@ -38,6 +38,7 @@ mkdir -p ~/.docker; echo {} >~/.docker/config.json; docker login -u a -p b || tr
 docker cp web:/a copied || true; echo x >copied
 for i in 1; do sudo docker node update --label-add a=b manager$i; done
 curl -sLo /dev/null localhost:81/a || true
+ssh "$(hostname -I | cut -d' ' -f1)" echo "$(hostname)"
 lab wait until 'docker node ls' --timeout 1m30s
 (trap '' TERM; while sleep 0.01; do : >"late$RANDOM"; done) &\n`;
   const { script } = await folder.export('a.sh', text);
@@ -45,7 +46,7 @@ lab wait until 'docker node ls' --timeout 1m30s
   expect(script).not.toContain('sécret');
   expect(output).toMatch(/read intact sécret\n.*\nConfirmed/s);
   expect(swarm.read('calls')).toMatch(
-    /mock node update --label-add a=b solo\ncurl -q --max-redirs 0 -sLo \/dev\/null solo:81\/a\n/,
+    /mock node update --label-add a=b solo\ncurl -q --max-redirs 0 -sLo \/dev\/null solo:81\/a\nssh root@solo echo solo\n/,
   );
   expect([readFileSync(keep, 'utf8'), swarm.read('home/.docker/config.json')]).toEqual(['intact', 'intact']);
   expect(readdirSync(join(swarm.root, 'tmp'))).toEqual([]);
@@ -64,6 +65,23 @@ test('a sourced file from Windows has the values that were checked', async () =>
   expect(err).not.toContain('not installed');
   expect(swarm.run(script, folder.path).output).toContain('[12]');
   expect(readFileSync(file, 'utf8')).toBe(saved);
+});
+
+test("a write to /dev/stderr does not empty the operator's log", async () => {
+  const [folder, swarm] = [new Folder(), new MockSwarm()];
+  const { script } = await folder.export('a.sh', `${solo}echo one >/dev/stdout; echo two >/dev/stderr`);
+  const log = openSync(folder.write('log', 'earlier\n'), 'a');
+  swarm.run(script, folder.path, ['--yes'], {}, log);
+  closeSync(log);
+  const lines = readFileSync(join(folder.path, 'log'), 'utf8').split('\n');
+  expect(lines).toEqual(expect.arrayContaining(['earlier', 'one', 'two']));
+});
+
+test('a job that gets to the trap of the script does not clean up', async () => {
+  const [folder, swarm] = [new Folder(), new MockSwarm()];
+  const { script } = await folder.export('a.sh', solo);
+  const { output } = swarm.run(script?.replace('  run_test\n', '$&(clean_up 143)\n'), folder.path);
+  expect(output).toMatch(/Confirmed.*\n.* service ls\n$/);
 });
 
 test('confirms nothing on a swarm that lacks the services of the workload', async () => {
@@ -108,6 +126,8 @@ function generatedLines(root: string, pid: number): fc.Arbitrary<string> {
     `${root}/other`,
     `\${GIVEN:-.}`,
     `$(echo ${root}/other)`,
+    `$(mktemp -d missing/XXX)${root}/other`,
+    `$(realpath missing/a)${root}/other`,
   );
   const change = fc.constantFrom(
     'echo x >@',

@@ -51,13 +51,20 @@ esac\n`,
   }
 
   /** The mocks never change, so the script does not wait for them to settle. */
-  run(script: string | undefined, cwd: string, flags = ['--yes'], env: Record<string, string> = {}) {
+  run(
+    script: string | undefined,
+    cwd: string,
+    flags = ['--yes'],
+    env: Record<string, string> = {},
+    output: number | 'pipe' = 'pipe',
+  ) {
     if (script === undefined) throw new Error('the export was refused');
     const { root } = this;
     this.write('out.sh', script.replace(/main "\$@"\n$/, 'settle() { :; }\n$&'));
     const { status, stdout, stderr } = spawnSync('bash', [`${root}/out.sh`, `${root}/swarm.bash`, ...flags], {
       cwd,
       encoding: 'utf8',
+      stdio: ['ignore', output, output],
       env: { PATH: `${root}/bin:${process.env.PATH}`, HOME: `${root}/home`, TMPDIR: `${root}/tmp`, ...env },
     });
     return { status, output: stdout + stderr };

@@ -80,6 +80,8 @@ run_test() {
 # Ends all jobs and waits for the repairs. It runs on every way out.
 clean_up() {
   local id status=$1 what code call
+  # A job that is killed as it starts still has the traps.
+  ((BASHPID == $$)) || return 0
   trap '' INT TERM HUP PIPE
   trap - EXIT
   : >"$dir/stop"

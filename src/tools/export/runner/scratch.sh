@@ -30,11 +30,11 @@ fill_scratch_folder() {
 # The only folder on the workload's PATH.
 fill_bin() {
   local name script
-  local -a paths stand_ins=(lab docker ssh sudo sh)
+  local -a paths stand_ins=(lab docker ssh sudo sh hostname)
   script=$(realpath "$0")
   for name in curl docker-compose rm; do if command -v "$name" >/dev/null; then stand_ins+=("$name"); fi; done
   mapfile -t paths < <(type -P "${allowed[@]}")
-  mkdir "$dir/bin" && ln -s "${paths[@]}" "$dir/bin/" && rm -f "$dir/bin/rm" "$dir/bin/sh" || return
+  mkdir "$dir/bin" && ln -s "${paths[@]}" "$dir/bin/" && rm -f "${stand_ins[@]/#/$dir/bin/}" || return
   for name in "${stand_ins[@]}"; do
     echo "#!$BASH" >"$dir/bin/$name"
     case $name in
@@ -83,6 +83,9 @@ run_workload() {
     export HOME=$dir/scratch/home
     file=$workload_name
   fi
+  # Otherwise `>/dev/stderr` would empty the operator's log.
+  if [[ -f /dev/stdout ]]; then exec > >(cat); fi
+  if [[ -f /dev/stderr ]]; then exec 2> >(cat >&2); fi
   for name in $(compgen -A function); do unset -f "$name"; done
   # Functions come before any PATH that an unsafe line sets.
   if ((${#unsafe_lines[@]} > 0)); then

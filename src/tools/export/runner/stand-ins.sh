@@ -1,4 +1,4 @@
-## The workload's `lab`, `docker`, `ssh`, `curl` and `rm`. They check what is known only at run time.
+## The workload's `lab`, `docker`, `ssh`, `curl`, `hostname` and `rm`. They check what is known only at run time.
 
 # stand_in PROGRAM FOLDER ARGUMENTS...
 stand_in() {
@@ -90,17 +90,31 @@ as_ssh() {
 }
 
 # A machine has the address of its engine, unless that is a socket or a tunnel.
+address_of() {
+  local address=${engine[$1]#*://}
+  address=${address#*@} address=${address%%[:/]*}
+  case $address in '' | localhost | 127.* | '['*) address=$1 ;; esac
+  echo "$address"
+}
+
+# In swarmlab, the workload runs on the first machine.
+as_hostname() {
+  case $* in
+    '' | -[sf] | --short | --fqdn) echo "$first_host" ;;
+    -[iI] | --ip-address | --all-ip-addresses) address_of "$first_host" ;;
+    *) exec hostname "$@" ;;
+  esac
+}
+
 as_curl() {
-  local address url='^(https?://)?[[:alnum:]_.-]+((:[0-9]+)?(/.*)?)$'
+  local url='^(https?://)?[[:alnum:]_.-]+((:[0-9]+)?(/.*)?)$'
   local with_value='^(-[sSfiIkLvN46]*[XdHAuowm]|--(request|data|data-raw|data-binary|json|header|user-agent|user|output|write-out|max-time|connect-timeout|retry|retry-delay|retry-max-time))$'
   local -a args=(-q)
   while (($# > 0)); do
     if [[ -z $has_unsafe_lines && $1 =~ ^(-[sSfiIkvN46]*L|--location) ]]; then args+=(--max-redirs 0); fi
     if [[ $1 =~ $with_value && $# -gt 1 ]]; then args+=("$1" "$2"); shift
     elif [[ $1 != -* && $1 =~ $url ]] && find_host "$1"; then
-      address=${engine[$host]#*://} address=${address#*@} address=${address%%[:/]*}
-      case $address in '' | localhost | 127.* | '['*) address=$host ;; esac
-      args+=("${BASH_REMATCH[1]}$address${BASH_REMATCH[2]}")
+      args+=("${BASH_REMATCH[1]}$(address_of "$host")${BASH_REMATCH[2]}")
     elif [[ $1 == -* || -n $has_unsafe_lines ]]; then args+=("$1")
     else block_workload "curl: $1 is not on a machine of $swarm_file"; fi
     shift
