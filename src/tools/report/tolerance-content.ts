@@ -23,6 +23,7 @@ import { caveatSections } from './caveat-content.ts';
 import { listed, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 import { sectionLines } from './text.ts';
+import { withinLimit } from './tolerance-summary.ts';
 
 /** The report for a terminal. `verbose` adds the sets, the slowest run and the evidence of each property. */
 export function toleranceText(
@@ -30,7 +31,8 @@ export function toleranceText(
   { verbose = false }: { readonly verbose?: boolean } = {},
 ): string {
   const parts = files.flatMap((file) => {
-    const { facts, sections } = fileContent(file);
+    const content = fileContent(file);
+    const { facts, sections } = verbose ? content : withinLimit(content);
     const details = (verbose ? file.properties : []).map(
       (each): Section => ({ heading: each.property, kind: 'runs', items: detailsOf(each, file.search) }),
     );
@@ -52,6 +54,8 @@ export function toleranceHint({ files }: ToleranceReport): string | undefined {
 export interface CauseEntry extends RunEntry {
   /** The one that its command repeats. */
   readonly shown: Breakage;
+  /** Those of the properties that it breaks, with which its lines begin. */
+  readonly names: readonly string[];
 }
 
 export interface FileContent {
@@ -132,6 +136,7 @@ function causeEntry({ sets, breakages }: CauseGroup, search: SearchScope, maxSet
     ],
     command: replay,
     shown,
+    names,
   };
 }
 

@@ -3,6 +3,8 @@
 import { expect, test } from 'vitest';
 import { tolerance, toleranceText } from '../../../src/testing.ts';
 import { namedTogether } from '../../../src/tools/report/property-names.ts';
+import { sectionLines } from '../../../src/tools/report/text.ts';
+import { withinLimit } from '../../../src/tools/report/tolerance-summary.ts';
 import { reportWriter } from './reports.ts';
 
 const { file, check, tolerance: search } = reportWriter();
@@ -56,6 +58,43 @@ test('data that is lost comes first, apart from data that waits for its machine'
   const text = toleranceText(report);
   expect(text).toMatch(/Single points of failure:\n.*: data is lost\n +free keeps its data\n/);
   expect(text.match(/data is lost/g)).toHaveLength(1);
+});
+
+test('a long report keeps every cause, and has one example', () => {
+  const cause = (n: number) => ({
+    title: `cause ${n}`,
+    names: ['a', 'b'],
+    lines: ['a', 'b', 'why'],
+    command: 'run',
+  });
+  const causes = Array.from({ length: 12 }, (_, n) => cause(n));
+  const down = (address: string, hop: string, machine: string) => ({
+    ...{ address, port: 80, entry: address, service: address, route: [] },
+    faults: { state: 'down', at: [{ hop, with: [machine] }] } as const,
+  });
+  const addresses = [
+    down('a:80', 'db1', 'worker1'),
+    down('b:80', 'db2', 'worker2'),
+    down('c:80', 'db3', 'worker1'),
+  ];
+  const linesOf = (items: typeof causes) =>
+    withinLimit({
+      facts: [],
+      causes: items,
+      sections: [
+        { heading: 'Addresses', kind: 'addresses', faults: 'lost', items: addresses },
+        { heading: 'Causes', kind: 'runs', items },
+      ],
+    })
+      .sections.flatMap(sectionLines)
+      .map((line) => line.trim().replace(/ +/g, ' '));
+  expect(linesOf(causes).slice(2, 11)).toEqual([
+    'a:80, c:80 down with worker1 (db1, db3) -',
+    'b:80 down with worker2 (db2) -',
+    ...['Causes:', 'cause 0', 'a; b', 'why', 'run', 'cause 1', 'a; b'],
+  ]);
+  expect(linesOf(causes).at(-2)).toBe('cause 11');
+  expect(linesOf(causes.slice(0, 3)).filter((line) => line === 'run')).toHaveLength(3);
 });
 
 test('a campaign lists its violations by cause', async () => {
