@@ -7,6 +7,7 @@ import { Terminals } from '../../../lab/shell/terminals.ts';
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import { mappingsAt, pairsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { emitYaml } from '../../../simulation/docker/compose/yaml/emit.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import { StackRejection, searchCause } from '../load/rejection.ts';
 import { type OpenStack, sourcesOf, withTexts } from '../load/stack-file.ts';
 import type { OpenProject } from '../project.ts';
@@ -24,8 +25,11 @@ import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
 export async function describeServices(project: OpenProject): Promise<readonly StackService[]> {
   const typeStacks = (stacks: readonly OpenStack[]) =>
     typeDeployment({ ...project, stacks }, [], '1', () => []);
-  const { session, rejected } = await typeStacks(project.stacks.map(({ realFiles, ...stack }) => stack));
+  const { session, terminals, rejected } = await typeStacks(
+    project.stacks.map(({ realFiles, ...stack }) => stack),
+  );
   if (rejected === undefined) {
+    await terminals.advance(session.swarm.world.now + allocationTimeout, () => awaitsPorts(session));
     const services = routedServices(session.swarm, project);
     if (services.length === 0) throw new ScenarioFailure('no service runs in this swarm');
     return services;
@@ -38,6 +42,16 @@ export async function describeServices(project: OpenProject): Promise<readonly S
     step = search.next((await typeStacks([...before, changed])).rejected?.error);
   }
   throw new StackRejection(step.value, error, stack.unset);
+}
+
+/** A service gets no port at all while the ingress network is full. */
+const allocationTimeout = second;
+
+/** `docker stack deploy` returns before the leader has published the ports of its last service. */
+function awaitsPorts({ swarm }: Session): boolean {
+  return (swarm.state()?.list('service') ?? []).some(
+    ({ spec, endpoint }) => (endpoint?.ports.length ?? 0) < (spec.endpoint?.ports.length ?? 0),
+  );
 }
 
 /**
