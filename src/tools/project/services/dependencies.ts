@@ -74,6 +74,6 @@ export function hostsIn(value: string, key = ''): readonly string[] {
   });
 }
 
-function stackOf({ labels }: ServiceSpec): string | undefined {
+export function stackOf({ labels }: ServiceSpec): string | undefined {
   return new Map(labels).get('com.docker.stack.namespace');
 }

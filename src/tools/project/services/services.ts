@@ -15,7 +15,7 @@ import type { OpenStack } from '../load/stack-file.ts';
 import { writtenSource } from '../load/written.ts';
 import type { Routing } from '../routes/routes.ts';
 import { settingsOf } from './data-directory.ts';
-import { type Dependency, dependencyFinder } from './dependencies.ts';
+import { type Dependency, dependencyFinder, stackOf } from './dependencies.ts';
 import { columnOf, type ImageProfile, profileOf, rowOf, settingsOfImage } from './images.ts';
 import { type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
 import { clusterIdentity, type InferredRole, inferRole, serviceProfile, withoutServer } from './roles.ts';
@@ -162,17 +162,26 @@ function deployedServices(
   });
 }
 
+type Member = Pick<StackService, 'name' | 'profile' | 'spec' | 'dependencies'>;
+
 /** The services that can form a cluster with this one, including itself. */
-export function clusterOf<S extends Pick<StackService, 'profile' | 'spec'>>(
-  service: S,
-  all: readonly S[],
-): readonly S[] {
+export function clusterOf<S extends Member>(service: S, all: readonly S[]): readonly S[] {
   if (!service.profile.isClustered) return [service];
   const own = clusterIdentity(service.profile, service.spec);
-  return all.filter(({ profile, spec }) => {
+  const alike = all.filter(({ profile, spec }) => {
     const { type, name } = clusterIdentity(profile, spec);
     return profile.isClustered && type === own.type && name === own.name;
   });
+  const members = new Set(alike.filter(({ name }) => name === service.name));
+  for (const member of members) for (const other of alike) if (arePeers(member, other)) members.add(other);
+  return alike.filter((each) => members.has(each));
+}
+
+/** Many stacks bring their own server, under the same cluster name. So those of two stacks have to name each other. */
+function arePeers(one: Member, other: Member): boolean {
+  const calls = ({ dependencies }: Member, { name }: Member): boolean =>
+    dependencies.some(({ service, sharesNetwork }) => service === name && sharesNetwork);
+  return stackOf(one.spec) === stackOf(other.spec) || calls(one, other) || calls(other, one);
 }
 
 const proxyRoutes = columnOf('routes');
