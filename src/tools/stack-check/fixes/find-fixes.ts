@@ -182,7 +182,7 @@ class Search {
         fixes.get(step) ?? (other && isFixed(finding, this.#before, after) ? fixes.get(other) : undefined);
       return mend === undefined
         ? withAdvice(finding, this.#before)
-        : { ...finding, mend, holds: outcomeText(finding, mend, after) };
+        : { ...finding, mend, holds: outcomeText(finding, mend, this.#before, after) };
     });
   }
 

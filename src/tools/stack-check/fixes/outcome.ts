@@ -6,12 +6,11 @@ import { seconds } from '../report/format.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import type { Fix } from './fixed-result.ts';
 
-/** The trial group that shows each kind of finding. */
+/** The trial group that shows each kind of finding. That of `never-back` depends on the restart policy. */
 const groupOf: ReadonlyMap<FindingName, TrialGroup> = new Map([
   ['update-loses', 'new image'],
   ['update-stuck', 'new image'],
   ['bad-image-spreads', 'bad image'],
-  ['never-back', 'power cut'],
   ['no-room', 'machine lost'],
   ['loss-silences', 'machine lost'],
 ]);
@@ -23,7 +22,12 @@ const endings = {
   'never ended': 'the update does not end',
 };
 
-export function outcomeText(finding: Finding, { commands }: Fix, { cells, comesUp }: StackResult): string {
+export function outcomeText(
+  finding: Finding,
+  { commands }: Fix,
+  before: StackResult,
+  { cells, comesUp }: StackResult,
+): string {
   const { name, service, promise } = finding;
   if (name === 'never-comes-up' || name === 'network-full')
     return 'after' in comesUp ? `it runs after ${Math.round(comesUp.after)} s` : 'it comes up';
@@ -36,7 +40,11 @@ export function outcomeText(finding: Finding, { commands }: Fix, { cells, comesU
     return commands.length > 0
       ? 'no machine without the directory is asked to run it'
       : 'it can start on any machine';
-  const found = cells.find((each) => each.service === service && each.group === groupOf.get(name));
+  const group =
+    name === 'never-back'
+      ? before.cells.find((each) => each.service === service && each.findings.includes(name))?.group
+      : groupOf.get(name);
+  const found = cells.find((each) => each.service === service && each.group === group);
   const { requests, update, backAfter } = found ?? {};
   const parts = [
     promise === 'change' && update !== undefined && endings[update],
