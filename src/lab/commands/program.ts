@@ -5,7 +5,7 @@ import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import { productNames } from '../../simulation/model/proxy/types.ts';
 import { defineProgram } from '../operations/setup.ts';
 import { argument, type LabCommand } from './command.ts';
-import { oneOf, stopTime, time } from './flag-types.ts';
+import { integerRange, oneOf, stopTime, time } from './flag-types.ts';
 
 export const program: LabCommand = {
   name: 'program',
@@ -17,6 +17,7 @@ export const program: LabCommand = {
     { name: 'listens-after', kind: time, usage: 'Startup time before it responds', defaultValue: '0s' },
     { name: 'starts-when-ready', kind: bool, usage: 'Its task starts only when it responds' },
     { name: 'stop', kind: stopTime, usage: 'Time to stop, or "ignores" to keep running until killed' },
+    { name: 'stop-code', kind: integerRange(0, 255), usage: 'Its exit code after the time of --stop' },
     { name: 'memory', kind: string, usage: 'Memory that it uses, such as 900m, or "heap" for that of -Xms' },
     { name: 'ends-after', kind: time, usage: 'It is a job, and exits with 0 after this time' },
     { name: 'requires', kind: string, usage: 'It exits unless one of these variables is set (repeatable)' },
@@ -44,6 +45,7 @@ export const program: LabCommand = {
       listensAfter: flags.text('listens-after'),
       startsWhenReady: flags.on('starts-when-ready'),
       ...(flags.changed('stop') && { stop: flags.text('stop') }),
+      ...(flags.changed('stop-code') && { stopCode: flags.number('stop-code') }),
       ...(flags.changed('memory') && { memory: flags.text('memory') }),
       ...(flags.changed('ends-after') && { endsAfter: flags.text('ends-after') }),
       requires: flags.list('requires'),

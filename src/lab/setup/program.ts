@@ -4,8 +4,9 @@ import { parseDuration } from '../../simulation/model/duration.ts';
 import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import type { ServiceProgram } from '../../simulation/model/images/service-program.ts';
 import { type ProductName, productNames } from '../../simulation/model/proxy/types.ts';
+import { ScenarioFailure } from '../base/failure.ts';
 import { quoted } from '../base/shell-words.ts';
-import { boolean, list, oneOf, options, parsed, text, time } from '../base/validate.ts';
+import { boolean, type Check, list, oneOf, options, parsed, text, time } from '../base/validate.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
 import { parseRoute } from './needs.ts';
 
@@ -14,6 +15,8 @@ export interface ProgramScript extends Pick<ImageScript, 'stop' | 'needs'> {
   readonly listensAfter?: string;
   /** Its task starts only when it responds, as with a `HEALTHCHECK` in the image. */
   readonly startsWhenReady?: boolean;
+  /** Its exit code after the time of `stop`. Default: 0. */
+  readonly stopCode?: number;
   /** It starts without the services that it needs, and only fails its requests. */
   readonly startsAlone?: boolean;
   /** It is this reverse proxy, and routes requests by the labels of services. */
@@ -36,10 +39,16 @@ export interface ProgramScript extends Pick<ImageScript, 'stop' | 'needs'> {
   readonly peers?: readonly string[];
 }
 
+export const exitCode: Check = (place, value) => {
+  if (!Number.isInteger(value) || Number(value) < 0 || Number(value) > 255)
+    throw new ScenarioFailure(`${place} must be an exit code from 0 to 255, such as 143`);
+};
+
 const check = options<ProgramScript>({
   listensAfter: time,
   startsWhenReady: boolean,
   stop: text,
+  stopCode: exitCode,
   memory: text,
   endsAfter: time,
   requires: list(text),
@@ -69,12 +78,15 @@ export function serviceProgram(script: ProgramScript): ServiceProgram {
     startsAlone,
     proxy,
     route = [],
+    stopCode = 0,
     ...common
   } = script;
   const { stop, needs } = imageBehaviour(common);
+  if (stopCode !== 0 && stop === undefined)
+    throw new ScenarioFailure('the exit code at the stop signal needs the time to stop: give that too');
   return {
     startup: parseDuration(listensAfter),
-    ...(stop && { stop }),
+    ...(stop && { stop: stop.kind === 'exit' ? { ...stop, code: stopCode } : stop }),
     ...(needs && { needs: startsAlone ? { ...needs, without: 'starts' } : needs }),
     ...((proxy !== undefined || route.length > 0) && {
       proxy: { ...(proxy && { product: proxy }), routes: route.map(parseRoute) },
@@ -97,7 +109,7 @@ export function programLine(service: string, script: ProgramScript): string {
   const flags = Object.entries(script).flatMap(
     ([option, value]: [string, ProgramScript[keyof ProgramScript]]) => {
       const flag = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-      return value === true ? [flag] : [value || []].flat().flatMap((each) => [flag, each]);
+      return value === true ? [flag] : [value || []].flat().flatMap((each) => [flag, String(each)]);
     },
   );
   return ['lab', 'program', service, ...flags].map(quoted).join(' ');

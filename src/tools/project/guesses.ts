@@ -40,6 +40,7 @@ export function guessesOf(project: OpenProject, services: readonly StackService[
   const unset = project.stacks.flatMap((stack) => stack.unset.map(({ name }) => name));
   const final = running
     .filter(({ spec }) => spec.task.restart?.condition === 'on-failure')
+    .filter(({ profile }) => profile.stated.stopCode === undefined && profile.stopsIn !== 'ignores')
     .map(({ name }) => name);
   return [
     ...guess('swarm-size', 'swarm', 'the swarm has', isReal ? [] : size),

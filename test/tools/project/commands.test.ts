@@ -11,13 +11,16 @@ import { startedContainers } from '../../../src/lab/observe/programs.ts';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts';
+import { readProject } from '../../../src/tools/project/load/read-project.ts';
+import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { recordFile } from '../../../src/tools/project/record-file.ts';
+import { Deployments } from '../../../src/tools/project/workload.ts';
 import { toleranceText } from '../../../src/tools/report/tolerance-content.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { runTest } from '../../../src/tools/run/test.ts';
 import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { check, fileOf, found, postgres } from '../stack-check/checks.ts';
+import { check, fileOf, found, graded, postgres } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
 const volume = 'volumes: [rows:/var/lib/postgresql/data]';
@@ -208,6 +211,57 @@ test('data in a container is lost with it, also if no other takes its place', as
   expect(properties.flatMap(({ counterexamples }) => counterexamples)).toMatchObject([
     { set: ['worker1'], harm: 'data is lost' },
   ]);
+});
+
+test('the address of the service that is created last has a default property too', async () => {
+  const web = (port: number) => `{ image: example/web, ports: ["${port}:80"], environment: [DB_HOST=db] }`;
+  const root = folderWith({
+    'shop.yml': `services: { db: { ${postgres} }, web1: ${web(81)}, web2: ${web(82)} }`,
+    'swarmlab.yml': small,
+  });
+  expect(await new Deployments(readProject([join(root, 'shop.yml')], {})).defaultProperties()).toEqual(
+    expect.arrayContaining(['web1:81 responds within 2m', 'web2:82 responds within 2m']),
+  );
+});
+
+test.each([
+  ['localhost', ['single writer', 'single writer', 'single writer']],
+  ['a_search', ['quorum member', 'quorum member', 'quorum member']],
+])('the servers of three stacks are one cluster only if they name each other: %s', async (seed, roles) => {
+  const text = `services: { search: { image: elasticsearch:8.15.0, networks: [front], environment: ["discovery.seed_hosts=${seed}:9300"] } }
+networks: { front: { external: true } }`;
+  const root = folderWith({
+    'search.yml': text,
+    'swarmlab.yml': `stacks: { a: search.yml, b: search.yml, c: search.yml }\n${small}`,
+  });
+  const services = await new Deployments(readProject([root], {})).services();
+  expect(services.map(({ role }) => role)).toEqual(roles);
+});
+
+const onFailure =
+  'services: { web: { image: example/web, deploy: { restart_policy: { condition: on-failure } } } }';
+
+test.each([
+  [undefined, ['warning never-back web'], 0],
+  [0, ['error never-back web'], 0],
+  [143, [], 1],
+])('the check and a search follow stop_code: %s', async (code, findings, tolerates) => {
+  const settings = `managers: 1\nworkers: 0\n${code === undefined ? '' : `images: { example/web: { stop_code: ${code} } }`}`;
+  const report = await tolerance(folderWith({ 'shop.yml': onFailure, 'swarmlab.yml': settings }), {
+    upTo: 1,
+    seeds: [1],
+    fault: 'daemon-restart',
+  });
+  expect(graded(await check(onFailure, ['engine restart'], readSettings(settings, '')))).toEqual(findings);
+  expect(report.tolerates).toBe(tolerates);
+  expect(toleranceText(report).includes('exit code 0 in')).toBe(code === undefined);
+});
+
+test('the fix for on-failure states the outage of an engine restart, not that of a power cut', async () => {
+  const groups = new Set(['engine restart', 'power cut'] as const);
+  const { weaknesses } = await checkAndFix(fileOf(onFailure), { managers: 1, workers: 0, groups });
+  // The machine boots 30 s after the power cut.
+  expect(Number(/runs again after (\d+) s/.exec(weaknesses[0]?.holds ?? '')?.[1])).toBeLessThan(30);
 });
 
 test('the shell, the server and the playground start with all stacks', async () => {

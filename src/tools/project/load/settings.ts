@@ -17,6 +17,7 @@ import {
 } from '../../../lab/base/validate.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { checkEngine } from '../../../lab/setup/cluster.ts';
+import { exitCode } from '../../../lab/setup/program.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import type { PathScope, StorageSettings } from '../services/storage.ts';
@@ -80,6 +81,7 @@ interface ImageYaml {
   readonly answers_after?: string;
   readonly memory?: string;
   readonly stops_in?: string;
+  readonly stop_code?: number;
   readonly data?: readonly string[];
   readonly writer?: 'single' | 'own' | 'any';
   readonly healthcheck?: boolean;
@@ -173,6 +175,7 @@ const check = options<SettingsYaml>({
       responds_after: time,
       answers_after: time,
       stops_in: stops,
+      stop_code: exitCode,
       memory: memorySize,
       data: list(text),
       writer: oneOf('single', 'own', 'any'),
@@ -331,6 +334,7 @@ function imageSettingsOf(place: string, image: ImageYaml): ImageSettings {
   return {
     ...(respondsAfter !== undefined && { respondsAfter }),
     ...(stops_in !== undefined && { stopsIn: stops_in }),
+    ...(image.stop_code !== undefined && { stopCode: image.stop_code }),
     ...(image.memory !== undefined && { memory: image.memory }),
     ...(data !== undefined && { data }),
     ...(writer !== undefined && { writer }),

@@ -17,6 +17,7 @@ export function programOf(service: StackService, all: readonly StackService[]): 
     listensAfter: profile.respondsAfter,
     startsWhenReady: profile.hasHealthCheck === true && profile.healthCheck === undefined,
     stop: profile.stopsIn,
+    stopCode: profile.stated.stopCode ?? 0,
     ...(memoryOf(service) && { memory: profile.stated.memory ?? 'heap' }),
     ...(ends(service) && { endsAfter: jobTime }),
     // A mount may have the data already, which the assumptions then state.

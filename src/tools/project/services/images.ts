@@ -22,6 +22,8 @@ export interface ImageSettings {
   readonly respondsAfter?: string;
   /** The time from the stop signal to the exit, or `ignores` if the program has to be killed. */
   readonly stopsIn?: string;
+  /** The exit code after the stop signal. Default: 0. */
+  readonly stopCode?: number;
   /** The memory that the program uses, such as `900m`. */
   readonly memory?: string;
   /** The directories with persistent data. Empty for a stateless image. */

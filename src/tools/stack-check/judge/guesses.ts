@@ -55,6 +55,12 @@ export function badReleaseGuess(service: StackService): readonly Guess[] {
   );
 }
 
+/** The correction is the code of a program that the signal itself ends, as it does a JVM. */
+export function cleanExitGuess(service: StackService): readonly Guess[] {
+  const text = 'the program exits with 0 at its stop signal, as most servers do';
+  return guess(service.profile.stated.stopCode === undefined, text, imageKey(service, 'stop_code'), 143);
+}
+
 export function earlyExitGuess(service: StackService, store: string): readonly Guess[] {
   const isGuessed = service.profile.stated.retriesConnections === undefined;
   const text = `it exits at startup while ${store} is unavailable`;

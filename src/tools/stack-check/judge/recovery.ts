@@ -7,7 +7,7 @@ import { seconds } from '../report/format.ts';
 import type { TrialGroup } from '../result.ts';
 import { hasUpdateEnded } from '../trials/service-observer.ts';
 import { storesNeededBy } from '../trials/trials.ts';
-import { acceptedGuess, earlyExitGuess, roomGuess } from './guesses.ts';
+import { acceptedGuess, cleanExitGuess, earlyExitGuess, roomGuess } from './guesses.ts';
 import { outageLimit, outageOf, replacementTime } from './outage.ts';
 import { networkFull } from './start.ts';
 import { blocked, type Judgement, type Subject, type Violation } from './violation.ts';
@@ -114,12 +114,7 @@ function notRecovered(subject: Subject): Judgement {
     return {
       ...neverBack,
       why: 'the engine stops its container, which exits with 0, and the restart condition on-failure then starts no other',
-      guesses: acceptedGuess(
-        service,
-        'never-back',
-        'the program exits with 0 at its stop signal, as most servers do',
-        'it exits with another code',
-      ),
+      guesses: cleanExitGuess(service),
       cause: [...policy, 'condition'],
     };
   if (delay > replacementTime * second)
