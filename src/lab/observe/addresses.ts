@@ -2,17 +2,11 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hostsOfNeed } from '../../simulation/model/images/needs.ts';
-import { makeLabels } from '../../simulation/model/labels.ts';
 import { anyHost, formatWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
 import { type Product, products } from '../../simulation/model/proxy/products.ts';
 import { findRoute, fixedRoute, type RouteRule, ruleOf } from '../../simulation/model/proxy/table.ts';
-import type {
-  EntryPoint,
-  Exposure,
-  ProxyInput,
-  ProxySettings,
-  Router,
-} from '../../simulation/model/proxy/types.ts';
+import type { EntryPoint, ProxyInput, Router } from '../../simulation/model/proxy/types.ts';
+import { isAccepted, wantedExposure } from '../../simulation/model/proxy/wanted.ts';
 import type { PortConfig, ServiceSpec } from '../../simulation/model/spec.ts';
 import { groupsOf } from '../base/groups.ts';
 import { listOf } from '../base/wording.ts';
@@ -46,17 +40,6 @@ export function shareNetwork(one: Spec, other: Spec): boolean {
   return one.task.networks.some(({ target }) => other.task.networks.some((each) => each.target === target));
 }
 
-/** What the labels of a service ask for, even if they are on its containers. */
-export function wantedExposure(
-  product: Product,
-  settings: ProxySettings,
-  { name, labels, task }: Spec,
-): (Exposure & { readonly isOnContainers: boolean }) | undefined {
-  const own = product.exposure(settings, name, labels);
-  const exposure = own ?? product.exposure(settings, name, makeLabels([...task.container.labels, ...labels]));
-  return exposure && { ...exposure, isOnContainers: own === undefined };
-}
-
 /** On the entry point that a visitor would use. Empty if the proxy publishes none of them. */
 export function addressesOfRouter({ matches, entryPoints }: Router, proxy: Spec): readonly WebAddress[] {
   const rank = ({ isTls, port }: EntryPoint): number =>
@@ -83,6 +66,8 @@ interface WantedRoute extends RouteRule {
   readonly proxy: Spec;
   readonly sites: readonly Site[];
   readonly service: string;
+  /** The proxy finds fault with the labels. */
+  readonly isRejected?: boolean;
 }
 
 const known = new WeakMap<object, { readonly programs: object; readonly routes: readonly WantedRoute[] }>();
@@ -95,7 +80,7 @@ function wantedRoutes(swarm: Swarm): readonly WantedRoute[] {
   if (cached?.programs === programs) return cached.routes;
   const specs = services?.map(({ spec }) => spec) ?? specsOfContainers(swarm);
   const proxies = specs.filter(({ name }) => programs.get(name)?.proxy !== undefined);
-  const routes = proxies.flatMap((proxy): readonly WantedRoute[] => {
+  const all = proxies.flatMap((proxy): readonly WantedRoute[] => {
     const { product: name, routes: fixed = [] } = programs.get(proxy.name)?.proxy ?? {};
     const entry = proxy.name;
     const given = fixed.map((each) => ({ ...fixedRoute(each, entry), proxy, sites: [{ ...each, entry }] }));
@@ -105,23 +90,28 @@ function wantedRoutes(swarm: Swarm): readonly WantedRoute[] {
     );
     return name === undefined ? given : [...given, ...labelledRoutes(products[name], proxy, meant)];
   });
+  // What one proxy rejects may be meant for another.
+  const accepted = new Set(all.flatMap(({ service, isRejected }) => (isRejected ? [] : service)));
+  const routes = all.filter(({ service, isRejected }) => !(isRejected && accepted.has(service)));
   if (services !== undefined) known.set(services, { programs, routes });
   return routes;
 }
 
 function labelledRoutes(product: Product, proxy: Spec, specs: readonly Spec[]): readonly WantedRoute[] {
   const settings = product.settings(proxyInputOf(proxy));
-  return specs.flatMap((spec) =>
-    (wantedExposure(product, settings, spec)?.routers ?? []).map((router) => {
+  return specs.flatMap((spec) => {
+    const exposure = wantedExposure(product, settings, spec);
+    if (exposure === undefined) return [];
+    return exposure.routers.map((router) => {
       const service = router.pool === undefined ? proxy.name : spec.name;
       const sites = addressesOfRouter(router, proxy).map((address) => ({
         address,
         entry: proxy.name,
         service,
       }));
-      return { ...ruleOf(router, settings), proxy, service, sites };
-    }),
-  );
+      return { ...ruleOf(router, settings), proxy, service, sites, isRejected: !isAccepted(exposure) };
+    });
+  });
 }
 
 /** A site responds without managers. */

@@ -1,4 +1,4 @@
 // Written by `npm run forms`.
 
 /** Hash of the schema of the programs' volatile state. Saved state with another hash is rebuilt (docs/dev/determinism.md). */
-export const memoryForm = 'b2e9124df065';
+export const memoryForm = 'e48acf6dcea5';

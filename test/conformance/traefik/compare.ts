@@ -31,6 +31,10 @@ const choices = [
     `${router}.NAME.rule=Path("/NAME") ${router}.NAME.service=shared`,
     `${router}.NAME.rule=Host("NAME.test") ${router}.NAME.entrypoints=unknown`,
     `${router}.NAME.rule=Host("NAME.test") ${router}.same.rule=Host("NAME.same")`,
+    `${router}.NAME.rule=Host("NAME.test","NAME.other")`,
+    `${router}.NAME.rule=Host("NAME.test")&&PathPrefix("/x","/y") ${router}.NAME.ruleSyntax=v2`,
+    `${router}.NAME.rule=Host("NAME.test") ${router}.NAME.entrypoint=web`,
+    `${router}.NAME.rule=Host("NAME.test") ${router}.NAME.observability.metrics=false`,
     '--container-label traefik.http.routers.NAME.rule=Host("NAME.test")',
   ],
   [

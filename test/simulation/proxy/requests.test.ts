@@ -52,7 +52,7 @@ test.each([
   ['(Host(`a`)', undefined],
 ])('the rule %s', (rule, expected) => {
   expect(
-    parseRule(rule, true)
+    parseRule(rule)
       ?.map(({ host, path, isPrefix }) => host + path + (isPrefix ? '*' : ''))
       .join(' '),
   ).toBe(expected);
@@ -89,6 +89,25 @@ test.each([
     lab.crash('manager2');
     lab.wait('1m');
     expect(ask(lab)).toBe(withoutLeader);
+  });
+});
+
+test.each([
+  ['Host(`shop.test`) && PathPrefix(`/api`)', '404'],
+  // An alternative, and a maintenance page.
+  ['Host(`shop.test`)', 'ok'],
+  ['PathPrefix(`/`)', 'ok'],
+])('another service answers in the place of one without tasks and with %s: %s', (rule, answer) => {
+  play(cluster, (lab) => {
+    const labels = {
+      'traefik.http.routers.api.rule': rule,
+      'traefik.http.routers.api.priority': '100',
+      'traefik.http.services.api.loadbalancer.server.port': '80',
+    };
+    site(lab, 'traefik-3', traefik);
+    lab.service.create('api', { ...on('nowhere'), labels });
+    lab.wait('16s');
+    expect([ask(lab), ask(lab, `${url}/api`)]).toEqual(['ok', answer]);
   });
 });
 

@@ -5,6 +5,7 @@ import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import { tolerance } from '../../../src/testing.ts';
 import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
+import { resolveVariables } from '../../../src/tools/project/load/variables.ts';
 import { openProject } from '../../../src/tools/project/project.ts';
 import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
 import { addressRows } from '../../../src/tools/project/routes/answers.ts';
@@ -66,6 +67,39 @@ test.each([
     web("caddy=a.test, caddy.handle_path=/x/*, 'caddy.handle_path.reverse_proxy={{upstreams}}'"),
     ['https://a.test/x/ edge web'],
   ],
+  [
+    caddy,
+    web("caddy=a.test, 'caddy.@m.path=/x /y/*', 'caddy.reverse_proxy=@m {{upstreams}}'"),
+    ['https://a.test/x edge web', 'https://a.test/y/ edge web'],
+  ],
+  [
+    caddy,
+    web("caddy=a.test, 'caddy.@m=method GET', 'caddy.reverse_proxy=@m {{upstreams}}'"),
+    ['https://a.test edge web', `${byName} its matcher is not simulated`],
+  ],
+  [traefik, web(`${labels}, traefik.http.routers.w.entrypoints=$ENTRY`), ['http://a.test edge web']],
+  [edge('image: me/gate:1.0, command: [--providers.docker.swarmMode]'), web(), ['http://a.test edge web']],
+  [
+    edge('image: me/shop-traefik:1'),
+    web(),
+    ['http://a.test edge web', `${byName} its settings are in a file`],
+  ],
+  [
+    edge('image: me/caddy:2'),
+    web("caddy=a.test, 'caddy.reverse_proxy={{upstreams}}'"),
+    ['https://a.test edge web'],
+  ],
+  [
+    edge('image: me/traefik:2, command: [--providers.docker]'),
+    web(),
+    ['http://a.test edge web', `${byName} its settings may be in a file`],
+  ],
+  [
+    edge('image: traefik:v2.11, command: [--providers.docker.swarmMode=$SWARM]'),
+    web(),
+    ['http://a.test edge web', `${byName} the value of one of its options is not known`],
+  ],
+  [edge('image: me/traefik-dns'), web(), ['edge:80 edge']],
   [
     edge('image: nginxproxy/nginx-proxy'),
     web('', 'environment: [VIRTUAL_HOST=a.test]'),
@@ -130,8 +164,64 @@ test.each([
   expect(result.weaknesses[0]?.mend?.changes.at(-1)?.value).toBe(label);
 });
 
+const withOption = (option: string) => traefik.replace('--providers.swarm', `'--providers.${option}'`);
+
+test.each([
+  ['warning', withOption('swarm.exposedByDefault=false'), labels, 'traefik.enable=true'],
+  ['warning', withOption('swarm.constraints=Label(`zone`,`out`)'), labels, 'zone=out'],
+  [
+    'warning',
+    traefik,
+    `${labels}, traefik.http.routers.w.entrypoints=https`,
+    'traefik.http.routers.w.entrypoints=tls',
+  ],
+  [
+    'error',
+    traefik,
+    `${rule('Host(`a.test`,`b.test`)')}, ${port}`,
+    'traefik.http.routers.w.rule=Host(`a.test`) || Host(`b.test`)',
+  ],
+  ['error', withOption('docker'), labels, undefined],
+  ['warning', traefik, `${labels}, traefik.http.routers.w.entrypoint=web`, undefined],
+])('a rule that gets no route is an %s: %s with %s', async (severity, proxy, own, label) => {
+  const result = await checkAndFix(fileOf(stack(proxy, web(own))), {
+    managers: 1,
+    workers: 0,
+    groups: new Set(),
+  });
+  expect(graded(result)).toEqual([`${severity} proxy-ignores-labels web`]);
+  expect(result.addresses[0]?.faults.state).toBe('broken');
+  expect(result.weaknesses[0]?.mend?.changes.at(-1)?.value).toBe(label);
+});
+
+test('the provider for containers sees only its own machine', async () => {
+  const text = stack(withOption('docker'), web(labels, `labels: [${labels}]`));
+  expect(graded(await check(text, [], { managers: 1, workers: 0 }))).toEqual([]);
+  expect(graded(await check(text, [], { managers: 1, workers: 1 }))).toEqual([
+    'error proxy-ignores-labels web',
+  ]);
+});
+
+test('labels that one proxy rejects are those of another', async () => {
+  const inner = edge("image: traefik:v3.7, command: [--providers.swarm, '--entrypoints.lan.address=:80']")
+    .replace('edge', 'inner')
+    .replace("'80:80', '443:443'", "'81:80'");
+  const result = await check(stack(traefik, inner, web(`${labels}, traefik.http.routers.w.entrypoints=lan`)));
+  expect(graded(result)).toEqual([]);
+  expect(result.addresses.map(({ address }) => address)).toEqual(['http://a.test:81', 'edge:80']);
+});
+
+test('an unset variable gives the routers of two stacks different names', async () => {
+  const own = web(`${rule('Host(`$N.test`)')}, ${port}`.replaceAll('.w.', '.$N.'));
+  const project = openProject([fileOf(stack(traefik, own))], readSettings('', 'swarmlab.yml'));
+  const contents = project.stacks[0]?.contents ?? [];
+  const standIns = [0, 1].map((position) => resolveVariables(contents, new Map(), new Set(), position).unset);
+  expect(standIns.flat().map(({ standIn }) => standIn)).toEqual(['n', 'n-2']);
+});
+
 test.each([
   web(),
+  web(`${rule('Host(`a.test`,`b.test`)')}, ${port}, traefik.http.routers.w.ruleSyntax=v2`),
   web(`${labels}, traefik.swarm.network=$NETWORK`, 'networks: [default, back]'),
   web(`${labels}, traefik.http.routers.w.middlewares=retry@file`, ...continuous),
 ])('no finding rests on a guess or on downtime that the file asks for: %s', async (service) => {
@@ -164,7 +254,7 @@ test.each([
   const { out } = await captured(() =>
     campaignCommand(file, { seeds: ['1'], workers: 1, faultKinds: ['crash'], spare: ['managers'] }),
   );
-  expect(out).toMatch(/http:\/\/a\.test +down with seed.*\(db\)/);
+  expect(out).toMatch(/^Addresses:\n.*\n +http:\/\/a\.test +down with seed.*\(db\)/);
 });
 
 test('an address that fails for any other reason is a finding', async () => {

@@ -8,6 +8,7 @@ import { junitText } from '../../../tools/campaign/junit.ts';
 import { isSaved } from '../../../tools/campaign/outcome.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
+import { campaignAddresses } from '../../../tools/report/address-content.ts';
 import {
   type CampaignContent,
   campaignContent,
@@ -62,6 +63,9 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
     print(summaryJson(summary, wall));
     for (const { message } of notes) printError(`note: ${message}`);
   } else if (outcomes.length > 0) {
+    // The counterexamples are long, and the summary follows them.
+    const table = summary.failed.length > 0 ? sectionLines(campaignAddresses(summary)) : [];
+    if (table.length > 0) print(`${table.join('\n')}\n`);
     await findings.print(outcomes, skipsShrinking);
     writeJunit();
     printSummary(summary, printed, wall);

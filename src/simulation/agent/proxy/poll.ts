@@ -4,6 +4,7 @@ import type { ControlReply, RecordTables } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
 import { type Product, products } from '../../model/proxy/products.ts';
 import { buildRoutes, fixedRoute, type ProxyRoute } from '../../model/proxy/table.ts';
+import { missingRules } from '../../model/proxy/wanted.ts';
 import { argvOf, type Container, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { hostOf } from '../network/forward.ts';
@@ -26,6 +27,7 @@ export function proxyStateOf(container: Container): ProxyState {
   container.proxy ??= {
     settings: productOf(container)?.settings({ argv: argvOf(container), env: container.env }),
     routes: fixedRoutes(container),
+    missing: [],
     turns: new Map(),
     neighbours: new Map(),
     polledAt: undefined,
@@ -113,6 +115,12 @@ function endPoll(context: AgentContext, container: Container, tables: RecordTabl
   const networkIds = container.networks.map(({ networkId }) => networkId);
   const poller = { product, settings, nodeId: context.nodeId, networkIds, random };
   proxy.routes = [...fixedRoutes(container), ...buildRoutes(poller, tables ?? {})];
+  proxy.missing = missingRules(
+    product,
+    settings,
+    tables?.service?.map(({ spec }) => spec) ?? [],
+    proxy.routes,
+  );
   wait(context, container, settings.interval);
 }
 

@@ -3,7 +3,8 @@
 import { minute, second } from '../../model/duration.ts';
 import { randomDuration } from '../../model/images/image-behaviour.ts';
 import type { Answer, Hop } from '../../model/networking/traffic.ts';
-import { findRoute, type ProxyBackend } from '../../model/proxy/table.ts';
+import type { ProxyBackend } from '../../model/proxy/table.ts';
+import { findWantedRoute } from '../../model/proxy/wanted.ts';
 import { type Container, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { endpointAt } from '../network/names.ts';
@@ -30,14 +31,14 @@ export function passToBackend(context: AgentContext, state: AgentState, key: str
   if (serving?.http?.site === undefined || container?.behaviour.proxy === undefined || isTooDeep(serving))
     return false;
   const { site, ...http } = serving.http;
-  const [product, { routes, turns, failures }, from] = [
+  const [product, { routes, missing, turns, failures }, from] = [
     productOf(container),
     proxyStateOf(container),
     ownerOf(container),
   ];
   const published = state.tasks.get(container.taskId)?.task.endpoint?.ports;
   const port = published?.find(({ publishedPort }) => publishedPort === site.port)?.targetPort;
-  const route = findRoute(routes, site.host, http.path, port);
+  const route = findWantedRoute(routes, missing, site.host, http.path, port);
   if (route === undefined ? product === undefined : route.backends === undefined) return false;
   const { name = '', backends = [] } = route ?? {};
   const turn =

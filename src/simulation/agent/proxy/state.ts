@@ -1,12 +1,14 @@
 // What a proxy keeps in memory. It is lost with its container.
 
-import type { ProxyRoute } from '../../model/proxy/table.ts';
+import type { ProxyRoute, RouteRule } from '../../model/proxy/table.ts';
 import type { ProxySettings } from '../../model/proxy/types.ts';
 
 export interface ProxyState {
   /** Undefined if it reads no labels. */
   readonly settings: ProxySettings | undefined;
   routes: readonly ProxyRoute[];
+  /** What labels ask for, and `routes` lacks. */
+  missing: readonly RouteRule[];
   /** How many requests each route has had, by its name. */
   readonly turns: Map<string, number>;
   /** Until when its kernel knows the hardware address of each backend that has answered, by this host's clock. */

@@ -129,6 +129,8 @@ export interface ImageKind {
     readonly port?: RegExp;
     readonly hosts?: RegExp;
   };
+  /** Another image is a build of this proxy if its options match, or if its name does and it mounts the Docker socket. */
+  readonly customBuild?: { readonly options: RegExp; readonly name: RegExp };
   /** Its row among the simulated proxies, by a pattern for the tag. The first match wins. */
   readonly products?: readonly (readonly [tag: RegExp, product: ProductName | undefined])[];
   /** A mount at such a path may replace its options. */

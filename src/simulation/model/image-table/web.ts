@@ -56,6 +56,10 @@ export const webServers: Rows = {
       port: /^\S*\.port=(\d+)/m,
       hosts: /frontend\.rule=Host: ?([^;\n]+)/,
     },
+    customBuild: {
+      options: /(?:--providers\.|TRAEFIK_PROVIDERS_)(?:docker|swarm)/i,
+      name: /(?:^|[-_/])traefik$/,
+    },
     products: [
       [/^v?1\b/, undefined],
       [/^v?2\b/, 'traefik-2'],
@@ -85,6 +89,10 @@ export const webServers: Rows = {
     hasReadOnlySettings: true,
     needsManager: [/^/, /DOCKER_HOST=|MODE=server/],
     routes: { by: /^caddy(?:_\d+)?[.=]/m, port: /upstreams (?:\w+ )?(\d+)/ },
+    customBuild: {
+      options: /^(?:\S*caddy )?docker-proxy\b|\bCADDY_(?:INGRESS_NETWORKS=|DOCKER_)/,
+      name: /(?:^|[-_/])caddy$/,
+    },
     products: [[/^/, 'caddy-docker-proxy']],
   },
   caddy: {

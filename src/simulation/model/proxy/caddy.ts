@@ -57,22 +57,28 @@ function routersOf(pool: string, key: string, value: string, labels: Labels): re
   const parent = key.slice(0, key.lastIndexOf('.'));
   // The matcher of the directive, or of the `handle` or `route` around it.
   const matcher = /^[/@]\S*/.exec(value)?.[0] ?? ((parent !== label && lookupLabel(labels, parent)) || '/*');
-  const [, path = '/', star] = /^(\/[^*\s]*)(\*?)$/.exec(matcher) ?? [];
+  const parts = matcherParts(matcher, label, labels);
+  const paths = (parts.get('path') ?? '/*').split(/\s+/).map((each) => /^(\/[^*]*)?(\*?)$/.exec(each));
   const unread = [
-    star === undefined && 'its matcher',
+    (paths.includes(null) ||
+      parts.size === 0 ||
+      [...parts.keys()].some((each) => !/^(?:host|path)$/.test(each))) &&
+      'its matcher',
     !/\{\{-?\s*upstreams\b/.test(value) && 'its backend',
     labels.some(
       ([each]) => each.startsWith(`${key}.`) && /lb_try|lb_retries|health_|fail_duration/.test(each),
     ) && 'its retry or health check',
   ].find(Boolean);
-  const matchedHost = lookupLabel(labels, `${label}.${matcher}.host`);
-  const sites = (matchedHost ?? lookupLabel(labels, label) ?? '')
+  const sites = (parts.get('host') ?? lookupLabel(labels, label) ?? '')
     .split(/[,\s]+/)
     .flatMap((each) => siteOf(each) ?? []);
-  return sites.map(({ host, port, isTls }) => ({
-    name: `${pool}/${host}:${port}`,
+  const places = sites.flatMap((site) =>
+    paths.map((found) => ({ ...site, path: found?.[1] ?? '/', isPrefix: found?.[2] !== '' })),
+  );
+  return places.map(({ host, port, isTls, path, isPrefix }, i) => ({
+    name: `${pool}/${host}:${port}/${i}`,
     label,
-    matches: [{ host, path, isPrefix: star !== '' }],
+    matches: [{ host, path, isPrefix }],
     // Caddy redirects HTTP to HTTPS.
     entryPoints: [
       { name: 'site', port, isTls, isDefault: true },
@@ -82,6 +88,19 @@ function routersOf(pool: string, key: string, value: string, labels: Labels): re
     pool,
     ...(unread && { unread }),
   }));
+}
+
+/** The conditions of a path or of a named matcher, such as `path` and `host`. Empty if no label defines the name. */
+function matcherParts(matcher: string, site: string, labels: Labels): ReadonlyMap<string, string> {
+  if (!matcher.startsWith('@')) return new Map([['path', matcher]]);
+  const name = `${site}.${matcher}`;
+  return new Map(
+    labels.flatMap(([key, value]): [string, string][] => {
+      if (key.startsWith(`${name}.`)) return [[key.slice(name.length + 1), value]];
+      const [part = '', rest = ''] = value.split(/\s+(.*)/s);
+      return key === name && value !== '' ? [[part, rest]] : [];
+    }),
+  );
 }
 
 /** More than the length of any path. */

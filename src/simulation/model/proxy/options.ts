@@ -3,6 +3,8 @@
 import { parseDuration, second } from '../duration.ts';
 import { attempt, ParseFailure } from '../failure.ts';
 
+export type Options = ReadonlyMap<string, string>;
+
 /** `--name=value`, `--name value` or `--name`, by the name in lower case. */
 export function flagsIn(argv: readonly string[]): Map<string, string> {
   const flags = new Map<string, string>();
@@ -39,4 +41,22 @@ export function intervalIn(value: string | undefined, otherwise: number): number
   const given =
     value && attempt(ParseFailure, () => parseDuration(/^\d+$/.test(value) ? `${value}s` : value));
   return Math.max(given || otherwise, second);
+}
+
+/** Groups the keys `PREFIX.NAME.REST` by NAME. */
+export function sectionsOf(options: Options, prefix: string): Map<string, Map<string, string>> {
+  const sections = new Map<string, Map<string, string>>();
+  for (const [key, value] of options) {
+    if (!key.startsWith(prefix)) continue;
+    const [name = '', rest = ''] = key.slice(prefix.length).split(/\.(.*)/s);
+    sections.set(name, (sections.get(name) ?? new Map<string, string>()).set(rest, value));
+  }
+  return sections;
+}
+
+export function hasSection(options: Options, name: string): boolean {
+  return isTrue(
+    options.get(name),
+    [...options.keys()].some((key) => key.startsWith(`${name}.`)),
+  );
 }

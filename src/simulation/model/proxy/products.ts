@@ -4,11 +4,13 @@ import { second } from '../duration.ts';
 import type { Labels } from '../spec.ts';
 import { caddyExposure, caddySettings } from './caddy.ts';
 import { type TraefikVersion, traefikExposure, traefikSettings } from './traefik.ts';
-import type { Exposure, ProductName, ProxyInput, ProxySettings } from './types.ts';
+import { traefikCorrections } from './traefik-corrections.ts';
+import type { Correction, Exposure, ProductName, ProxyInput, ProxySettings } from './types.ts';
 
 export interface Product {
   readonly settings: (input: ProxyInput) => ProxySettings;
   readonly exposure: (settings: ProxySettings, service: string, labels: Labels) => Exposure | undefined;
+  readonly corrections?: (settings: ProxySettings, labels: Labels) => readonly Correction[];
   /** It also reads the labels of the containers on its own machine. */
   readonly readsContainers: boolean;
   /** It also polls when a service or a container on its machine changes. */
@@ -30,6 +32,7 @@ function traefik(version: TraefikVersion): Product {
   return {
     settings: (input) => traefikSettings(version, input),
     exposure: (settings, service, labels) => traefikExposure(version, settings, service, labels),
+    corrections: traefikCorrections,
     readsContainers: false,
     watchesEvents: false,
     keepsRoutes: true,

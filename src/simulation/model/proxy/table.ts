@@ -176,15 +176,21 @@ export function findRoute<R extends RouteRule>(
   path: string,
   port: number | undefined,
 ): R | undefined {
-  const [plain = ''] = path.split('?');
-  const fits = (match: Match): boolean =>
-    (match.host === host || (match.host[0] === anyHost && host.endsWith(match.host.slice(1)))) &&
-    (match.isPrefix ? plain.startsWith(match.path) : plain === match.path);
   let best: R | undefined;
   for (const route of routes) {
     if (best !== undefined && best.priority >= route.priority) continue;
-    if (route.matches.some(fits) && (port === undefined || (route.ports?.includes(port) ?? true)))
+    if (
+      route.matches.some((match) => fits(match, host, path)) &&
+      (port === undefined || (route.ports?.includes(port) ?? true))
+    )
       best = route;
   }
   return best;
+}
+
+/** @param path may have a query */
+export function fits(match: Match, host: string, path: string): boolean {
+  if (match.host !== host && !(match.host[0] === anyHost && host.endsWith(match.host.slice(1)))) return false;
+  const [plain = ''] = path.split('?');
+  return match.isPrefix ? plain.startsWith(match.path) : plain === match.path;
 }

@@ -6,13 +6,11 @@ import type { Match } from './types.ts';
 /** Bounds the depth of the recursion, and the number of alternatives. */
 const maxSize = 500;
 const everything: Match = { host: anyHost, path: '/', isPrefix: true };
+const quotedValue = /`[^`]*`|"[^"]*"/g;
 const token = /\w+\((?:\s*(?:`[^`]*`|"[^"]*")\s*,?)*\)|&&|\|\||\w+|\S/g;
 
-/**
- * @param takesLists a matcher may have several values, as in Traefik 2
- * @returns the alternatives; undefined for a rule with anything else
- */
-export function parseRule(rule: string, takesLists: boolean): readonly Match[] | undefined {
+/** @returns the alternatives; undefined for a rule with anything else */
+export function parseRule(rule: string): readonly Match[] | undefined {
   const tokens: string[] = rule.match(token) ?? [];
   const take = (wanted: string): boolean => tokens[0] === wanted && tokens.shift() !== undefined;
 
@@ -30,7 +28,7 @@ export function parseRule(rule: string, takesLists: boolean): readonly Match[] |
     return left.flatMap((one) => right.flatMap((other) => intersection(one, other) ?? []));
   }
   function operand(): readonly Match[] | undefined {
-    if (!take('(')) return matcher(tokens.shift() ?? '', takesLists);
+    if (!take('(')) return matcher(tokens.shift() ?? '');
     const inner = either();
     return take(')') ? inner : undefined;
   }
@@ -42,14 +40,25 @@ export function parseRule(rule: string, takesLists: boolean): readonly Match[] |
 /** The hosts that a rule names, whatever else it says. */
 export function hostsInRule(rule: string): readonly Match[] {
   return (rule.match(token) ?? [])
-    .flatMap((each) => matcher(each, true) ?? [])
+    .flatMap((each) => matcher(each) ?? [])
     .filter(({ host }) => host !== anyHost);
 }
 
-function matcher(text: string, takesLists: boolean): readonly Match[] | undefined {
+/** The same rule with one host or path in each matcher, as Traefik 3 requires. */
+export function withoutLists(rule: string): string {
+  return rule.replace(token, (text) => {
+    const [name] = /^(?:host|path|pathprefix)(?=\()/i.exec(text) ?? [];
+    const values = text.match(quotedValue) ?? [];
+    if (name === undefined || values.length < 2) return text;
+    const alternatives = values.map((value) => `${name}(${value})`).join(' || ');
+    return text === rule ? alternatives : `(${alternatives})`;
+  });
+}
+
+function matcher(text: string): readonly Match[] | undefined {
   const name = text.split('(')[0]?.toLowerCase();
-  const values = (text.match(/`[^`]*`|"[^"]*"/g) ?? []).map((each) => each.slice(1, -1));
-  if (values.length === 0 || (values.length > 1 && !takesLists)) return undefined;
+  const values = (text.match(quotedValue) ?? []).map((each) => each.slice(1, -1));
+  if (values.length === 0) return undefined;
   if (name === 'host' && values.every((host) => /^[\w.-]+$/.test(host)))
     return values.map((host) => ({ ...everything, host: host.toLowerCase() }));
   if ((name === 'path' || name === 'pathprefix') && values.every((path) => /^\/[^\s{]*$/.test(path)))

@@ -3,11 +3,18 @@
 import { second } from '../duration.ts';
 import { lookupLabel } from '../labels.ts';
 import type { Labels } from '../spec.ts';
-import { flagsIn, intervalIn, isTrue, listIn, variablesIn } from './options.ts';
-import { hostsInRule, parseRule } from './traefik-rule.ts';
+import {
+  flagsIn,
+  hasSection,
+  intervalIn,
+  isTrue,
+  listIn,
+  type Options,
+  sectionsOf,
+  variablesIn,
+} from './options.ts';
+import { hostsInRule, parseRule, withoutLists } from './traefik-rule.ts';
 import type { EntryPoint, Exposure, ProxyInput, ProxySettings, Router } from './types.ts';
-
-type Options = ReadonlyMap<string, string>;
 
 export interface TraefikVersion {
   readonly major: 2 | 3;
@@ -19,14 +26,19 @@ export function traefikSettings({ major }: TraefikVersion, { argv, env }: ProxyI
   const flags = flagsIn(argv);
   // It reads only one source: a file, else flags, else variables.
   const options = flags.size > 0 ? flags : variablesIn(env, 'TRAEFIK_', '.');
-  const provider = sectionsOf(options, 'providers.').get(major === 2 ? 'docker' : 'swarm');
-  const isOn = provider !== undefined && isTrue(provider.get(major === 2 ? 'swarmmode' : ''), major === 3);
+  const providers = sectionsOf(options, 'providers.');
+  const [docker, swarm] = ['docker', 'swarm'].map((name) =>
+    isTrue(providers.get(name)?.get(''), true) ? providers.get(name) : undefined,
+  );
+  const forServices = major === 3 ? swarm : isTrue(docker?.get('swarmmode')) ? docker : undefined;
+  const provider = forServices ?? docker;
   const constraints = provider?.get('constraints') ?? '';
   const [, key, value = ''] = /^Label\([`"]([^`"]*)[`"], *[`"]([^`"]*)[`"]\)$/.exec(constraints) ?? [];
   const [, apiHost] = /^(?:tcp|https?|ssh):\/\/([^:/]+)/.exec(provider?.get('endpoint') ?? '') ?? [];
   const unread = [
     (options.size === 0 || options.has('configfile')) && 'its settings are in a file',
-    !isOn && 'its options do not turn on the provider for swarms',
+    [...options].some(isUnreadable) && 'the value of one of its options is not known',
+    provider === undefined && 'its options do not turn on a provider for Docker',
     constraints !== '' && key === undefined && 'its constraints are not read',
     provider?.has('defaultrule') && 'its default rule is not read',
     !isTrue(provider?.get('watch'), true) && 'it does not watch the swarm',
@@ -40,11 +52,20 @@ export function traefikSettings({ major }: TraefikVersion, { argv, env }: ProxyI
     exposesByDefault: isTrue(provider?.get('exposedbydefault'), true),
     networks: listIn(provider?.get('network')),
     usesVirtualIps: false,
-    ...(major === 3 && sectionsOf(options, 'providers.').has('docker') && { hasContainerProvider: true }),
+    ...(docker !== undefined && docker !== forServices && { hasContainerProvider: true }),
+    ...(docker !== undefined && forServices === undefined && { ignoresServices: true }),
+    ...(major === 3 && { ruleSyntax: options.get('core.defaultrulesyntax') ?? 'v3' }),
     ...(key !== undefined && { constraint: [key, value] }),
     ...(apiHost !== undefined && { apiHost }),
     ...(unread && { unread }),
   };
+}
+
+/** Traefik would not start with it, so it stands for the value of a variable. */
+function isUnreadable([name, value]: readonly [string, string]): boolean {
+  if (/^entrypoints\.[^.]*\.address$/.test(name)) return !/:\d/.test(value);
+  const isSwitch = /^providers\.(?:docker|swarm)(?:\.(?:swarmmode|exposedbydefault))?$/.test(name);
+  return isSwitch && !/^(?:[01tf]|true|false)$/i.test(value);
 }
 
 function entryPointsOf(options: Options): readonly EntryPoint[] {
@@ -89,7 +110,8 @@ export function traefikExposure(
     if (target === undefined) return undefined;
     const pool = target.replace(/@(?:docker|swarm)$/, '');
     const rule = own.get('rule') || `Host(\`${defaultName}\`)`;
-    const matches = parseRule(rule, version.major === 2);
+    if (rejectsLists(settings, own) && withoutLists(rule) !== rule) return undefined;
+    const matches = parseRule(rule);
     const isInternal = pool.endsWith('@internal');
     const unread =
       matches === undefined ? 'its rule' : !isInternal && unreadPart(own, pool, pools.get(pool), options);
@@ -115,6 +137,11 @@ export function traefikExposure(
   const sections = sectionsOf(options, 'traefik.');
   const [specific, conflicting] = version.prefixes.flatMap((prefix) => sections.get(prefix) ?? []);
   const lacksPort = [...pools.values()].some((own) => !own.has(portKey) && !own.has(urlKey));
+  const [unknownLabel] =
+    labels.find(([key]) => {
+      const [, option] = /^traefik\.http\.routers\.[^.]+\.([^.[]+)/.exec(key.toLowerCase()) ?? [];
+      return option !== undefined && !routerOptions[version.major].includes(option);
+    }) ?? [];
   return {
     routers: [...routers].flatMap(([name, own]) => routerOf(name, own) ?? []),
     pools: [...pools].map(([name, own]) => ({
@@ -125,8 +152,24 @@ export function traefikExposure(
     usesVirtualIp: isTrue(specific?.get('lbswarm')),
     ...(lacksPort && { mistake: 'no port' }),
     ...(conflicting !== undefined && { mistake: 'both prefixes' }),
+    ...(unknownLabel !== undefined && { mistake: 'unknown label', unknownLabel }),
+    ...(settings.ignoresServices && { mistake: 'no provider' }),
   };
 }
+
+/** Whether each matcher in the rule of a router must have one value. A settings file may allow the old syntax. */
+export function rejectsLists({ ruleSyntax, unread }: ProxySettings, router: Options): boolean {
+  return (
+    ruleSyntax !== undefined && unread === undefined && (router.get('rulesyntax') ?? ruleSyntax) !== 'v2'
+  );
+}
+
+const commonOptions = ['rule', 'entrypoints', 'middlewares', 'service', 'priority', 'tls'];
+/** Traefik skips a service if it cannot decode one of its labels (traefik: pkg/config/dynamic/http_config.go). */
+const routerOptions = {
+  2: commonOptions,
+  3: [...commonOptions, 'rulesyntax', 'observability', 'parentrefs'],
+};
 
 const portKey = 'loadbalancer.server.port';
 const urlKey = 'loadbalancer.server.url';
@@ -145,22 +188,4 @@ function unreadPart(
       each.includes('retry') || hasSection(all, `traefik.http.middlewares.${each.split('@')[0]}.retry`),
   );
   return retries ? 'its retry middleware' : undefined;
-}
-
-/** Groups the keys `PREFIX.NAME.REST` by NAME. */
-function sectionsOf(options: Options, prefix: string): Map<string, Map<string, string>> {
-  const sections = new Map<string, Map<string, string>>();
-  for (const [key, value] of options) {
-    if (!key.startsWith(prefix)) continue;
-    const [name = '', rest = ''] = key.slice(prefix.length).split(/\.(.*)/s);
-    sections.set(name, (sections.get(name) ?? new Map<string, string>()).set(rest, value));
-  }
-  return sections;
-}
-
-function hasSection(options: Options, name: string): boolean {
-  return isTrue(
-    options.get(name),
-    [...options.keys()].some((key) => key.startsWith(`${name}.`)),
-  );
 }

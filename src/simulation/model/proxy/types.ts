@@ -35,8 +35,12 @@ export interface ProxySettings {
   /** The names of the networks to use, unless a label names one. */
   readonly networks: readonly string[];
   readonly usesVirtualIps: boolean;
-  /** A second provider, which is not simulated, reads the labels of containers. */
+  /** A provider that is not simulated reads the labels of the containers on its machine. */
   readonly hasContainerProvider?: true;
+  /** It has only that provider. */
+  readonly ignoresServices?: true;
+  /** That of Traefik 3, unless a router names another. */
+  readonly ruleSyntax?: string;
   /** The host name of the Engine API, if that is not the local socket. */
   readonly apiHost?: string;
   /** Why these may not be its real settings, as a clause. */
@@ -73,7 +77,15 @@ export interface Exposure {
   readonly networks: readonly string[];
   readonly usesVirtualIp: boolean;
   /** Why the proxy skips the service. */
-  readonly mistake?: 'no port' | 'both prefixes';
+  readonly mistake?: 'no port' | 'both prefixes' | 'no provider' | 'unknown label';
+  readonly unknownLabel?: string;
+}
+
+/** A label without which a service does not get the route that it asks for. */
+export interface Correction {
+  readonly key: string;
+  readonly value: string;
+  readonly reason: 'not enabled' | 'constraint' | 'entry point' | 'list in a rule';
 }
 
 /** The command line and the variables of a proxy's container. */

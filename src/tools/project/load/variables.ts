@@ -54,7 +54,7 @@ export function resolveVariables(
     else if (byDocker.length > 0 && !all.every(({ hasDefault }) => hasDefault))
       unset.push({
         name,
-        standIn: definedName(byDocker, contents, unset) ?? standInFor(name, byDocker, freePort),
+        standIn: definedName(byDocker, contents, unset) ?? standInFor(name, byDocker, freePort, position),
       });
     else if (!all.every(({ hasDefault }) => hasDefault)) unset.push({ name });
   }
@@ -127,13 +127,15 @@ function definedName(
   return candidates.find((value) => others.every(({ standIn }) => standIn !== value)) ?? candidates[0];
 }
 
-function standInFor(name: string, uses: readonly Use[], freePort: () => string): string {
+function standInFor(name: string, uses: readonly Use[], freePort: () => string, position: number): string {
   const word = name.toLowerCase().replace(/_+/g, '-').replace(/^-|-$/g, '') || 'unset';
   for (const use of uses) {
     const value = typedStandIn(name, word, use, freePort);
     if (value !== undefined) return value;
   }
-  return word;
+  // Routers of one name cancel each other, even in different stacks.
+  const namesRouter = uses.some((use) => /^traefik\.http\.routers\.$/i.test(settingBefore(use)));
+  return namesRouter && position > 0 ? `${word}-${position + 1}` : word;
 }
 
 /** @returns undefined where any word is valid */
@@ -144,6 +146,8 @@ function typedStandIn(name: string, word: string, use: Use, freePort: () => stri
   const typed = typedFields.find(([pattern]) => pattern.test(path));
   if (typed !== undefined) return typed[1];
   if (/^traefik\.(?:enable|.*\.tls)=$/.test(settingBefore(use))) return 'true';
+  // Without a name, a router has the default entry points.
+  if (/^traefik\..*\.entrypoints=$/i.test(settingBefore(use)) && after === '') return '';
   if (/\.ports(?:\.published|\.target)?$|\.expose$/.test(path))
     return /IP|ADDR|HOST|BIND/i.test(name) && !/PORT/i.test(name) ? '0.0.0.0' : freePort();
   if (/\.(?:memory|size|shm_size)$/.test(path)) return withUnit('128', 'M');

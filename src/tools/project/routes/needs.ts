@@ -5,7 +5,7 @@ import { listOf } from '../../../lab/base/wording.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { NeedSetting } from '../load/route-settings.ts';
 import type { Dependency } from '../services/dependencies.ts';
-import { rowOf, untagged } from '../services/images.ts';
+import { profileOf, rowOf, untagged } from '../services/images.ts';
 import { clusterOf, isLongRunning, type StackService } from '../services/services.ts';
 import { serviceInSettings } from './setting-names.ts';
 
@@ -94,8 +94,8 @@ function isOptional(service: StackService, other: StackService, [key]: Dependenc
   const words = `${other.key} ${untagged(other.image).replace(/.*\//, '')}`;
   if (rowOf(other.profile).isOptional || (!isStore && toolName.test(words))) return true;
   // `depends_on` may only state an order. It counts towards a store, and from a web server to what is behind it.
-  const isFront =
-    service.role === 'proxy' || service.profile.kind === 'nginx' || service.profile.kind === 'httpd';
+  const { kind } = profileOf(service.profile.stated.base ?? service.image);
+  const isFront = service.role === 'proxy' || kind === 'nginx' || kind === 'httpd';
   return key === 'depends_on' && !isStore && !isFront;
 }
 

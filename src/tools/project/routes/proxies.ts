@@ -1,25 +1,16 @@
 // Finds the proxies of a project, and what each service asks of them.
 
-import {
-  addressesOfRouter,
-  proxyInputOf,
-  shareNetwork,
-  tcpPortsOf,
-  wantedExposure,
-} from '../../../lab/observe/addresses.ts';
+import { addressesOfRouter, proxyInputOf, shareNetwork, tcpPortsOf } from '../../../lab/observe/addresses.ts';
 import { parseWebAddress, type WebAddress } from '../../../simulation/model/networking/web-address.ts';
 import { listIn } from '../../../simulation/model/proxy/options.ts';
 import { products } from '../../../simulation/model/proxy/products.ts';
 import { candidateNetworks } from '../../../simulation/model/proxy/table.ts';
-import type {
-  EntryPoint,
-  Exposure,
-  ProductName,
-  ProxySettings,
-} from '../../../simulation/model/proxy/types.ts';
+import { soundsSecure } from '../../../simulation/model/proxy/traefik-corrections.ts';
+import type { EntryPoint, ProductName, ProxySettings } from '../../../simulation/model/proxy/types.ts';
+import { isAccepted, type WantedExposure, wantedExposure } from '../../../simulation/model/proxy/wanted.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { rowOf, tagOf } from '../services/images.ts';
+import { profileOf, rowOf, tagOf } from '../services/images.ts';
 import { isLongRunning, labelLines, type StackService } from '../services/services.ts';
 
 export interface ProjectProxy {
@@ -38,6 +29,8 @@ export interface ProxyLink {
   readonly addresses: readonly { readonly address: WebAddress; readonly isOwn: boolean }[];
   /** Why requests go to the name of the service, as a clause. */
   readonly byName?: string;
+  /** Its labels are on its containers, and the proxy reads those of its own machine. */
+  readonly isSeenLocally?: boolean;
   readonly proxyNetworks: readonly string[];
   readonly sharedNetworks: readonly string[];
   /** Absent if the simulated proxy does not read its labels. */
@@ -45,7 +38,7 @@ export interface ProxyLink {
     readonly product: ProductName;
     /** Microseconds between two polls. */
     readonly interval: number;
-    readonly exposure: Exposure & { readonly isOnContainers: boolean };
+    readonly exposure: WantedExposure;
     /** The networks that the proxy chooses from. */
     readonly candidates: readonly string[];
   };
@@ -64,26 +57,34 @@ export function proxiesOf(all: readonly StackService[]): readonly ProjectProxy[]
       const unread = whyUnread(service, settings);
       if (unread === undefined) return { service, reads: { product, settings } };
       const entryPoints = [...settings.entryPoints, ...guessedEntryPoints(all, settings)];
-      return { service, reads: { product, settings: { ...settings, entryPoints } }, unread };
+      return { service, reads: { product, settings: { ...settings, entryPoints, unread } }, unread };
     });
 }
 
 function productOf({ image, profile, spec }: StackService): ProductName | undefined {
   const rows = rowOf(profile).products ?? [];
-  const byTag = rows.find(([tag]) => tag.test(tagOf(image)))?.[1];
-  if (/^v?\d/.test(tagOf(image))) return byTag;
+  // The tag of a custom build is not the version of the proxy.
+  const original = [image, profile.stated.base].find((each) => each && profileOf(each).kind === profile.kind);
+  const version = tagOf(original ?? '');
+  const byTag = rows.find(([tag]) => tag.test(version))?.[1];
+  if (/^v?\d/.test(version)) return byTag;
   // Without a version in the tag, the options show which one the file was written for.
-  const fits = (name: ProductName | undefined) => name && !products[name].settings(proxyInputOf(spec)).unread;
+  const fits = (name: ProductName | undefined): boolean => {
+    const settings = name && products[name].settings(proxyInputOf(spec));
+    return settings !== undefined && !settings.unread && !settings.ignoresServices;
+  };
   return [byTag, ...rows.map(([, name]) => name)].find(fits) ?? byTag;
 }
 
 function whyUnread(
-  { spec, profile, dependencies }: StackService,
-  { unread, apiHost }: ProxySettings,
+  { spec, profile, dependencies, hasEnvFile }: StackService,
+  { unread, apiHost, ignoresServices }: ProxySettings,
 ): string | undefined {
   const { mounts, configs, secrets } = spec.task.container;
   if ([...mounts, ...configs, ...secrets].some(({ target }) => rowOf(profile).settingsFile?.test(target)))
     return 'its settings are in a file';
+  if (ignoresServices && unread === undefined && (profile.isRebuilt || hasEnvFile))
+    return 'its settings may be in a file';
   const isApiKnown =
     apiHost === undefined
       ? mounts.some(({ source }) => /docker\.sock|\/run\/?$/.test(source))
@@ -105,13 +106,13 @@ function guessedEntryPoints(
   return [
     { name: '', port: 443, isTls: false, isDefault: true },
     ...missing.map((name) => {
-      const isTls = /(?<!in|un)secure|https|443|tls|ssl/.test(name);
+      const isTls = soundsSecure(name);
       return { name, port: isTls ? 443 : 80, isTls, isDefault: false };
     }),
   ];
 }
 
-/** To the first proxy that has an address for it, and preferably shares a network with it. */
+/** To the first proxy that has an address for it, and preferably shares a network with it and accepts its labels. */
 export function linkOf(
   service: StackService,
   proxies: readonly ProjectProxy[],
@@ -119,9 +120,10 @@ export function linkOf(
   stacks: readonly OpenStack[],
 ): ProxyLink | undefined {
   const near = proxies.filter((proxy) => shareNetwork(proxy.service.spec, service.spec));
-  return (near.length > 0 ? near : proxies)
+  const links = (near.length > 0 ? near : proxies)
     .map((proxy) => linkTo(proxy, service, state, stacks))
-    .find(({ addresses }) => addresses.length > 0);
+    .filter(({ addresses }) => addresses.length > 0);
+  return links.find(({ labels }) => labels === undefined || isAccepted(labels.exposure)) ?? links[0];
 }
 
 function linkTo(
@@ -149,15 +151,20 @@ function linkTo(
   const addresses = exposure.routers.flatMap((router) =>
     addressesOfRouter(router, proxy.spec).map((address) => ({ address, isOwn: router.pool === undefined })),
   );
+  const isForContainerProvider = exposure.isOnContainers && settings.hasContainerProvider === true;
+  // That provider also sees containers outside the swarm, and is not simulated, so nothing shows a mistake.
+  if (isForContainerProvider && exposure.corrections.length > 0) return { ...link, addresses: [] };
+  const isSeenLocally =
+    unread === undefined &&
+    (isForContainerProvider || (exposure.isOnContainers && products[product].readsContainers));
   const byName = [
     unread,
-    exposure.isOnContainers &&
-      settings.hasContainerProvider &&
-      'its provider for containers is not simulated',
-    exposure.networks.some((name) => !own.includes(name) && mayBeOwn(name, own, stacks)) &&
+    isForContainerProvider && 'its provider for containers is not simulated',
+    isAccepted(exposure) &&
+      exposure.networks.some((name) => !own.includes(name) && mayBeOwn(name, own, stacks)) &&
       'the real name of the network is not known',
   ].find(Boolean);
-  if (byName) return { ...link, addresses, byName };
+  if (byName) return { ...link, addresses, byName, isSeenLocally };
   const ingress = service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'ingress')
     ? ['ingress']
     : [];
@@ -166,6 +173,7 @@ function linkTo(
   return {
     ...link,
     addresses,
+    isSeenLocally,
     ...(part && { byName: `${part} is not simulated` }),
     labels: { product, interval: settings.interval, exposure, candidates },
   };

@@ -111,7 +111,7 @@ export function routingScript({ routing }: StackService, all: readonly StackServ
 /** The needs that were inferred, and the routes that are simplified. */
 export function routingAssumptions(services: readonly StackService[]): readonly Assumption[] {
   const byName = services.flatMap(({ name, routing }) =>
-    routing?.link?.byName ? { name, ...routing.link } : [],
+    routing?.link?.byName && routing.link.proxy !== name ? { name, ...routing.link } : [],
   );
   const needs = services.flatMap(({ name, routing }) => {
     const texts = (routing?.needs ?? []).flatMap((need) =>

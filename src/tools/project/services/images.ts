@@ -82,8 +82,9 @@ const defaultTimes = { respondsAfter: '5s', stopsIn: '1s' };
 /** A program that responds after this time loses no more requests than any other replacement. */
 export const immediateStartup = '1s';
 
-export function profileOf(image: string, stated: ImageSettings = {}): ImageProfile {
-  const own = originOf(image);
+/** @param ownKind its row in the table, if the name does not show it */
+export function profileOf(image: string, stated: ImageSettings = {}, ownKind?: string): ImageProfile {
+  const own = originOf(image, ownKind);
   const base = originOf(stated.base ?? image);
   // An image that is built on a server is that server. One that is built on a runtime can be anything.
   const origin =
@@ -148,10 +149,10 @@ interface Origin {
   readonly build: Build | undefined;
 }
 
-function originOf(image: string): Origin {
+function originOf(image: string, ownKind?: string): Origin {
   const parsed = attempt(ParseFailure, () => parseImage(image));
   const repository = parsed?.path ?? image;
-  const kind = kindOf(repository);
+  const kind = ownKind ?? kindOf(repository);
   const tag = parsed?.tag ?? (parsed?.digest === undefined ? 'latest' : '');
   return { repository, tag, kind, known: knownImages.get(kind ?? ''), build: parsed && buildOf(image) };
 }

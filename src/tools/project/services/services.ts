@@ -14,9 +14,10 @@ import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { writtenSource } from '../load/written.ts';
 import type { Routing } from '../routes/routes.ts';
+import { profileWithProxy } from './custom-proxy.ts';
 import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder, stackOf } from './dependencies.ts';
-import { columnOf, type ImageProfile, profileOf, rowOf, settingsOfImage } from './images.ts';
+import { columnOf, type ImageProfile, rowOf, settingsOfImage } from './images.ts';
 import { type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
 import { clusterIdentity, type InferredRole, inferRole, serviceProfile, withoutServer } from './roles.ts';
 import { type Storage, storageOf } from './storage.ts';
@@ -74,7 +75,7 @@ export function servicesOf(
     const definition = stack?.config.services.get(key) ?? new Map();
     const hasEnvFile = stringsAt(definition, 'env_file').length > 0;
     const inferred = serviceProfile(
-      profileOf(image, settingsOfImage(image, settings.images)),
+      profileWithProxy(image, settingsOfImage(image, settings.images), container),
       key,
       spec,
       hasEnvFile,

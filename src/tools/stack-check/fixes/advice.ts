@@ -72,7 +72,7 @@ export function adviceFor(
         ? 'publish fewer services, or recreate the ingress network with a larger subnet and set ingress in swarmlab.yml'
         : 'give the network a larger subnet, or divide the services among several networks';
     case 'proxy-ignores-labels':
-      return 'put all labels for the proxy under deploy, with the port of the container, and with one of the prefixes traefik.docker and traefik.swarm';
+      return 'check that the proxy reads swarm services, and put its labels under deploy: correctly spelled, with the port of the container, and with one of the prefixes traefik.docker and traefik.swarm';
     case 'proxy-cannot-reach':
     case 'proxy-wrong-network':
       return 'attach it to a network of the proxy, and give the full name of that network in its labels';

@@ -68,17 +68,20 @@ function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
   ];
 }
 
-/** Repeats the labels of the containers under `deploy`, and adds the port if the image has only one. */
-function readableLabels(context: FixContext, { labels }: ProxyLink): readonly Change[] {
+/** Repeats the labels of the containers under `deploy`, corrects them, and adds the port if the image has only one. */
+function readableLabels(context: FixContext, { labels, isSeenLocally }: ProxyLink): readonly Change[] {
   const { service, stack } = context;
-  const { isOnContainers, mistake, pools = [] } = labels?.exposure ?? {};
+  const { isOnContainers = isSeenLocally, mistake, pools = [], corrections = [] } = labels?.exposure ?? {};
   const own = stack === undefined ? service.spec.task.container.labels : pairsIn(written(context, 'labels'));
   const [port, another] = service.profile.build?.ports ?? [];
   const lacking = mistake === 'no port' && port !== undefined && another === undefined ? pools : [];
   return [
     ...own.flatMap(([key, value]) =>
-      isOnContainers && /^(?:traefik|caddy)/i.test(key) ? setLabel(context, key, value) : [],
+      isOnContainers && /^(?:traefik|caddy)/i.test(key) && corrections.every((each) => each.key !== key)
+        ? setLabel(context, key, value)
+        : [],
     ),
+    ...corrections.flatMap(({ key, value }) => setLabel(context, key, value)),
     ...lacking.flatMap(({ name }) =>
       setLabel(context, `traefik.http.services.${name}.loadbalancer.server.port`, String(port)),
     ),

@@ -2,7 +2,7 @@
 
 import { listOf } from '../../../lab/base/wording.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import { products } from '../../../simulation/model/proxy/products.ts';
+import type { Correction } from '../../../simulation/model/proxy/types.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { seconds } from '../report/format.ts';
 import type { AddressObservation } from '../trials/address-observer.ts';
@@ -14,35 +14,76 @@ import type { Subject, Violation } from './violation.ts';
 const serviceLabels = ['deploy', 'labels'];
 
 export function ignoredLabels({ service, trial, all, swarm }: Subject): Violation | undefined {
-  const { proxy, labels } = service.routing?.link ?? {};
-  if (trial.group !== 'deploy' || labels === undefined) return undefined;
-  const { isOnContainers, mistake } = labels.exposure;
+  const { proxy, labels, isSeenLocally } = service.routing?.link ?? {};
+  if (trial.group !== 'deploy') return undefined;
   const ignored = {
     name: 'proxy-ignores-labels',
     promise: 'answers',
     breaks: `${proxy} has no route to ${service.name}`,
   } as const;
-  if (isOnContainers && !products[labels.product].readsContainers)
+  if (isSeenLocally) {
+    const { allowedHosts: own, spec } = service;
+    const isLocal = (host: string): boolean =>
+      own.includes(host) && (own.length === 1 || spec.mode.kind === 'global');
+    if (proxy === service.name || all.find(({ name }) => name === proxy)?.allowedHosts.every(isLocal))
+      return undefined;
+    const why = 'the labels are on its containers, which the proxy sees only on its own machine';
+    return { ...ignored, why, cause: ['labels'], guesses: workersGuess(swarm) };
+  }
+  if (labels === undefined) return undefined;
+  const { isOnContainers, mistake, unknownLabel, corrections } = labels.exposure;
+  if (isOnContainers)
     return {
       ...ignored,
       why: 'the labels are on its containers, and in a swarm the proxy reads those under deploy',
       cause: ['labels'],
     };
-  if (isOnContainers) {
-    const { allowedHosts: own, spec } = service;
-    const isLocal = (host: string): boolean =>
-      own.includes(host) && (own.length === 1 || spec.mode.kind === 'global');
-    if (all.find(({ name }) => name === proxy)?.allowedHosts.every(isLocal)) return undefined;
-    const why = 'the labels are on its containers, which the proxy sees only on its own machine';
-    return { ...ignored, why, cause: ['labels'], guesses: workersGuess(swarm) };
+  if (mistake === 'unknown label')
+    return {
+      ...ignored,
+      why: `Traefik skips a service with a label that it does not know: ${unknownLabel}`,
+      cause: serviceLabels,
+      guesses: acceptedGuess(service, ignored.name, 'no newer Traefik has that label', 'Traefik knows it'),
+    };
+  if (mistake !== undefined) return { ...ignored, why: mistakes[mistake], cause: serviceLabels };
+  const [correction] = corrections;
+  return (
+    correction && {
+      ...ignored,
+      why: lackText(correction),
+      cause: serviceLabels,
+      guesses:
+        correction.reason === 'list in a rule'
+          ? []
+          : acceptedGuess(
+              service,
+              ignored.name,
+              `its labels are meant for ${proxy}`,
+              'another proxy serves it',
+            ),
+    }
+  );
+}
+
+function lackText({ key, value, reason }: Correction): string {
+  switch (reason) {
+    case 'not enabled':
+      return `exposedByDefault is off, so Traefik skips a service without the label ${key}=${value}`;
+    case 'constraint':
+      return `the constraints of Traefik skip a service without the label ${key}=${value}`;
+    case 'entry point':
+      return `${key} names no entry point that Traefik has`;
+    case 'list in a rule':
+      return `Traefik 3 rejects ${key}, which has several hosts or paths in one matcher`;
   }
-  return mistake && { ...ignored, why: mistakes[mistake], cause: serviceLabels };
 }
 
 const mistakes = {
   'no port':
     'in a swarm, Traefik skips a service without the label traefik.http.services.NAME.loadbalancer.server.port',
   'both prefixes': 'Traefik skips a service that has both traefik.docker.* and traefik.swarm.* labels',
+  'no provider':
+    'Traefik reads the labels of services only with --providers.swarm, or in version 2 with --providers.docker.swarmMode',
 };
 
 export function proxyNetwork({ service, trial }: Subject): Violation | undefined {

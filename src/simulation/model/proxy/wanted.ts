@@ -1,0 +1,82 @@
+// The routes that the labels of a service ask for, even if the proxy does not give them.
+
+import { makeLabels } from '../labels.ts';
+import { anyHost } from '../networking/web-address.ts';
+import type { Labels, ServiceSpec } from '../spec.ts';
+import type { Product } from './products.ts';
+import { findRoute, fits, type ProxyRoute, type RouteRule, ruleOf } from './table.ts';
+import type { Correction, Exposure, Match, ProxySettings } from './types.ts';
+
+type Spec = Pick<ServiceSpec, 'name' | 'labels' | 'task'>;
+
+export interface WantedExposure extends Exposure {
+  readonly isOnContainers: boolean;
+  /** The labels that it would take. The rest of this describes the service with them. */
+  readonly corrections: readonly Correction[];
+}
+
+export function wantedExposure(
+  product: Product,
+  settings: ProxySettings,
+  { name, labels, task: { container } }: Spec,
+): WantedExposure | undefined {
+  const read = (own: Labels, isOnContainers: boolean): WantedExposure | undefined => {
+    const corrections = (settings.unread === undefined && product.corrections?.(settings, own)) || [];
+    const corrected = makeLabels([...own, ...corrections.map(({ key, value }) => [key, value] as const)]);
+    const exposure = product.exposure(settings, name, corrected);
+    return exposure && { ...exposure, isOnContainers, corrections };
+  };
+  const own = read(labels, false);
+  if (container.labels.length === 0 || (own !== undefined && isAccepted(own))) return own;
+  const local = settings.hasContainerProvider && read(container.labels, true);
+  return local ?? own ?? read(makeLabels([...container.labels, ...labels]), true);
+}
+
+/** Whether the proxy finds no fault with the labels, wherever they are. */
+export function isAccepted({ mistake, corrections }: WantedExposure): boolean {
+  return mistake === undefined && corrections.length === 0;
+}
+
+/** The rules of the services to which a poll has given no route. */
+export function missingRules(
+  product: Product,
+  settings: ProxySettings,
+  services: readonly Spec[],
+  routes: readonly ProxyRoute[],
+): readonly RouteRule[] {
+  const routed = new Set(routes.map(({ service }) => service));
+  return services
+    .filter(({ name }) => !routed.has(name))
+    .flatMap((spec) => wantedExposure(product, settings, spec)?.routers ?? [])
+    .map((router) => ruleOf(router, settings));
+}
+
+/**
+ * The route of a request, unless a narrower one is missing. The real proxy then sends `/api` to the service of `/`,
+ * whose answer is not the one that was asked for. A route with the same host and path is a real alternative.
+ */
+export function findWantedRoute(
+  routes: readonly ProxyRoute[],
+  missing: readonly RouteRule[],
+  host: string,
+  path: string,
+  port: number | undefined,
+): ProxyRoute | undefined {
+  const route = findRoute(routes, host, path, port);
+  if (route === undefined || missing.length === 0) return route;
+  const fitting = ({ matches }: RouteRule) => matches.filter((match) => fits(match, host, path));
+  const narrower = missing.filter(
+    (rule) =>
+      rule.priority > route.priority &&
+      fitting(rule).some((one) => fitting(route).every((other) => isNarrower(one, other))),
+  );
+  return findRoute(narrower, host, path, port) === undefined ? route : undefined;
+}
+
+/** Of two that fit the same request. */
+function isNarrower(one: Match, other: Match): boolean {
+  const hostRank = ({ host }: Match): number => (host.startsWith(anyHost) ? host.length : 2 ** 16);
+  const pathRank = ({ path, isPrefix }: Match): number => path.length + Number(!isPrefix);
+  const [byHost, byPath] = [hostRank(one) - hostRank(other), pathRank(one) - pathRank(other)];
+  return byHost >= 0 && byPath >= 0 && byHost + byPath > 0;
+}
