@@ -168,7 +168,7 @@ const commonOptions = ['rule', 'entrypoints', 'middlewares', 'service', 'priorit
 /** Traefik skips a service if it cannot decode one of its labels (traefik: pkg/config/dynamic/http_config.go). */
 const routerOptions = {
   2: commonOptions,
-  3: [...commonOptions, 'rulesyntax', 'observability', 'parentrefs'],
+  3: [...commonOptions, 'rulesyntax', 'observability', 'respondingtimeouts'],
 };
 
 const portKey = 'loadbalancer.server.port';
