@@ -183,7 +183,7 @@ test.each([
   ],
   ['error', withOption('docker'), labels, undefined],
   ['warning', traefik, `${labels}, traefik.http.routers.w.entrypoint=web`, undefined],
-])('a rule that gets no route is an %s: %s with %s', async (severity, proxy, own, label) => {
+])('a rule that gets no route is a finding (%s): %s with %s', async (severity, proxy, own, label) => {
   const result = await checkAndFix(fileOf(stack(proxy, web(own))), {
     managers: 1,
     workers: 0,
