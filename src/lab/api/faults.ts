@@ -23,6 +23,11 @@ export class LabFaults extends Waiter {
     this.driver.call(machine.restart, hosts, time);
   }
 
+  /** Restarts an engine that leaves the VXLAN device of an overlay behind, and then rejects the tasks on it. */
+  leaveVxlan(host: string, overlay: string): void {
+    this.driver.call(machine.leaveVxlan, host, overlay);
+  }
+
   /** Freezes machines. They keep their memory but run nothing until `resume`. */
   pause(...hosts: string[]): void {
     this.driver.call(machine.pause, hosts);

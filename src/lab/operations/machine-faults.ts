@@ -3,6 +3,7 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { hasDaemon, killContainer, restartInOrder } from '../../simulation/faults/actions.ts';
 import { clearFaults } from '../../simulation/faults/repair.ts';
+import { vxlanDeviceOf } from '../../simulation/model/networking/network.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, nonNegativeDuration, number, oneOf, options, text, time } from '../base/validate.ts';
 import type { Session } from '../session/session.ts';
@@ -68,6 +69,20 @@ export function restartGracefully(
   if (silent !== undefined)
     throw new ScenarioFailure(`the engine of ${silent} is not running: \`lab repair\` brings it back`);
   for (const machine of machines) restartInOrder(session.swarm, machine, what);
+}
+
+/** Restarts an engine, which exits in the middle of removing an overlay (R-N25). */
+export function leaveVxlan(session: Session, machine: string, name: string): void {
+  text('the name of a network', name);
+  const networks = session.swarm.state()?.list('network') ?? [];
+  const network = networks.find(({ spec }) => spec.name === name && !spec.ingress);
+  const device = network && vxlanDeviceOf(network);
+  if (device === undefined)
+    throw new ScenarioFailure(
+      `${name} is no overlay network for services: name one from \`docker network ls\`, other than ingress`,
+    );
+  restartGracefully(session, [machine], 'daemon');
+  session.swarm.fault({ kind: 'leave-device', host: session.machine(machine), device });
 }
 
 export function kill(session: Session, service: string, machine: string): void {

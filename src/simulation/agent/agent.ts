@@ -2,7 +2,13 @@
 // that only events change.
 
 import { assert, unreachable } from '../sim/assert.ts';
-import { type Container, isStandalone, isUp, type KeptContainer, restoreLayer } from './container.ts';
+import {
+  type Container,
+  isStandalone,
+  type KeptContainer,
+  restoreLayer,
+  taskContainerKey,
+} from './container.ts';
 import type { AgentContext, AgentEvent, AgentRecord, AgentTimer } from './context.ts';
 import { handlePullTimeout, pullEnded, pullStarted } from './images.ts';
 import { handleTimer } from './lifecycle.ts';
@@ -103,16 +109,17 @@ export function dropTasks(context: AgentContext, state: AgentState): void {
 }
 
 /**
- * Drops the tasks of a daemon that shuts down. A real daemon does not wait while their containers are drained from
- * the load balancers, so it is a matter of chance whether it removes those before it exits (moby:
- * daemon/cluster/executor/container/controller.go, `Remove`).
+ * Drops the tasks of a daemon that shuts down. It does not wait for the removal of the containers that are drained
+ * from the load balancers, so those stay unless it still runs at `removeDrained` (R-N24).
  */
 export function dropTasksAtShutdown(context: AgentContext, state: AgentState): void {
-  const drains = [...state.containers.values()].some(
-    (each) => each.networked && !isStandalone(each) && isUp(each),
-  );
-  if (drains && context.random(`shutdown/${context.host}`, 5) > 0) state.exitsEarly = true;
+  state.unremoved = [];
   dropTasks(context, state);
+}
+
+export function removeDrained(context: AgentContext, state: AgentState): void {
+  for (const taskId of state.unremoved ?? []) context.erase(taskContainerKey(taskId, 'exit'));
+  delete state.unremoved;
 }
 
 /** Handles one event: a timer, a manager's message or a registry's reply. */

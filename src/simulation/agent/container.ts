@@ -400,8 +400,8 @@ export function restoreLayer(container: Container, saved: ReadonlyMap<string, Ag
   if (record?.kind === 'layer') container.layer = record.layer;
 }
 
-/** The disk key of a record of a task's container, for use before the container exists. */
-export function taskContainerKey(taskId: string, record: 'log' | 'layer'): string {
+/** The disk key of a record of a task's container, for use while the container does not exist. */
+export function taskContainerKey(taskId: string, record: 'log' | 'layer' | 'exit'): string {
   return `${record}/${taskId}`;
 }
 

@@ -192,6 +192,8 @@ export interface AgentContext {
   localNetworks(): readonly LocalNetwork[];
   /** Whether the machine's own file system has this path. */
   hasPath(path: string): boolean;
+  /** Whether a network device of this name was left behind on the machine. */
+  hasDevice(name: string): boolean;
   /** Writes a value under its key to the disk. */
   save(key: string, record: AgentRecord): void;
   /** Removes a key from the disk. */

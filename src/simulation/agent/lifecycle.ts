@@ -5,7 +5,7 @@ import { attachTimeout, attachTimeoutError, connectNetworks, isPending, release 
 import { freeBridgeNumber } from './bridge.ts';
 import { runCommands } from './commands/run.ts';
 import { isOnMachine } from './config.ts';
-import { type Container, diskKey, isStandalone, isUp, newRun } from './container.ts';
+import { type Container, diskKey, isStandalone, isUp, newRun, taskContainerKey } from './container.ts';
 import { saveStandalone } from './container-record.ts';
 import type { AgentContext, ContainerMoment } from './context.ts';
 import { claimMemory, memoryKills } from './memory.ts';
@@ -196,9 +196,10 @@ export function dropContainer(
   if (isUp(container)) return;
   clearTimer(context, container, 'restart');
   state.containers.delete(container.key);
-  if (state.exitsEarly && container.networked && container.stopping !== undefined) {
+  if (state.unremoved !== undefined && container.networked && container.stopping !== undefined) {
     const { taskId, exitCode } = container;
-    context.save(`exit/${taskId}`, { kind: 'exit', taskId, exitCode });
+    state.unremoved.push(taskId);
+    context.save(taskContainerKey(taskId, 'exit'), { kind: 'exit', taskId, exitCode });
   }
   if (withVolumes) removeAnonymousVolumes(context, container, state.containers);
   if (container.lines.length > 0) context.erase(diskKey(container, 'log'));

@@ -86,9 +86,9 @@ export interface AgentState {
   session: Session;
   /** The daemon is about to exit: it accepts no assignments and restarts no containers. */
   shuttingDown: boolean;
-  /** Set if the daemon will exit before it has removed the containers that it drains. */
-  exitsEarly?: true;
-  /** The exit codes of the containers that the previous daemon left behind in that way, by task ID. */
+  /** Set in a shutdown until drained containers are removed: the tasks whose containers have exited so far. */
+  unremoved?: string[];
+  /** The exit codes of the containers that the previous daemon did not get to remove, by task ID. */
   leftExitCodes?: Map<string, number>;
   /** The last session's ID; empty before the first. */
   sessionId: string;

@@ -129,6 +129,10 @@ export class HostAgentContext implements AgentContext {
     return this.#context.hostIndex();
   }
 
+  hasDevice(name: string): boolean {
+    return this.#context.hasDevice(name);
+  }
+
   hostAt(address: string): string | undefined {
     return this.#context.hostAt(address);
   }

@@ -18,6 +18,7 @@ export function mutedContext(
     },
     hostAt: (address) => context.hostAt(address),
     hostIndex: () => context.hostIndex(),
+    hasDevice: (name) => context.hasDevice(name),
     now: () => context.now(),
     later: (delay, body) => context.later(delay, body),
     cancel: (timerId) => context.cancel(timerId),

@@ -210,6 +210,19 @@ const records = {
     isMaintenance: always,
     setting: { disturbs: ({ host }, world) => world.hostOf(host).firewall?.enabled === true },
   },
+  'leave-device': {
+    en: ({ host, device }) => `the engine of ${host} leaves the device ${device} behind`,
+    zh: ({ host, device }) => `${host} 的 Docker 引擎遗留了设备 ${device}`,
+    repair: ({ host, device }) => [`device/${host}/${device}`, { kind: 'delete-device', host, device }],
+    setting: { disturbs: ({ host, device }, world) => world.hostOf(host).devices?.has(device) === true },
+  },
+  'delete-device': {
+    en: ({ host, device }) => `the device ${device} of ${host} is deleted`,
+    zh: ({ host, device }) => `${host} 的设备 ${device} 被删除`,
+    line: ({ host, device }) => `ssh ${host} ip link del ${device}`,
+    isMaintenance: always,
+    repair: ({ host, device }) => [`device/${host}/${device}`, undefined],
+  },
   'slow-disk': {
     en: ({ host, syncLatency }) => `the disk of ${host} takes ${formatDuration(syncLatency)} to sync`,
     zh: ({ host, syncLatency }) => `${host} 的磁盘同步一次需要 ${formatDuration(syncLatency)}`,

@@ -32,6 +32,7 @@ function* dueRepairs({ world, machines }: Swarm): Generator<Fault> {
     if (fault === undefined) continue;
     if (fault.kind === 'restart' && world.isUp(fault.host)) continue;
     if (fault.kind === 'resume' && !world.isPaused(fault.host)) continue;
+    if (fault.kind === 'delete-device' && !world.hostOf(fault.host).devices?.has(fault.device)) continue;
     yield fault;
   }
   for (const { name: host } of machines) if (!world.isUp(host)) yield { kind: 'restart', host };

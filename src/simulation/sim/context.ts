@@ -28,6 +28,8 @@ export interface Context<T extends WorldTypes> {
   hostAt(address: string): string | undefined;
   /** This host's position among all hosts, from 0. It never changes. */
   hostIndex(): number;
+  /** Whether a network device of this name was left behind on the machine. */
+  hasDevice(name: string): boolean;
   /** This host's clock, in integer microseconds. */
   now(): number;
   /**
@@ -170,6 +172,10 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
 
   hostIndex(): number {
     return this.#world.indexOf(this.host);
+  }
+
+  hasDevice(name: string): boolean {
+    return this.#host.devices?.has(name) === true;
   }
 
   now(): number {

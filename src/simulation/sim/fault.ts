@@ -25,6 +25,9 @@
 // - close: drops what arrives on that port from other machines, as a firewall does. `open` undoes it, or
 //   else adds a first rule that admits the port to the machine's enabled firewall.
 // - firewall: replaces the machine's own firewall (firewall.ts).
+//
+// Network devices
+// - leave-device: one that no program uses stays in the machine's kernel, until `delete-device` or the machine is off.
 
 import type { Firewall } from './firewall.ts';
 
@@ -86,6 +89,8 @@ export type Fault =
   | ({ readonly kind: 'delay'; readonly by: number } & MessageTarget)
   | { readonly kind: 'close'; readonly host: string; readonly port: string }
   | { readonly kind: 'open'; readonly host: string; readonly port: string }
+  | { readonly kind: 'leave-device'; readonly host: string; readonly device: string }
+  | { readonly kind: 'delete-device'; readonly host: string; readonly device: string }
   | { readonly kind: 'firewall'; readonly host: string; readonly firewall: Firewall }
   | {
       readonly kind: 'link';

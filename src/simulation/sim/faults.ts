@@ -37,6 +37,7 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
     case 'crash': {
       const host = hostOf(target, fault.host);
       clearStop(host);
+      host.devices?.clear();
       if (!host.up) return;
       const unsynced = host.disk.unsynced.length;
       const torn = fault.torn === true && unsynced > 0;
@@ -112,6 +113,14 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
       if (!wasClosed && host.firewall?.enabled) host.firewall = withOpenPort(host.firewall, fault.port);
       return;
     }
+    case 'leave-device': {
+      const host = hostOf(target, fault.host);
+      if (host.up || host.exited) host.devices = new Set(host.devices).add(fault.device);
+      return;
+    }
+    case 'delete-device':
+      hostOf(target, fault.host).devices?.delete(fault.device);
+      return;
     case 'firewall':
       hostOf(target, fault.host).firewall = fault.firewall;
       return;
@@ -138,6 +147,7 @@ function stop<T extends WorldTypes>(
   goDown(host);
   clearStop(host);
   if (exited) host.exited = true;
+  else host.devices?.clear();
   if (restartAfter === undefined) return;
   host.restartAt = target.now + restartAfter;
   target.agenda.addFault(host.restartAt, { kind: 'restart', host: host.name, automatic: true });

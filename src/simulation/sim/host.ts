@@ -26,6 +26,8 @@ export interface Host<T extends WorldTypes> {
   readonly closed: Set<string>;
   /** Absent until it is first configured. */
   firewall?: Firewall;
+  /** The network devices that were left behind in its kernel. Absent until there is one. */
+  devices?: Set<string>;
   disk: Disk<T['record']>;
   /** The program's volatile state; undefined while the machine is down. */
   state: T['state'] | undefined;

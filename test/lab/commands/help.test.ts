@@ -39,6 +39,7 @@ test('lists all commands', () => {
       'isolate',
       'kill',
       'lead',
+      'leave-vxlan',
       'link',
       'load',
       'load-world',

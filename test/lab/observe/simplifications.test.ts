@@ -36,10 +36,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     `${one}${overlay} {-o encrypted|} back; ${create} --network back nginx; ufw --force enable; sleep 1`,
   ],
   [
-    'vxlan',
-    `${one}${overlay} back; ${create} --network back nginx; {systemctl restart docker|lab crash manager1; lab restart manager1}; sleep 30`,
-  ],
-  [
     '30 s more',
     `${three}${overlay} back; ${onWorker} --network back nginx; lab crash worker1 {worker2|}; sleep 30; lab restart worker1; sleep 30`,
   ],

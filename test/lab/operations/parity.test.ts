@@ -67,6 +67,7 @@ const allSteps = values.map(
     ),
     [`restart --boot ${time} ${a}`, (lab) => lab.boot(time, a)],
     [`daemon-restart ${a}`, (lab) => lab.daemonRestart(a)],
+    [`leave-vxlan ${a} ingress`, (lab) => lab.leaveVxlan(a, 'ingress')],
     [`kill web ${a}`, (lab) => lab.kill('web', a)],
     ['heal', (lab) => lab.heal()],
     ['repair', (lab) => lab.repair()],

@@ -37,6 +37,8 @@ const faults: { readonly [Kind in Fault['kind']]: fc.Arbitrary<readonly Fault[]>
   'slow-disk': fc
     .record({ host, syncLatency: fc.integer({ min: 0, max: 10_000 }) })
     .map((drawn) => [{ kind: 'slow-disk', ...drawn }]),
+  'leave-device': host.map((host) => [{ kind: 'leave-device', host, device: 'vx' }]),
+  'delete-device': host.map((host) => [{ kind: 'delete-device', host, device: 'vx' }]),
   cut: fc.record({ from: some, to: some }).map((drawn) => [{ kind: 'cut', ...drawn }]),
   mend: fc.record({ from: some, to: some }).map((drawn) => [{ kind: 'mend', ...drawn }]),
   partition: host.map((lone) => [

@@ -23,8 +23,6 @@ interface DaemonHistory {
   startedAt?: number;
   /** The starts in systemd's current interval. */
   starts: number[];
-  /** The overlays on which it has run containers, each with the daemon's boot count at the last one. */
-  readonly overlays: Map<string, number>;
 }
 
 export class SimplificationWatcher implements Watcher<SwarmTypes> {
@@ -64,7 +62,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   }
 
   #historyOf(host: string): DaemonHistory {
-    const history = this.#daemons.get(host) ?? { starts: [], overlays: new Map() };
+    const history = this.#daemons.get(host) ?? { starts: [] };
     this.#daemons.set(host, history);
     return history;
   }
@@ -94,17 +92,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   #afterStart(site: Site): void {
     for (const check of startChecks) this.#report(check(site));
     for (const check of networkChecks) this.#report(check(site));
-    const { overlays } = this.#historyOf(site.host);
-    const boots = this.#swarm.world.bootsOf(site.host);
-    for (const { name } of overlaysOf(site)) {
-      if ((overlays.get(name) ?? boots) < boots)
-        this.#onFound({
-          id: 'overlay-after-engine-restart',
-          isIncidental: true,
-          what: 'an overlay works again after a restart of the engine, but a real one can fail with "error creating vxlan interface: file exists" until the machine is rebooted',
-          remedy: 'reboot the machine instead, or check its overlay tasks afterwards',
-        });
-      overlays.set(name, boots);
+    if (overlaysOf(site).length > 0) {
       if (this.#mayJoinLate(site))
         this.#onFound({
           id: 'late-overlay-start',

@@ -46,10 +46,11 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
     const [object = '', verb = 'show', target = '1.0.0.0'] = wordsOf(call).filter((word) => word !== 'inet');
     const is = (word: string, full: string): boolean => word !== '' && full.startsWith(word);
     const isQuery = ['show', 'list', 'lst', 'get'].some((full) => is(verb, full));
+    const isBrief = call.args.some((arg) => /^-(?:br|brief)$/.test(arg));
     if (is(object, 'address')) {
       if (!isQuery) return refuse(call, 'ip', 'changing addresses', forAddresses);
       yield* call.output.write(
-        call.args.some((arg) => /^-(?:br|brief)$/.test(arg))
+        isBrief
           ? `lo               UNKNOWN        127.0.0.1/8\neth0             UP             ${own}/24\n`
           : `2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP group default qlen 1000\n    inet ${own}/24 brd ${own.replace(/\d+$/, '255')} scope global eth0\n       valid_lft forever preferred_lft forever\n`,
       );
@@ -64,8 +65,30 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
       );
       return 0;
     }
+    if (is(object, 'link')) {
+      const { host } = call.shell;
+      const devices = [...(session.swarm.world.hostOf(host).devices ?? [])];
+      const words = wordsOf(call);
+      const device = words.at(-1) ?? '';
+      if (isQuery && words.slice(2).join(' ') === 'type vxlan') {
+        const lineOf = (name: string, i: number): string =>
+          isBrief
+            ? `${name.padEnd(16)} DOWN           <BROADCAST,MULTICAST>\n`
+            : `${i + 3}: ${name}: <BROADCAST,MULTICAST> mtu 1450 qdisc noop state DOWN mode DEFAULT group default\n`;
+        yield* call.output.write(devices.map(lineOf).join(''));
+        return 0;
+      }
+      if (is(verb, 'delete') && device.startsWith('vx-')) {
+        if (!devices.includes(device)) {
+          call.errors.print(`Cannot find device "${device}"\n`);
+          return 1;
+        }
+        session.swarm.fault({ kind: 'delete-device', host, device });
+        return 0;
+      }
+    }
     if (is(object, 'link') && !isQuery) return refuse(call, 'ip', 'changing links', forLinks);
-    const what = 'only `ip addr` and `ip route` are supported in swarmlab';
+    const what = 'only `ip addr`, `ip route` and `ip link show type vxlan` are supported in swarmlab';
     call.errors.print(`${call.shell.omit('ip', { what })}\n`);
     return 1;
   };

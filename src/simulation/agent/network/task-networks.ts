@@ -2,7 +2,7 @@
 // out each subnet once, to a local network or to one of the swarm. The managers know nothing of local ones.
 
 import { parseSubnet, type Subnet } from '../../model/networking/ip.ts';
-import { subnetsOf } from '../../model/networking/network.ts';
+import { subnetsOf, vxlanDeviceOf } from '../../model/networking/network.ts';
 import { overlap, poolOverlapError } from '../../model/networking/subnets.ts';
 import type { Network, Task } from '../../model/objects.ts';
 import { isTerminal } from '../../model/state.ts';
@@ -72,6 +72,11 @@ function ipv4Subnets(network: Network): readonly Subnet[] {
 /** R-R241. */
 export const swarmNotActiveError = 'cannot create a swarm scoped network when swarm is not active';
 
+/** R-N25. */
+function deviceExistsError({ ipam }: Network): string {
+  return `network sandbox join failed: subnet sandbox join failed for "${ipam?.subnet}": error creating vxlan interface: file exists`;
+}
+
 /** The connections of a task's container; or why one of its networks cannot be created on this node. */
 export function createNetworks(
   context: AgentContext,
@@ -91,6 +96,7 @@ export function createNetworks(
       const taken = [...bridgeSubnets(userNetworks, state), ...created];
       if (overlay && ipv4Subnets(overlay).some((own) => taken.some((other) => overlap(own, other))))
         return poolOverlapError;
+      if (overlay && context.hasDevice(vxlanDeviceOf(overlay) ?? '')) return deviceExistsError(overlay);
       connections.push(attachment);
       continue;
     }

@@ -1,18 +1,21 @@
 // How a daemon ends on a machine that has power.
 //
 // In an orderly shutdown (moby: cmd/dockerd/daemon.go) the API closes, the agent drops its tasks, and the swarm
-// components stop without waiting for them. Then all containers get their stop signal, and the process exits.
+// components stop without waiting for them. Then all containers get their stop signal, and the process exits
+// about 1.5 s after the last of them.
 //
 // A killed daemon leaves its containers running, and the kernel goes on routing requests to them. The next daemon
 // stops them before it does anything else (moby: daemon/daemon.go, restore).
 //
 // The leader is never told: it misses the node's heartbeats. A manager's connections close, however.
 
-import { dropTasksAtShutdown, stopAgent, withContainer } from '../../agent/agent.ts';
+import { dropTasksAtShutdown, removeDrained, stopAgent, withContainer } from '../../agent/agent.ts';
 import { isUp } from '../../agent/container.ts';
 import type { NetworkTimer } from '../../agent/context.ts';
 import { stopForShutdown } from '../../agent/lifecycle.ts';
 import { millisecond, second } from '../../model/duration.ts';
+import { randomDuration } from '../../model/images/image-behaviour.ts';
+import { containerRemovalTime, daemonStopTime, leastContainerStopTime } from '../../model/measured.ts';
 import { breakStaleStreams } from '../logs.ts';
 import { type NodeContext, stopManager, withAgent, withDaemon } from '../membership/identity.ts';
 import { refuseConnection } from '../membership/join.ts';
@@ -31,8 +34,10 @@ export interface StopRequest {
 
 /** A shutdown in progress. */
 export interface Shutdown {
-  /** Whether it drops its tasks, waits for its containers, or waits for the successor of a killed daemon. */
-  phase: 'tasks' | 'containers' | 'successor';
+  /** Whether it drops its tasks, waits for its containers, exits, or waits for the successor of a killed daemon. */
+  phase: 'tasks' | 'containers' | 'exit' | 'successor';
+  /** When an orderly shutdown in a swarm began, by this host's clock. Any other ends with its containers. */
+  beganAt?: number;
   /** When it stops waiting, by this host's clock. */
   deadline: number;
   restart: boolean;
@@ -64,6 +69,8 @@ export function beginShutdown(
   if (machine || (signal === undefined && !shutdown.machine)) shutdown.restart = restart;
   if (machine) shutdown.machine = true;
   if (signal === 'KILL' || (signal !== undefined && isFirst)) shutdown.signal = signal;
+  if (signal === 'KILL') delete shutdown.beganAt;
+  else if (isFirst && memory.agent !== undefined) shutdown.beganAt = context.now();
   withDaemon(context, config, memory, (agentContext, daemon) => {
     daemon.shuttingDown = true;
     if (isFirst && signal !== 'KILL') dropTasksAtShutdown(agentContext, daemon);
@@ -82,7 +89,7 @@ export function continueShutdown(context: NodeContext, config: NodeConfig, memor
   if (shutdown === undefined) return;
   const hasContainers = (): boolean => [...memory.daemon.containers.values()].some(isUp);
   const isWaiting = (): boolean =>
-    context.now() < shutdown.deadline && (shutdown.phase === 'successor' || hasContainers());
+    context.now() < shutdown.deadline && (shutdown.phase !== 'containers' || hasContainers());
   if (shutdown.phase === 'successor' && !isWaiting()) {
     shutdown.phase = 'containers';
     // systemd does not limit the time that the daemon takes to start.
@@ -100,7 +107,19 @@ export function continueShutdown(context: NodeContext, config: NodeConfig, memor
       }
     });
   }
-  if (isWaiting()) context.later(pollInterval, { kind: 'node.shutdown' });
+  const { beganAt } = shutdown;
+  if (beganAt !== undefined) {
+    if (shutdown.phase === 'containers' && !hasContainers()) {
+      shutdown.phase = 'exit';
+      const rest = randomDuration(daemonStopTime, (bound) =>
+        context.random(`shutdown/${context.host}`, bound),
+      );
+      shutdown.deadline = Math.max(context.now(), beganAt + leastContainerStopTime) + rest;
+    }
+    if (context.now() > beganAt + containerRemovalTime) withDaemon(context, config, memory, removeDrained);
+  }
+  if (isWaiting())
+    context.later(Math.min(pollInterval, shutdown.deadline - context.now()), { kind: 'node.shutdown' });
   else {
     context.exit({
       ...(shutdown.restart && { restartAfter: downtime(shutdown) }),

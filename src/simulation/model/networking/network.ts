@@ -22,3 +22,8 @@ export function isNodeLocal({ driver }: NetworkSpec): boolean {
 export function subnetsOf({ ipam }: Network): readonly AllocatedSubnet[] {
   return ipam === undefined ? [] : [ipam, ...(ipam.others ?? [])];
 }
+
+/** The name of the VXLAN device of an overlay's first subnet (moby: libnetwork/drivers/overlay/ov_network.go). */
+export function vxlanDeviceOf({ id, ipam }: Network): string | undefined {
+  return ipam && `vx-${ipam.vxlanId.toString(16).padStart(6, '0')}-${id.slice(0, 5)}`;
+}

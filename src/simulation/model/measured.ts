@@ -1,0 +1,12 @@
+// What depends on the speed of real machines. All of it was recorded on Docker Engine 28.5.2, on a busy machine with
+// two cores (test/conformance/real-swarm/overlays).
+
+import { millisecond } from './duration.ts';
+import type { DurationRange } from './images/image-behaviour.ts';
+
+/** A stopping daemon in a swarm spends at least this long on its containers, however fast they are. */
+export const leastContainerStopTime = 600 * millisecond;
+/** What it needs besides. */
+export const daemonStopTime: DurationRange = { min: 1_450 * millisecond, spread: 250 * millisecond };
+/** From the start of a shutdown until the containers on overlays are removed: a pause of 2 s, and their networks. */
+export const containerRemovalTime = 2_250 * millisecond;
