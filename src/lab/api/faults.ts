@@ -71,6 +71,11 @@ export class LabFaults extends Waiter {
     this.driver.call(machine.slowDisk, [host], latency);
   }
 
+  /** From now on, nodes wait 30 s to join an overlay whenever real ones can. Otherwise the seed decides. */
+  slowJoins(): void {
+    this.driver.call(machine.slowJoins);
+  }
+
   /**
    * Waits until a machine writes to its disk, and cuts the power in the middle of that write.
    * @throws ScenarioFailure if it writes nothing within `limit`

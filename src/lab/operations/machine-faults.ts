@@ -98,6 +98,10 @@ export function slowDisk(session: Session, hosts: readonly string[], latency: st
   for (const host of session.hosts(hosts)) session.swarm.fault({ kind: 'slow-disk', host, syncLatency });
 }
 
+export function slowJoins(session: Session): void {
+  session.swarm.slowJoins();
+}
+
 /** Waits until a machine writes to its disk, and cuts the power in the middle of that write. */
 export function* tearWrite(session: Session, host: string, limit: WaitLimit): Fiber<void> {
   const { swarm } = session;

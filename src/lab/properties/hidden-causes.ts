@@ -6,6 +6,7 @@ import { second } from '../../simulation/model/duration.ts';
 import { changedIn, type EngineChange } from '../../simulation/model/engine-versions.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
 import { findBug, hasLateHealthCheck } from '../observe/engine-bugs.ts';
+import { joinRacesSince } from '../observe/join-races.ts';
 import { memoryKillsSince, memoryKillText } from '../observe/memory.ts';
 import { type Condition, isAboutRequests } from './conditions/condition.ts';
 import { servicesBehind } from './dependencies.ts';
@@ -33,6 +34,18 @@ export function hiddenCauses(swarm: Swarm, condition: Condition, since: number):
     }
   }
   const store = swarm.state();
+  const isUsed = (host: string, networkId: string): boolean =>
+    [...(swarm.memoryOf(host)?.agent?.tasks.values() ?? [])].some(
+      ({ task }) =>
+        isSubject(task.serviceAnnotations.name) && task.networks.some((each) => each.networkId === networkId),
+    );
+  const late = joinRacesSince(swarm, since - detectionTime).find(
+    ({ isLost, host, networkId }) => isLost && isUsed(host, networkId),
+  );
+  if (late !== undefined) {
+    const reason = late.cause === 'collision' ? bugText('syncCollision') : 'a race in gossip';
+    causes.add(`${reason} makes ${late.host} wait 30s to join ${late.overlay}`);
+  }
   for (const service of store?.list('service') ?? []) {
     const { name: own, task } = service.spec;
     const usesPorts = isAboutRequests(condition) && isSubject(own);

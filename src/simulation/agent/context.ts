@@ -150,6 +150,8 @@ export interface AgentContext {
   runsManager(): boolean;
   /** Whether that manager has just restarted, and the daemon does not count as part of the swarm yet (R-R241). */
   isManagerStarting(): boolean;
+  /** Whether this node loses every race in joining an overlay. */
+  hasSlowJoins(): boolean;
   /** Whether only the containers of a killed daemon are left. Its embedded DNS server has died with it. */
   isDaemonKilled(): boolean;
   /** Sends a call to the manager on a host. It may be lost silently. */

@@ -201,6 +201,7 @@ function open(
   state.sessionId = reply.sessionId;
   state.sessionError = '';
   state.backoff = 0;
+  if (state.network.newName !== undefined) state.network.newName.announcedAt ??= context.now();
   state.session = {
     phase: 'open',
     manager,

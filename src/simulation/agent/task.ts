@@ -24,6 +24,7 @@ import { filesOf } from './files.ts';
 import { ensureImage, missingImageError } from './images.ts';
 import { dropContainer, launch, reconcile } from './lifecycle.ts';
 import { createAnonymousVolumes, ensureVolumes, invalidMountError, missingSourceError } from './mounts.ts';
+import { joinOverlays } from './network/bulk-sync.ts';
 import { createNetworks } from './network/task-networks.ts';
 import { hostPortsOfTask } from './ports.ts';
 import { adoptContainer, drainTime, stopContainer } from './program.ts';
@@ -236,6 +237,11 @@ function prepare(context: AgentContext, state: AgentState, local: LocalTask): St
   }
   const networks = createNetworks(context, state, local.task);
   if (typeof networks === 'string') return fail(context, state, local, networks);
+  const joinTime = joinOverlays(context, state, local);
+  if (joinTime > 0) {
+    continueAfter(context, local, joinTime);
+    return 'busy';
+  }
   const { spec } = local.task;
   if (spec.attachment !== undefined) return move(context, state, local, TaskState.Ready, 'prepared');
   const { mounts, env, dir, stopSignal } = expandContainerSpec(

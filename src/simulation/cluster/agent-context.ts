@@ -96,6 +96,10 @@ export class HostAgentContext implements AgentContext {
     return this.#memory.managerStarting === true;
   }
 
+  hasSlowJoins(): boolean {
+    return this.#config.slowJoins === true;
+  }
+
   isDaemonKilled(): boolean {
     return this.#memory.shutdown?.signal === 'KILL';
   }

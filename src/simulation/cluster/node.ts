@@ -147,6 +147,7 @@ function resume(context: NodeContext, config: NodeConfig, memory: NodeMemory, ke
     if (kept === undefined) beginManagerStartup(context, memory);
   }
   resumeAgent(context, config, memory, identity, kept?.containers ?? []);
+  if (kept === undefined) memory.daemon.network.newName = {};
   // The node went down while it joined or left the Raft group.
   if (saved === undefined && identity.role === 'manager') becomeManager(context, config, memory, identity);
 }

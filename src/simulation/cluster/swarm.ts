@@ -249,6 +249,15 @@ export class Swarm extends NodeCommands {
     this.#apply({ kind: 'configure', host, config: { ...config, addr } });
   }
 
+  /** From now on, the present machines lose every race in joining an overlay. */
+  slowJoins(): void {
+    for (const { name: host } of this.shapes) {
+      const config = this.world.configOf(host);
+      if (config.role === 'node')
+        this.#apply({ kind: 'configure', host, config: { ...config, slowJoins: true } });
+    }
+  }
+
   /** Sets the script of an image on all machines and in the registry, or only on one machine. */
   scriptImage(image: string, behaviour: ImageBehaviour, host?: string): void {
     this.#changeImages((old) => {

@@ -54,6 +54,8 @@ export interface NodeConfig {
   readonly images: ImageBehaviours;
   /** The host of the registry. */
   readonly registry: string;
+  /** Set if it loses every race in joining an overlay (agent/network/bulk-sync.ts). */
+  readonly slowJoins?: true;
 }
 
 /** The machine that images are pulled from. */

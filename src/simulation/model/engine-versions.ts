@@ -23,6 +23,8 @@ export const changedIn = {
   staleAliases: '29.5.0',
   /** Finished job tasks no longer evict running ones (swarmkit 3237). */
   jobEviction: '29.6.0',
+  /** Two bulk syncs with one peer no longer overwrite each other (R-N27, moby commit 07c6062e1f). */
+  syncCollision: '29.6.0',
   /** A task without its image reports the error of the pull (moby 52698, 53212). */
   pullError: '29.7.0',
   /** A service keeps responding when its ports change (R-N8, moby 51657). */

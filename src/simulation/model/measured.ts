@@ -1,7 +1,8 @@
 // What depends on the speed of real machines. All of it was recorded on Docker Engine 28.5.2, on a busy machine with
 // two cores (test/conformance/real-swarm/overlays).
 
-import { millisecond } from './duration.ts';
+import type { Ratio } from '../sim/fault.ts';
+import { millisecond, second } from './duration.ts';
 import type { DurationRange } from './images/image-behaviour.ts';
 
 /** A stopping daemon in a swarm spends at least this long on its containers, however fast they are. */
@@ -10,3 +11,10 @@ export const leastContainerStopTime = 600 * millisecond;
 export const daemonStopTime: DurationRange = { min: 1_450 * millisecond, spread: 250 * millisecond };
 /** From the start of a shutdown until the containers on overlays are removed: a pause of 2 s, and their networks. */
 export const containerRemovalTime = 2_250 * millisecond;
+
+/** How long the name of a restarted engine may take to reach all workers. */
+export const newNameTime = second;
+/** That one of them has not heard it when its sync arrives. The number of workers made little difference. */
+export const unheardNameOdds: Ratio = { num: 15, den: 33 };
+/** That two overlays that a node joins at once have their syncs with a given common peer at the same time. */
+export const syncCollisionOdds: Ratio = { num: 11, den: 159 };

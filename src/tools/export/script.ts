@@ -119,6 +119,9 @@ export async function exportTest(original: ExportRequest): Promise<ExportedTest>
       return reason === undefined ? [] : `the property "${property.text}" will be "not tested": ${reason}`;
     }),
     ...(schedule.leaders ?? []).map(({ manager }) => `"lead ${manager}" is left out: ${noHandOver}`),
+    ...(schedule.slowJoinsAt === undefined
+      ? []
+      : ['"slow-joins" is left out: real nodes wait to join an overlay only in some runs']),
     ...(kinds.some((kind) => restartingKinds.includes(kind)) ? [startTimeNote] : []),
     ...sizeNotes(machines),
   ];

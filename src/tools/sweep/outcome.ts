@@ -63,6 +63,8 @@ export interface RunOutcome extends WithNotSimulated {
   readonly isStale?: true;
   /** As in `CheckedRun`. */
   readonly waitedForRepair?: CheckedRun['waitedForRepair'];
+  /** Only in a search: whether a node has had a race in joining an overlay since the last fault, and has lost one. */
+  readonly joinRace?: 'won' | 'lost';
   /** The run is void: it asked for a file that its job did not have. */
   readonly lackedFiles?: true;
 }

@@ -37,6 +37,7 @@ import type {
   SlowestRecovery,
   ToleranceReport,
 } from './result.ts';
+import { slowSideNotes, withSlowSide } from './slow-side.ts';
 
 /** Whether a report shows that so many failures are tolerated. */
 export function verdictOf({ tolerates, complete, properties }: ToleranceReport, required = 0): Verdict {
@@ -66,7 +67,10 @@ export function answerOf(
   const { name, fault, inTurn, by, candidates, upTo, seeds, hasDefaultProperties } = plan;
   const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
   const withOutcome = (run: PlannedRun) => ({ ...run, outcome: byName.get(run.name) });
-  const all = Array.from(setsIn(plan), (set) => ({ set, runs: runsOf(plan, set).map(withOutcome) }));
+  const all = Array.from(setsIn(plan), (set) => ({
+    set,
+    runs: withSlowSide(runsOf(plan, set), byName).map(withOutcome),
+  }));
   const answers = propertiesOf(plan, outcomes).map((property) =>
     propertyAnswer(
       plan,
@@ -281,11 +285,18 @@ function propertyAnswer(
     text,
     all.flatMap((each) => (open.has(each.set) ? [...each.runs, ...each.closer] : [])),
   );
+  const failing = all.flatMap(({ set, runs, closer }) =>
+    minimalFailures.includes(set) ? { set, runs: [...runs, ...closer] } : [],
+  );
   return {
     answer,
     closer,
     gaps: whole.notes,
-    notes: [...[...lacks, ...whole.notes].map(({ message }) => message), ...untested],
+    notes: [
+      ...[...lacks, ...whole.notes].map(({ message }) => message),
+      ...untested,
+      ...slowSideNotes(text, failing),
+    ],
   };
 }
 

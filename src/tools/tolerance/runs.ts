@@ -14,6 +14,7 @@ import { type Failure, isOutcome, outcomeOf, type RunOutcome } from '../sweep/ou
 import { readRunName, runName } from '../sweep/run-name.ts';
 import { type Baseline, runBaseline } from './baseline.ts';
 import { Forks, forkOf } from './fork.ts';
+import { joinRaceOf } from './slow-side.ts';
 import { playStep, readSteps, settle, stepsText } from './steps.ts';
 
 export type SearchSpec = SourceSpec & {
@@ -61,6 +62,7 @@ export class Runner {
     const { session } = checked.run;
     const outcome = {
       ...outcomeOf(name, checked),
+      ...joinRaceOf(session),
       ...(steps && { schedule: scheduleText(session.faults.schedule) }),
     };
     const missed = missedDrain(

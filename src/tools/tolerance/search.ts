@@ -1,5 +1,5 @@
 // The strategy of a search: every set, smallest first, except those that are known to break every property.
-// Then a closer look at those that come near a limit.
+// Then the slow side of their races, and a closer look at those that come near a limit.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
@@ -23,6 +23,7 @@ import {
 import type { PreparedSearch } from './prepare.ts';
 import type { FailureSet } from './result.ts';
 import type { Runner } from './runs.ts';
+import { withSlowSide } from './slow-side.ts';
 import { WorstLosses } from './worst-placement.ts';
 
 export class EverySet<Search extends Pick<PreparedSearch, 'plan' | 'runner'> = PreparedSearch>
@@ -32,10 +33,12 @@ export class EverySet<Search extends Pick<PreparedSearch, 'plan' | 'runner'> = P
   readonly #shard: Shard;
   /** Two sets have the same run if a machine of one does not exist at its moment. */
   readonly #handedOut = new Map<string, FailureSet>();
-  /** How many runs of the shard were skipped, and how many a closer look has added. */
+  /** How many runs of the shard were skipped, and how many were added later. */
   skipped = 0;
   added = 0;
-  readonly laterRuns = looks.map(() => (outcomes: readonly RunOutcome[]) => this.#closerRuns(outcomes));
+  readonly laterRuns = [false, ...looks.map(() => true)].map(
+    (looksCloser) => (outcomes: readonly RunOutcome[]) => this.#furtherRuns(outcomes, looksCloser),
+  );
 
   constructor(prepared: Search, shard = wholeSweep) {
     this.prepared = prepared;
@@ -58,14 +61,19 @@ export class EverySet<Search extends Pick<PreparedSearch, 'plan' | 'runner'> = P
     });
   }
 
-  #closerRuns(outcomes: readonly RunOutcome[]): Iterable<string> {
+  #furtherRuns(outcomes: readonly RunOutcome[], looksCloser: boolean): Iterable<string> {
     const { plan } = this.prepared;
     const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
     return this.#forEachSet(outcomes, (set, open) => {
-      const runs = runsOf(plan, set);
-      const closer = open.flatMap((property) => closerRuns(plan, property, runs, byName));
-      this.added += new Set(closer.map(({ name }) => name).filter((name) => !this.#handedOut.has(name))).size;
-      return closer;
+      const planned = runsOf(plan, set);
+      const runs = withSlowSide(planned, byName);
+      const further = open.flatMap((property) =>
+        looksCloser ? closerRuns(plan, property, runs, byName) : runs.slice(planned.length),
+      );
+      this.added += new Set(
+        further.map(({ name }) => name).filter((name) => !this.#handedOut.has(name)),
+      ).size;
+      return further;
     });
   }
 

@@ -36,10 +36,11 @@ export function* settle({ swarm, faults }: Session): Fiber<void> {
 
 /** A machine that the workload has off is as good as lost, and a manager that cannot lead does not. */
 export function playStep(session: Session, step: string): Fiber<void> {
-  const { faults, leaders = [] } = parseSchedule('a step', step);
+  const { faults, leaders = [], slowJoinsAt } = parseSchedule('a step', step);
   const start = session.faults.elapsed;
   const schedule = {
     faults: faults.map((fault) => ({ ...fault, start })),
+    ...(slowJoinsAt !== undefined && { slowJoinsAt: start }),
     leaders: leaders.flatMap(({ manager }) =>
       canHandOver(session.swarm, manager) ? { manager, start } : [],
     ),

@@ -65,6 +65,7 @@ test('lists all commands', () => {
       'save',
       'seed',
       'slow-disk',
+      'slow-joins',
       'status',
       'step',
       'story',

@@ -35,10 +35,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     'is ESP',
     `${one}${overlay} {-o encrypted|} back; ${create} --network back nginx; ufw --force enable; sleep 1`,
   ],
-  [
-    '30 s more',
-    `${three}${overlay} back; ${onWorker} --network back nginx; lab crash worker1 {worker2|}; sleep 30; lab restart worker1; sleep 30`,
-  ],
   ['fourth time', `${one}for i in 1 2 3 4; do systemctl restart docker; sleep {1|20}; done`],
   [
     'can need 120 s',

@@ -70,6 +70,7 @@ const allSteps = values.map(
     [`leave-vxlan ${a} ingress`, (lab) => lab.leaveVxlan(a, 'ingress')],
     [`kill web ${a}`, (lab) => lab.kill('web', a)],
     ['heal', (lab) => lab.heal()],
+    ['slow-joins', (lab) => lab.slowJoins()],
     ['repair', (lab) => lab.repair()],
     [`link ${some} ${others} --latency ${time}`, (lab) => lab.link(some, others, { latency: time })],
     [`link ${a} ${b}`, (lab) => lab.link([a], [b], {})],

@@ -56,3 +56,33 @@ test.each(['lab reboot worker1; sleep 30', 'lab crash worker1; lab restart worke
 test.each(['ingress', 'host', 'missing'])('lab leave-vxlan refuses the network %s', async (name) => {
   expect(await output(`${oneTask()} lab leave-vxlan worker1 ${name}`)).toContain('is no overlay network');
 });
+
+const globalServices = (cluster: string, networks: string, flags = '') => `lab cluster ${cluster}
+  for net in ${networks}; do docker network create -d overlay $net; done >/dev/null
+  for net in ${networks}; do docker service create -q --name $net --mode global --network $net ${flags} app:1; done >/dev/null
+  lab slow-joins
+  `;
+const returns = 'lab crash worker1; sleep 32; lab restart worker1';
+const undrain = `for to in drain active; do sleep 10; docker node update --availability $to worker1; done >/dev/null`;
+
+test.each([
+  ['R-N26: a worker returns', '--workers 2', 'a', returns, 0],
+  ['R-N26: a worker returns, in 29', '--workers 2 --engine 29', 'a', returns, 0],
+  ['R-N26: its only peer is a manager', '--workers 1', 'a', returns, 1],
+  ['R-N27: a node joins two overlays', '--workers 1', 'a b', undrain, 1],
+  ['R-N27: it joins one', '--workers 2', 'a', undrain, 1],
+  ['R-N27: it joins two, in 29.6', '--workers 1 --engine 29.6.0', 'a b', undrain, 2],
+])('%s', async (_, cluster, networks, event, atOnce) => {
+  const all = await output(`${globalServices(`--managers 1 ${cluster}`, networks)} ${event}
+    for wait in 28 5; do sleep $wait; docker -c worker1 ps -q | wc -l; done`);
+  expect(all).toBe(`${atOnce}\n${networks.split(' ').length}`);
+});
+
+test('R-N27: a node that has run nothing yet can wait too, and the wait is explained', async () => {
+  const all = await output(`lab cluster --managers 1 --workers 2
+    docker node update --availability pause worker1 >/dev/null
+    for net in a b; do docker network create -d overlay $net; docker service create -q --name $net --mode global --network $net app:1; done >/dev/null
+    lab slow-joins; docker node update --availability active worker1 >/dev/null; sleep 10
+    lab explain a.worker1; lab explain b.worker1`);
+  expect(all).toMatch(/worker1 is joining [ab], and waits up to 30s for a reply from manager1/);
+});

@@ -172,6 +172,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     serviceVersions: () => 0,
     hostIndex: () => 0,
     hasProfile: () => false,
+    hasSlowJoins: () => false,
     hasDevice: () => false,
     removeVolume: () => undefined,
     now: () => now,

@@ -22,6 +22,7 @@ import { explainPendingTask } from '../placement/pending.ts';
 import { explainPlaced } from '../placement/placement.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { explainLostTask } from './forgotten-tasks.ts';
+import { explainLateJoin } from './late-join.ts';
 import {
   exitsText,
   explainCrashLoop,
@@ -125,6 +126,8 @@ function explainByState(
       ifQuiet: msg('nothingFollows'),
     };
   }
+  const lateJoin = explainLateJoin(record, task, last);
+  if (lateJoin !== undefined) return lateJoin;
   if (task.desiredState === TaskState.Ready) return explainDelayedStart(record, task, last);
   if (state === TaskState.New) return explainNew(record, task, last);
   if (state === TaskState.Pending) return explainPendingTask(record, task);

@@ -40,7 +40,7 @@ function imageOf({ config }: Container): string {
 }
 
 /** The overlays of a container, without the ingress network. */
-export function overlaysOf({ swarm, container }: Site): readonly NetworkSpec[] {
+function overlaysOf({ swarm, container }: Site): readonly NetworkSpec[] {
   return container.networks
     .flatMap(({ networkId }) => swarm.state()?.get('network', networkId)?.spec ?? [])
     .filter(({ driver, ingress }) => driver === 'overlay' && !ingress);

@@ -9,26 +9,17 @@ import { second } from '../../../simulation/model/duration.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { Intervention, SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/watcher.ts';
-import { networkChecks, overlaysOf, type Site, startChecks } from './containers.ts';
+import { networkChecks, type Site, startChecks } from './containers.ts';
 import { simplificationsOfChange } from './store.ts';
 
 /** `StartLimitBurst` and `StartLimitIntervalSec` (moby: contrib/init/systemd/docker.service). */
 const startLimit = { burst: 3, interval: 60 * second };
-/** How long a node that joins a network waits for a peer's reply (moby: libnetwork/networkdb/cluster.go). */
-const bulkSyncTimeout = 30 * second;
-
-/** What has happened to a daemon since its machine booted. */
-interface DaemonHistory {
-  /** When it last started. Absent: before the run, or while it is stopped. */
-  startedAt?: number;
-  /** The starts in systemd's current interval. */
-  starts: number[];
-}
 
 export class SimplificationWatcher implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #onFound: (found: Simplification) => void;
-  readonly #daemons = new Map<string, DaemonHistory>();
+  /** The starts of each daemon in systemd's current interval, since its machine booted. */
+  readonly #starts = new Map<string, readonly number[]>();
   /** Since when a firewall keeps another manager from each manager. */
   readonly #filteredSince = new Map<string, number>();
 
@@ -61,18 +52,12 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
       for (const found of simplificationsOfChange(this.#swarm, event)) this.#onFound(found);
   }
 
-  #historyOf(host: string): DaemonHistory {
-    const history = this.#daemons.get(host) ?? { starts: [] };
-    this.#daemons.set(host, history);
-    return history;
-  }
-
   #report(found: Simplification | undefined): void {
     if (found !== undefined) this.#onFound(found);
   }
 
   #afterFault(fault: Intervention<SwarmTypes>): void {
-    if (fault.kind === 'crash' || (fault.kind === 'stop' && !fault.exited)) this.#daemons.delete(fault.host);
+    if (fault.kind === 'crash' || (fault.kind === 'stop' && !fault.exited)) this.#starts.delete(fault.host);
     else if (fault.kind === 'restart') this.#report(this.#countStart(fault.host));
     else if (['cut', 'partition', 'close', 'open', 'firewall', 'heal'].includes(fault.kind)) {
       this.#report(this.#filteredManager());
@@ -92,34 +77,15 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   #afterStart(site: Site): void {
     for (const check of startChecks) this.#report(check(site));
     for (const check of networkChecks) this.#report(check(site));
-    if (overlaysOf(site).length > 0) {
-      if (this.#mayJoinLate(site))
-        this.#onFound({
-          id: 'late-overlay-start',
-          isIncidental: true,
-          what: 'a worker that returns while others are away starts its overlay tasks at once, but a real one often needs 30 s more',
-        });
-    }
-  }
-
-  #mayJoinLate({ host, memory }: Site): boolean {
-    const { world, machines } = this.#swarm;
-    const hasReturned = (name: string): boolean =>
-      world.now - (this.#daemons.get(name)?.startedAt ?? Number.NEGATIVE_INFINITY) < bulkSyncTimeout;
-    return (
-      memory.identity?.role === 'worker' &&
-      hasReturned(host) &&
-      machines.some(({ name }) => name !== host && (!world.isUp(name) || hasReturned(name)))
-    );
   }
 
   #countStart(host: string): Simplification | undefined {
     const { now } = this.#swarm.world;
-    const history = this.#historyOf(host);
-    const [first = now] = history.starts;
-    history.starts = now - first > startLimit.interval ? [now] : [...history.starts, now];
-    history.startedAt = now;
-    if (history.starts.length <= startLimit.burst) return undefined;
+    const earlier = this.#starts.get(host) ?? [];
+    const [first = now] = earlier;
+    const starts = now - first > startLimit.interval ? [now] : [...earlier, now];
+    this.#starts.set(host, starts);
+    if (starts.length <= startLimit.burst) return undefined;
     return {
       id: 'docker-start-limit',
       isIncidental: true,

@@ -31,6 +31,7 @@ import {
   type ScheduledFault,
   type Step,
   scheduleText,
+  slowJoinsLine,
 } from './schedule.ts';
 
 /** Decides the faults of a run. It starts when faults begin, and hands them to `injector.play`. */
@@ -48,12 +49,13 @@ export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
  * @param mayMiss a fault that changes nothing is no problem
  */
 export function fromSchedule(
-  { faults, leaders, requestFaults = [], until = 0 }: FaultSchedule,
+  { faults, leaders, requestFaults = [], slowJoinsAt, until = 0 }: FaultSchedule,
   { mayMiss = false } = {},
 ): FaultSource {
   return function* (injector, { swarm, properties }) {
     const { requests } = injector;
     requests.plan(requestFaults);
+    if (slowJoinsAt !== undefined) injector.slowJoins(slowJoinsAt);
     const hits = yield* injector.play(
       faults.map((fault) => plannedFault(fault, swarm)),
       leaders,
@@ -116,6 +118,7 @@ export class FaultInjector {
   /** When each fault that ends by itself has done so; Infinity until then. */
   readonly #returns = new WeakMap<ScheduledFault, number>();
   #until: number | undefined;
+  #slowJoinsAt: number | undefined;
   #resumesAt: number | undefined;
   /** The terminal on which a plan of the run has the faults: one that the workload does not keep busy. */
   #terminal = '';
@@ -145,6 +148,7 @@ export class FaultInjector {
     session.onWorldReplaced(() => {
       this.requests = this.#newRequests();
       [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
+      this.#slowJoinsAt = undefined;
       [this.#injected, this.#leaders, this.#active, this.steps] = [[], [], [], []];
     });
   }
@@ -156,6 +160,7 @@ export class FaultInjector {
       faults: this.#injected,
       ...(this.#leaders.length > 0 && { leaders: this.#leaders }),
       ...(requestFaults.length > 0 && { requestFaults }),
+      ...(this.#slowJoinsAt !== undefined && { slowJoinsAt: this.#slowJoinsAt }),
       ...(this.#until !== undefined && { until: this.#until }),
     };
   }
@@ -270,6 +275,18 @@ export class FaultInjector {
     const all = [...changes, ...running];
     yield* sleepUntil(Number.POSITIVE_INFINITY, () => all.every(({ end }) => end !== undefined));
     return running.map(({ end }) => (end !== undefined && 'result' in end ? end.result : undefined));
+  }
+
+  /** Makes nodes lose every race in joining an overlay, from `start` after faults began. */
+  slowJoins(start: number): void {
+    this.#start(this.#slowJoins(start));
+  }
+
+  *#slowJoins(start: number): Fiber<void> {
+    yield* this.#sleepUntil(start);
+    this.#act(() => this.#session.swarm.slowJoins());
+    this.#slowJoinsAt = this.elapsed;
+    this.#record(slowJoinsLine, false);
   }
 
   /** Keeps the run going until `time` after faults began. */

@@ -42,6 +42,8 @@ export interface FaultSchedule {
   readonly faults: readonly ScheduledFault[];
   readonly requestFaults?: readonly RequestFault[];
   readonly leaders?: readonly LeaderChange[];
+  /** From then on, nodes lose every race in joining an overlay. That is no fault either. */
+  readonly slowJoinsAt?: number;
   /** The run lasts at least until then. Default: until the last fault is over. */
   readonly until?: number;
 }
@@ -55,7 +57,7 @@ export function endOf({ start, duration = 0 }: ScheduledFault): number {
 
 /** Such as `crash worker1,worker2 at 12s for 1m30s; wait until 3m`, or `none`. */
 export function scheduleText(
-  { faults, leaders = [], requestFaults = [], until }: FaultSchedule,
+  { faults, leaders = [], requestFaults = [], slowJoinsAt, until }: FaultSchedule,
   nameOf: (kind: FaultKind) => string = String,
 ): string {
   const parts = faults.map(({ kind, targets, service, start, request, duration }) =>
@@ -72,6 +74,7 @@ export function scheduleText(
     parts.splice(position, 0, `lead ${manager} at ${timeText(start)}`);
   }
   parts.push(...requestFaults.map(requestFaultText));
+  if (slowJoinsAt !== undefined) parts.push(`slow-joins at ${timeText(slowJoinsAt)}`);
   if (until !== undefined) parts.push(`wait until ${timeText(until)}`);
   return parts.join('; ') || 'none';
 }
@@ -106,21 +109,29 @@ export function parseSchedule(what: string, text: string): FaultSchedule {
     const [, manager, start = '0s'] = leaderChange.exec(part) ?? [];
     return manager === undefined ? [] : { manager, start: parseTime(what, start) };
   });
+  const slowJoins = parts.flatMap((part) =>
+    slowJoinsPart.test(part) ? parseTime(what, slowJoinsPart.exec(part)?.[1] ?? '0s') : [],
+  );
   const requestFaults = [...new Set(parts)].flatMap((part) => parseRequestFault(part) ?? []);
   return {
     faults: parts
       .filter(
         (part) =>
-          !/^wait until \S+$/.test(part) && !leaderChange.test(part) && parseRequestFault(part) === undefined,
+          !/^wait until \S+$/.test(part) &&
+          !leaderChange.test(part) &&
+          !slowJoinsPart.test(part) &&
+          parseRequestFault(part) === undefined,
       )
       .map((part) => parseFault(what, part)),
     ...(requestFaults.length > 0 && { requestFaults }),
     ...(leaders.length > 0 && { leaders }),
+    ...(slowJoins.length > 0 && { slowJoinsAt: Math.min(...slowJoins) }),
     ...(waits.length > 0 && { until: Math.max(...waits.map((time) => parseTime(what, time))) }),
   };
 }
 
 const leaderChange = /^lead (\S+)(?: at (\S+))?$/;
+const slowJoinsPart = /^slow-joins(?: at (\S+))?$/;
 
 function parseFault(what: string, text: string): ScheduledFault {
   const [, name, targets, machines, start = '0s', when, place = '', length] =
@@ -179,9 +190,11 @@ export function leadLine(manager: string): string {
   return `lab lead ${manager}`;
 }
 
+export const slowJoinsLine = 'lab slow-joins';
+
 /** The schedule as command lines, with `sleep` between them. */
 export function scheduleLines(
-  { faults, leaders = [], until = 0 }: FaultSchedule,
+  { faults, leaders = [], slowJoinsAt, until = 0 }: FaultSchedule,
   machines: readonly string[],
 ): readonly string[] {
   const isActive = (time: number) => (fault: ScheduledFault) =>
@@ -197,6 +210,7 @@ export function scheduleLines(
     ];
   });
   const changes = leaders.map(({ manager, start }) => ({ at: start, line: leadLine(manager) }));
+  if (slowJoinsAt !== undefined) changes.push({ at: slowJoinsAt, line: slowJoinsLine });
   return stepLines(
     [...changes, ...steps].sort((one, other) => one.at - other.at),
     until,

@@ -23,16 +23,19 @@ const initialSyncTimeout = second;
  */
 export function sendToService(context: AgentContext, state: AgentState, waiting: Waiting): void {
   const { network } = state;
-  if (!network.members.has(context.host)) {
-    const alone = network.members.size === 0 && peersOf(context, state).length > 0;
-    announce(context, state, []);
-    if (alone) {
-      const timer = context.later(initialSyncTimeout, { kind: 'agent.network', what: 'introduction' });
-      network.introduction = { timer, waiting: [] };
-    }
-  }
+  if (!network.members.has(context.host)) beginInitialSync(context, state);
   if (network.introduction === undefined) balance(context, state, waiting);
   else network.introduction.waiting.push(waiting);
+}
+
+/** Joins the gossip without endpoints. */
+export function beginInitialSync(context: AgentContext, state: AgentState): void {
+  const { network } = state;
+  const alone = network.members.size === 0 && peersOf(context, state).length > 0;
+  announce(context, state, []);
+  if (!alone) return;
+  const timer = context.later(initialSyncTimeout, { kind: 'agent.network', what: 'introduction' });
+  network.introduction = { timer, waiting: [] };
 }
 
 export function endInitialSync(context: AgentContext, state: AgentState): void {

@@ -64,6 +64,24 @@ export interface NetworkState {
    * that know of an endpoint probe.
    */
   unprobedSince: number | undefined;
+  /**
+   * Set if the engine has restarted, and so has a new name in the gossip: when its first session began, and whether a
+   * worker misses that name (R-N26).
+   */
+  newName?: { announcedAt?: number; isUnheard?: boolean };
+  /** The latest race in joining each overlay, by network ID. */
+  joinRaces?: Map<string, JoinRace>;
+}
+
+/** A bulk sync whose reply could be lost. */
+export interface JoinRace {
+  /** By this host's clock. */
+  readonly at: number;
+  /** Its name. */
+  readonly overlay: string;
+  readonly peer: string;
+  readonly cause: 'new name' | 'collision';
+  readonly isLost: boolean;
 }
 
 /** A program's call to one of its dependencies, or a proxy's to a backend. */

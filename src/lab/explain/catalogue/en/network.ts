@@ -20,6 +20,12 @@ export const network = {
     `The load balancer of ${host} has not applied the new ${what} of ${service}.`,
   untilAnotherTask: () => 'Nothing changes there until another task of the service starts.',
   untilNoTask: () => 'Nothing changes there until no task of the service is left.',
+  waitsForBulkSync: (task: string, node: string, overlay: string, peer: string) =>
+    `${task} is still preparing: ${node} is joining ${overlay}, and waits up to 30s for a reply from ${peer}.`,
+  ruleUnheardName: () =>
+    'A restarted engine has a new name in the gossip. A peer that has not heard it does not reply.',
+  ruleSyncCollision: () =>
+    'A node that joins several overlays at once can miss a reply. Docker Engine 29.6.0 fixes this.',
   ruleStalePorts: () =>
     'Published ports that change on a running service may stay closed. Docker Engine 29.7.0 fixes this.',
   ruleStaleAliases: () =>

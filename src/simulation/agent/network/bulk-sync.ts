@@ -1,0 +1,115 @@
+// A node that joins an overlay syncs with each peer on it, and waits up to 30 s for the reply. Its tasks on that
+// overlay wait too (moby: libnetwork/networkdb/cluster.go, `bulkSyncNode`). Two races lose a reply (R-N26, R-N27).
+//
+// The node's view of its peers decides whether there is a race, and the recorded odds decide who wins. The syncs are
+// not sent as messages, so one that is answered takes no time.
+
+import { millisecond, second } from '../../model/duration.ts';
+import { hasChange } from '../../model/engine-versions.ts';
+import { newNameTime, syncCollisionOdds, unheardNameOdds } from '../../model/measured.ts';
+import type { Task } from '../../model/objects.ts';
+import { isTerminal, TaskState } from '../../model/state.ts';
+import type { Ratio } from '../../sim/fault.ts';
+import type { AgentContext } from '../context.ts';
+import type { AgentState, LocalTask } from '../state.ts';
+import { beginInitialSync } from './outgoing.ts';
+import { type JoinRace, recordOf } from './state.ts';
+
+export const bulkSyncTimeout = 30 * second;
+/** How often a task looks whether its node has learned of its peers. */
+const pollInterval = 10 * millisecond;
+/** No peer has a container on an overlay that is younger than this. */
+const newOverlayAge = second;
+
+/**
+ * Joins those overlays of a task that no other task on the node uses. Call it whenever the task is prepared.
+ * @returns how long the task has to wait before it asks again, in microseconds; 0 if it can go on
+ */
+export function joinOverlays(context: AgentContext, state: AgentState, local: LocalTask): number {
+  const overlays = overlaysOf(state, local.task);
+  if (overlays.length === 0) return 0;
+  local.join ??= {
+    at: context.now(),
+    overlays: overlays.filter((id) => !isJoined(state, id)),
+    isSent: false,
+  };
+  const { join } = local;
+  if (!join.isSent && join.overlays.length > 0) {
+    const { network } = state;
+    const rivals = rivalsOf(context, state, local);
+    const announcedAt = network.newName?.announcedAt;
+    const hasNewName = announcedAt !== undefined && join.at - announcedAt < newNameTime;
+    const isOld = (id: string) =>
+      context.now() - (network.known.get(id)?.meta.createdAt ?? 0) > newOverlayAge;
+    // A real node has known its peers since its engine started.
+    if ((hasNewName || rivals.length > 0) && network.members.size === 0 && join.overlays.some(isOld))
+      beginInitialSync(context, state);
+    if ((hasNewName || rivals.length > 0) && network.introduction !== undefined) return pollInterval;
+    for (const id of join.overlays) {
+      const races = racesOf(context, state, id, hasNewName, rivals);
+      const race = races.find(({ isLost }) => isLost) ?? races[0];
+      if (race !== undefined) network.joinRaces = new Map(network.joinRaces).set(id, race);
+    }
+  }
+  join.isSent = true;
+  return Math.max(0, ...overlays.map((id) => waitFor(state.network.joinRaces?.get(id), context.now())));
+}
+
+/** How much longer a join waits for the reply that it has lost. */
+export function waitFor(race: JoinRace | undefined, now: number): number {
+  return race?.isLost ? Math.max(0, race.at + bulkSyncTimeout - now) : 0;
+}
+
+/** A node joins ingress with the swarm, and not for a task. */
+function overlaysOf({ network }: AgentState, { networks }: Task): readonly string[] {
+  return networks.flatMap(({ networkId, addresses }) =>
+    addresses.length > 0 && network.known.get(networkId)?.spec.ingress !== true ? networkId : [],
+  );
+}
+
+function isJoined(state: AgentState, id: string): boolean {
+  for (const { task, join } of state.tasks.values()) {
+    const { state: at } = task.status;
+    const hasJoined = at === TaskState.Running || (join !== undefined && !isTerminal(at));
+    if (hasJoined && task.networks.some(({ networkId }) => networkId === id)) return true;
+  }
+  return false;
+}
+
+/** The overlays that earlier tasks of the same moment join. One task joins its own one after the other. */
+function rivalsOf(context: AgentContext, state: AgentState, local: LocalTask): readonly string[] {
+  if (hasChange(context.description().engineVersion, 'syncCollision')) return [];
+  const tasks = [...state.tasks.values()];
+  return tasks
+    .slice(0, tasks.indexOf(local))
+    .flatMap(({ join }) => (join !== undefined && join.at === local.join?.at ? join.overlays : []));
+}
+
+function racesOf(
+  context: AgentContext,
+  state: AgentState,
+  id: string,
+  hasNewName: boolean,
+  rivals: readonly string[],
+): readonly JoinRace[] {
+  if (!hasNewName && rivals.length === 0) return [];
+  const { network, remotes } = state;
+  const isOn = (host: string, overlay: string): boolean =>
+    recordOf(network, host)?.endpoints.some(({ networkId }) => networkId === overlay) === true;
+  const loses = ({ num, den }: Ratio): boolean =>
+    context.random(`bulk-sync/${context.host}`, den) < num || context.hasSlowJoins();
+  const peers = network.liveMembers.filter((host) => isOn(host, id));
+  const common = { at: context.now(), overlay: network.known.get(id)?.spec.name ?? id };
+  const races: JoinRace[] = [];
+  // The engine has told the managers its name itself.
+  const worker = peers.find((host) => !remotes.has(host));
+  if (hasNewName && worker !== undefined && network.newName !== undefined) {
+    network.newName.isUnheard ??= loses(unheardNameOdds);
+    races.push({ ...common, cause: 'new name', peer: worker, isLost: network.newName.isUnheard });
+  }
+  for (const rival of rivals) {
+    for (const peer of peers.filter((host) => isOn(host, rival)))
+      races.push({ ...common, cause: 'collision', peer, isLost: loses(syncCollisionOdds) });
+  }
+  return races;
+}
