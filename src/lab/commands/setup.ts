@@ -60,6 +60,11 @@ const cluster: LabCommand = {
     { name: 'engine-label', kind: strings, usage: 'Engine label: worker1:disk=ssd' },
     { name: 'cpus', kind: strings, usage: 'CPUs of a machine: worker1=8 (default 4)' },
     { name: 'memory', kind: strings, usage: 'Memory of a machine: worker1=16g (default 8g)' },
+    {
+      name: 'boot',
+      kind: strings,
+      usage: 'Time that a machine is off in a reboot: worker1=2m (default 30s)',
+    },
     { name: 'platform', kind: strings, usage: 'Platform of a machine: worker1=linux/arm64' },
     { name: 'generic', kind: strings, usage: 'Generic resource of a machine: worker1=gpu=2' },
     { name: 'csi', kind: strings, usage: 'CSI topology of a machine: worker1=PLUGIN:zone=east' },
@@ -119,6 +124,10 @@ function clusterOf(flags: Flags): ClusterRequest {
   for (const text of flags.slice('memory')) {
     const [name, memory] = pair('--memory', text, 'worker1=16g');
     change(name, { memory });
+  }
+  for (const text of flags.slice('boot')) {
+    const [name, boot] = pair('--boot', text, 'worker1=2m');
+    change(name, { boot });
   }
   for (const text of flags.slice('platform')) {
     const [name, platform] = pair('--platform', text, 'worker1=linux/arm64');

@@ -1,6 +1,7 @@
 // What a violation rests on that neither its condition nor the errors of tasks show.
 
 import { ownerOf } from '../../simulation/agent/container.ts';
+import { bulkSyncTimeout } from '../../simulation/agent/network/bulk-sync.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { changedIn, type EngineChange } from '../../simulation/model/engine-versions.ts';
@@ -8,6 +9,7 @@ import { readClock } from '../../simulation/sim/clock.ts';
 import { findBug, hasLateHealthCheck } from '../observe/engine-bugs.ts';
 import { joinRacesSince } from '../observe/join-races.ts';
 import { memoryKillsSince, memoryKillText } from '../observe/memory.ts';
+import { stillBooting } from './assumed-boots.ts';
 import { type Condition, isAboutRequests } from './conditions/condition.ts';
 import { servicesBehind } from './dependencies.ts';
 
@@ -39,7 +41,7 @@ export function hiddenCauses(swarm: Swarm, condition: Condition, since: number):
       ({ task }) =>
         isSubject(task.serviceAnnotations.name) && task.networks.some((each) => each.networkId === networkId),
     );
-  const late = joinRacesSince(swarm, since - detectionTime).find(
+  const late = joinRacesSince(swarm, since - bulkSyncTimeout).find(
     ({ isLost, host, networkId }) => isLost && isUsed(host, networkId),
   );
   if (late !== undefined) {
@@ -56,7 +58,8 @@ export function hiddenCauses(swarm: Swarm, condition: Condition, since: number):
     if (what === 'aliases' && usesAlias)
       causes.add(`${bugText('staleAliases')} keeps the old aliases of ${own}`);
   }
-  return [...causes];
+  const booting = stillBooting(world);
+  return booting === undefined ? [...causes] : [...causes, booting];
 }
 
 function bugText(fix: EngineChange): string {

@@ -2,6 +2,7 @@
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
+import { bootAssumption } from './assumed-boots.ts';
 import { isTrue, type Probe, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
 import { beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
@@ -111,8 +112,10 @@ export class Monitor {
     const { measurement, assumes } = this.probe;
     measurement?.stop();
     if (measurement?.disruptions !== undefined) this.result.disruptions = measurement.disruptions;
-    const assumption = assumes?.();
-    if (assumption !== undefined) this.result.assumes = assumption;
+    const assumptions = [assumes?.(), bootAssumption(this.#world, this.result.outages)].filter(
+      (each) => each !== undefined,
+    );
+    if (assumptions.length > 0) this.result.assumes = assumptions.join(', and ');
   }
 
   /** Evaluates the condition. Call it after every event, and as soon as the deadline has passed. */

@@ -13,7 +13,18 @@ import { makeLabels } from '../../simulation/model/labels.ts';
 import { sizeLimits } from '../../simulation/model/limits.ts';
 import type { Availability, NodeRole } from '../../simulation/model/state.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { boolean, isRecord, list, mapOf, number, oneOf, options, parsed, text } from '../base/validate.ts';
+import {
+  boolean,
+  isRecord,
+  list,
+  mapOf,
+  nonNegativeDuration,
+  number,
+  oneOf,
+  options,
+  parsed,
+  text,
+} from '../base/validate.ts';
 import { parseTopology } from './cluster-volume.ts';
 
 /** The settings in which one machine differs from the defaults. */
@@ -26,6 +37,8 @@ export interface MachineRequest {
   readonly cpus?: number;
   /** Default: `8g`. */
   readonly memory?: string;
+  /** How long it is off in a reboot. Default: `30s`. */
+  readonly boot?: string;
   /** Default: `linux/x86_64`. */
   readonly platform?: string;
   /** Generic resources: a count (`gpu=2`) or named ones (`fpga=x,fpga=y`). */
@@ -90,6 +103,7 @@ const check = options<ClusterRequest>({
       engineLabels: mapOf(text),
       cpus: number,
       memory: text,
+      boot: nonNegativeDuration,
       platform: text,
       generic: text,
       csi: mapOf(text),
@@ -205,7 +219,7 @@ export function isMachineName(name: string): boolean {
 
 function machineShape(name: string, requests: ReadonlyMap<string, MachineRequest>): Partial<MachineShape> {
   const { labels, engineLabels, cpus, memory, platform, generic, csi, ...more } = requests.get(name) ?? {};
-  const { availability, engine, plugins } = more;
+  const { availability, boot, engine, plugins } = more;
   if (cpus !== undefined && !(cpus > 0)) {
     throw new ScenarioFailure(`cluster.nodes.${name}.cpus must be more than 0, not ${cpus}`);
   }
@@ -220,6 +234,7 @@ function machineShape(name: string, requests: ReadonlyMap<string, MachineRequest
     ...(engineLabels && { engineLabels: makeLabels(Object.entries(engineLabels)) }),
     ...(cpus !== undefined && { cpus }),
     ...(memory !== undefined && { memoryBytes: parsed(`cluster.nodes.${name}.memory`, memory, parseBytes) }),
+    ...(boot !== undefined && { bootTime: nonNegativeDuration(`cluster.nodes.${name}.boot`, boot) }),
     ...(generic !== undefined && {
       generic: parsed(`cluster.nodes.${name}.generic`, generic, parseGenericResources),
     }),

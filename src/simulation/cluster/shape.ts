@@ -11,6 +11,8 @@ export interface MachineShape {
   readonly role: NodeRole;
   readonly cpus?: number;
   readonly memoryBytes?: number;
+  /** How long it is off in a reboot, in microseconds. */
+  readonly bootTime?: number;
   readonly platform?: Platform;
   readonly engineLabels?: Labels;
   /** Resources besides CPU and memory. */

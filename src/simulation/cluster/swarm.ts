@@ -43,8 +43,9 @@ export interface SavedSwarm {
 /** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    'b2e9124df065',
+    'd99ce638ab94',
     [
+      'b2e9124df065',
       '2ed7bf6dd747',
       '2ca8a17debf1',
       '48be664af89e',
@@ -213,6 +214,7 @@ export class Swarm extends NodeCommands {
       raft: { preVote: this.#preVote },
       images: isFirst ? createBehaviours() : copyBehaviours(this.#registry.images),
       registry: registryHost,
+      ...(machine.bootTime !== undefined && { bootTime: machine.bootTime }),
     };
     this.shapes.push(machine);
     this.#apply({ kind: 'add', host: machine.name, config });

@@ -54,6 +54,8 @@ export interface NodeConfig {
   readonly images: ImageBehaviours;
   /** The host of the registry. */
   readonly registry: string;
+  /** How long it is off in a reboot, in microseconds. Absent if nobody has said. */
+  readonly bootTime?: number;
   /** Set if it loses every race in joining an overlay (agent/network/bulk-sync.ts). */
   readonly slowJoins?: true;
 }

@@ -9,6 +9,8 @@ import type { DurationRange } from './images/image-behaviour.ts';
 export const leastContainerStopTime = 600 * millisecond;
 /** What it needs besides. */
 export const daemonStopTime: DurationRange = { min: 1_450 * millisecond, spread: 250 * millisecond };
+/** From the exit of a daemon, or the end of a boot, until the next daemon runs. */
+export const daemonStartTime: DurationRange = { min: second, spread: 2 * second };
 /** From the start of a shutdown until the containers on overlays are removed: a pause of 2 s, and their networks. */
 export const containerRemovalTime = 2_250 * millisecond;
 

@@ -62,7 +62,7 @@ export interface ExportedTest {
 const lateness = 30 * second;
 
 const restartingKinds: readonly FaultKind[] = ['reboot', 'daemon-restart'];
-const startTimeNote = `swarmlab's machines reboot in ${timeText(bootTime)} and its engines start at once: the real ones take their own time`;
+const startTimeNote = `swarmlab's machines boot in ${timeText(bootTime)} by default, and its engines start within 3s: the real ones take their own time`;
 const ownCrashNote = `a real machine has to boot, so in the script and its prediction, \`lab restart\` and \`lab repair\` wait until ${timeText(bootTime)} after \`lab crash\``;
 const failsAloneWarning =
   'the workload fails without any fault, so the script can confirm nothing: make it pass in swarmlab first';

@@ -1,7 +1,7 @@
 // Overlays on engines that restart. The expected values are those of test/conformance/real-swarm/overlays.
 
 import { expect, test } from 'vitest';
-import { runWith } from './run.ts';
+import { runWith, sessionAfter } from './run.ts';
 
 async function output(script: string, seed = 1): Promise<string> {
   return (await runWith(script, {}, { invariants: true, seed: String(seed) })).all.trim();
@@ -85,4 +85,26 @@ test('R-N27: a node that has run nothing yet can wait too, and the wait is expla
     lab slow-joins; docker node update --availability active worker1 >/dev/null; sleep 10
     lab explain a.worker1; lab explain b.worker1`);
   expect(all).toMatch(/worker1 is joining [ab], and waits up to 30s for a reply from manager1/);
+});
+
+const reboots = (flags: string, limit: string) => `lab cluster --managers 1 --workers 1 ${flags}
+  docker service create -q --name web --mode global app:1 >/dev/null
+  lab property 'web.running >= 2 within ${limit}'; lab reboot worker1
+  `;
+
+test.each([
+  ['', 30],
+  ['--boot worker1=2m', 120],
+])('a reboot with "%s" takes 2 s to stop, %d s to boot, and 1 to 3 s to start', async (flags, boot) => {
+  const all = await output(`${reboots(flags, '5m')}
+    for wait in ${boot + 2} 4; do sleep $wait; timeout 0.1 ssh worker1 true 2>/dev/null && echo on || echo off; done`);
+  expect(all).toBe('off\non');
+});
+
+test('a verdict names the boot time only if it was assumed', async () => {
+  expect(await output(reboots('', '20s'))).toContain('worker1 is still off, with a boot time of 30s assumed');
+  expect(await output(reboots('--boot worker1=30s', '20s'))).not.toContain('assumed');
+  const assumed = async (flags: string) =>
+    (await sessionAfter(reboots(flags, '1m'))).session.properties.results[0]?.assumes;
+  expect([await assumed(''), await assumed('--boot worker1=30s')]).toEqual(['a boot time of 30s', undefined]);
 });

@@ -1,6 +1,6 @@
 // Controls the Docker daemon and the power of a machine, for `systemctl`, `reboot`, `pkill` and the like.
 
-import { bootTime, isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
+import { bootTimeOf, isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { parseSignal } from '../../../simulation/model/signal.ts';
@@ -57,7 +57,11 @@ export function* shutDownMachine(
 ): Fiber<void> {
   const memory = swarm.memoryOf(host);
   if (memory === undefined || isForced) {
-    swarm.fault({ kind: 'stop', host, ...(restart && { restartAfter: bootTime }) });
+    swarm.fault({
+      kind: 'stop',
+      host,
+      ...(restart && { restartAfter: bootTimeOf(swarm.world.configOf(host)) }),
+    });
     return;
   }
   swarm.postCommand(host, { kind: 'node.stop-daemon', restart, machine: true });

@@ -15,7 +15,12 @@ import type { NetworkTimer } from '../../agent/context.ts';
 import { stopForShutdown } from '../../agent/lifecycle.ts';
 import { millisecond, second } from '../../model/duration.ts';
 import { randomDuration } from '../../model/images/image-behaviour.ts';
-import { containerRemovalTime, daemonStopTime, leastContainerStopTime } from '../../model/measured.ts';
+import {
+  containerRemovalTime,
+  daemonStartTime,
+  daemonStopTime,
+  leastContainerStopTime,
+} from '../../model/measured.ts';
 import { breakStaleStreams } from '../logs.ts';
 import { type NodeContext, stopManager, withAgent, withDaemon } from '../membership/identity.ts';
 import { refuseConnection } from '../membership/join.ts';
@@ -51,9 +56,7 @@ const stopTimeout = 90 * second;
 /** `RestartSec` (moby: contrib/init/systemd/docker.service). */
 const restartDelay = 2 * second;
 const pollInterval = 100 * millisecond;
-/** The time from a daemon's exit until its successor runs. */
-const daemonStartTime = second;
-/** The time from the end of a machine's shutdown to its daemon's start, as on a small server. */
+/** How long a machine is off in a reboot, as a small server is, unless it has a time of its own. */
 export const bootTime = 30 * second;
 
 export function beginShutdown(
@@ -122,15 +125,20 @@ export function continueShutdown(context: NodeContext, config: NodeConfig, memor
     context.later(Math.min(pollInterval, shutdown.deadline - context.now()), { kind: 'node.shutdown' });
   else {
     context.exit({
-      ...(shutdown.restart && { restartAfter: downtime(shutdown) }),
+      ...(shutdown.restart && { restartAfter: downtime(context, config, shutdown) }),
       ...(shutdown.machine && { powerOff: true }),
     });
   }
 }
 
-function downtime({ machine, signal }: Shutdown): number {
-  if (machine) return bootTime;
-  return daemonStartTime + (signal === 'TERM' ? restartDelay : 0);
+function downtime(context: NodeContext, config: NodeConfig, { machine, signal }: Shutdown): number {
+  const start = randomDuration(daemonStartTime, (bound) => context.random(`startup/${context.host}`, bound));
+  if (machine) return bootTimeOf(config) + start;
+  return start + (signal === 'TERM' ? restartDelay : 0);
+}
+
+export function bootTimeOf(config: SwarmTypes['config']): number {
+  return (config.role === 'node' ? config.bootTime : undefined) ?? bootTime;
 }
 
 /** Whether only the containers of a killed daemon are left. */

@@ -63,6 +63,7 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
       ...labels.get(name),
       ...(platforms.has(name) && { platform: platforms.get(name) ?? '' }),
       ...resources.machine,
+      ...(settings.boot !== undefined && { boot: settings.boot }),
       ...(plugins.length > 0 && { plugins }),
     };
     return Object.keys(machine).length === 0 ? [] : [[name, machine]];

@@ -39,6 +39,8 @@ export interface Settings {
   readonly engine?: string | number;
   /** That of each machine, such as `4g`. */
   readonly memory?: string;
+  /** How long each machine is off in a reboot, such as `2m`. */
+  readonly boot?: string;
   /** The subnet of the ingress network, such as `10.11.0.0/16`. Default: docker's, a /24. */
   readonly ingress?: string;
   /** By image name without tag, as the stack file has it. */
@@ -94,7 +96,7 @@ interface AcceptanceYaml extends Partial<Acceptance>, Partial<CaveatAcceptance> 
   readonly weakness?: Acceptance['finding'];
 }
 
-interface SettingsYaml extends Pick<Settings, 'stacks' | 'addresses' | 'engine' | 'memory'> {
+interface SettingsYaml extends Pick<Settings, 'stacks' | 'addresses' | 'engine' | 'memory' | 'boot'> {
   readonly needs?: Readonly<Record<string, readonly unknown[]>>;
   readonly managers?: number;
   readonly workers?: number;
@@ -169,6 +171,7 @@ const check = options<SettingsYaml>({
   workers: number,
   engine: checkEngine,
   memory: memorySize,
+  boot: time,
   ingress: subnet,
   images: mapOf(
     options<ImageYaml>({
