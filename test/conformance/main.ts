@@ -5,6 +5,7 @@ import { client28, client29, dockerParts, runDocker } from './docker/run.ts';
 import { runOrchestration } from './orchestration/run.ts';
 import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
+import { overlayNames, runOverlays } from './real-swarm/overlays/recordings.ts';
 import { returnNames, runRealSwarm, scriptNames } from './real-swarm/run.ts';
 import { runVerdicts, verdictNames } from './real-swarm/verdicts/recordings.ts';
 import { pageNames } from './rules/pages.ts';
@@ -25,6 +26,7 @@ const SUITES = new Map<string, Suite>([
   ['docker-29', { parts: dockerParts(client29), run: runDocker.bind(undefined, client29) }],
   ['real-swarm', { parts: scriptNames, run: runRealSwarm }],
   ['returns', { parts: returnNames, run: runRealSwarm }],
+  ['overlays', { parts: overlayNames, run: runOverlays }],
   ['verdicts', { parts: verdictNames, run: runVerdicts }],
   ['rules', { parts: pageNames, run: runRules }],
 ]);

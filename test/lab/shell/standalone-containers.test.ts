@@ -207,8 +207,8 @@ describe('a daemon that is stopped', () => {
     expect(
       await linesOf(`
         quiet docker service create -q --name web --replicas 2 -p 80:80 nginx; sleep 5
-        # Real daemons were gone within a second, before the 2 s in which the load balancers drain a task.
-        start=$(date +%s); ssh worker1 systemctl stop docker; echo $(($(date +%s) - start)) | grep -c '^[01]$'; sleep 1
+        # Real daemons were gone after about 2 s (conformance/real-swarm/overlays/stop.1.txt).
+        start=$(date +%s); ssh worker1 systemctl stop docker; echo $(($(date +%s) - start)) | grep -c '^[23]$'; sleep 1
         for i in $(seq 10); do curl -s -m 1 manager1 > /dev/null || echo lost; done
         curl -s -m 1 worker1; echo $?; ssh worker1 curl -s manager1 | cut -d' ' -f2-
         quiet lab mend; sleep 5; docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' web | grep -oE '^Complete|No such container'`),

@@ -13,7 +13,7 @@ import type { Change, RunRecord } from '../record.ts';
 export function explainLateJoin(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis | undefined {
   const { world } = record;
   const node = record.nodeName(task.nodeId);
-  const state = world.stateOf(node);
+  const state = world.hostNames().includes(node) ? world.stateOf(node) : undefined;
   const agent = state?.role === 'node' ? state.agent : undefined;
   if (agent?.tasks.get(task.id)?.task.status.state !== TaskState.Preparing) return undefined;
   const now = readClock(world.hostOf(node).clock, world.now);
