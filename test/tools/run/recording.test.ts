@@ -187,8 +187,9 @@ docker service ls --format '{{.Name}} {{.Replicas}} {{.Image}}'
   };
   const { until: _, ...rest } = plan;
   const again = await play({ ...rest, lines: [...plan.lines, ls] });
-  expect(out).toContain('shop_web 3/3 nginx:1.27');
-  expect(again.out).toContain('shop_web 3/3 nginx:1.27');
+  // The task on the crashed machine still counts as running.
+  expect(out).toContain('shop_web 4/3 nginx:1.27');
+  expect(again.out).toContain('shop_web 4/3 nginx:1.27');
 });
 
 test('a scenario: its docker commands, and what it did to machines, links and images', () => {
