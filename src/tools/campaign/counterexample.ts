@@ -9,6 +9,7 @@ import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { checkSubject, type Subject } from '../run/check-test.ts';
 import type { SeedOutcome } from './outcome.ts';
+import { noteHits, type SavedCounterexample } from './saved.ts';
 import { shrinkSchedule } from './shrink-schedule.ts';
 
 export interface Counterexample {
@@ -80,6 +81,18 @@ export async function shrinkingSteps(
   };
   await shrinkSchedule(found.schedule, fails, mayContinue);
   return steps;
+}
+
+/** Runs a counterexample once more, to see what its faults hit. */
+export async function withMeaning(
+  subject: Subject,
+  found: SavedCounterexample,
+): Promise<SavedCounterexample> {
+  const hit = new Map<string, string>();
+  const faults = fromSchedule(parseSchedule('a counterexample', found.faults));
+  const onSession = (session: Session): void => noteHits(session, found.property, hit);
+  await checkSubject(subject, { seed: found.seed, faults }, { onSession });
+  return hit.size === 0 ? found : { ...found, hit: Object.fromEntries(hit) };
 }
 
 /** Under another schedule, a script may wait for a day. */

@@ -7,12 +7,12 @@ import { conditionOf, type Property } from '../../lab/properties/conditions/cond
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { servicesBehind } from '../../lab/properties/dependencies.ts';
 import { limitOf } from '../../lab/properties/properties.ts';
-import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
+import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import { parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { equalData } from '../../simulation/model/equal.ts';
-import { checkSubject, type Subject } from '../run/check-test.ts';
+import type { CheckedRun } from '../run/check-test.ts';
 import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
 
@@ -23,34 +23,23 @@ export interface SavedCounterexample extends RunIdentity {
   readonly hit?: Readonly<Record<string, string>>;
 }
 
-/** Runs a counterexample once more, to see what its faults hit. */
-export async function withMeaning(
-  subject: Subject,
-  found: SavedCounterexample,
-): Promise<SavedCounterexample> {
-  const condition = propertyOf(found.property)?.condition;
-  if (condition === undefined) return found;
-  const hit = new Map<string, string>();
-  const onSession = (session: Session): void => {
-    session.faults.beforeFault = ({ targets }) => {
-      const services = servicesBehind(condition, session.swarm) ?? [];
-      for (const machine of targets) {
-        // The end of a route, such as its database, is the likeliest to run nowhere else.
-        const service = services.findLast((name) => runsOn(session.swarm, machine, name));
-        if (service !== undefined && !hit.has(machine)) hit.set(machine, service);
-      }
-    };
+/** Notes in `hit` which services behind a property the faults of a session hit. */
+export function noteHits(session: Session, property: string, hit: Map<string, string>): void {
+  const condition = propertyOf(property)?.condition;
+  session.faults.beforeFault = ({ targets }) => {
+    const services = (condition && servicesBehind(condition, session.swarm)) ?? [];
+    for (const machine of targets) {
+      // The end of a route, such as its database, is the likeliest to run nowhere else.
+      const service = services.findLast((name) => runsOn(session.swarm, machine, name));
+      if (service !== undefined && !hit.has(machine)) hit.set(machine, service);
+    }
   };
-  const faults = fromSchedule(parseSchedule('a counterexample', found.faults));
-  await checkSubject(subject, { seed: found.seed, faults }, { onSession });
-  return hit.size === 0 ? found : { ...found, hit: Object.fromEntries(hit) };
 }
 
-export async function runSaved(subject: Subject, saved: SavedCounterexample): Promise<SeedOutcome> {
-  const { seed, property } = saved;
+export function fromSaved(saved: SavedCounterexample): FaultSource {
   const schedule = parseSchedule('a saved counterexample', saved.faults);
-  const then = propertyOf(property);
-  const faults: FaultSource = function* (injector, session) {
+  const then = propertyOf(saved.property);
+  return function* (injector, session) {
     const aim = aimer(session.swarm, new Map(Object.entries(saved.hit ?? {})), schedule.faults);
     const raise = then === undefined ? 0 : raiseOfLimit(then, session);
     const planned = schedule.faults.map((fault) => ({
@@ -61,8 +50,12 @@ export async function runSaved(subject: Subject, saved: SavedCounterexample): Pr
     yield* injector.play(planned, schedule.leaders);
     yield* injector.waitUntil(schedule.until ?? 0);
   };
-  const checked = await checkSubject(subject, { seed, faults });
-  const outcome = { ...seedOutcome(seed, checked), run: runName(saved) };
+}
+
+export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): SeedOutcome {
+  const schedule = parseSchedule('a saved counterexample', saved.faults);
+  const then = propertyOf(saved.property);
+  const outcome = { ...seedOutcome(saved.seed, checked), run: runName(saved) };
   const own = outcome.properties.filter((each) => isSameClaim(propertyOf(each.property), then));
   const isMissed =
     checked.run.session.faults.schedule.faults.length < schedule.faults.length ||

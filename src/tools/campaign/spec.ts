@@ -5,7 +5,7 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import { withProperties } from '../../lab/session/plan/with-properties.ts';
 import { type Job, type QueueResults, runEach } from '../jobs/job.ts';
 import { openSource, type SourceSpec } from '../project/source.ts';
-import type { Subject } from '../run/check-test.ts';
+import { checkSubject, type Subject } from '../run/check-test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { generatePlan } from '../self-test/generate.ts';
 import { generateSelfTest, selfTestProperty } from '../self-test/self-test.ts';
@@ -15,7 +15,7 @@ import type { FaultOptions } from './fault-options.ts';
 import { readOutcomes } from './json-lines.ts';
 import { outcomeOfGenerated, type SeedOutcome } from './outcome.ts';
 import { runSeed } from './random-run.ts';
-import { runSaved, type SavedCounterexample } from './saved.ts';
+import { fromSaved, type SavedCounterexample, savedOutcome } from './saved.ts';
 
 export interface CampaignOptions {
   readonly properties: readonly string[];
@@ -49,7 +49,11 @@ export function seedRunner(spec: CampaignSpec, files: WorkloadFiles): SeedRunner
   const subject = subjectOf(spec, files);
   return async (run) => {
     const counterexample = saved.find((each) => runName(each) === run);
-    if (counterexample !== undefined) return await runSaved(subject, counterexample);
+    if (counterexample !== undefined)
+      return savedOutcome(
+        counterexample,
+        await checkSubject(subject, { seed: counterexample.seed, faults: fromSaved(counterexample) }),
+      );
     return await runSeed(subject, run, faults, run === firstSeed);
   };
 }

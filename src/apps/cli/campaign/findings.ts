@@ -5,7 +5,7 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
-import { shrinkingSteps } from '../../../tools/campaign/counterexample.ts';
+import { shrinkingSteps, withMeaning } from '../../../tools/campaign/counterexample.ts';
 import {
   firstFailures,
   firstOfEachCause,
@@ -16,7 +16,7 @@ import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { reportOf } from '../../../tools/campaign/report.ts';
 import { briefReport, scheduleReport } from '../../../tools/campaign/report-text.ts';
-import { type SavedCounterexample, withMeaning } from '../../../tools/campaign/saved.ts';
+import type { SavedCounterexample } from '../../../tools/campaign/saved.ts';
 import { Progress, print } from '../../../tools/io/output.ts';
 import type { Finding } from '../../../tools/report/campaign.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
