@@ -50,7 +50,12 @@ describe('strata', () => {
   });
 
   test('a machine that is spared is a hole, and is not lost by its stratum', async () => {
-    const { out } = await campaign(small, 4, { property, spare: ['worker1'], faultKinds: ['crash'] });
+    const { out } = await campaign(small, 4, {
+      property,
+      spare: ['worker1'],
+      faultKinds: ['crash'],
+      verbose: true,
+    });
     expect(out).toMatch(/^ +worker1 +- +-$/m);
     expect(out).toMatch(/^ +worker2 +\d+ +\d+$/m);
     expect(out).toContain('no fault hit worker1');

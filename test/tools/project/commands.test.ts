@@ -83,7 +83,7 @@ test('a new tag of a slow image is slow in a script and a scenario, and the gues
     runCommand(join(root, 'update.sh'), { project, property: properties }),
   );
   expect(code).toBe(1);
-  expect(err).toMatch(/the startup takes \d+s for keycloak.*is violated/s);
+  expect(err).toMatch(/is violated.*the startup takes \d+s for keycloak/s);
   await expect(
     assertScenario(
       {
