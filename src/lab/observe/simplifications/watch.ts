@@ -28,8 +28,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     this.#swarm = swarm;
     this.#onFound = onFound;
     if (original === undefined) return;
-    for (const [host, history] of original.#daemons)
-      this.#daemons.set(host, { ...history, overlays: new Map(history.overlays) });
+    for (const [host, starts] of original.#starts) this.#starts.set(host, starts);
     for (const [host, since] of original.#filteredSince) this.#filteredSince.set(host, since);
   }
 
