@@ -226,3 +226,17 @@ test.each([
 ])('%j with %j is refused', async (lines, options, message) => {
   await expect(tolerance(write('a.sh', ...lines), options)).rejects.toThrow(message);
 });
+
+test('a search tries the slow side of joining an overlay, and says when only that breaks a limit', async () => {
+  const file = write(
+    'slow-join.sh',
+    small,
+    'docker network create -d overlay net',
+    'docker service create -q --name edge --mode global --network net --constraint node.role==worker app:1',
+    "lab property 'edge.running >= 2 within 20s'",
+  );
+  const report = await tolerance(file, { fault: 'daemon-restart', seeds: ['1', '2'], upTo: 1 });
+  expect(report.minimalFailures).toEqual([['worker1'], ['worker2']]);
+  expect(report.properties[0]?.counterexamples.map(({ faults }) => faults).join()).toContain('slow-joins at');
+  expect(toleranceText(report)).toContain('only when a node waits 30s to join an overlay');
+});
