@@ -16,7 +16,7 @@ export function programOf(service: StackService, all: readonly StackService[]): 
   return {
     listensAfter: profile.respondsAfter,
     startsWhenReady: profile.hasHealthCheck === true && profile.healthCheck === undefined,
-    stop: profile.stopsIn,
+    stop: stopTimeOf(service),
     stopCode: profile.stated.stopCode ?? 0,
     ...(memoryOf(service) && { memory: profile.stated.memory ?? 'heap' }),
     ...(ends(service) && { endsAfter: jobTime }),
@@ -28,6 +28,15 @@ export function programOf(service: StackService, all: readonly StackService[]): 
     sharedData: data.filter(({ scope }) => scope === 'shared').map(({ target }) => target),
     peers: role === 'quorum member' ? clusterOf(service, all).map(({ fullName }) => fullName) : [],
   };
+}
+
+/**
+ * After an engine restart, `on-failure` leaves a program stopped only if that exits within about 0.6 s (R-N24). A guess
+ * of 1 s must not hide this.
+ */
+function stopTimeOf({ profile, spec }: StackService): string {
+  const isGuessed = profile.stated.stopsIn === undefined && profile.stopsIn === '1s';
+  return isGuessed && spec.task.restart?.condition === 'on-failure' ? '500ms' : profile.stopsIn;
 }
 
 /** A job that swarm starts again and again is left running, so that the swarm comes to rest. */
