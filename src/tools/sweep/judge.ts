@@ -222,12 +222,12 @@ function judgeProperty(
   const prefix = isProblem ? 'not tested: ' : lack?.isExcused ? '' : 'not tested by these runs alone: ';
   return {
     evidence: { ...evidence, ...tally, ...(isProblem && { verdict: 'not tested' }) },
-    gap: lack && { subject: text, message: `${text}: ${prefix}${lack.reason}`, isProblem },
+    gap: lack && { ...(lack.id && { id: lack.id }), subject: text, message: `${text}: ${prefix}${lack.reason}`, isProblem },
   };
 }
 
 /** Why the runs in which a property held do not show that it holds. */
-interface Lack {
+interface Lack extends Pick<Gap, 'id'> {
   readonly reason: string;
   /** It does not keep the sweep from passing. */
   readonly isExcused: boolean;
@@ -250,7 +250,7 @@ function lackOfStatement(text: string, outcomes: readonly RunOutcome[]): Lack | 
   const skipping = outcomes.filter(({ properties }) => properties.every(({ property }) => property !== text));
   if (skipping[0] === undefined) return undefined;
   const reason = `not judged in ${count(skipping.length, 'run')}, such as ${skipping[0].run}, in which the workload never stated it`;
-  return { reason, isExcused: true };
+  return { id: 'not-stated', reason, isExcused: true };
 }
 
 function lackOfEvidence(seen: readonly PropertyOutcome[], { isUnderFaults }: SweepPlan): Lack | undefined {

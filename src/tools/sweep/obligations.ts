@@ -24,7 +24,7 @@ export function openObligations(properties: readonly PropertyEvidence[]): readon
     .map((alike) => {
       const texts = [...new Set(alike.map(({ property }) => JSON.stringify(property)))];
       return {
-        id: 'open-obligation',
+        id: alike.every(({ costsQuorum }) => costsQuorum) ? 'only-manager' : 'open-obligation',
         properties: [...new Set(alike.map(({ property }) => property))],
         subject: anyOf(alike[0].machines),
         message: `no fault outlasted the limit of ${listOf(texts, 2)} by taking away ${obligationText(alike)}`,

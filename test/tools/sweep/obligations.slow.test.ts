@@ -30,6 +30,8 @@ describe('a campaign', () => {
     const lines = [small, 'docker service create -q --name web --mode global nginx'];
     const { code, text } = await campaign(lines, { seeds: ['1'], property: ['web.running >= 1'] });
     expect([code, text.match(/taking away web on [\w ]+/g)]).toEqual([0, ['taking away web on manager1']]);
+    const flags = { seeds: ['1'], property: ['web.running >= 1'], failOn: 'caveat' } as const;
+    expect(await campaign(lines, flags)).toMatchObject(saying(1, /caveat: only-manager/));
   });
 
   test('does not count a crash that the script repairs early', async () => {
