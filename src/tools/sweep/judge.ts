@@ -222,7 +222,12 @@ function judgeProperty(
   const prefix = isProblem ? 'not tested: ' : lack?.isExcused ? '' : 'not tested by these runs alone: ';
   return {
     evidence: { ...evidence, ...tally, ...(isProblem && { verdict: 'not tested' }) },
-    gap: lack && { ...(lack.id && { id: lack.id }), subject: text, message: `${text}: ${prefix}${lack.reason}`, isProblem },
+    gap: lack && {
+      ...(lack.id && { id: lack.id }),
+      subject: text,
+      message: `${text}: ${prefix}${lack.reason}`,
+      isProblem,
+    },
   };
 }
 
