@@ -43,8 +43,9 @@ export interface SavedSwarm {
 /** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    'd99ce638ab94',
+    '61ca5899aa84',
     [
+      'd99ce638ab94',
       'b2e9124df065',
       '2ed7bf6dd747',
       '2ca8a17debf1',
