@@ -16,8 +16,13 @@ export function* untilSteadyLeader(swarm: Swarm): Fiber<void> {
   while (swarm.world.now < deadline) {
     const before = term();
     yield* sleepUntil(swarm.world.now + steady.for, () => term() !== before);
-    if (before !== undefined && term() === before) return;
+    if (before !== undefined && term() === before && !isAnyAhead(swarm, before)) return;
   }
+}
+
+/** A manager in a later term deposes the leader as soon as the two have reconnected, which may take minutes. */
+function isAnyAhead(swarm: Swarm, term: number): boolean {
+  return swarm.managers().some(([, { raft }]) => raft.term > term);
 }
 
 /** A fault without an end is repaired too, but so late that the repair helps no property to hold. */
