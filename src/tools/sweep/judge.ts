@@ -102,8 +102,8 @@ export function judge<O extends RunOutcome>(plan: SweepPlan, given: readonly O[]
   const gaps = isFaultless
     ? [{ ...noFaultGap, isProblem: plan.isPart !== true }]
     : judged.flatMap(({ gap }) => gap ?? []);
-  const gapsThat = (isProblem: boolean): readonly Gap[] =>
-    gaps.filter((gap) => gap.isProblem === isProblem).map(({ subject, message }) => ({ subject, message }));
+  const gapsThat = (wanted: boolean): readonly Gap[] =>
+    gaps.flatMap(({ isProblem, ...gap }) => (isProblem === wanted ? gap : []));
   const problems = [...incomplete, ...gapsThat(true)];
   const verdicts = [workload, ...properties].map(({ verdict }) => verdict);
   const hasPassed = problems.length === 0 && verdicts.every((verdict) => verdict === 'held');
