@@ -27,8 +27,9 @@ test('three managers do not keep the quorum when two are lost, unless the faults
   );
   const short = holds('has quorum within 3m');
   await short.assert(swarms({ duration: '0s..20s' }), { numRuns: 5 });
+  // One run is made for the obligations, before the five that fast-check generates.
   expect(short.summary).toMatch(
-    /^Faults injected: \d+ \(\d+ crash\).*\nhas quorum within 3m: held in 5 runs; exposed in \d; \d+ outages? ended/,
+    /^Faults injected: \d+ \(\d+ crash\).*\nhas quorum within 3m: held in 6 runs; exposed in \d; \d+ outages? ended/,
   );
 });
 

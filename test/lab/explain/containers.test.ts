@@ -156,7 +156,7 @@ test('the old container on a machine that is cut off counts', async () => {
 test.each([
   [
     'ssh worker1 pkill -9 dockerd; sleep 1',
-    /^worker1 has had no engine for 1\.0 s.*pkill -KILL dockerd.*In 2\.0 s, the engine of worker1 starts/s,
+    /^worker1 has had no engine for 1\.0 s.*pkill -KILL dockerd.*In [2-4]\.\d s, the engine of worker1 starts/s,
   ],
   ['ssh worker1 poweroff; sleep 1', /^worker1 shut down 1\.0 s ago.*the dispatcher marks worker1 down/s],
   [

@@ -38,6 +38,7 @@ describe('results', () => {
       wasTrue: true,
       isJudged: true,
       exposure: 'exposed',
+      obligations: [{ service: 'web', machines: ['worker1'], isMet: false, costsQuorum: false }],
       outages,
     });
     expect(never).toMatchObject({ wasTrue: true, outages });

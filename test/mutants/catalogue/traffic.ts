@@ -73,8 +73,8 @@ export const traffic: readonly Mutant[] = [
     id: 'S-149',
     title: 'a node serves requests before it has heard from any peer',
     file: `${network}/outgoing.ts`,
-    anchor: '    if (alone) {\n',
-    replacement: '    if (alone && false) {\n',
+    anchor: '  if (!alone) return;\n',
+    replacement: '  if (!alone || alone) return;\n',
     caughtIn: 'test/lab/api/traffic.test.ts',
   },
   {

@@ -39,7 +39,7 @@ test('a task fails with 137, and the explanation names the limit', async () => {
     docker service ps --no-trunc big; lab explain big.1`;
   const { out } = await runWith(script, {}, { invariants: true });
   expect(out).toContain('task: non-zero exit (137)');
-  expect(out).toMatch(/more\s+memory\s+than\s+its\s+limit/);
+  expect(out).toMatch(/big\.1\s+exceeds\s+its\s+memory\s+limit/);
 });
 
 test.each([

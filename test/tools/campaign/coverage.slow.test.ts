@@ -129,7 +129,8 @@ describe('a counterexample', () => {
 
   test('says that it depends on who leads', async () => {
     const file = write('led.sh', 'lab cluster --managers 3 --workers 0');
-    const { out } = await campaign(file, 1, { property: ['has quorum within 5s'] });
+    // A follower that returns after a crash may force an election, so a crash fails whoever leads.
+    const { out } = await campaign(file, 1, { property: ['has quorum within 5s'], faultKinds: ['pause'] });
     expect(out).toContain(
       'It depends on who leads: manager1 does here. If manager2 does, it fails in 0 of 5',
     );

@@ -8,6 +8,7 @@ import { gapLines, gapsOf } from '../../../src/tools/campaign/gaps.ts';
 import { runUnderFaults } from '../../../src/tools/campaign/random-run.ts';
 import { evidenceText } from '../../../src/tools/sweep/evidence-text.ts';
 import { judge } from '../../../src/tools/sweep/judge.ts';
+import { openObligations } from '../../../src/tools/sweep/obligations.ts';
 import { outcomeOf } from '../../../src/tools/sweep/outcome.ts';
 import { script } from './harness.ts';
 
@@ -72,13 +73,18 @@ describe('by default', () => {
     });
     expect([failed, runs.some(({ faults }) => faults.leader > 0)]).toEqual([0, true]);
     expect(evidence.map((each) => evidenceText(each)).join()).toMatch(
-      /^has quorum: held in 25 seeds; exposed in \d+; \d+ outages ended \(median [\d.]+m?s, 90% within [\d.]+s, longest [\d.]+s in seed \d+\)$/,
+      /^has quorum: held in 25 seeds; exposed in \d+; \d+ outages ended \(median [\d.]+m?s, 90% within [\d.]+s, longest [\d.]+s in seed \d+\); margin [\d.]+s$/,
     );
   });
 });
 
 test('short faults pass, and the summary says why', async () => {
-  const { all, failed, lines } = await campaign(pinned, 5, { duration: '2s..20s', kinds: ['crash'] }, limit);
+  const { all, failed, lines, evidence } = await campaign(
+    pinned,
+    5,
+    { duration: '2s..20s', kinds: ['crash'] },
+    limit,
+  );
   for (const { duration = 0 } of all) expect(duration >= 2 * second && duration <= 20 * second).toBe(true);
   expect(failed).toBe(0);
   expect(lines).toEqual([
@@ -86,9 +92,9 @@ test('short faults pass, and the summary says why', async () => {
     expect.stringMatching(/^the long loss of worker/),
     expect.stringMatching(/^faults of the kinds restart, isolate/),
     expect.stringMatching(/^more than \d machines at once, and the loss of a majority of the managers/),
-    expect.stringMatching(
-      /^no fault outlasted the limit of "db.running >= 1 within 10m": the longest took [\d.]+s/,
-    ),
+  ]);
+  expect(openObligations(evidence)).toMatchObject([
+    { id: 'open-obligation', subject: 'worker7', properties: [limit] },
   ]);
 });
 

@@ -34,7 +34,7 @@ test('a counterexample is saved once, fails a later campaign, and passes after t
   expect((await campaign(file, path)).err).toContain(`Saved 1 counterexample in ${path}.`);
   const text = readFileSync(path, 'utf8');
   expect(JSON.parse(text)).toEqual(
-    JSON.parse(saved({ ...entry, seed: '1', faults: JSON.parse(text).counterexamples[0].faults })),
+    JSON.parse(saved({ ...entry, seed: '1', hit: { worker2: 'db' }, faults: 'crash worker2 at 0s for 1m' })),
   );
   const again = await campaign(file, path, harmless);
   expect(again.code).toBe(1);

@@ -113,7 +113,11 @@ test('a campaign lists its violations by cause', async () => {
 });
 
 test('a campaign calls the faults that it injected as it calls those that it did not', async () => {
-  const { out } = await check(databases, { faultKinds: ['restart'], property: ['a.running >= 1 within 5m'] });
+  const { out } = await check(databases, {
+    faultKinds: ['restart'],
+    property: ['a.running >= 1 within 5m'],
+    verbose: true,
+  });
   expect(out).toMatch(/Faults injected: (\d+) \(\1 restart\)/);
   expect(out).toContain('faults of the kinds crash, isolate');
 });

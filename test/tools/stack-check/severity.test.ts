@@ -273,6 +273,8 @@ services:
     );
     expect(graded(result)).toEqual(['warning machine-tied edge']);
     expect(result.assumptions).toContainEqual({
+      id: 'path-on-each-machine',
+      subject: '/srv/agent',
       about: 'path',
       text: 'every machine that runs agent has its own /srv/agent',
       isCondition: true,

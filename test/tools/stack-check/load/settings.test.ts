@@ -24,6 +24,7 @@ accept:
     labels: new Map(),
     properties: [],
     accept: [{ finding: 'data-left-behind', service: 'cache', reason: 'it fills again' }],
+    acceptedCaveats: [],
     survive: [],
   });
 });
