@@ -257,6 +257,15 @@ test.each([
   expect(toleranceText(report).includes('exit code 0 in')).toBe(code === undefined);
 });
 
+test.each(['1', '2', '3', '4', '5', '6'])(
+  'neither chance nor a neighbour hides on-failure: seed %s',
+  async (seed) => {
+    const file = onFailure.replace('web:', 'other: { image: example/other }, web:');
+    const result = await check(file, ['engine restart'], { managers: 1, workers: 0, seed });
+    expect(graded(result)).toEqual(['warning never-back web']);
+  },
+);
+
 test('the fix for on-failure states the outage of an engine restart, not that of a power cut', async () => {
   const groups = new Set(['engine restart', 'power cut'] as const);
   const { weaknesses } = await checkAndFix(fileOf(onFailure), { managers: 1, workers: 0, groups });

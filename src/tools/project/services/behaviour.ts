@@ -1,10 +1,11 @@
 // Turns what is concluded about a service into its program in the world, which every command then sees.
 
 import type { ProgramScript } from '../../../lab/setup/program.ts';
+import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { routingScript } from '../routes/routes.ts';
 import { memoryOf } from './memory.ts';
 import { unkeptPath } from './persistence.ts';
-import { clusterOf, type StackService } from './services.ts';
+import { clusterOf, isLongRunning, type StackService } from './services.ts';
 import { volumeSharers } from './sharing.ts';
 
 /** How long a job is assumed to run. */
@@ -16,7 +17,7 @@ export function programOf(service: StackService, all: readonly StackService[]): 
   return {
     listensAfter: profile.respondsAfter,
     startsWhenReady: profile.hasHealthCheck === true && profile.healthCheck === undefined,
-    stop: stopTimeOf(service),
+    stop: stopTimeOf(service, all),
     stopCode: profile.stated.stopCode ?? 0,
     ...(memoryOf(service) && { memory: profile.stated.memory ?? 'heap' }),
     ...(ends(service) && { endsAfter: jobTime }),
@@ -31,12 +32,23 @@ export function programOf(service: StackService, all: readonly StackService[]): 
 }
 
 /**
- * After an engine restart, `on-failure` leaves a program stopped only if that exits within about 0.6 s (R-N24). A guess
- * of 1 s must not hide this.
+ * After an engine restart, `on-failure` leaves a program stopped only if all on its machine exit within about 0.6 s
+ * (R-N24). A guess of 1 s must not hide this.
  */
-function stopTimeOf({ profile, spec }: StackService): string {
+function stopTimeOf({ profile }: StackService, all: readonly StackService[]): string {
   const isGuessed = profile.stated.stopsIn === undefined && profile.stopsIn === '1s';
-  return isGuessed && spec.task.restart?.condition === 'on-failure' ? '500ms' : profile.stopsIn;
+  return isGuessed && all.some(needsFailureToRestart) ? '500ms' : profile.stopsIn;
+}
+
+function needsFailureToRestart(service: StackService): boolean {
+  return isLongRunning(service) && service.spec.task.restart?.condition === 'on-failure';
+}
+
+/** Whether an engine restart can leave it stopped. That depends on a race, and on the other programs of its machine. */
+export function mayStayStopped(service: StackService, all: readonly StackService[]): boolean {
+  const stop = stopTimeOf(service, all);
+  const isFast = stop !== 'ignores' && parseDuration(stop) < second;
+  return needsFailureToRestart(service) && (service.profile.stated.stopCode ?? 0) === 0 && isFast;
 }
 
 /** A job that swarm starts again and again is left running, so that the swarm comes to rest. */

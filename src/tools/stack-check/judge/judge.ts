@@ -75,9 +75,11 @@ export function evaluate(
   const judged = base.services.map((service) => ({
     service,
     trials: withRootCauses(
-      results.flatMap((result) =>
-        result.trial.isRelease ? judgeRelease(service, result) : judgeService(service, result, base, swarm),
-      ),
+      results
+        .filter(({ trial }) => trial.judges?.includes(service.name) ?? true)
+        .flatMap((result) =>
+          result.trial.isRelease ? judgeRelease(service, result) : judgeService(service, result, base, swarm),
+        ),
     ),
   }));
   const isDeployment = ({ result }: JudgedTrial): boolean => result.trial.group === 'deploy';

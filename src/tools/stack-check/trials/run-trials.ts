@@ -71,7 +71,8 @@ export async function runTrials(
       base,
       trials: [deployTrial, ...trials],
       properties,
-      reboots: isWanted('rebooted') ? topology : undefined,
+      topology,
+      triesReboots: isWanted('rebooted'),
       onTrial: (trial) => {
         if (trials.includes(trial)) settings.onTrial?.(trial.name, trials.indexOf(trial) + 1, trials.length);
       },

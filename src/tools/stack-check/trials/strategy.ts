@@ -1,14 +1,16 @@
-// The strategy of the stack check: each trial once, and then the losses that rolling reboots have made worse.
+// The strategy of the stack check: each trial once, then the losses that rolling reboots have made worse, and more
+// engine restarts for the services that have survived one by chance.
 
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
+import { mayStayStopped } from '../../project/services/behaviour.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { checkSubject } from '../../run/check-test.ts';
 import { outcomeOf, type RunOutcome } from '../../sweep/outcome.ts';
 import type { Strategy } from '../../sweep/sweep.ts';
-import { lostAfterwards, rebooted, type Topology, type Trial } from './trials.ts';
+import { engineRestarts, lostAfterwards, rebooted, type Topology, type Trial } from './trials.ts';
 import { type TrialBase, type TrialRecord, trialWorkload } from './workload.ts';
 
 export interface TrialResult extends RunOutcome {
@@ -21,25 +23,36 @@ export interface TrialPlan {
   readonly trials: readonly Trial[];
   /** The user's own. */
   readonly properties: readonly Property[];
-  /** The machines to reboot in turn. Absent if that is not tried. */
-  readonly reboots: Topology | undefined;
+  readonly topology: Topology;
+  /** Whether the machines are also rebooted in turn. */
+  readonly triesReboots: boolean;
   readonly onTrial: (trial: Trial) => void;
 }
+
+/** A service wins the race of R-N24 in about one engine restart of five. */
+const furtherRestarts = 3;
 
 export class EveryTrial implements Strategy<TrialResult> {
   readonly #plan: TrialPlan;
   readonly #trials = new Map<string, Trial>();
   /** The swarm after the rolling reboots. */
   #rebooted: Session | undefined;
-  readonly laterRuns = [() => this.#lossesAfterReboots()];
+  /** Of the trials that continue another. */
+  readonly #bases = new Map<Trial, TrialBase>();
+  /** The engine restarts of the next round. */
+  readonly #restarts: Trial[] = [];
+  readonly laterRuns = [
+    () => this.#lossesAfterReboots(),
+    ...Array.from({ length: furtherRestarts }, () => () => this.#named(this.#restarts.splice(0))),
+  ];
 
   constructor(plan: TrialPlan) {
     this.#plan = plan;
   }
 
   runs(): Iterable<string> {
-    const { trials, reboots } = this.#plan;
-    return this.#named([...trials, ...(reboots && this.#spread.length > 0 ? [rebooted(reboots)] : [])]);
+    const { trials, topology, triesReboots } = this.#plan;
+    return this.#named([...trials, ...(triesReboots && this.#spread.length > 0 ? [rebooted(topology)] : [])]);
   }
 
   async run(name: string): Promise<TrialResult> {
@@ -48,10 +61,15 @@ export class EveryTrial implements Strategy<TrialResult> {
     const { base, properties, onTrial } = this.#plan;
     onTrial(trial);
     let observed: TrialRecord | undefined;
-    const from = { ...base, session: this.#rebooted ?? base.session };
-    const workload = trialWorkload(trial, from, trial.group === 'rebooted' ? [] : properties, (record) => {
-      observed = record;
-    });
+    const from = this.#bases.get(trial) ?? base;
+    const workload = trialWorkload(
+      trial,
+      from,
+      from === base && !trial.isPreparation ? properties : [],
+      (record) => {
+        observed = record;
+      },
+    );
     const checked = await checkSubject(
       { workload, keepsGoing: true },
       { seed: base.session.beginning.seed },
@@ -59,7 +77,35 @@ export class EveryTrial implements Strategy<TrialResult> {
     );
     if (observed === undefined || checked.run.error !== undefined) throw checked.run.error;
     if (trial.isPreparation) this.#rebooted = checked.run.session;
+    if (trial.group === 'engine restart') this.#restartAgain(trial, observed, checked.run.session);
     return { ...outcomeOf(name, checked), trial, observed };
+  }
+
+  /** As in an upgrade of all engines, a service that came back meets the next restart where it now runs. */
+  #restartAgain(trial: Trial, observed: TrialRecord, session: Session): void {
+    const { base, topology } = this.#plan;
+    const running = ContainerTracker.of(session.swarm);
+    const services = (this.#bases.get(trial) ?? base).services
+      .filter(
+        (service) =>
+          mayStayStopped(service, base.services) &&
+          trial.touched.some((machine) => service.hosts.includes(machine)) &&
+          observed.services.get(service.name)?.shortfall === undefined,
+      )
+      .map((service) => ({
+        ...service,
+        probe: undefined,
+        hosts: running.list(service.fullName).map(({ machine }) => machine),
+      }));
+    for (const restart of engineRestarts({ ...topology, services })) {
+      const next = {
+        ...restart,
+        name: `${trial.name}, then that of ${restart.touched.join()}`,
+        judges: services.map(({ name }) => name),
+      };
+      this.#bases.set(next, { session, services, addresses: [] });
+      this.#restarts.push(next);
+    }
   }
 
   #named(trials: readonly Trial[]): readonly string[] {
@@ -80,13 +126,15 @@ export class EveryTrial implements Strategy<TrialResult> {
 
   /** Of each machine that now has all replicas of such a service. */
   #lossesAfterReboots(): readonly string[] {
-    const { reboots } = this.#plan;
-    if (this.#rebooted === undefined || reboots === undefined) return [];
+    const { base, topology } = this.#plan;
+    if (this.#rebooted === undefined) return [];
     const running = ContainerTracker.of(this.#rebooted.swarm);
     const together = this.#spread.flatMap(({ fullName }) => {
       const hosts = new Set(running.list(fullName).map(({ machine }) => machine));
       return hosts.size === 1 ? [...hosts] : [];
     });
-    return this.#named([...new Set(together)].map((machine) => lostAfterwards(machine, reboots)));
+    const losses = [...new Set(together)].map((machine) => lostAfterwards(machine, topology));
+    for (const loss of losses) this.#bases.set(loss, { ...base, session: this.#rebooted });
+    return this.#named(losses);
   }
 }

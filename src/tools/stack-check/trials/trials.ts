@@ -25,6 +25,8 @@ export interface Trial {
   readonly isPreparation?: true;
   /** Only the services that answer addresses are updated, and only those addresses are judged. */
   readonly isRelease?: true;
+  /** The names of the services that are judged. Default: all. */
+  readonly judges?: readonly string[];
 }
 
 /** A command line, which runs `after` seconds from the start of its step. */
@@ -188,7 +190,7 @@ function lost(machine: string, topology: Topology): Trial {
 }
 
 /** As in an upgrade of Docker. What matters is how each program ends, so one machine of each service is enough. */
-function engineRestarts(topology: Topology): readonly Trial[] {
+export function engineRestarts(topology: Topology): readonly Trial[] {
   const chosen: string[] = [];
   for (const { hosts } of topology.services.toSorted((a, b) => a.hosts.length - b.hosts.length))
     if (!hosts.some((host) => chosen.includes(host))) chosen.push(...hosts.slice(-1));
