@@ -1,0 +1,72 @@
+// A mutation test of the verdicts. A sound system must pass, and one with a planted flaw must fail, or have a caveat
+// that covers the flaw's witness. What is expected comes from the construction of each system, never from the judge.
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import process from 'node:process';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
+import { isFullRun } from '../../../full-run.ts';
+import { temporaryFolder } from '../../tolerance/files.ts';
+import { flaws } from './flaws.ts';
+import { answersOf, isViolatedBy, someOptions } from './front-ends.ts';
+import { filesOf, type System, soundSystems } from './system.ts';
+
+const { folder, write } = temporaryFolder();
+const count = Number(process.env.HUNT_CASES ?? (isFullRun ? 300 : 2));
+const seed = Number(process.env.PROPERTY_SEED ?? 1);
+
+const cases = fc
+  .sample(fc.noBias(fc.tuple(soundSystems, someOptions)), { seed, numRuns: count })
+  .flatMap(([sound, options], i) => {
+    const flaw = flaws[(seed + i) % flaws.length];
+    return flaw === undefined ? [] : { i, sound, options, flaw, name: flaw.name };
+  });
+
+function projectOf(name: string, system: System): string {
+  mkdirSync(join(folder, name));
+  for (const [file, text] of Object.entries(filesOf(system))) write(join(name, file), text);
+  return join(folder, name);
+}
+
+function covers(
+  { id, kind, text, properties }: Caveat,
+  property: string,
+  witnesses: readonly string[],
+): boolean {
+  if (kind !== 'not tested' || properties?.includes(property) === false) return false;
+  return id === 'not-exposed' || witnesses.some((witness) => text.includes(witness));
+}
+
+test.each(cases)('$i: a sound system passes', async ({ i, sound, options }) => {
+  const isDefault = Object.keys(options.narrowing).length === 0;
+  for (const answer of await answersOf(projectOf(`sound-${i}`, sound), sound, options)) {
+    const context = JSON.stringify({ answer, options, sound });
+    // Narrowed faults may miss a property, which is then rightly not tested.
+    expect.soft(isDefault ? ['held'] : ['held', 'not tested'], context).toContain(answer.verdict);
+    if (isDefault && sound.managers === 3) expect.soft(answer.caveats.length, context).toBeLessThanOrEqual(2);
+  }
+});
+
+test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, options, flaw }) => {
+  const { property, witnesses, costsQuorum, kind } = flaw;
+  const flawed = { ...flaw.plant(sound), properties: [property] };
+  const project = projectOf(`flawed-${i}`, flawed);
+  let hasWitness = false;
+  for (const witness of witnesses)
+    hasWitness ||= await isViolatedBy(
+      project,
+      property,
+      kind ? `${kind} ${witness}` : `crash ${witness} for 10m`,
+    );
+  expect(hasWitness, JSON.stringify(flawed)).toBe(true);
+  const needsOneFault = !costsQuorum && witnesses.every((witness) => !witness.includes('='));
+  const mustFail = needsOneFault && Object.keys(options.narrowing).length === 0;
+  for (const answer of await answersOf(project, flawed, options)) {
+    const isCovered = !mustFail && answer.caveats.some((caveat) => covers(caveat, property, witnesses));
+    expect
+      .soft(answer.verdict !== 'held' || isCovered, JSON.stringify({ answer, options, flawed }))
+      .toBe(true);
+  }
+});
