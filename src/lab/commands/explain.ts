@@ -36,7 +36,9 @@ export const explainCommand: LabCommand = {
   election, election 2        the last election, or the second
   vote                        the last vote that was refused
   discarded                   the last Raft entry that was overwritten, and its command
+  entry                       whether the newest unconfirmed Raft entry is committed, or can still be lost
   last                        the last committed change
+  overlay, what is a leader   a term of the course; "terms" lists them
 
 The rule at the end is described in full in docs/rules/, in a checkout of swarmlab or in node_modules/swarmlab/.`,
   arity: atLeast(1),

@@ -81,7 +81,7 @@ const log: LabCommand = {
   name: 'log',
   usage: '[MANAGER]',
   short: 'Show the Raft log of a manager',
-  long: 'Lists the changes in each entry and the managers that store it, including those that are off. Uncommitted entries may still be lost. MANAGER defaults to the leader.',
+  long: 'Lists the changes in each entry and the managers that store it, including those that are off. An uncommitted entry can still be lost. One that is "committed (not known here)" cannot, but this manager has yet to learn that. MANAGER defaults to the leader.',
   arity: between(0, 1),
   flags: [
     {
@@ -106,13 +106,14 @@ const log: LabCommand = {
       (swarm.state()?.list('node') ?? []).map((node) => [node.id, node.description?.hostname]),
     );
     const named = (text: string) => text.replace(/\b[a-z0-9]{25}\b/g, (id) => names.get(id) ?? id);
-    const rows = entries.flatMap(({ index, term, state, holders, onDisk, changes: all }) => {
+    const rows = entries.flatMap(({ index, term, state, canBeLost, holders, onDisk, changes: all }) => {
       const changes = all.map(named);
       const shown = changes.length <= maxChangeLines ? changes : changes.slice(0, maxChangeLines - 1);
       const more = changes.length - shown.length;
       const [first = '', ...others] = more === 0 ? shown : [...shown, `... and ${more} more`];
       const held = [...holders, ...onDisk.map((host) => `${host} (off)`)].join(', ');
-      const entry = [String(index), String(term), state, held, first];
+      const status = state === 'uncommitted' && !canBeLost ? 'committed (not known here)' : state;
+      const entry = [String(index), String(term), status, held, first];
       return [entry, ...others.map((change) => ['', '', '', '', change])];
     });
     terminal.out(table([['INDEX', 'TERM', 'STATE', 'HELD BY', 'CHANGES'], ...rows]));

@@ -23,6 +23,7 @@ import { explainWhere, explainWhyNot } from './placement/placement-queries.ts';
 import { explainDiscarded } from './raft/discarded.ts';
 import { electionCount, explainElection, explainLeader } from './raft/election.ts';
 import { explainMessage, isMessageKind } from './raft/message.ts';
+import { explainOpenEntry } from './raft/open-entry.ts';
 import { explainOpenSplit, explainRefusal } from './raft/votes.ts';
 import { type Note, RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
@@ -32,6 +33,7 @@ import { explainRemoved, explainService } from './services/service.ts';
 import { explainStandalone, findStandalone } from './tasks/container.ts';
 import { explainHistory } from './tasks/forgotten-tasks.ts';
 import { explainTask, findTask, isIdOf } from './tasks/task.ts';
+import { explainTerm } from './terms.ts';
 import type { TypedCommand } from './typed-commands.ts';
 
 /**
@@ -39,6 +41,8 @@ import type { TypedCommand } from './typed-commands.ts';
  * - a task (`web.3`, or its ID), a node (`worker1`), a service (`web`), a container, a network, a config or a secret;
  * - `election`, `election 2`, `leader`, `last` (the last change), or `request` (the last one that failed);
  * - `vote` (the last one that was refused), or `discarded` (the last Raft entry that was overwritten);
+ * - `entry`: the newest Raft entry that a manager does not know to be committed;
+ * - a term of the course, such as `overlay` or `what is a leader`; `terms` lists them;
  * - `request route`: the way that the last request took; `history web.3`: how many tasks of a slot are listed;
  * - `placement web.3`: why a task is on its node, or on none;
  * - `why-not worker2 for web.3`: why it is not on another node;
@@ -70,6 +74,8 @@ export function diagnose(record: RunRecord, subject: string, catalogue: Catalogu
   const found = (since === undefined ? find : findInPartialRecord)(record, subject.trim());
   if (found !== undefined)
     return withRulePage(withUnsimulatedCommands(record, completed(record, subject.trim(), found)));
+  const definition = explainTerm(subject.trim());
+  if (definition !== undefined) return definition;
   const name = JSON.stringify(subject);
   throw new ScenarioFailure(
     since === undefined
@@ -164,6 +170,7 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
     explainResource(record, subject) ??
     explainRemoved(record, subject) ??
     (subject === 'vote' ? explainRefusal(record) : undefined) ??
+    explainOpenEntry(record, subject === 'entry' ? undefined : subject) ??
     explainDiscarded(record, subject === 'discarded' ? undefined : subject)
   );
 }

@@ -93,7 +93,7 @@ export interface Suggestion<Text = string> {
 
 export interface Explanation<Text = string> {
   readonly subject: string;
-  /** The summary, at most 18 words. */
+  /** The summary, at most 18 words. For a term, its definition, and the chain is empty. */
   readonly line: Text;
   /** At most six links, oldest first. The first is something that the user did or configured. */
   readonly chain: readonly ExplanationLink<Text>[];

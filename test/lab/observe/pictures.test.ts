@@ -40,7 +40,12 @@ async function play(run: Run, line: string, seconds: number, check = () => {}): 
   check();
 }
 
-function checkLogs(swarm: Swarm, builder: ViewModelBuilder, seen: Set<string>): void {
+function checkLogs(
+  swarm: Swarm,
+  builder: ViewModelBuilder,
+  seen: Set<string>,
+  promised: Map<number, number>,
+): void {
   const { log, managers } = builder.take(swarm);
   const logs = managers.map(({ name }) => (swarm.managerOf(name) ?? managerOnDisk(swarm, name))?.raft.log);
   const termIn = (each: (typeof logs)[number], index: number) =>
@@ -55,6 +60,11 @@ function checkLogs(swarm: Swarm, builder: ViewModelBuilder, seen: Set<string>): 
       seen.add(copy.state);
       strictEqual('term' in copy ? copy.term : undefined, termIn(real, index), `${name} at ${index}`);
       if ('term' in copy) strictEqual(copy.state === 'committed', index <= real.committed);
+      // What was once drawn as committed is what every manager commits at that index.
+      if (copy.state === 'committed' || copy.state === 'unconfirmed') {
+        strictEqual(promised.get(index) ?? copy.term, copy.term);
+        promised.set(index, copy.term);
+      }
       const isOutranked = logs.some((other) =>
         other?.entries.some(
           (entry) => entry.index <= index && entry.term > (termIn(real, index) ?? Infinity),
@@ -104,7 +114,9 @@ test("the drawn logs are the managers' logs", async () => {
       async (seed, managers, lines) => {
         const run = start(seed, managers);
         const builder = new ViewModelBuilder();
-        for (const line of lines) await play(run, line, 45, () => checkLogs(run.swarm, builder, seen));
+        const promised = new Map<number, number>();
+        for (const line of lines)
+          await play(run, line, 45, () => checkLogs(run.swarm, builder, seen, promised));
       },
     ),
     {
@@ -113,7 +125,7 @@ test("the drawn logs are the managers' logs", async () => {
       endOnFailure: true,
     },
   );
-  expect([...seen].sort()).toEqual(['absent', 'committed', 'conflict', 'uncommitted']);
+  expect([...seen].sort()).toEqual(['absent', 'committed', 'conflict', 'uncommitted', 'unconfirmed']);
 }, 600_000);
 
 function checkLanes({ swarm, now }: Run, update: UpdateViewModel | undefined, seen: Set<string>): void {

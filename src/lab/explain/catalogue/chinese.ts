@@ -15,6 +15,7 @@ import { raft } from './zh/raft.ts';
 import { scheduler } from './zh/scheduler.ts';
 import { services } from './zh/services.ts';
 import { tasks } from './zh/tasks.ts';
+import { terms } from './zh/terms.ts';
 import { updates } from './zh/updates.ts';
 
 export const chinese: Catalogue = {
@@ -32,5 +33,6 @@ export const chinese: Catalogue = {
   ...scheduler,
   ...services,
   ...tasks,
+  ...terms,
   ...updates,
 };

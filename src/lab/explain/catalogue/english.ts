@@ -14,6 +14,7 @@ import { raft } from './en/raft.ts';
 import { scheduler } from './en/scheduler.ts';
 import { services } from './en/services.ts';
 import { tasks } from './en/tasks.ts';
+import { terms } from './en/terms.ts';
 import { updates } from './en/updates.ts';
 
 export const english = {
@@ -31,6 +32,7 @@ export const english = {
   ...scheduler,
   ...services,
   ...tasks,
+  ...terms,
   ...updates,
 };
 

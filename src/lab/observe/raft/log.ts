@@ -2,18 +2,22 @@
 // memory of all running managers, and the disks of those that are powered off.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { EntryData } from '../../../simulation/manager/peer.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import type { Member } from '../../../simulation/model/calls.ts';
 import { type Entry, type Operation, termAt } from '../../../simulation/raft/index.ts';
 import { describeAction } from '../../../simulation/store/describe.ts';
+import { committedThrough } from './commitment.ts';
 
 /** A log entry and its replication state. */
 export interface LogEntryView {
   readonly index: number;
   readonly term: number;
-  /** As known to the queried manager. An uncommitted entry may be lost. */
+  /** As known to the queried manager. */
   readonly state: 'applied' | 'committed' | 'uncommitted';
+  /** False once the entry is committed, even if the queried manager does not know that yet. */
+  readonly canBeLost: boolean;
   /** The running managers that have it, in their log or in a snapshot. */
   readonly holders: readonly string[];
   /** The managers that are off and have it on their disks. */
@@ -27,21 +31,21 @@ export interface LogEntryView {
  * are not included.
  */
 export function raftLog(swarm: Swarm, host: string, last: number): readonly LogEntryView[] {
-  const manager = swarm.managerOf(host) ?? managerOnDisk(swarm, host);
+  const managers = readableManagers(swarm.world);
+  const manager = managers.get(host);
   if (manager === undefined || last === 0) return [];
   const { log } = manager.raft;
-  const off = swarm.machines.flatMap(({ name }) => {
-    const found = managerOnDisk(swarm, name);
-    return found === undefined ? [] : [[name, found] as const];
-  });
-  const holdersAmong = (managers: readonly (readonly [string, ManagerState])[], entry: Entry<EntryData>) =>
-    managers.flatMap(([name, other]) => (hasEntry(other, entry) ? [name] : []));
+  const off = [...managers].filter(([name]) => !swarm.world.isUp(name));
+  const committed = committedThrough(manager, [...managers.values()]);
+  const holdersAmong = (some: readonly (readonly [string, ManagerState])[], entry: Entry<EntryData>) =>
+    some.flatMap(([name, other]) => (hasEntry(other, entry) ? [name] : []));
   return log.entries.slice(-last).map((entry) => {
     const { index, term } = entry;
     return {
       index,
       term,
       state: index <= log.applied ? 'applied' : index <= log.committed ? 'committed' : 'uncommitted',
+      canBeLost: index > committed,
       holders: holdersAmong(swarm.managers(), entry),
       onDisk: holdersAmong(off, entry),
       changes: changesOf(manager, entry),
@@ -49,8 +53,20 @@ export function raftLog(swarm: Swarm, host: string, last: number): readonly LogE
   });
 }
 
+/** The managers that run, and those that are on the disks of machines without power, by machine. */
+export function readableManagers(world: SwarmWorld): ReadonlyMap<string, ManagerState> {
+  return new Map(
+    world.hostNames().flatMap((host) => {
+      const state = world.stateOf(host);
+      const running = state?.role === 'node' && state.manager?.expelled === false ? state.manager : undefined;
+      const manager = running ?? managerOnDisk({ world }, host);
+      return manager === undefined ? [] : [[host, manager] as const];
+    }),
+  );
+}
+
 /** Recovers the state of a powered-off manager by restarting it in a fork of the world. */
-export function managerOnDisk({ world }: Swarm, host: string): ManagerState | undefined {
+export function managerOnDisk({ world }: Pick<Swarm, 'world'>, host: string): ManagerState | undefined {
   if (world.isUp(host)) return undefined;
   const copy = world.fork();
   copy.inject({ kind: 'fault', fault: { kind: 'restart', host } });

@@ -4,6 +4,7 @@ import type { EntryData } from '../../../simulation/manager/peer.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { type Entry, lastIndex, termAt } from '../../../simulation/raft/index.ts';
 import { lastTerm } from '../../../simulation/raft/log.ts';
+import { committedThrough } from '../raft/commitment.ts';
 import type { EntryMeaning, LogCopy, LogEntryViewModel } from './view-model.ts';
 
 export type DescribeEntry = (entry: Entry<EntryData>) => EntryMeaning;
@@ -20,6 +21,7 @@ export class LogTable {
   /** The most up-to-date log (§5.4.1). A leader's is, from its first entry on. */
   readonly #prevailing: Log | undefined;
   readonly #describe: DescribeEntry;
+  readonly #managers: readonly ManagerState[];
 
   constructor(managers: readonly ManagerState[], describe: DescribeEntry) {
     const logs = managers
@@ -27,6 +29,7 @@ export class LogTable {
       .sort((a, b) => lastTerm(b) - lastTerm(a) || lastIndex(b) - lastIndex(a));
     [this.#prevailing] = logs;
     this.#describe = describe;
+    this.#managers = managers;
     const end = Math.max(...logs.map(lastIndex));
     const indexes = new Set(Array.from({ length: newest }, (_, i) => end - i));
     for (const log of logs) {
@@ -41,13 +44,16 @@ export class LogTable {
       });
   }
 
-  copiesOf({ raft: { log } }: ManagerState): readonly LogCopy[] {
+  copiesOf(manager: ManagerState): readonly LogCopy[] {
+    const { log } = manager.raft;
+    const committed = committedThrough(manager, this.#managers);
     return this.columns.map(({ index }): LogCopy => {
       const entry = entryAt(log, index);
       if (entry === undefined) return { state: index <= log.baseIndex ? 'compacted' : 'absent' };
       const { term } = entry;
       if (this.#conflicts(entry)) return { state: 'conflict', term, ...this.#describe(entry) };
-      return { state: index <= log.committed ? 'committed' : 'uncommitted', term };
+      if (index <= log.committed) return { state: 'committed', term };
+      return { state: index <= committed ? 'unconfirmed' : 'uncommitted', term };
     });
   }
 

@@ -141,8 +141,8 @@ export interface ManagerViewModel {
 export type LogCopy =
   /** `compacted`: it is in a snapshot. `unknown`: the disk is locked, or was not read. */
   | { readonly state: 'absent' | 'compacted' | 'unknown' }
-  /** `committed`: as far as this manager knows. */
-  | { readonly state: 'committed' | 'uncommitted'; readonly term: number }
+  /** `unconfirmed`: it is committed, but this manager does not know that yet. `uncommitted`: it can still be lost. */
+  | { readonly state: 'committed' | 'unconfirmed' | 'uncommitted'; readonly term: number }
   /** It differs from the log that prevails, and is discarded unless that changes. */
   | ({ readonly state: 'conflict'; readonly term: number } & EntryMeaning);
 

@@ -43,7 +43,8 @@ test('an entry of an isolated leader is not replicated, and is later overwritten
   stage.lab(`isolate ${leader}`);
   stage.docker('node update --label-add rack=b worker1');
   const lone = lab.log(leader, 100).at(-1);
-  expect(lone).toMatchObject({ term, state: 'uncommitted', holders: [leader] });
+  expect(lone).toMatchObject({ term, state: 'uncommitted', canBeLost: true, holders: [leader] });
+  expect(stage.lab('explain entry').out).toContain(`is in the log of ${leader}, and can still be lost`);
   expect(lone?.changes).toEqual(['node worker1: labels changed']);
   stage.lab('wait leader');
   stage.lab('heal');
@@ -67,4 +68,17 @@ test('a manager holds an entry that is only in its snapshot', () => {
   const [first] = lab.log(lab.leader() ?? '', 1_000);
   expect(own?.index).toBeGreaterThan(first?.index ?? 0);
   expect(first?.holders).toContain(follower);
+});
+
+test('an entry that a client saw succeed is committed, although the restarted managers have forgotten that', () => {
+  stage.files.set('text', 'hi');
+  stage.lab('crash manager3');
+  expect(stage.docker('config create banner text').exitCode).toBe(0);
+  for (const line of ['crash manager1 manager2', 'restart manager2 manager3', 'wait managers 2'])
+    stage.lab(line);
+  expect(lab.log('manager2', 1)).toMatchObject([{ state: 'uncommitted', canBeLost: false }]);
+  expect(stage.lab('log manager2 -n 1').out).toMatch(/committed \(not known here\).*banner/);
+  for (const subject of ['entry', 'banner'])
+    expect(stage.lab(`explain ${subject}`).out).toMatch(/banner" is committed, but manager\d does not know/);
+  expect(stage.lab('explain --lang zh banner').out).toContain('已提交，但');
 });

@@ -53,6 +53,9 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
   const { log, managers } = swarm;
   const discard = discardIn(swarm);
   const focus = conflictIn(swarm)?.index ?? discard?.first ?? log.at(-1)?.index;
+  const terms = [
+    ...new Set(managers.flatMap(({ copies }) => copies.flatMap((copy) => ('term' in copy ? copy.term : [])))),
+  ].sort((a, b) => a - b);
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const element = box.current;
@@ -106,6 +109,7 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
                   <Cell
                     key={index}
                     copy={manager.copies[i] ?? { state: 'absent' }}
+                    terms={terms}
                     isReplaced={
                       discard?.machine === manager.name && discard.first <= index && index <= discard.last
                     }
@@ -117,7 +121,7 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
         </table>
       </section>
       <ul class="legend" aria-label={t.legend}>
-        {(['committed', 'uncommitted', 'conflict', 'absent'] as const).map((state) => (
+        {(['committed', 'unconfirmed', 'uncommitted', 'conflict', 'absent'] as const).map((state) => (
           <li key={state}>
             <i class={`copy ${state}`} />
             {t.copyStates[state]}
@@ -146,14 +150,24 @@ function Owner({ manager: { name, indexes, progress }, showsProgress }: OwnerPro
   );
 }
 
-function Cell({ copy, isReplaced }: { readonly copy: LogCopy; readonly isReplaced: boolean }): JSX.Element {
+interface CellProps {
+  readonly copy: LogCopy;
+  /** The terms in the table, in order. */
+  readonly terms: readonly number[];
+  readonly isReplaced: boolean;
+}
+
+function Cell({ copy, terms, isReplaced }: CellProps): JSX.Element {
   const t = texts.value;
   const term = 'term' in copy ? copy.term : undefined;
   const own = copy.state === 'conflict' ? copy : undefined;
   return (
     <td title={own?.command ?? own?.text}>
-      <i class={`copy ${copy.state} ${(term ?? 0) % 2 === 1 ? 'odd' : ''} ${isReplaced ? 'replaced' : ''}`}>
+      <i
+        class={`copy ${copy.state} ${terms.indexOf(term ?? 0) % 2 === 1 ? 'odd' : ''} ${isReplaced ? 'replaced' : ''}`}
+      >
         {term}
+        {copy.state === 'unconfirmed' && <span aria-hidden="true"> ✓</span>}
         {own && ` ✕ ${summaryLines(own.text)[0]}`}
         {isReplaced && ` ${t.replaced}`}
         {copy.state === 'compacted' || copy.state === 'unknown' ? (
@@ -189,6 +203,12 @@ function noteOf(swarm: SwarmView): string {
     return t.noteConflict(conflict.machine, conflict.index, conflict.term, conflict.command);
   const discard = discardIn(swarm);
   if (discard !== undefined) return plain(t.timelineEvent(discard));
+  const unaware = managers.find(
+    ({ state, copies }) => !isCrossedOut(state) && copies.some((copy) => copy.state === 'unconfirmed'),
+  );
+  // Under a leader, that lasts for one message.
+  if (unaware !== undefined && !managers.some(({ state }) => state === 'leads'))
+    return t.noteUnconfirmed(unaware.name);
   const cut = machines.value.find(
     ({ name, truth }) => truth === 'cut' && managers.some((each) => each.name === name),
   );

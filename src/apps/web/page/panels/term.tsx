@@ -3,7 +3,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import type { TermName } from '../texts/en/glossary.ts';
+import type { TermName } from '../../../../lab/explain/catalogue/en/glossary.ts';
 import { texts } from '../texts/texts.ts';
 
 const shown = signal<{ readonly of: TermName; readonly anchor: HTMLElement } | undefined>(undefined);

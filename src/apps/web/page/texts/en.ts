@@ -1,10 +1,10 @@
 // The English texts of the page. Each value is a string or a function that builds one.
 
+import { glossary } from '../../../../lab/explain/catalogue/en/glossary.ts';
 import { actionsTexts } from './en/actions.ts';
 import { compareTexts } from './en/compare.ts';
 import { diagramTexts } from './en/diagram.ts';
 import { editorTexts } from './en/editor.ts';
-import { glossaryTexts } from './en/glossary.ts';
 import { headlineTexts } from './en/headline.ts';
 import { pageTexts } from './en/page.ts';
 import { raftTexts } from './en/raft.ts';
@@ -17,7 +17,7 @@ import { whyTexts } from './en/why.ts';
 
 export const en = {
   ...pageTexts,
-  ...glossaryTexts,
+  glossary,
   ...editorTexts,
   ...headlineTexts,
   ...diagramTexts,

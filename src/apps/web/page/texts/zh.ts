@@ -1,11 +1,11 @@
 // The Chinese texts of the page. The output of docker and `lab` stays in English.
 
+import { glossary } from '../../../../lab/explain/catalogue/zh/glossary.ts';
 import type { Texts } from './texts.ts';
 import { actionsTexts } from './zh/actions.ts';
 import { compareTexts } from './zh/compare.ts';
 import { diagramTexts } from './zh/diagram.ts';
 import { editorTexts } from './zh/editor.ts';
-import { glossaryTexts } from './zh/glossary.ts';
 import { headlineTexts } from './zh/headline.ts';
 import { pageTexts } from './zh/page.ts';
 import { raftTexts } from './zh/raft.ts';
@@ -18,7 +18,7 @@ import { whyTexts } from './zh/why.ts';
 
 export const zh: Texts = {
   ...pageTexts,
-  ...glossaryTexts,
+  glossary,
   ...editorTexts,
   ...headlineTexts,
   ...diagramTexts,

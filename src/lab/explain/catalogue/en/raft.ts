@@ -131,5 +131,15 @@ export const raft = {
     "A follower replaces entries that conflict with the leader's. Committed entries never conflict.",
   nothingCommittedIsLost: () => 'Nothing: the entry never took effect.',
   repeatTheCommand: () => 'Nothing: the command never took effect, and its client never reported success.',
+  entryNumber: (index: number) => `Entry ${index}`,
+  committedUnknown: (entry: string, host: string) =>
+    `${entry} is committed, but ${host} does not know that yet.`,
+  canBeLost: (entry: string, host: string) => `${entry} is in the log of ${host}, and can still be lost.`,
+  ruleCommit: () =>
+    'A leader commits an entry of its term once a majority stores it, and tells the others later.',
+  learnsOfCommit: (host: string) =>
+    `Only a manager with this entry can win an election. ${host} applies it once a leader confirms it.`,
+  committedOrOverwritten: (host: string) =>
+    `A leader with this entry can commit it. A leader without it overwrites it on ${host}.`,
   commandRejected: (host: string, error: string) => `${host} rejects a command: ${error}.`,
 };

@@ -101,5 +101,11 @@ export const raft: typeof english = {
   ruleOverwrite: () => '跟随者会替换与领导者冲突的条目。已提交的条目永远不会冲突。',
   nothingCommittedIsLost: () => '不会有变化：这个条目从未生效。',
   repeatTheCommand: () => '不会有变化：这条命令从未生效，客户端也从未报告成功。',
+  entryNumber: (index) => zh`条目 ${index}`,
+  committedUnknown: (entry, host) => zh`${entry} 已提交，但 ${host} 还不知道。`,
+  canBeLost: (entry, host) => zh`${entry} 在 ${host} 的日志里，仍可能丢失。`,
+  ruleCommit: () => '领导者任期内的条目一旦由过半节点保存，领导者就提交它，之后才通知其他节点。',
+  learnsOfCommit: (host) => zh`只有持有这个条目的管理节点才能赢得选举。领导者确认之后，${host} 就会应用它。`,
+  committedOrOverwritten: (host) => zh`持有这个条目的领导者可以提交它。没有它的领导者会在 ${host} 上覆盖它。`,
   commandRejected: (host, error) => zh`${host} 拒绝了一条命令：${error}。`,
 };

@@ -1,8 +1,8 @@
 // English texts of the top bar, dialogs and notices.
 
+import type { TermName } from '../../../../../lab/explain/catalogue/en/glossary.ts';
 import type { Notice } from '../../../protocol.ts';
 import { moment } from '../../timeline/format-time.ts';
-import type { TermName } from './glossary.ts';
 
 type IntroPart = string | { readonly term: TermName; readonly text: string };
 

@@ -24,7 +24,8 @@ export const raftTexts = {
   legend: 'Legend',
   copyStates: {
     committed: 'committed',
-    uncommitted: 'not committed',
+    unconfirmed: 'committed, not known here',
+    uncommitted: 'can still be lost',
     conflict: 'conflicts',
     absent: 'missing',
     compacted: 'snapshot',
@@ -32,6 +33,8 @@ export const raftTexts = {
   },
   numberIsTerm: 'number: term',
   replaced: 'replaced',
+  noteUnconfirmed: (machine: string) =>
+    `The entry with ✓ is committed, but ${machine} does not know that yet. No manager without it can win an election.`,
   noteConflict: (machine: string, index: number, term: number, command: string | undefined) =>
     `${machine} has entry ${index} of term ${term}${command ? `, from “${command}”` : ''}. It conflicts with a newer log, whose leader will overwrite it.`,
 

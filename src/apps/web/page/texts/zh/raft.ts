@@ -71,7 +71,8 @@ export const raftTexts: typeof english = {
   legend: '图例',
   copyStates: {
     committed: '已提交',
-    uncommitted: '未提交',
+    unconfirmed: '已提交，本节点还不知道',
+    uncommitted: '仍可能丢失',
     conflict: '冲突',
     absent: '缺少',
     compacted: '快照',
@@ -79,6 +80,7 @@ export const raftTexts: typeof english = {
   },
   numberIsTerm: '数字：任期',
   replaced: '已替换',
+  noteUnconfirmed: (machine) => `带 ✓ 的条目已提交，但 ${machine} 还不知道。没有它的管理节点无法赢得选举。`,
   noteConflict: (machine, index, term, command) =>
     `${machine} 有条目 ${index}（任期 ${term}）${command ? `，来自“${command}”` : ''}。它与较新的日志冲突，会被那份日志的领导者覆盖。`,
 

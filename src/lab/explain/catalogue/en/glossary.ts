@@ -1,12 +1,12 @@
-// English definitions of the main terms.
+// English definitions of the main terms. The playground shows them too, and loads them without the rest of the catalogue.
 
-type Entry = readonly [name: string, definition: string];
+export type Definition = readonly [name: string, definition: string];
 
-const glossary = {
+const definitions = {
   swarm: ['Swarm', 'A group of machines that run Docker and are managed as one cluster.'],
   machine: [
     'Machine',
-    'A simulated computer that runs Docker. Once it has joined a swarm, Docker calls it a node.',
+    'A simulated computer that runs Docker. Once it has joined a swarm, Docker calls it a node, and gives it a node ID.',
   ],
   manager: [
     'Manager',
@@ -54,12 +54,15 @@ const glossary = {
   ],
   network: [
     'Overlay network',
-    'Connects containers on different machines. A node sets it up only while one of its containers needs it.',
+    'Connects containers on different machines, through VXLAN tunnels on UDP port 4789. A node sets it up only while one of its containers needs it.',
   ],
   config: ['Config', 'A file that the swarm stores and mounts into tasks. Its content never changes.'],
-  secret: ['Secret', 'Like a config, but stored encrypted, and never shown by docker inspect.'],
-} satisfies Record<string, Entry>;
+  secret: [
+    'Secret',
+    'Like a config, but stored encrypted, and never shown by docker inspect. To rotate it, give the service a new one.',
+  ],
+} satisfies Record<string, Definition>;
 
-export type TermName = keyof typeof glossary;
+export type TermName = keyof typeof definitions;
 
-export const glossaryTexts: { readonly glossary: Readonly<Record<TermName, Entry>> } = { glossary };
+export const glossary: Readonly<Record<TermName, Definition>> = definitions;

@@ -1,0 +1,86 @@
+// Defines the terms of the course.
+
+import { chinese } from './catalogue/chinese.ts';
+import { type CourseTerm, courseTerms } from './catalogue/en/terms.ts';
+import { english } from './catalogue/english.ts';
+import { msg } from './catalogue/message.ts';
+import type { Diagnosis } from './diagnosis.ts';
+
+/** The lesson that introduces each term, and its other names. */
+const index: Readonly<Record<CourseTerm, readonly [lesson: number, ...aliases: string[]]>> = {
+  swarm: [1, 'cluster'],
+  machine: [2, 'node', '节点', 'node ID', '节点 ID'],
+  manager: [2],
+  worker: [2],
+  service: [1],
+  task: [1],
+  replica: [1, 'replicated'],
+  orchestrator: [1],
+  token: [2, 'token'],
+  oldEntry: [2],
+  container: [3, 'container', '容器'],
+  slot: [3, 'task history', '任务历史'],
+  restartPolicy: [3],
+  mode: [4, 'mode', 'global', 'global service', '模式'],
+  job: [4, 'replicated job', 'global job'],
+  scheduler: [5],
+  pending: [5],
+  constraint: [5, 'label', '标签'],
+  preference: [5, 'preference'],
+  reservation: [5],
+  limit: [5],
+  heartbeat: [6],
+  availability: [7, 'drain', '排空', '可用状态'],
+  port: [8, 'target port', 'port', '目标端口'],
+  mesh: [8, 'mesh', 'ingress', 'ingress mode', 'ingress 模式'],
+  hostMode: [8],
+  balancer: [8, 'external load balancer', '外部负载均衡器'],
+  network: [9, 'overlay', 'network', 'overlay 网络'],
+  vxlan: [9],
+  vip: [9, 'VIP'],
+  volume: [10, 'NFS'],
+  bindMount: [10],
+  config: [11],
+  secret: [11, 'rotating', '轮换'],
+  registry: [12],
+  digest: [12, 'tag'],
+  update: [13, 'update'],
+  healthCheck: [14, 'start period', '启动期'],
+  rollback: [15],
+  stack: [16],
+  raft: [17],
+  leader: [17],
+  follower: [17],
+  term: [17],
+  election: [17, 'election timeout', 'vote', '选举超时'],
+  log: [17, 'log'],
+  quorum: [18, 'majority'],
+  property: [20],
+  campaign: [20],
+  counterexample: [20, 'shrink', '收缩'],
+  seed: [20],
+  splitVote: [21],
+  uncommitted: [22, 'not committed', '未提交的'],
+  conflict: [22],
+  committed: [17, 'commit'],
+};
+
+const terms = Object.keys(index).filter((key): key is CourseTerm => key in courseTerms);
+
+/** Accepts a term in either language, also as a plural or after "what is". `terms` lists them. */
+export function explainTerm(subject: string): Diagnosis | undefined {
+  if (subject === 'terms') return { subject, line: msg('allTerms'), chain: [] };
+  const wanted = normalized(subject.replace(/^(?:what (?:is|are) (?:an? |the )?|什么是\s*)|[?？]$/gi, ''));
+  const term = terms.find((each) => namesOf(each).some((name) => normalized(name) === wanted));
+  return term && { subject, line: msg('definition', term, index[term][0]), chain: [] };
+}
+
+/** A Chinese name has the English one in brackets. */
+function namesOf(term: CourseTerm): readonly string[] {
+  const [, ...aliases] = index[term];
+  return [english.termName(term), chinese.termName(term).replace(/（.*/, ''), ...aliases];
+}
+
+function normalized(name: string): string {
+  return name.toLowerCase().replace(/[\s-]/g, '').replace(/s$/, '');
+}
