@@ -248,11 +248,16 @@ class Playthrough {
     if (unmet === undefined) return this.#fail(section.line, 'the step is unreachable');
     if (unmet.damage !== undefined)
       return this.#fail(section.line, `the solution does harm: ${unmetText(unmet, true, 'en').found.text}`);
-    const { expected, found, isLater } = unmet;
+    const { expected, found, isLater, isAfterRestart } = unmet;
     if (commandBlocks(section.before).length === 0)
       return this.#fail(
         expected.line,
         'the step has no commands, and waiting does not reach its goal; add an `sh solution` block, which is checked but not shown',
+      );
+    if (isAfterRestart)
+      return this.#fail(
+        expected.line,
+        `\`${expected.text}\` fails once the tasks are restarted${quote(found)}`,
       );
     const failure = isLater ? 'holds only for moments' : 'still fails';
     const message = `the step is unreachable: \`${expected.text}\` ${failure} after ${formatDuration(stepTimeout)}`;

@@ -1,7 +1,7 @@
 // Evaluates the goal of a step on copies of the learner's world.
 
 import { minute, second } from '../../simulation/model/duration.ts';
-import type { SourceLine } from './lesson.ts';
+import type { Section, SourceLine } from './lesson.ts';
 import { type Damage, isPermanent, type Safeguard } from './safeguard.ts';
 import type { Sandbox } from './sandbox.ts';
 
@@ -13,6 +13,8 @@ export interface FailedCondition {
   readonly isInvalid: boolean;
   /** The goal holds now, and this is how it fails soon after. */
   readonly isLater?: true;
+  /** The goal holds now, and this is how it fails after the tasks have been killed. */
+  readonly isAfterRestart?: true;
   /** What a repair has destroyed. The conditions may all hold. */
   readonly damage?: Damage;
 }
@@ -23,15 +25,19 @@ export const lookAhead = 2 * minute;
 const repairDuration = 30 * second;
 /** The time between two evaluations in the future. */
 const sampleInterval = 3 * second;
+/** The same after a restart, which takes a restart delay and a start. */
+const restartInterval = 10 * second;
 
 export class Goal {
+  readonly #mustSurviveRestart: boolean;
   readonly #conditions: readonly SourceLine[];
   readonly #sandbox: Sandbox;
   readonly #safeguard: Safeguard | undefined;
 
   /** @param safeguard set for the repair of an exercise, which must also last */
-  constructor(conditions: readonly SourceLine[], sandbox: Sandbox, safeguard: Safeguard | undefined) {
-    this.#conditions = conditions;
+  constructor(section: Section, sandbox: Sandbox, safeguard: Safeguard | undefined) {
+    this.#conditions = section.until;
+    this.#mustSurviveRestart = section.mustSurviveRestart;
     this.#sandbox = sandbox;
     this.#safeguard = safeguard;
   }
@@ -45,7 +51,7 @@ export class Goal {
     // A service is often stopped for a moment during its repair, so the conditions say more about that.
     if (damage !== undefined && damage.kind !== 'stopped') return harm;
     this.#sandbox.refresh();
-    return this.#failureNow() ?? harm ?? this.#failureLater();
+    return this.#failureNow() ?? harm ?? this.#failureLater() ?? this.#failureAtLast(first);
   }
 
   /** Like `failure`. `grep -q` and `test` fail silently, so it finds what they were given. */
@@ -69,11 +75,12 @@ export class Goal {
   isOnItsWay(limit = lookAhead): boolean {
     const sandbox = this.#sandbox;
     const damage = this.#safeguard?.damage();
-    if (this.#conditions.length === 0 || (damage !== undefined && damage.kind !== 'stopped')) return false;
+    const [first] = this.#conditions;
+    if (first === undefined || (damage !== undefined && damage.kind !== 'stopped')) return false;
     sandbox.refresh();
     for (const start = sandbox.now; sandbox.now <= start + limit; ) {
       if ((this.#failureNow() ?? this.#failureLater()) === undefined)
-        return (this.#safeguard?.stoppedIn(sandbox.swarm) ?? []).length === 0;
+        return this.#failureAtLast(first) === undefined;
       sandbox.pass(sandbox.now - start < lookAhead ? sampleInterval : minute);
     }
     return false;
@@ -88,6 +95,24 @@ export class Goal {
       if (failure !== undefined) return { ...failure, isLater: true };
     }
     return undefined;
+  }
+
+  /** What is wrong with a copy in which the conditions have held for long enough. */
+  #failureAtLast(expected: SourceLine): FailedCondition | undefined {
+    const damage = this.#safeguard?.stoppedIn(this.#sandbox.swarm);
+    if (damage !== undefined) return { expected, found: '', isInvalid: false, damage };
+    return this.#mustSurviveRestart ? this.#failureAfterRestart() : undefined;
+  }
+
+  #failureAfterRestart(): FailedCondition | undefined {
+    const sandbox = this.#sandbox;
+    sandbox.killTasks();
+    for (const end = sandbox.now + lookAhead; ; ) {
+      sandbox.pass(restartInterval);
+      const failure = this.#failureNow();
+      if (failure === undefined) return undefined;
+      if (sandbox.now >= end) return { ...failure, isAfterRestart: true };
+    }
   }
 
   #failureNow(): FailedCondition | undefined {

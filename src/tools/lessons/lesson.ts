@@ -74,6 +74,8 @@ export interface Section {
   readonly before: readonly Block[];
   /** The section ends when all of these succeed. Without any, it ends when its commands have run. */
   readonly until: readonly SourceLine[];
+  /** `sh until restarted`: the goal must be reached again after every task has been killed. */
+  readonly mustSurviveRestart: boolean;
   /** Shown when the section has ended. Its commands run automatically. */
   readonly after: readonly Block[];
   readonly hints: readonly (readonly Prose[])[];

@@ -105,10 +105,13 @@ function skeletonOf({ intro, steps, variables }: Lesson): SourceLine[] {
       ...labelled('the output', isLocalized(block) ? [] : block.expected),
     ];
   };
-  const ofSection = (kind: string, { line, before, until, after, hints }: Section): SourceLine[] => [
+  const ofSection = (
+    kind: string,
+    { line, before, until, mustSurviveRestart, after, hints }: Section,
+  ): SourceLine[] => [
     { line, text: `a ${kind} with ${hints.length} ${hints.length === 1 ? 'hint' : 'hints'}` },
     ...before.flatMap(ofBlock),
-    ...labelled('the condition', until),
+    ...labelled(mustSurviveRestart ? 'the `until restarted` condition' : 'the condition', until),
     ...after.flatMap(ofBlock),
   ];
   return [

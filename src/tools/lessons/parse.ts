@@ -71,6 +71,7 @@ interface Draft {
   readonly title: readonly Inline[];
   readonly before: Block[];
   readonly until: SourceLine[];
+  mustSurviveRestart: boolean;
   readonly after: Block[];
   readonly hints: Prose[][];
   readonly wrongRepairs: CommandBlock[];
@@ -79,7 +80,17 @@ interface Draft {
 }
 
 function draft(line: number, title: readonly Inline[]): Draft {
-  return { line, title, before: [], until: [], after: [], hints: [], wrongRepairs: [], subsections: [] };
+  return {
+    line,
+    title,
+    before: [],
+    until: [],
+    mustSurviveRestart: false,
+    after: [],
+    hints: [],
+    wrongRepairs: [],
+    subsections: [],
+  };
 }
 
 class Parser {
@@ -215,7 +226,7 @@ class Parser {
       } else if (flags.join(' ') === 'wrong') {
         this.#requireStep(section, line, 'a wrong repair');
         section.wrongRepairs.push({ kind: 'commands', line, commands, expected: [] });
-      } else if (flags.join(' ') !== 'until')
+      } else if (!['until', 'until restarted'].includes(flags.join(' ')))
         this.fail(
           line,
           `unknown block \`${token.lang}\`; write \`sh\`, \`sh until\`, \`sh hidden\`, \`sh solution\` or \`sh wrong\``,
@@ -223,6 +234,7 @@ class Parser {
       else {
         this.#requireStep(section, line, 'an `until` block');
         if (section.until.length > 0) this.fail(line, 'a step has only one `until` block; merge the two');
+        section.mustSurviveRestart = flags.includes('restarted');
         section.until.push(...commands.map(withComment));
       }
     } else if (language === 'vary') this.#vary(token.text, line + 1);
@@ -326,7 +338,7 @@ function isSolution(block: Block): boolean {
 
 /** Without an `until` block, what follows the last command or question is shown once the section has ended. */
 function sectionOf(section: Draft): Section {
-  const { line, title, before, until, hints, wrongRepairs } = section;
+  const { line, title, before, until, mustSurviveRestart, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const last = before.findLastIndex(({ kind }) => kind === 'commands' || kind === 'question') + 1;
   const end = until.length > 0 || last === 0 ? before.length : last;
@@ -336,6 +348,7 @@ function sectionOf(section: Draft): Section {
     title,
     before: [...shown(blocks.slice(0, end)), ...blocks.filter(isSolution)],
     until,
+    mustSurviveRestart,
     after: shown(blocks.slice(end)),
     hints,
     wrongRepairs,
@@ -344,10 +357,20 @@ function sectionOf(section: Draft): Section {
 
 /** All text of a cause is shown at the end. A proof above its solution is about the broken swarm. */
 function causeOf(section: Draft): Cause {
-  const { line, title, until, hints, wrongRepairs } = section;
+  const { line, title, until, mustSurviveRestart, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const solutionAt = blocks.findLastIndex(isSolution);
   const before = blocks.filter((block, i) => isSolution(block) || (block.kind === 'proof' && i < solutionAt));
   const after = blocks.filter((block) => !before.includes(block) && !isSetup(block));
-  return { line, title, setup: blocks.filter(isSetup), before, until, after, hints, wrongRepairs };
+  return {
+    line,
+    title,
+    setup: blocks.filter(isSetup),
+    before,
+    until,
+    mustSurviveRestart,
+    after,
+    hints,
+    wrongRepairs,
+  };
 }

@@ -207,7 +207,7 @@ export class LessonPlayer {
   }
 
   get goal(): Goal {
-    return new Goal(this.#section.until, this.#sandbox, this.#safeguard);
+    return new Goal(this.#section, this.#sandbox, this.#safeguard);
   }
 
   /** The block that `runNext` runs. */

@@ -1,25 +1,31 @@
-// What the repair of an exercise must not destroy: the services that were there, their applications, and the data in their volumes.
+// What every repair of an exercise must leave working, whatever its commands: the services that ran, their applications,
+// and the data in their volumes. A service is known by its name, so it may be removed and created again.
 
-import { ContainerTracker } from '../../lab/observe/running.ts';
+import { ContainerTracker, runningContainersOn } from '../../lab/observe/running.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { volumeEntries } from '../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { equalData } from '../../simulation/model/equal.ts';
+import {
+  behaviourOf,
+  hasBehaviour,
+  type ImageBehaviours,
+  imageName,
+} from '../../simulation/model/images/image-behaviour.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 
 export type Damage =
   | { readonly kind: 'swarm replaced' }
   /** `stopped`: it ran at the start, and has no running container now. */
-  | {
-      readonly kind: 'removed' | 'scaled to 0' | 'stopped' | 'application replaced';
-      readonly service: string;
-    }
+  | { readonly kind: 'stopped' | 'application replaced'; readonly service: string }
+  /** It runs only because `lab image` has changed what the simulator knows about its image. */
+  | { readonly kind: 'image redefined'; readonly image: string }
   | { readonly kind: 'data lost'; readonly volume: string };
 
 /** Whether only a restart of the exercise undoes the damage. */
 export function isPermanent({ kind }: Damage): boolean {
-  return kind === 'swarm replaced' || kind === 'removed' || kind === 'data lost';
+  return kind === 'swarm replaced' || kind === 'data lost';
 }
 
 export class Safeguard {
@@ -28,6 +34,8 @@ export class Safeguard {
   /** The commands of the solution that remove or stop something. What they name is not protected. */
   readonly #removals: readonly string[];
   readonly #solution: string;
+  /** How the images behave at the start, by machine. */
+  readonly #images: ReadonlyMap<string, ImageBehaviours | undefined>;
   /** Undefined until a manager has run. */
   #services: readonly { readonly service: Service; readonly wasRunning: boolean }[] | undefined;
   /** The files of each volume, by machine. A machine that is off at the start is read once it is on. */
@@ -37,6 +45,7 @@ export class Safeguard {
     this.#session = session;
     this.#swarm = session.swarm;
     this.#solution = solution.join('\n');
+    this.#images = new Map(this.#swarm.machines.map(({ name }) => [name, imagesOn(this.#swarm, name)]));
     this.#removals = solution.filter((command) =>
       /\b(?:service|stack|volume) (?:rm|remove|down)\b|\bscale\b.*=0\b|--replicas[ =]0\b/.test(command),
     );
@@ -67,21 +76,36 @@ export class Safeguard {
   damage(): Damage | undefined {
     if (this.#session.swarm !== this.#swarm) return { kind: 'swarm replaced' };
     this.record();
-    const all = [...this.#serviceDamage(), ...this.#dataDamage()];
-    return all.find(isPermanent) ?? all[0];
+    const all = [...this.#dataDamage(), ...this.#applicationDamage(), ...this.#imageDamage()];
+    return all[0] ?? this.stoppedIn(this.#swarm);
   }
 
-  *#serviceDamage(): Generator<Damage> {
+  *#applicationDamage(): Generator<Damage> {
     const state = this.#swarm.state();
-    if (state === undefined) return;
     for (const { service: before } of this.#services ?? []) {
       const service = before.spec.name;
-      const now = state.get('service', before.id);
-      if (now === undefined) yield { kind: 'removed', service };
-      else if (isScaledToZero(now) && !isScaledToZero(before)) yield { kind: 'scaled to 0', service };
-      else if (!this.#isSameApplication(before, now)) yield { kind: 'application replaced', service };
+      const now = state?.findByName('service', service);
+      if (now !== undefined && !this.#isSameApplication(before, now))
+        yield { kind: 'application replaced', service };
     }
-    for (const service of this.stoppedIn(this.#swarm)) yield { kind: 'stopped', service };
+  }
+
+  /** An image that had a profile at the start keeps it, unless the solution sets profiles too. */
+  *#imageDamage(): Generator<Damage> {
+    if (/\blab image\b/.test(this.#solution)) return;
+    const swarm = this.#swarm;
+    for (const [machine, before] of this.#images) {
+      const now = imagesOn(swarm, machine);
+      if (before === undefined || now === undefined) continue;
+      for (const { container } of runningContainersOn(swarm.world, machine)) {
+        const { image } = container.config;
+        if (
+          hasBehaviour(before, image) &&
+          !equalData(behaviourOf(before, machine, image), behaviourOf(now, machine, image))
+        )
+          yield { kind: 'image redefined', image: imageName(image) };
+      }
+    }
   }
 
   /**
@@ -105,13 +129,12 @@ export class Safeguard {
     return isKnownImage && isKnownCommand;
   }
 
-  /** The services that ran at the start, and have no container in the swarm or in a copy of it. A job may end. */
-  stoppedIn(swarm: Swarm): string[] {
-    return (this.#services ?? [])
-      .filter(
-        ({ service, wasRunning }) => wasRunning && service.jobStatus === undefined && !runs(service, swarm),
-      )
-      .map(({ service }) => service.spec.name);
+  /** A service that ran at the start, and has no container in the swarm or in a copy of it. A job may end. */
+  stoppedIn(swarm: Swarm): Damage | undefined {
+    const stopped = this.#services?.find(
+      ({ service, wasRunning }) => wasRunning && service.jobStatus === undefined && !runs(service, swarm),
+    );
+    return stopped && { kind: 'stopped', service: stopped.service.spec.name };
   }
 
   /** A file that was moved to the same volume of another machine is not lost. */
@@ -145,6 +168,7 @@ function repositoryOf(image: string): string {
   return shortImage(image.replace(/['"]/g, '')).replace(/(?::[^:/]*)?(?:@.*)?$/, '');
 }
 
-function isScaledToZero({ spec: { mode } }: Service): boolean {
-  return mode.kind === 'replicated' && mode.replicas === 0;
+function imagesOn({ world }: Swarm, machine: string): ImageBehaviours | undefined {
+  const config = world.hostNames().includes(machine) ? world.configOf(machine) : undefined;
+  return config?.role === 'node' ? config.images : undefined;
 }

@@ -7,8 +7,10 @@ import type { Program, Shell, System } from '../../lab/bash/shell.ts';
 import { Capture, TextInput } from '../../lab/bash/streams.ts';
 import { Tools } from '../../lab/bash/tools/tools.ts';
 import { replayUntil } from '../../lab/explain/replay.ts';
+import { runningContainersOn } from '../../lab/observe/running.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Interrupt } from '../../lab/shell/program-context.ts';
+import { commandLine } from '../../lab/shell/programs/docker.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
@@ -27,8 +29,11 @@ const conditionTimeout = 30 * second;
 const scriptTimeout = 30 * minute;
 /** Stops busy loops. */
 const maxCommands = 200_000;
-/** `lab` commands that post inputs to the world, but that a condition needs to read a volume or send requests. */
-const probingCommands: ReadonlySet<string | undefined> = new Set(['volume', 'load']);
+/** Commands that post inputs to the world, but that a condition needs to send requests and to look at files. */
+const probes: ReadonlyMap<string, RegExp> = new Map([
+  ['lab', /^(?:volume|load) /],
+  ['docker', /^(?:container )?exec /],
+]);
 
 /** Errors that do not depend on the swarm. Those of `lab expect` that do start with the time or a missing name. */
 const invalidCommand = /command not found|syntax error|^Usage: |^lab expect: (?!at \d|there is no )/m;
@@ -79,21 +84,32 @@ export class Sandbox {
     this.#session.swarm.world.runUntil(this.now + duration);
   }
 
+  /** Kills the container of every task in the copy. */
+  killTasks(): void {
+    const { swarm } = this;
+    for (const { name } of swarm.machines)
+      for (const { task } of runningContainersOn(swarm.world, name))
+        swarm.postCommand(name, { kind: 'node.kill', taskId: task.id });
+  }
+
   /** Runs a read-only command on the current copy. */
   condition(command: string): CommandResult {
     let rejection: string | undefined;
     const writable = this.#writableSystem();
-    const lab = writable.program('lab');
-    const probingLab: Program | undefined =
-      lab &&
-      ((call) => {
-        const { shell, args } = call;
-        if (!probingCommands.has(args[0])) return lab(call);
-        return lab({ ...call, shell: shell.copy(shell.proc, shell.descriptors, writable) });
-      });
+    const probing = (name: string): Program | undefined => {
+      const program = writable.program(name);
+      return (
+        program &&
+        ((call) => {
+          const { shell, args } = call;
+          if (!probes.get(name)?.test(commandLine(args))) return program(call);
+          return program({ ...call, shell: shell.copy(shell.proc, shell.descriptors, writable) });
+        })
+      );
+    };
     const system: System = {
       ...writable,
-      program: (name) => (name === 'lab' ? probingLab : writable.program(name)),
+      program: probing,
       rejectWrite: (reason) => {
         rejection = reason;
       },

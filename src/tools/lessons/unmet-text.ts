@@ -20,6 +20,7 @@ const sentences = {
     succeeds: 'The suggested commands succeed.',
     noFile: 'There is no such file.',
     relapse: 'That is true now, but it does not last.',
+    restart: 'That is true now, but no longer once the tasks are restarted.',
     unharmed: 'The repair keeps every service, its application and its data.',
     startAgain: ' That cannot be undone, so restart the exercise.',
   },
@@ -29,6 +30,7 @@ const sentences = {
     succeeds: '建议的命令执行成功。',
     noFile: '没有这个文件。',
     relapse: '此刻成立，但不能持续。',
+    restart: '此刻成立，但任务重启之后就不再成立。',
     unharmed: '修复时保留所有服务、它们的应用及数据。',
     startAgain: '这无法撤销，请重新开始练习。',
   },
@@ -75,8 +77,8 @@ const chinese: readonly (readonly [RegExp, string])[] = [
 
 /** @param hasGoal whether the step has an `until` block */
 export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): UnmetText {
-  const { expected, found, isInvalid, isLater, damage, commandError } = unmet;
-  const { notRun, noOutput, noFile, relapse, succeeds } = sentences[language];
+  const { expected, found, isInvalid, isLater, isAfterRestart, damage, commandError } = unmet;
+  const { notRun, noOutput, noFile, relapse, restart, succeeds } = sentences[language];
   if (damage !== undefined) return damageText(damage, language);
   if (commandError !== undefined)
     return {
@@ -91,7 +93,8 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
       isInvalid,
     };
   const nothing = fileTest.test(expected.text) ? noFile : noOutput;
-  const sentence = isLater ? relapse : found === '' ? nothing : observationText(found, language);
+  const later = isAfterRestart ? restart : isLater && relapse;
+  const sentence = later ?? (found === '' ? nothing : observationText(found, language));
   return {
     expected: expected.comment === undefined ? goalText(expected.text)[language] : withCode(expected.comment),
     found: sentence === undefined ? { kind: 'output', text: found } : { kind: 'sentence', text: sentence },
@@ -120,12 +123,10 @@ function damageSentences(damage: Damage): Readonly<Record<Language, string>> {
   switch (damage.kind) {
     case 'swarm replaced':
       return { en: 'The swarm was replaced by another.', zh: '整个集群被替换了。' };
-    case 'removed':
-      return { en: `The service ${damage.service} was removed.`, zh: `服务 ${damage.service} 被删除过。` };
-    case 'scaled to 0':
+    case 'image redefined':
       return {
-        en: `The service ${damage.service} is scaled to 0.`,
-        zh: `服务 ${damage.service} 被缩容到了 0。`,
+        en: `${damage.image} was changed with lab image. That changes the simulation, and repairs no real image.`,
+        zh: `${damage.image} 被 lab image 改动过。这只改变了模拟，并不能修好真实的镜像。`,
       };
     case 'stopped':
       return {

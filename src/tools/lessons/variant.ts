@@ -42,12 +42,14 @@ export function causeOf(lesson: Lesson, seed: string): Cause | undefined {
   return causes[indexOf(seed) % causes.length];
 }
 
-function withCause(step: Step, { line, title, before, until, after, hints, wrongRepairs }: Cause): Step {
+function withCause(step: Step, cause: Cause): Step {
+  const { line, title, before, until, after, hints, wrongRepairs } = cause;
   const heading: Prose = { kind: 'paragraph', content: [{ kind: 'strong', content: title }] };
   return {
     ...step,
     before: [...step.before, ...before],
     until: [...step.until, ...until],
+    mustSurviveRestart: step.mustSurviveRestart || cause.mustSurviveRestart,
     after: [{ kind: 'prose', line, prose: heading }, ...after, ...step.after],
     hints: [...step.hints, ...hints],
     wrongRepairs: [...step.wrongRepairs, ...wrongRepairs],

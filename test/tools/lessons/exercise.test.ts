@@ -69,13 +69,13 @@ describe('a repair', () => {
 
   test.each(
     sample([
+      [`${repair}; docker service rm db`, 'The service db no longer runs.', false],
+      [`${repair}; docker service scale -d db=0`, 'The service db no longer runs.', false],
       [
-        'docker service rm web; docker service create -d --name web nginx',
-        'The service web was removed.',
-        true,
+        'docker service rm web; docker service create -d --name web httpd',
+        'The service web runs another application now.',
+        false,
       ],
-      [`${repair}; docker service rm db`, 'The service db was removed.', true],
-      [`${repair}; docker service scale -d db=0`, 'The service db is scaled to 0.', false],
       [
         `${repair}; docker service update -d --constraint-add node.id==x db`,
         'The service db no longer runs.',
@@ -108,6 +108,21 @@ describe('a repair', () => {
     await type(`lab image nginx --exit 1 --after 10s; ${repair}; lab wait 'web.running >= 1'`);
     expect(await player.poll()).toBe(false);
     expect(player.unmet()?.isLater).toBe(true);
+  });
+
+  test('must survive a restart only if the goal says so', async () => {
+    const marked = exerciseText.replace(
+      /(?<=sh until\n).*/,
+      'docker exec $(docker ps -q -f name=db) cat /tmp/mark',
+    );
+    const outcomes = [];
+    for (const text of [marked, marked.replace('sh until', '$& restarted')]) {
+      const { player, type } = await open(parse(text));
+      await type('docker exec $(docker ps -q -f name=db) touch /tmp/mark');
+      const unmet = player.unmet();
+      outcomes.push(unmet && unmetText(unmet, true, 'en').found.text);
+    }
+    expect(outcomes).toEqual([undefined, 'That is true now, but no longer once the tasks are restarted.']);
   });
 
   test('may remove what the solution removes', async () => {

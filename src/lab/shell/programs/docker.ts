@@ -238,7 +238,7 @@ function startsProcess(args: readonly string[]): boolean {
 }
 
 /** The arguments after the global flags, each followed by a space. */
-function commandLine(args: readonly string[]): string {
+export function commandLine(args: readonly string[]): string {
   return `${args.join(' ')} `.replace(/^(?:(?:-H|-c|--host|--context) \S+ |-\S+ )*/, '');
 }
 
