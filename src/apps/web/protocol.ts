@@ -4,6 +4,7 @@ import type { Diagnosis } from '../../lab/explain/diagnosis.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
 import type { ContainerChange } from '../../lab/observe/plain-containers.ts';
 import type { DiscardedEntries } from '../../lab/observe/raft/entry-summary.ts';
+import type { Restored } from '../../lab/observe/view-model/restored.ts';
 import type { UpdateViewModel } from '../../lab/observe/view-model/update-view.ts';
 import type {
   Flight,
@@ -325,7 +326,7 @@ export type TimelineEvent = { readonly at: number } & (
   | {
       readonly what: 'rolled-back';
       readonly service: string;
-      readonly image: string;
+      readonly restored: Restored;
       readonly by: 'user' | 'updater';
     }
   /** All tasks of a service run. */

@@ -152,7 +152,8 @@ function checkLanes({ swarm, now }: Run, update: UpdateViewModel | undefined, se
   );
   const updater = leader.leadership?.reactors?.replicated.updates.active.get(update.serviceId);
   if (updater === undefined || updater.slots.length === 0) return;
-  deepStrictEqual([update.pass?.failed, update.pass?.slots], [updater.failed.size, updater.slots.length]);
+  const pass = update.passes.at(-1);
+  deepStrictEqual([pass?.failed, pass?.slots], [updater.failed.size, updater.slots.length]);
   for (const { id, verdict } of bars)
     if (updater.made.has(id)) strictEqual(verdict === 'counted', updater.failed.has(id));
 }
@@ -200,9 +201,9 @@ test('the lanes are the tasks, and the past is shown as it was', async () => {
         const outline = (at: number) =>
           run.updates
             .at(at)
-            .map(({ transitions, pass, lanes }) => [
+            .map(({ transitions, passes, lanes }) => [
               transitions,
-              pass,
+              passes,
               lanes.map(({ tasks }) => tasks.map(({ id, running, ended }) => [id, running, ended])),
             ]);
         const past = new Map<number, unknown>();
@@ -240,7 +241,11 @@ test('an automatic rollback is credited to the updater, and a manual one to the 
   expect(told()).toMatchObject([
     { what: 'scaled', to: 5 },
     { what: 'updated' },
-    { what: 'rolled-back', by: 'updater', image: 'app:latest' },
+    { what: 'rolled-back', by: 'updater', restored: { image: 'app:latest', replicas: 4 } },
+  ]);
+  expect(run.updates.at(run.now)[0]?.passes).toMatchObject([
+    { isRollback: false, failed: 1, failureAction: 'rollback' },
+    { isRollback: true, failed: 0 },
   ]);
   expect(run.updates.at(run.now)[0]?.transitions).toMatchObject([
     { to: 'updating', cause: 'update' },
@@ -255,6 +260,8 @@ test('an automatic rollback is credited to the updater, and a manual one to the 
   ]);
   await play(run, `${updateTo('app:2')}; sleep 9; docker service rollback -d web`, 10);
   expect(told().at(-1)).toMatchObject({ what: 'rolled-back', by: 'user' });
+  const bars = run.updates.at(run.now)[0]?.lanes.flatMap(({ tasks }) => tasks);
+  expect(new Set(bars?.filter(({ isNew }) => isNew).map(({ image }) => image))).toEqual(new Set(['app:2']));
 });
 
 test('a large service has lanes for the slots that are updated first', async () => {

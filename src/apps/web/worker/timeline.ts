@@ -8,6 +8,7 @@ import { majorityOf, quorumOf, raftGroups, reachableFrom } from '../../../lab/ob
 import { SplitVotes } from '../../../lab/observe/raft/split-vote.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import { isMadeUp } from '../../../lab/observe/view-model/outside-view.ts';
+import { restoredBy } from '../../../lab/observe/view-model/restored.ts';
 import { isUnschedulable, stackOf } from '../../../lab/observe/view-model/service-view.ts';
 import { cardName } from '../../../lab/observe/view-model/task-view.ts';
 import { hasQuorum } from '../../../lab/observe/view-model/view-model.ts';
@@ -341,7 +342,7 @@ export class Timeline implements Watcher<SwarmTypes> {
       this.#record({
         what: 'rolled-back',
         service,
-        image,
+        restored: restoredBy(before.spec, after.spec),
         by: change === 'manual rollback' ? 'user' : 'updater',
       });
     this.#useImage(image);

@@ -4,6 +4,7 @@ import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
+import { anonymousLabel } from '../../../simulation/model/volume-options.ts';
 import { plainContainersOn } from '../plain-containers.ts';
 import type { RunningContainer } from '../running.ts';
 import { isRecent, isShown, taskView } from './task-view.ts';
@@ -130,6 +131,9 @@ function volumesOn(
       const hasData = entriesAt(world, memory, name).size > 0;
       return {
         name,
+        ...(memory.volumeInfo.get(name)?.labels.some(([key]) => key === anonymousLabel) && {
+          isAnonymous: true,
+        }),
         inUse: mounted.has(name),
         hasData,
         ...(backing.kind === 'share' && { share: backing.url }),

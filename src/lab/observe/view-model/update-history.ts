@@ -3,14 +3,16 @@
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
+import type { UpdateState } from '../../../simulation/model/state.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { reader } from '../../../simulation/store/store.ts';
 import { specChangeOf } from '../raft/entry-command.ts';
+import { restoredBy } from './restored.ts';
 import { slotName, UpdateRecord } from './update-record.ts';
-import { isInProgress, type UpdateViewModel } from './update-view.ts';
+import { isInProgress, type Transition, type UpdateViewModel } from './update-view.ts';
 
 const maxRecords = 200;
 /** The number of services whose updates are shown at one moment. */
@@ -89,7 +91,8 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
     const { before, after } = event;
     const status = after.updateStatus;
     if (status === undefined) return;
-    if (change === 'manual rollback' || before.updateStatus === undefined) this.#begin(state, after, host);
+    if (change === 'manual rollback' || before.updateStatus === undefined)
+      this.#begin(state, after, host, before.updateStatus?.state);
     else if (record === undefined || status.state === before.updateStatus.state) return;
     else if (status.state.endsWith('completed'))
       record.add({ at, to: status.state, cause: 'done', failed: record.failures.failed });
@@ -106,10 +109,15 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
     }
   }
 
-  #begin(state: Reader, service: Service, host: string): void {
-    const to = service.updateStatus?.state;
-    const cause = to === 'rollback_started' ? 'rollback' : 'update';
-    const record = new UpdateRecord(state, service, { at: this.#swarm.world.now, to, cause });
+  /** @param from the status before the command */
+  #begin(state: Reader, service: Service, host: string, from?: UpdateState): void {
+    const { spec, previousSpec = spec, updateStatus } = service;
+    const step = { at: this.#swarm.world.now, to: updateStatus?.state };
+    const first: Transition =
+      step.to === 'rollback_started'
+        ? { ...step, cause: 'rollback', from, restored: restoredBy(previousSpec, spec) }
+        : { ...step, cause: 'update' };
+    const record = new UpdateRecord(state, service, first);
     if (this.#records.push(record) > maxRecords) this.#records.shift();
     this.#latest.set(service.id, record);
     this.#open.set(record, host);

@@ -167,7 +167,8 @@ export class UpdateRecord {
   }
 
   #barOf({ id, spec }: Task, created: number): Bar {
-    const isNew = equalData(spec, this.service.spec.task);
+    const isAskedFor = equalData(spec, this.service.spec.task);
+    const isNew = this.#transitions[0]?.cause === 'rollback' ? !isAskedFor : isAskedFor;
     return { id, image: shortImage(spec.container.image), isNew, created };
   }
 
@@ -182,7 +183,7 @@ export class UpdateRecord {
     const settled = Math.max(this.from, ...transitions.flatMap(({ at, to }) => (to ? [at] : [])), ...ends);
     const cleared = last?.to === undefined ? (last?.at ?? now) : now;
     const to = isInProgress(last?.to) ? now : Math.min(cleared, settled + margin);
-    const pass = this.#passes.findLast(({ from, update }) => from <= now && update.slots.length > 0);
+    const started = this.#passes.filter(({ from, update }) => from <= now && update.slots.length > 0);
     return {
       serviceId: this.service.id,
       service: this.service.spec.name,
@@ -190,16 +191,18 @@ export class UpdateRecord {
       from: this.from,
       to,
       transitions,
-      ...(pass && {
-        pass: {
+      passes: [false, true]
+        .flatMap((isRollback) => started.findLast(({ update }) => update.rollingBack === isRollback) ?? [])
+        .map((pass) => ({
           ...settingsOf(pass, now),
           failed: [...pass.failures.values()].filter((at) => at <= now).length,
-        },
-      }),
+        })),
       lanes: lanes
         .map(({ name, batches, delays, bars }) => ({
           name,
-          batches: batches.filter(({ at }) => at <= to).map(({ at, number }) => ({ at, number })),
+          batches: batches
+            .filter(({ at }) => at <= to)
+            .map(({ at, number, pass }) => ({ at, number, isRollback: pass.update.rollingBack })),
           delays: delays
             .filter(({ from }) => from <= to)
             .map((delay) => ({ from: delay.from, to: Math.min(delay.to, endOf(delay.pass, now)) })),

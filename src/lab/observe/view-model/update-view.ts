@@ -3,6 +3,7 @@
 
 import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { UpdateState } from '../../../simulation/model/state.ts';
+import type { Restored } from './restored.ts';
 
 export interface UpdateViewModel {
   readonly serviceId: string;
@@ -14,8 +15,8 @@ export interface UpdateViewModel {
   readonly to: number;
   /** Oldest first; there is at least one. */
   readonly transitions: readonly Transition[];
-  /** The settings and the failures of the latest updater; absent until one has started. */
-  readonly pass?: Settings & { readonly failed: number };
+  /** The settings and the failures of the latest updater of the update, and then of the rollback, once each has started. */
+  readonly passes: readonly (Settings & { readonly failed: number })[];
   readonly lanes: readonly SlotLane[];
   /** The number of slots that have no lane. */
   readonly otherSlots: number;
@@ -27,7 +28,9 @@ export type Transition = {
   readonly to: UpdateState | undefined;
 } & (
   | /** The user's. `change`: one that replaces no task, or that starts another update. */
-  { readonly cause: 'update' | 'rollback' | 'change' }
+  { readonly cause: 'update' | 'change' }
+  /** `from`: the status before the command. */
+  | { readonly cause: 'rollback'; readonly from: UpdateState | undefined; readonly restored: Restored }
   /** The updater's, as are the following. `task` is the one that failed last. */
   | {
       readonly cause: 'failures';
@@ -57,7 +60,7 @@ export interface SlotLane {
   /** `web.1`, or the node of a global service's task. */
   readonly name: string;
   /** When an updater took the slot, and in which of its batches, counted from 1. */
-  readonly batches: readonly { readonly at: number; readonly number: number }[];
+  readonly batches: readonly { readonly at: number; readonly number: number; readonly isRollback: boolean }[];
   readonly delays: readonly Period[];
   readonly tasks: readonly TaskBar[];
 }
@@ -65,7 +68,7 @@ export interface SlotLane {
 export interface TaskBar {
   readonly id: string;
   readonly image: string;
-  /** Whether it has the spec that the command asked for. */
+  /** Whether it has the spec of the update. A rollback goes from new tasks to old ones, whoever started it. */
   readonly isNew: boolean;
   /** Times before the update count as its start. The last two are absent until they have happened. */
   readonly created: number;

@@ -214,7 +214,7 @@ export interface MachineViewModel extends MachineDetails {
   readonly labels?: readonly string[];
   /** What its tasks reserve; absent if they reserve nothing. */
   readonly reserved?: { readonly nanoCpus: Share; readonly memoryBytes: Share };
-  /** Its named volumes; absent if there are none. */
+  /** Its volumes; absent if there are none. */
   readonly volumes?: readonly VolumeViewModel[];
   /** Oldest first. Tasks that ended long ago are left out. */
   readonly tasks: readonly TaskViewModel[];
@@ -271,6 +271,8 @@ export type Share = readonly [used: number, total: number];
 
 export interface VolumeViewModel {
   readonly name: string;
+  /** Docker made it for one container, and its name is random. */
+  readonly isAnonymous?: true;
   /** Whether a container that runs here mounts it. */
   readonly inUse: boolean;
   /** Whether anything was written to it. */

@@ -256,3 +256,19 @@ test('Chinese texts say "more than half" without ambiguity, and name the roles i
   const roleInChinese = /\p{Script=Han} ?(?:manager|worker|leader|follower)s? ?[\p{Script=Han}。，]/u;
   expect(texts.filter((line) => roleInChinese.test(line))).toEqual([]);
 });
+
+test('a rollback names what it changes, and an anonymous volume is marked', async () => {
+  const { type, story, machine } = start(1, 0);
+  await type(
+    `${create} web --mount src=data,dst=/own redis; sleep 6; docker service scale -d web=2; docker service rollback -d web`,
+    7,
+  );
+  await type('docker service update -d --env-add A=1 web; docker service rollback -d web', 1);
+  expect(story().filter((line) => line.startsWith('You rolled'))).toEqual([
+    'You rolled web back to one replica.',
+    'You rolled web back to its previous settings.',
+  ]);
+  const volumes = machine('manager1')?.volumes ?? [];
+  expect(volumes.length).toBeGreaterThan(1);
+  expect(volumes.filter(({ isAnonymous }) => !isAnonymous).map(({ name }) => name)).toEqual(['data']);
+});

@@ -37,9 +37,10 @@ export function Resources({
           <Term of="volume">{t.volumes}</Term>
         </dt>
       )}
-      {volumes?.map(({ name, inUse, hasData, share }) => (
+      {volumes?.map(({ name, isAnonymous, inUse, hasData, share }) => (
         <dd key={name} class={`volume ${inUse ? '' : 'unused'}`}>
-          <b>{name}</b> {t.volumeState(inUse, hasData, share)}
+          {isAnonymous ? <span title={name}>{t.anonymousVolume}</span> : <b>{name}</b>}{' '}
+          {t.volumeState(inUse, hasData, share)}
         </dd>
       ))}
       {networks !== undefined && (

@@ -27,7 +27,9 @@ export function Lanes({ update }: { readonly update: UpdateViewModel }): JSX.Ele
     width: `${(100 * Math.max(0, Math.min(end, from + length) - start)) / length}%`,
   });
   const tasks = lanes.flatMap((lane) => lane.tasks);
-  const oldImages = [...new Set(tasks.filter(({ isNew }) => !isNew).map(({ image }) => image))];
+  const imagesOf = (areNew: boolean): string[] => [
+    ...new Set(tasks.filter(({ isNew }) => isNew === areNew).map(({ image }) => image)),
+  ];
   const uncounted = lanes
     .flatMap((lane) => lane.tasks.map((task) => ({ name: lane.name, task })))
     .filter(
@@ -56,11 +58,11 @@ export function Lanes({ update }: { readonly update: UpdateViewModel }): JSX.Ele
       <ul class="legend" aria-label={t.legend}>
         <li>
           <i class="bar" />
-          {t.oldTasks(oldImages)}
+          {t.oldTasks(imagesOf(false))}
         </li>
         <li>
           <i class="bar new" />
-          {t.newTasks(update.image)}
+          {t.newTasks(imagesOf(true))}
         </li>
         <li>
           <i class="bar new starting" />
@@ -74,10 +76,12 @@ export function Lanes({ update }: { readonly update: UpdateViewModel }): JSX.Ele
           <i class="rest" />
           {t.lanes.delay}
         </li>
-        <li>
-          <i class="batch">1</i>
-          {t.lanes.batch}
-        </li>
+        {update.passes.map(({ isRollback }) => (
+          <li key={isRollback}>
+            <i class={`batch ${isRollback ? 'back' : ''}`}>1</i>
+            {isRollback ? t.lanes.rollbackBatch : t.lanes.batch}
+          </li>
+        ))}
         {otherSlots > 0 && <li>{t.otherSlots(otherSlots)}</li>}
       </ul>
       {uncounted !== undefined && <p class="verdict-note">{t.notCounted(uncounted.name, uncounted.task)}</p>}
@@ -107,8 +111,8 @@ function Lane({ lane: { name, batches, delays, tasks }, now, place }: LaneProps)
         {tasks.map((task) => (
           <Task key={task.id} task={task} now={now} place={place} />
         ))}
-        {batches.map(({ at, number }) => (
-          <i key={at} class="batch" style={{ left: place(at, at).left }}>
+        {batches.map(({ at, number, isRollback }) => (
+          <i key={at} class={`batch ${isRollback ? 'back' : ''}`} style={{ left: place(at, at).left }}>
             {number}
           </i>
         ))}

@@ -19,7 +19,7 @@ export function UpdateView({
   const t = texts.value;
   const update = shownUpdate.value;
   if (update === undefined || !services.some(({ id }) => id === update.serviceId)) return null;
-  const { service, serviceId, transitions, pass } = update;
+  const { service, serviceId, transitions, passes } = update;
   return (
     <section
       class={`update-view ${colourOf(serviceMarks.value.get(serviceId))}`}
@@ -48,11 +48,11 @@ export function UpdateView({
         </button>
       </div>
       <Lanes update={update} />
-      {pass !== undefined && (
-        <p class="settings">
+      {passes.map((pass) => (
+        <p key={pass.isRollback} class="settings">
           <b class={pass.failed > 0 ? 'alarm' : ''}>{t.failures(pass)}</b> {t.settings(pass)}
         </p>
-      )}
+      ))}
     </section>
   );
 }
@@ -67,18 +67,22 @@ const places: Readonly<Record<UpdateState, string>> = {
   rollback_completed: '3 / 5',
 };
 
-/** The transitions that the updater makes. A command can lead from any state to the two in the middle. */
+/** The transitions that the updater makes, and the usual one by command. A command can lead from any state to the two in the middle. */
 const arrows = [
   { from: 'updating', to: 'paused', place: '1 / 2', way: 'left', label: 'pause' },
   { from: 'updating', to: 'completed', place: '1 / 4', way: 'right', label: 'done' },
   { from: 'updating', to: 'rollback_started', place: '2 / 3', way: 'down', label: 'rollback' },
+  { from: 'paused', to: 'rollback_started', place: '2 / 2', way: 'right slanted', label: 'command' },
   { from: 'rollback_started', to: 'rollback_paused', place: '3 / 2', way: 'left', label: 'pause' },
   { from: 'rollback_started', to: 'rollback_completed', place: '3 / 4', way: 'right', label: 'done' },
 ] as const;
 
 function States({ update: { transitions } }: { readonly update: UpdateViewModel }): JSX.Element {
   const t = texts.value;
-  const path: readonly (string | undefined)[] = transitions.map(({ to }) => to);
+  const path: readonly (string | undefined)[] = transitions.flatMap((step) =>
+    // The arrow from `updating` is the updater's.
+    step.cause === 'rollback' && step.from !== 'updating' ? [step.from, step.to] : [step.to],
+  );
   const present = path.at(-1);
   return (
     <div class="states" role="img" aria-label={t.presentState(present)}>

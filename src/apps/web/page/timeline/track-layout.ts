@@ -142,7 +142,7 @@ const unflagged: ReadonlySet<TimelineEvent['what']> = new Set([
 
 function isFlagged(timelineEvent: TimelineEvent): boolean {
   return timelineEvent.what === 'update-ended'
-    ? timelineEvent.how !== 'completed'
+    ? timelineEvent.how === 'paused' || timelineEvent.how === 'rollback_paused'
     : !unflagged.has(timelineEvent.what);
 }
 

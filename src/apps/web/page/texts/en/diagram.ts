@@ -151,6 +151,7 @@ export const diagramTexts = {
   balancerDown: 'does not respond',
   reserved: 'Reserved',
   volumes: 'Volumes',
+  anonymousVolume: 'anonymous volume,',
   volumeState: (inUse: boolean, hasData: boolean, share: string | undefined) =>
     [share && `shared on ${share}`, hasData ? 'has data' : 'empty', !inUse && 'not in use']
       .filter(Boolean)

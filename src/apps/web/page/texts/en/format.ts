@@ -1,5 +1,6 @@
 // Numbers, lists and durations in English.
 
+import type { Restored } from '../../../../../lab/observe/view-model/restored.ts';
 import { moment } from '../../timeline/format-time.ts';
 
 const smallNumbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
@@ -24,4 +25,10 @@ export function list(names: readonly string[]): string {
 export function seconds(microseconds: number): string {
   const value = microseconds / 1_000_000;
   return value < 100 ? `${value.toFixed(value < 10 ? 1 : 0)} s` : moment(microseconds);
+}
+
+/** What a service is rolled back to. */
+export function restoredText({ image, replicas }: Restored): string {
+  const parts = [image ?? [], replicas === undefined ? [] : many(replicas, 'replica')].flat();
+  return parts.length === 0 ? 'its previous settings' : list(parts);
 }

@@ -4,7 +4,7 @@ import type { ContainerChange } from '../../../../../lab/observe/plain-container
 import { discardText, refusalText, votesText } from '../../../../../lab/observe/raft/text.ts';
 import type { TimelineEvent } from '../../../protocol.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
-import { list, many } from './format.ts';
+import { list, many, restoredText } from './format.ts';
 
 const updateEnds = {
   completed: ['completed the update', ''] as const,
@@ -57,8 +57,8 @@ export const storyTexts = {
         return say`${b(timelineEvent.service)} runs, ${timelineEvent.running} of ${timelineEvent.wanted}.`;
       case 'rolled-back':
         return timelineEvent.by === 'user'
-          ? say`You rolled ${b(timelineEvent.service)} back to ${timelineEvent.image}.`
-          : say`The updater rolls ${b(timelineEvent.service)} back to ${timelineEvent.image}: too many new tasks failed, and the failure action is rollback.`;
+          ? say`You rolled ${b(timelineEvent.service)} back to ${restoredText(timelineEvent.restored)}.`
+          : say`The updater rolls ${b(timelineEvent.service)} back to ${restoredText(timelineEvent.restored)}: too many new tasks failed, and the failure action is rollback.`;
       case 'update-ended': {
         const [what, why] = updateEnds[timelineEvent.how];
         return say`The updater ${what} of ${b(timelineEvent.service)}${why}.`;

@@ -7,9 +7,9 @@ import type {
   UpdateViewModel,
 } from '../../../../../lab/observe/view-model/update-view.ts';
 import { moment } from '../../timeline/format-time.ts';
-import { list, many, seconds } from './format.ts';
+import { list, many, restoredText, seconds } from './format.ts';
 
-type Pass = NonNullable<UpdateViewModel['pass']>;
+type Pass = UpdateViewModel['passes'][number];
 
 /** At most three digits, so that 1 of 3 differs from a limit of 0.33. */
 export function ratio(share: number): number {
@@ -30,7 +30,7 @@ function transition(step: Transition, { service, image }: UpdateViewModel): stri
     case 'update':
       return `You updated ${service} to ${image}.`;
     case 'rollback':
-      return `You rolled ${service} back to ${image}.`;
+      return `You rolled ${service} back to ${restoredText(step.restored)}.`;
     case 'change':
       return `You changed ${service}, which cleared its update status.`;
     case 'failures': {
@@ -61,18 +61,24 @@ export const updateTexts = {
   updateOf: (service: string) => `Update of ${service}`,
   closeUpdate: 'Close the update view',
   presentState: (state: string | undefined) => `The update status is ${state ?? 'empty'}.`,
-  arrows: { pause: 'failures', rollback: 'failures, action rollback', done: 'all done' },
+  arrows: { pause: 'failures', rollback: 'failures, action rollback', done: 'all done', command: 'you' },
   transitions: 'Transitions',
   transition,
-  failures: ({ failed, slots, maxFailureRatio }: Pass) =>
-    `Failures: ${failed} of ${slots} (${ratio(failed / slots)}), allowed ${ratio(maxFailureRatio)}.`,
-  settings: ({ isRollback, parallelism, delay, monitor, failureAction }: Pass) =>
-    `${isRollback ? 'Rollback' : 'Update'} settings: ${parallelism === 0 ? 'all' : parallelism} at a time, delay ${seconds(delay)}, monitor ${seconds(monitor)}, failure action ${failureAction}.`,
+  failures: ({ isRollback, failed, slots, maxFailureRatio }: Pass) =>
+    `Failures of the ${isRollback ? 'rollback' : 'update'}: ${failed} of ${slots} (${ratio(failed / slots)}), allowed ${ratio(maxFailureRatio)}.`,
+  settings: ({ parallelism, delay, monitor, failureAction }: Pass) =>
+    `Settings: ${parallelism === 0 ? 'all' : parallelism} at a time, delay ${seconds(delay)}, monitor ${seconds(monitor)}, failure action ${failureAction}.`,
   slots: 'Slots',
   tick: (time: number) => (time < 120 ? `${time} s` : moment(time * 1_000_000)),
   oldTasks: (images: readonly string[]) => `old ${list(images)}`,
-  newTasks: (image: string) => `new ${image}`,
-  lanes: { starting: 'not running yet', monitor: 'monitor period', delay: 'delay', batch: 'batch' },
+  newTasks: (images: readonly string[]) => `new ${list(images)}`,
+  lanes: {
+    starting: 'not running yet',
+    monitor: 'monitor period',
+    delay: 'delay',
+    batch: 'batch',
+    rollbackBatch: 'batch of the rollback',
+  },
   otherSlots: (count: number) => `${count} more ${count === 1 ? 'slot' : 'slots'}`,
   verdicts,
   notCounted,

@@ -156,6 +156,7 @@ export const diagramTexts: typeof english = {
   balancerDown: '无响应',
   reserved: '已预留',
   volumes: '卷',
+  anonymousVolume: '匿名卷，',
   volumeState: (inUse, hasData, share) =>
     [share && `共享于 ${share}`, hasData ? '有数据' : '空', !inUse && '未使用'].filter(Boolean).join('，'),
   endedTasks: (failed, others) =>

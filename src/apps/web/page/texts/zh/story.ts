@@ -4,7 +4,7 @@ import type { ContainerChange } from '../../../../../lab/observe/plain-container
 import { chineseFaultText } from '../../../../../simulation/faults/records.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
-import { list } from './format.ts';
+import { list, restoredText } from './format.ts';
 import { entryRange, refusalReason, votesText } from './raft.ts';
 
 const beliefs = { ready: '就绪', down: '已下线', unknown: '未知', disconnected: '已断开' };
@@ -60,8 +60,8 @@ export const storyTexts: typeof english = {
         return say`${b(timelineEvent.service)} 运行中，${timelineEvent.running}/${timelineEvent.wanted}。`;
       case 'rolled-back':
         return timelineEvent.by === 'user'
-          ? say`你把 ${b(timelineEvent.service)} 回滚到 ${timelineEvent.image}。`
-          : say`更新器把 ${b(timelineEvent.service)} 回滚到 ${timelineEvent.image}：失败的新任务太多，而失败动作是 rollback。`;
+          ? say`你把 ${b(timelineEvent.service)} 回滚到${restoredText(timelineEvent.restored)}。`
+          : say`更新器把 ${b(timelineEvent.service)} 回滚到${restoredText(timelineEvent.restored)}：失败的新任务太多，而失败动作是 rollback。`;
       case 'update-ended': {
         const [verb, what] = updateEnds[timelineEvent.how];
         return say`更新器${verb}了 ${b(timelineEvent.service)} 的${what}。`;

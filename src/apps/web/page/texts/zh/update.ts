@@ -2,7 +2,7 @@
 
 import { moment } from '../../timeline/format-time.ts';
 import { type updateTexts as english, ratio } from '../en/update.ts';
-import { list, seconds } from './format.ts';
+import { list, restoredText, seconds } from './format.ts';
 
 const verdicts = {
   counted: '计为失败',
@@ -17,14 +17,14 @@ export const updateTexts: typeof english = {
   updateOf: (service) => `${service} 的更新`,
   closeUpdate: '关闭更新视图',
   presentState: (state) => `更新状态为${state === undefined ? '空' : ` ${state}`}。`,
-  arrows: { pause: '失败', rollback: '失败，动作为 rollback', done: '全部完成' },
+  arrows: { pause: '失败', rollback: '失败，动作为 rollback', done: '全部完成', command: '你' },
   transitions: '状态转换',
   transition: (step, { service, image }) => {
     switch (step.cause) {
       case 'update':
         return `你把 ${service} 更新到 ${image}。`;
       case 'rollback':
-        return `你把 ${service} 回滚到 ${image}。`;
+        return `你把 ${service} 回滚到${restoredText(step.restored)}。`;
       case 'change':
         return `你更改了 ${service}，更新状态因此被清除。`;
       case 'failures': {
@@ -35,15 +35,21 @@ export const updateTexts: typeof english = {
         return `更新器完成${step.to === 'completed' ? '更新' : '回滚'}：所有槽位都已处理，${step.failed === 0 ? '没有计入失败' : `只计入 ${step.failed} 次失败`}。`;
     }
   },
-  failures: ({ failed, slots, maxFailureRatio }) =>
-    `失败：${failed}/${slots}（${ratio(failed / slots)}），允许 ${ratio(maxFailureRatio)}。`,
-  settings: ({ isRollback, parallelism, delay, monitor, failureAction }) =>
-    `${isRollback ? '回滚' : '更新'}设置：${parallelism === 0 ? '一次全部' : `每次 ${parallelism} 个`}，间隔 ${seconds(delay)}，观察期 ${seconds(monitor)}，失败动作 ${failureAction}。`,
+  failures: ({ isRollback, failed, slots, maxFailureRatio }) =>
+    `${isRollback ? '回滚' : '更新'}中的失败：${failed}/${slots}（${ratio(failed / slots)}），允许 ${ratio(maxFailureRatio)}。`,
+  settings: ({ parallelism, delay, monitor, failureAction }) =>
+    `设置：${parallelism === 0 ? '一次全部' : `每次 ${parallelism} 个`}，间隔 ${seconds(delay)}，观察期 ${seconds(monitor)}，失败动作 ${failureAction}。`,
   slots: '槽位',
   tick: (time) => (time < 120 ? `${time} 秒` : moment(time * 1_000_000)),
   oldTasks: (images) => `旧 ${list(images)}`,
-  newTasks: (image) => `新 ${image}`,
-  lanes: { starting: '尚未运行', monitor: '观察期', delay: '间隔', batch: '批次' },
+  newTasks: (images) => `新 ${list(images)}`,
+  lanes: {
+    starting: '尚未运行',
+    monitor: '观察期',
+    delay: '间隔',
+    batch: '批次',
+    rollbackBatch: '回滚的批次',
+  },
   otherSlots: (count) => `另有 ${count} 个槽位`,
   verdicts,
   notCounted: (name, { verdict, running, ended = 0 }) => {
