@@ -20,7 +20,7 @@ import type { Reader } from '../../simulation/store/reader.ts';
 import { reader } from '../../simulation/store/store.ts';
 import { SplitVotes } from '../observe/raft/split-vote.ts';
 import type { SplitVote } from '../observe/view-model/view-model.ts';
-import { type ReplayableRun, replay, replayModified } from './replay.ts';
+import { type ReplayableRun, replay, replayBefore, replayModified } from './replay.ts';
 import { ContainerHistory } from './tasks/container-history.ts';
 import type { TypedCommand } from './typed-commands.ts';
 
@@ -277,6 +277,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
       this.#past = { seq, world: replay(this.#run, { events: this.#skippedEvents + position + 1 }) };
     }
     return this.#past.world.fork();
+  }
+
+  /** Replays the run until just before a time, without its inputs from then on. */
+  worldBefore(time: number): SwarmWorld {
+    return replayBefore(this.#run, time);
   }
 
   /** Replays the run with modified inputs, until `test` is true or the end time of this run is reached. */

@@ -39,6 +39,14 @@ export function replayUntil(run: ReplayableRun, time: number): SwarmWorld {
   return world;
 }
 
+/** Replays `run` until just before a virtual time, without the inputs that were scheduled for then or later. */
+export function replayBefore(run: ReplayableRun, time: number): SwarmWorld {
+  const world = startingPointOf(run)();
+  for (const entry of run.journal.slice(world.journal.length)) if (entry.at < time) world.repeat(entry);
+  world.runUntil(time - 1);
+  return world;
+}
+
 /** Feeds a world the run's remaining inputs until it has handled `end` events. */
 function feedInputs(world: SwarmWorld, { journal }: ReplayableRun, end: number): void {
   for (const entry of journal.slice(world.journal.length)) {

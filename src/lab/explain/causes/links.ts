@@ -114,7 +114,7 @@ function timerText({ body, to }: Event): readonly [actor: string, sentence: Mess
 }
 
 /** A fault as a clause. A partition that isolates one machine names only that machine. */
-function faultSummary(fault: Fault): Message {
+export function faultSummary(fault: Fault): Message {
   if (fault.kind !== 'partition') return msg('fault', fault);
   const alone = fault.groups.find((group) => group.length === 1);
   if (alone !== undefined && fault.groups.length === 2) return msg('isolated', list(alone));

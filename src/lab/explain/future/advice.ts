@@ -2,8 +2,9 @@
 
 import { managersPort } from '../../../simulation/cluster/ports.ts';
 import type { NodeCommand, SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
-import { second } from '../../../simulation/model/duration.ts';
+import { minute, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
+import { isJob } from '../../../simulation/model/job.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { NodeSpec, ServiceSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
@@ -189,6 +190,34 @@ export function forceUpdateAdvice(record: RunRecord, service: Service): Advice |
     { text: msg('forceUpdate'), command: `docker service update --force ${service.spec.name}` },
     service,
   );
+}
+
+/**
+ * Suggests `--force` for a slot that its restart policy leaves empty, if the new task then keeps running.
+ * @param repair what may have to be done first
+ */
+export function refillAdvice(record: RunRecord, task: Task, repair?: Advice): readonly Fix[] | undefined {
+  const service = record.state()?.get('service', task.serviceId);
+  const force = service && !isJob(service.spec.mode) ? forceUpdateAdvice(record, service) : undefined;
+  if (force === undefined) return undefined;
+  const works = (advice: Advice) => verifiedAdvice(record, [advice], staysInSlot(task));
+  return (
+    works(force) ??
+    (repair && works({ ...force, inputs: [...repair.inputs, ...force.inputs] }) && [repair.fix, force.fix])
+  );
+}
+
+/** Success condition: one task has been running in this task's slot for a minute. */
+function staysInSlot(task: Task): (world: SwarmWorld) => boolean {
+  const starts = new WeakMap<SwarmWorld, { readonly id: string; readonly at: number }>();
+  return (world) => {
+    const running = runningTasks(world, task.serviceId).find((each) => isSameSlot(each, task));
+    if (running === undefined) return false;
+    const start = starts.get(world);
+    if (start?.id === running.id) return world.now - start.at >= minute;
+    starts.set(world, { id: running.id, at: world.now });
+    return false;
+  };
 }
 
 export function changeNode(

@@ -29,13 +29,17 @@ export interface NetworkFault {
   /** The description of `undo`. */
   readonly youCan: readonly Fix[];
   readonly rule: CitedRule;
+  readonly blocksGossip: boolean;
 }
 
 const gossipPort = '7946';
 const gossipPorts = ['7946/udp', '7946/tcp'];
 
-/** All faults that may keep requests from reaching containers, newest first. */
-export function activeNetworkFaults(record: RunRecord): readonly NetworkFault[] {
+/**
+ * All faults that may keep requests from reaching containers, newest first.
+ * @param isLookup only those that may keep a name from resolving. Names travel by gossip alone.
+ */
+function activeNetworkFaults(record: RunRecord, isLookup = false): readonly NetworkFault[] {
   const found = new Map<string, NetworkFault>();
   const closings = new Map<string, Map<string, Event>>();
   for (const event of record.events.toReversed()) {
@@ -60,7 +64,10 @@ export function activeNetworkFaults(record: RunRecord): readonly NetworkFault[] 
   );
   // Nor does opening one port if gossip and overlay traffic are both blocked.
   const ports = [...closings].map(([port, hosts]) => closedPort(port, hosts));
-  return [...found.values(), ...everywhere, ...together(ports)].filter(({ undo }) => undo.length > 0);
+  if (isLookup) ports.sort((a, b) => Number(b.blocksGossip) - Number(a.blocksGossip));
+  return [...found.values(), ...everywhere, ...together(ports)].filter(
+    ({ undo, blocksGossip }) => undo.length > 0 && (blocksGossip || !isLookup),
+  );
 }
 
 /** Several faults as one; none if there are fewer than two. */
@@ -103,6 +110,7 @@ function closedPort(port: string, closings: ReadonlyMap<string, Event>): Network
       ),
     ),
     youCan: [{ text: msg('openPort', port, list(hosts)) }],
+    blocksGossip: isGossip,
     rule: isGossip
       ? {
           text: msg('ruleGossipPort'),
@@ -121,6 +129,7 @@ function lowMtu(cause: Event, hosts: readonly string[], mtu: number): NetworkFau
   const settings = { mtu: defaultMtu };
   return {
     causes: [cause],
+    blocksGossip: false,
     text: msg('largeResponsesLost', mtu - vxlanOverhead, list(hosts, 3)),
     undo:
       mtu < defaultMtu ? [{ kind: 'fault', fault: { kind: 'link', from: hosts, to: hosts, settings } }] : [],
@@ -163,7 +172,7 @@ const windowCount = 6;
 const recoveryTime = minute;
 const requestTimeout = 5 * second;
 /** Test requests are numbered from here, above any real request stream. */
-const firstStream = Number.MAX_SAFE_INTEGER - 1_000;
+export const firstTestStream = Number.MAX_SAFE_INTEGER - 1_000;
 
 interface ProbeOptions {
   /** Inputs to inject one minute before the requests. */
@@ -186,7 +195,7 @@ export function sendTestRequests(
   let [failed, errors, ended] = [0, 0, 0];
   copy.watch({
     note: (_host, note) => {
-      if (note.kind !== 'request.ended' || note.stream < firstStream) return;
+      if (note.kind !== 'request.ended' || note.stream < firstTestStream) return;
       ended += 1;
       if (note.ending.kind !== 'response') {
         failed += 1;
@@ -211,9 +220,9 @@ export function sendTestRequests(
     });
   for (const input of undo) copy.inject(input);
   // Nodes start monitoring each other only after the first request.
-  send(firstStream - sources.length, 1);
+  send(firstTestStream - sources.length, 1);
   copy.runUntil(copy.now + recoveryTime);
-  send(firstStream, count);
+  send(firstTestStream, count);
   const end = copy.now + 2 * requestTimeout + count * every;
   while (ended < sources.length * count && copy.step(end)) {}
   return { failed, errors, reached };
@@ -223,14 +232,16 @@ export function sendTestRequests(
  * Finds the fault whose removal lets more requests succeed or reach more tasks.
  * @param tasks how many tasks share the requests
  * @param world the world to try it in
+ * @param isLookup whether the requests have failed on name resolution
  */
 export function diagnoseNetworkFault(
   record: RunRecord,
   sources: readonly RequestSource[],
   tasks: number,
   world = record.world,
+  isLookup = false,
 ): NetworkFault | undefined {
-  const all = activeNetworkFaults(record);
+  const all = activeNetworkFaults(record, isLookup);
   if (all.length === 0 || sources.length === 0) return undefined;
   const perWindow = 2 * Math.min(Math.max(1, tasks), maxTasks);
   const every = Math.floor(sampleWindow / perWindow);

@@ -23,6 +23,8 @@ export interface Request extends RequestSource {
     | { readonly kind: Exclude<RequestOutcome['kind'], 'response'> | 'unreachable' };
   /** Microseconds that it took; undefined if its client has not seen it end. */
   readonly time: number | undefined;
+  /** Microseconds that its client waits; absent for a command in a container. */
+  readonly timeout?: number;
   /** The links from the user's command to the request. */
   readonly origin: () => readonly Step[];
   /** Set if it shares a connection with the other requests of this stream. */
@@ -63,6 +65,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
         time,
         host,
         target: command.target,
+        timeout: command.timeout,
         origin,
         ...(command.keepAlive && { keptStream: stream }),
       },

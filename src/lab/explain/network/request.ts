@@ -20,10 +20,12 @@ import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 import { convergedRule, explainService } from '../services/service.ts';
 import { explainStandalone, findStandalone } from '../tasks/container.ts';
+import { explainAborted } from './aborted.ts';
 import { type BrokenHop, brokenHopOf } from './broken-hop.ts';
 import { nameRule, networkGap, serviceNamed } from './dependencies.ts';
 import { explainErrorResponse } from './error-response.ts';
 import { diagnoseNetworkFault, isSuccess, sendTestRequests } from './network-faults.ts';
+import { explainByPastCauses } from './past-causes.ts';
 import { type Request, requestsOf } from './recorded-requests.ts';
 import { explainHostMode, explainRefusal } from './refusal.ts';
 
@@ -113,6 +115,7 @@ function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
   const service = serviceOf(record, target);
   const found =
     explainRefusal(record, request, outcome) ??
+    explainAborted(record, request, outcome) ??
     explainHostMode(record, request, service, outcome) ??
     explainErrorResponse(record, request, outcome);
   if (found !== undefined) return { ...base, ...found, chain: chainOf([...found.chain, ...base.chain]) };
@@ -138,7 +141,7 @@ function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
     };
   }
   const replayed = worldWithClient(record, request);
-  const fault = diagnoseNetworkFault(record, [request], trials, replayed);
+  const fault = diagnoseNetworkFault(record, [request], trials, replayed, ending.kind === 'unknown');
   if (fault !== undefined) {
     const { causes, text, rule, youCan } = fault;
     return {
@@ -156,6 +159,8 @@ function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
   // A service with nothing wrong does not explain a failed request.
   const why = service && !isAnswered ? explainService(record, service) : undefined;
   if (why === undefined || why.rule?.reference === convergedRule) {
+    const past = explainByPastCauses(record, request, outcome, isAnswered);
+    if (past !== undefined) return { ...base, ...past, chain: chainOf([...past.chain, ...base.chain]) };
     return {
       ...base,
       line: isAnswered
@@ -186,10 +191,13 @@ function explainHop(record: RunRecord, request: Request, broken: BrokenHop, outc
       : undefined;
   const changes = service && hop.problem === 'stale address' ? changesBefore(record, service, request) : [];
   const own = ownLinks(request);
-  const causes = why?.chain ?? fault?.causes.map((cause) => rootLink(record, cause)) ?? changes;
+  const past = why || fault ? undefined : explainByPastCauses(record, request, outcome, false);
+  const causes = why?.chain ??
+    fault?.causes.map((cause) => rootLink(record, cause)) ?? [...(past?.chain ?? []), ...changes];
   return {
     ...(why ?? (fault && { rule: fault.rule, youCan: fault.youCan })),
     ...(rule && { rule }),
+    ...(past?.ifOnly && { ifOnly: past.ifOnly }),
     subject: 'request',
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
     chain: chainOf([...causes, ...own.slice(0, -1), ...links, ...own.slice(-1)]),

@@ -12,6 +12,7 @@ import type { RunningContainer } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, runningContainers } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
+import { specLinks } from '../causes/origins.ts';
 import type { Diagnosis, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService, restoreAdvice, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
@@ -22,6 +23,7 @@ import { fitLine, list, quantity, repeats } from '../phrases.ts';
 import { explainGlobalService } from '../placement/global-service.ts';
 import { explainLeader } from '../raft/election.ts';
 import { type Change, type RunRecord, stateOf } from '../record.ts';
+import { explainRevived } from '../tasks/revived.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-history.ts';
 import { explainTask, findTask, isWantedTask } from '../tasks/task.ts';
@@ -81,7 +83,7 @@ export function explainService(record: RunRecord, service: Service): Diagnosis {
     running.some((other) => other.id < task.id && isSameSlot(other, task)),
   );
   if (duplicate !== undefined && !isUpdating(record, service))
-    return explainDuplicateSlot(record, service, duplicate, running.length, count);
+    return explainDuplicateSlot(record, service, duplicate, running, count);
   if (wanted === 0) return explainNoTasks(record, service, summary);
   if (tasks.length < wanted || (tasks.length > wanted && duplicate === undefined))
     return explainNotReconciled(record, service, summary, wanted - tasks.length);
@@ -107,6 +109,9 @@ function explainLeftover(
   { task, machine }: RunningContainer,
 ): Diagnosis {
   const slot = record.taskName(task);
+  const revived = explainRevived(record, task);
+  if (revived !== undefined)
+    return { ...revived, subject: name, line: msg('because', summary, msg('oldContainerRevived', slot)) };
   const outage = currentOutage(record, machine);
   const stop = findTask(record, task.id).find(
     ({ event }) => event.action === 'remove' || event.after.desiredState > TaskState.Running,
@@ -292,20 +297,43 @@ export function explainRemoved(record: RunRecord, name: string): Diagnosis | und
   };
 }
 
+function isPaused({ updateStatus }: Service): boolean {
+  return updateStatus?.state === 'paused' || updateStatus?.state === 'rollback_paused';
+}
+
+/** The command that gave a created task its spec. */
+function specLinksOf(record: RunRecord, { event }: Change<'task'>): readonly Step[] {
+  return event.action === 'remove' ? [] : specLinks(record, event.after).slice(0, 1);
+}
+
 /**
- * A start-first update ended silently and left two tasks in a slot. Nothing reconciles that until the next
+ * A start-first update paused or ended silently, and left several tasks in a slot. Nothing reconciles that until the next
  * update.
  */
 function explainDuplicateSlot(
   record: RunRecord,
   service: Service,
   duplicate: Task,
-  running: number,
+  running: readonly Task[],
   containers: number,
 ): Diagnosis {
   const { name } = service.spec;
   const slotName = record.taskName(duplicate);
-  const created = findTask(record, duplicate.id)[0];
+  const creations = running
+    .filter((task) => isSameSlot(task, duplicate))
+    .flatMap(({ id }) => findTask(record, id).slice(0, 1))
+    .sort((a, b) => a.index - b.index);
+  const pause = record
+    .changesOf('service')
+    .findLast(
+      ({ event, index }) =>
+        event.id === service.id &&
+        index > (creations[0]?.index ?? 0) &&
+        event.action === 'update' &&
+        isPaused(event.after) &&
+        !isPaused(event.before),
+    );
+  const cause = pause ?? creations.at(-1);
   const label = changeService(
     record,
     { text: msg('updateService'), command: `docker service update --label-add trim=1 ${name}` },
@@ -316,12 +344,22 @@ function explainDuplicateSlot(
     label &&
     verifiedAdvice(record, [label], (world) => {
       const tasks = stateOf(world)?.tasksOfService(service.id) ?? [];
-      return tasks.filter(({ desiredState }) => desiredState <= TaskState.Running).length < running;
+      return tasks.filter(({ desiredState }) => desiredState <= TaskState.Running).length < running.length;
     });
   return {
     subject: name,
-    line: msg('duplicateSlot', name, quantity(containers, 'task'), slotName),
-    chain: chainOf(created === undefined ? [] : causesOf(record, created)),
+    line: msg(
+      'duplicateSlot',
+      name,
+      quantity(containers, 'task'),
+      slotName,
+      creations.length,
+      pause !== undefined,
+    ),
+    chain: chainOf([
+      ...(pause === undefined ? [] : creations.slice(1).flatMap((each) => specLinksOf(record, each))),
+      ...(cause === undefined ? [] : causesOf(record, cause)),
+    ]),
     rule: {
       text: msg('ruleDuplicateSlot'),
       tag: 'src',

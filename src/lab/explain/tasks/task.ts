@@ -12,6 +12,7 @@ import { chainOf } from '../explanation.ts';
 import {
   createDirectory,
   failedUpdateAdvice,
+  refillAdvice,
   restoreAdvice,
   runsInSlot,
   verifiedAdvice,
@@ -23,6 +24,7 @@ import { explainPlaced } from '../placement/placement.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { explainLostTask } from './forgotten-tasks.ts';
 import { explainLateJoin } from './late-join.ts';
+import { explainRevived } from './revived.ts';
 import {
   exitsText,
   explainCrashLoop,
@@ -78,6 +80,7 @@ export function explainTask(record: RunRecord, changes: readonly Change<'task'>[
   const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
   return (
     (last.event.action === 'remove' ? undefined : explainLostTask(record, task, last.seq)) ??
+    explainRevived(record, task) ??
     explainDuplicateContainers(record, task) ??
     explainRemovedSlot(record, task) ??
     explainByState(record, task, changes, last)
@@ -197,9 +200,9 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diag
     /local volume: mount (.*?):.*no such file or directory$/.exec(err) ??
     [];
   const mkdir = path === undefined ? undefined : createDirectory(record.nodeName(task.nodeId), path);
-  const advice = mkdir
-    ? verifiedAdvice(record, [mkdir], runsInSlot(record, task))
-    : failedUpdateAdvice(record, task);
+  const advice =
+    (mkdir ? verifiedAdvice(record, [mkdir], runsInSlot(record, task)) : failedUpdateAdvice(record, task)) ??
+    (isExhausted || (isLatest && isForbiddenToRestart(task)) ? refillAdvice(record, task, mkdir) : undefined);
   return {
     subject: name,
     line: isExhausted
@@ -225,9 +228,14 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diag
       tag: 'src',
       reference: isExhausted ? 'R-O111' : task.desiredState === TaskState.Ready ? 'R-O113' : 'R-O115',
     },
-    ifQuiet: isExhausted ? msg('untilServiceUpdate') : whyNothingFollows(task),
+    ifQuiet: isExhausted ? msg('untilTaskReplaced') : whyNothingFollows(task),
     ...(advice !== undefined && { youCan: advice }),
   };
+}
+
+function isForbiddenToRestart({ spec: { restart }, status }: Task): boolean {
+  const condition = restart?.condition;
+  return condition === 'none' || (condition === 'on-failure' && status.state === TaskState.Complete);
 }
 
 function whyNothingFollows(task: Task): Message | undefined {
@@ -239,10 +247,7 @@ function whyNothingFollows(task: Task): Message | undefined {
   if (jobIteration !== undefined && status.state === TaskState.Complete) {
     return msg('jobTaskDone');
   }
-  const condition = restart?.condition ?? 'any';
-  if (condition === 'none' || (condition === 'on-failure' && status.state === TaskState.Complete)) {
-    return msg('restartCondition', condition);
-  }
+  if (isForbiddenToRestart(task)) return msg('restartCondition', restart?.condition ?? 'any');
   return isWantedTask(task) ? undefined : msg('keptInHistory');
 }
 

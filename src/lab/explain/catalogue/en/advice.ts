@@ -28,4 +28,5 @@ export const advice = {
   sendKeepalives: (minutes: number) =>
     `Send data on the connection every ${minutes} minutes, for example with TCP keepalive.`,
   raiseMtu: (bytes: number, hosts: string) => `Allow packets of ${bytes} bytes between ${hosts}.`,
+  stopContainer: () => 'Stop the container',
 };

@@ -96,4 +96,14 @@ export const network = {
     `The agent of ${node} has set up ${network}, because ${task} needs it.`,
   ruleNetworkOnDemand: () =>
     'A node has an overlay network only while a container there uses it. Every node has the ingress network.',
+  causedBy: (outcome: string, isFault: boolean, what: string, isOver: boolean) =>
+    `${outcome} because of a ${isFault ? 'fault' : 'command'} (${what})${isOver ? '; it would succeed now' : ''}.`,
+  succeedsWithout: (times: string) => `Without what was done at ${times}, the request succeeds in a replay.`,
+  requestCutOff: (reason: string) => `The request was aborted: ${reason}.`,
+  daemonSignals: (host: string, name: string) => `The daemon of ${host} sends ${name} its stop signal.`,
+  killedAfterGrace: (name: string, grace: string) => `${name} is killed after its grace period of ${grace}`,
+  exitsAfterSignal: (name: string, time: string) =>
+    `${name} exits ${time} into its grace period, before it has responded`,
+  ruleGracePeriod: () =>
+    'A container gets SIGTERM, and SIGKILL after its stop grace period. Docker does not wait for open requests.',
 };

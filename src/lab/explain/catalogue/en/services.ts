@@ -73,8 +73,9 @@ export const services = {
     'The orchestrator compares the desired state with the actual state after every change.',
   serviceGone: (service: string, time: string) => `${service} no longer exists: it was removed at ${time}.`,
   containersStopped: () => 'Nothing. Its containers are stopped.',
-  duplicateSlot: (service: string, tasks: string, slot: string) =>
-    `${service} runs ${tasks}, because ${slot} runs twice and nothing removes the extra task.`,
+  duplicateSlot: (service: string, tasks: string, slot: string, copies: number, isPaused: boolean) =>
+    `${service} runs ${tasks}, because ${slot} runs ${copies === 2 ? 'twice' : `${copies} times`}${isPaused ? ': an update paused before stopping the old task' : ` and nothing removes the extra ${copies === 2 ? 'task' : 'tasks'}`}.`,
+  oldContainerRevived: (task: string) => `the old ${task} was started again, outside the swarm's control`,
   ruleDuplicateSlot: () => 'The next update reduces a slot with several running tasks to one.',
   lastTaskStopped: (node: string, task: string, service: string) =>
     `The agent of ${node} has stopped the old ${task}: no task of ${service} runs.`,

@@ -61,4 +61,9 @@ export const tasks = {
     `The agent of ${node} gets a list of tasks without ${task}, and stops its container.`,
   ruleCompleteList: () =>
     'When an agent reconnects, it gets the complete list of its tasks and stops all others.',
+  runsOutsideSwarm: (task: string, command: string) =>
+    `${task} has ended, but after ${command} its container runs outside the swarm's control.`,
+  endedTaskIsIgnored: () => 'Nothing: the swarm does not stop the container of a task that has ended.',
+  untilTaskReplaced: () =>
+    'Nothing, until an update replaces the task. Deploying the same definition again does not.',
 };

@@ -30,4 +30,5 @@ export const advice: typeof english = {
   lengthenMonitor: () => '把 --update-monitor 设为大于任务失败所需的时间。',
   sendKeepalives: (minutes) => zh`每 ${minutes} 分钟在连接上发送数据，例如使用 TCP keepalive。`,
   raiseMtu: (bytes, hosts) => zh`让 ${bytes} 字节的数据包能在 ${hosts} 之间通过。`,
+  stopContainer: () => '停止容器',
 };

@@ -80,4 +80,12 @@ export const network: typeof english = {
   networkSetUpFor: (node, network, task) => zh`${node} 的 agent 建立了 ${network}，因为 ${task} 需要它。`,
   ruleNetworkOnDemand: () =>
     '只有本机的容器用到某个 overlay 网络时，节点才会建立它。ingress 网络则每个节点都有。',
+  causedBy: (outcome, isFault, what, isOver) =>
+    zh`${outcome}，起因是${isFault ? '一次故障' : '一条命令'}（${what}）${isOver ? '；现在发送就会成功' : ''}。`,
+  succeedsWithout: (times) => zh`去掉 ${times} 的操作后重放，请求会成功。`,
+  requestCutOff: (reason) => zh`请求中断：${reason}。`,
+  daemonSignals: (host, name) => zh`${host} 的 Docker 引擎向 ${name} 发送停止信号。`,
+  killedAfterGrace: (name, grace) => zh`${name} 在 ${grace}的宽限期过后被杀死`,
+  exitsAfterSignal: (name, time) => zh`${name} 在宽限期开始 ${time}后退出，还没有作出响应`,
+  ruleGracePeriod: () => '容器先收到 SIGTERM，停止宽限期过后收到 SIGKILL。Docker 不会等待未完成的请求。',
 };

@@ -64,8 +64,9 @@ export const services: typeof english = {
   ruleReconcile: () => '每次发生变化时，编排器都会比较期望状态与实际状态。',
   serviceGone: (service, time) => zh`${service} 已不存在：它在 ${time} 被移除。`,
   containersStopped: () => '不会再有变化。它的容器会停止。',
-  duplicateSlot: (service, tasks, slot) =>
-    zh`${service} 运行着 ${tasks}，因为 ${slot} 有两份，而没有谁来删掉多余的。`,
+  duplicateSlot: (service, tasks, slot, copies, isPaused) =>
+    zh`${service} 运行着 ${tasks}，因为 ${slot} 有 ${copies} 份${isPaused ? '：更新在停止旧任务之前暂停了' : '，而没有谁来删掉多余的'}。`,
+  oldContainerRevived: (task) => zh`旧的 ${task} 被重新启动，已不受集群控制`,
   ruleDuplicateSlot: () => '槽位中有多个应当运行的任务时，下一次更新会把它们减到一个。',
   lastTaskStopped: (node, task, service) =>
     zh`${node} 的 agent 停止了旧的 ${task}：此时 ${service} 没有任何任务在运行。`,

@@ -50,4 +50,8 @@ export const tasks: typeof english = {
     zh`管理节点现在的状态里没有 ${task}${isRunning ? '，但它的容器还在运行' : ''}。`,
   stopsUnlistedTask: (node, task) => zh`${node} 的 agent 收到的任务列表里没有 ${task}，于是停止它的容器。`,
   ruleCompleteList: () => 'agent 重新连接时会收到完整的任务列表，并停止不在其中的任务。',
+  runsOutsideSwarm: (task, command) =>
+    zh`${task} 已结束，但执行 ${command} 之后，它的容器在集群控制之外运行。`,
+  endedTaskIsIgnored: () => '不会再有变化：集群不会停止已结束任务的容器。',
+  untilTaskReplaced: () => '在更新替换这个任务之前，不会再有变化。再次部署相同的定义不会替换它。',
 };

@@ -1,0 +1,62 @@
+// Explains a request that was cut off because its container was stopped while it worked on the response.
+
+import { TaskState } from '../../../simulation/model/state.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { causesOf } from '../causes/causes.ts';
+import { linkAt, rootLink } from '../causes/links.ts';
+import { originLinks } from '../causes/origins.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { duration, fitLine } from '../phrases.ts';
+import { containerOf, type Event, type RunRecord } from '../record.ts';
+import type { Request } from './recorded-requests.ts';
+
+/**
+ * Undefined unless the end of a container has closed the connection.
+ * @param outcome the start of the line
+ */
+export function explainAborted(
+  record: RunRecord,
+  { ended, ending }: Request,
+  outcome: Message,
+): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+  if (ending.kind !== 'closed') return undefined;
+  let exit = record.eventOf(ended.seq);
+  while (exit.kind === 'message' && exit.cause > 0) exit = record.eventOf(exit.cause);
+  const { body, to: host } = exit;
+  if (!('taskId' in body)) return undefined;
+  if (body.kind !== 'agent.container' || !['stopped', 'killed', 'quit'].includes(body.what))
+    return { line: msg('sentence', outcome), chain: originLinks(record, exit) };
+  const name = record.taskNameOf(body.taskId);
+  const signalled = record.eventOf(exit.cause);
+  const { stopping } = containerOf(record.worldAfter(signalled.seq), host, body.taskId) ?? {};
+  const isKilled = body.what === 'killed' || (body.what === 'stopped' && stopping?.killed === true);
+  const time = duration(exit.at - signalled.at);
+  const reason = msg(isKilled ? 'killedAfterGrace' : 'exitsAfterSignal', name, time);
+  return {
+    line: fitLine(msg('requestCutOff', reason), msg('sentence', outcome)),
+    chain: [
+      ...stopLinks(record, body.taskId, signalled),
+      linkAt(signalled, 'daemon', msg('daemonSignals', host, name)),
+      linkAt(exit, name, msg('sentence', reason)),
+    ],
+    rule: { text: msg('ruleGracePeriod'), tag: 'src', reference: 'R-O7' },
+  };
+}
+
+/** Why a container got its stop signal. */
+function stopLinks(record: RunRecord, taskId: string, signalled: Event): readonly Step[] {
+  if (signalled.kind === 'command') return [rootLink(record, signalled)];
+  const request = record
+    .changesOf('task')
+    .find(
+      ({ event }) =>
+        event.id === taskId && (event.action === 'remove' || event.after.desiredState > TaskState.Running),
+    );
+  if (request !== undefined && record.isBefore(request.seq, signalled.seq)) return causesOf(record, request);
+  // The agent stops an unhealthy container by itself.
+  const probe = record.lastEvent(
+    signalled.seq,
+    ({ body }) => body.kind === 'agent.container' && body.taskId === taskId && body.what.startsWith('probe'),
+  );
+  return originLinks(record, probe ?? signalled);
+}

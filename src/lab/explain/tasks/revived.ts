@@ -1,0 +1,51 @@
+// Explains the container of an ended task that a user has started again, which the swarm no longer controls.
+
+import type { Task } from '../../../simulation/model/objects.ts';
+import { isTerminal } from '../../../simulation/model/state.ts';
+import { runsOn } from '../../observe/running.ts';
+import { msg } from '../catalogue/message.ts';
+import { isContainerRunning } from '../causes/availability.ts';
+import { causesOf } from '../causes/causes.ts';
+import { rootLink } from '../causes/links.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { verifiedAdvice } from '../future/advice.ts';
+import { containerOf, type RunRecord } from '../record.ts';
+
+/** Undefined unless the task has ended, and its container runs after `docker restart` or `docker start`. */
+export function explainRevived(record: RunRecord, task: Task): Diagnosis | undefined {
+  const ended = record
+    .changesOf('task')
+    .find(
+      ({ event }) =>
+        event.id === task.id && event.action !== 'remove' && isTerminal(event.after.status.state),
+    );
+  if (ended === undefined || !isContainerRunning(record, task)) return undefined;
+  const start = record.lastEvent(
+    record.last.seq,
+    ({ body }) =>
+      (body.kind === 'node.start-container' || (body.kind === 'node.stop' && body.restart === true)) &&
+      body.taskId === task.id,
+  );
+  const [name, host] = [record.taskName(task), record.nodeName(task.nodeId)];
+  const container = containerOf(record.world, host, task.id);
+  if (start === undefined || container === undefined) return undefined;
+  const youCan = verifiedAdvice(
+    record,
+    [
+      {
+        fix: { text: msg('stopContainer'), command: `docker stop ${container.id.slice(0, 12)}`, host },
+        inputs: [{ kind: 'command', host, body: { kind: 'node.stop', taskId: task.id } }],
+      },
+    ],
+    (world) => !runsOn(world, host, task.id),
+  );
+  const command = start.body.kind === 'node.stop' ? 'docker restart' : 'docker start';
+  return {
+    subject: name,
+    line: msg('runsOutsideSwarm', name, command),
+    chain: chainOf([...causesOf(record, ended), rootLink(record, start)]),
+    ifQuiet: msg('endedTaskIsIgnored'),
+    ...(youCan && { youCan }),
+  };
+}
