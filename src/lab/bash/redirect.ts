@@ -62,7 +62,7 @@ export function* redirect(shell: Shell, redirection: Redirection): Fiber<string 
       const what = `here-document at line ${shell.line} delimited by end-of-file (wanted \`${target.delimiter}')`;
       yield* shell.write(2, `${shell.name}: line ${last}: warning: ${what}\n`);
     }
-    descriptors.set(targetFd, new TextInput(target.stripTabs ? text.replace(/^\t+/gm, '') : text));
+    descriptors.set(targetFd, new TextInput(text));
     return undefined;
   }
   if (operator === '<<<') {

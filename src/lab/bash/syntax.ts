@@ -3,6 +3,7 @@
 
 import { parse, type ScriptNode, type StatementNode, serialize, type WordNode } from 'just-bash';
 import { restoreArrays, withArrayMarks, withoutArrayMarks } from './array-arguments.ts';
+import { correctHeredocs, expandableParts } from './here-documents.ts';
 import { correctLines } from './line-numbers.ts';
 
 export type { ScriptNode, StatementNode, WordNode };
@@ -35,7 +36,13 @@ export class ShellSyntaxError extends Error {
 /** @throws ShellSyntaxError */
 export function parseBash(text: string): ScriptNode {
   // Normalise Windows line endings.
-  const original = text.replaceAll('\r\n', '\n');
+  const source = text.replaceAll('\r\n', '\n');
+  const script = parseSource(source);
+  if (source.includes('<<')) correctHeredocs(script, source, parseSource, parseExpandableText);
+  return script;
+}
+
+function parseSource(original: string): ScriptNode {
   let source = withArrayMarks(original);
   const hasArrays = source !== original;
   // The parser loops forever on such a word, which is invalid in bash too.
@@ -173,15 +180,7 @@ const parsedTexts = new Map<string, WordNode>();
 export function parseExpandableText(text: string): WordNode {
   const known = parsedTexts.get(text);
   if (known !== undefined) return known;
-  const [statement] = parse(`: <<__text__\n${text}\n__text__`).statements;
-  const [command] = statement?.pipelines[0]?.commands ?? [];
-  const target = command?.type === 'SimpleCommand' ? command.redirections[0]?.target : undefined;
-  if (target?.type !== 'HereDoc') throw new ShellSyntaxError('bad substitution', 1, false);
-  const parts = [...target.content.parts];
-  const last = parts.pop();
-  // Drop the newline before the here-document's delimiter.
-  if (last?.type === 'Literal') parts.push({ ...last, value: last.value.replace(/\n$/, '') });
-  const word: WordNode = { type: 'Word', parts };
+  const word: WordNode = { type: 'Word', parts: expandableParts(text, parseIfValid) };
   if (parsedTexts.size > maxParsedTexts) parsedTexts.clear();
   parsedTexts.set(text, word);
   return word;

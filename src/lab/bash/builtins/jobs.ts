@@ -70,7 +70,7 @@ export function* kill(shell: Shell, args: readonly string[]): Fiber<number> {
     if (service !== undefined) {
       if (isSignal(signal)) status ||= yield* runWords(shell, ['pkill', `-${signal}`, service], true);
     } else if (proc === undefined || (proc.status !== undefined && proc !== shell.proc)) {
-      yield* shell.printError(`kill: (${word}) - No such proc`);
+      yield* shell.printError(`kill: (${word}) - No such process`);
       status = 1;
     } else if (isSignal(signal)) proc.kill(signal);
   }
