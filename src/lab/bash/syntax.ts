@@ -5,6 +5,7 @@ import { parse, type ScriptNode, type StatementNode, serialize, type WordNode } 
 import { restoreArrays, withArrayMarks, withoutArrayMarks } from './array-arguments.ts';
 import { correctHeredocs, expandableParts } from './here-documents.ts';
 import { correctLines } from './line-numbers.ts';
+import { correctWords, quoteGuard } from './words.ts';
 
 export type { ScriptNode, StatementNode, WordNode };
 export type PipelineNode = StatementNode['pipelines'][number];
@@ -47,15 +48,17 @@ function parseSource(original: string): ScriptNode {
   const hasArrays = source !== original;
   // The parser loops forever on such a word, which is invalid in bash too.
   if (/\}\S*\$\{\[/.test(source)) throw new ShellSyntaxError('bad substitution', 1, false);
-  const guarded = source.includes(braceGuard) ? source : source.replace(beforeBraces, braceGuard);
+  const guarded = source.match(guards)
+    ? source
+    : source.replace(beforeBraces, braceGuard).replace(/\$'/g, (start) => start + quoteGuard);
   const isGuarded = guarded !== source;
-  const unmarked = (each: string): string =>
-    withoutArrayMarks(isGuarded ? each.replaceAll(braceGuard, '') : each);
+  const unmarked = (each: string): string => withoutArrayMarks(isGuarded ? each.replace(guards, '') : each);
   source = guarded;
   for (;;) {
     try {
       const script = parse(source);
       correctLines(script, source);
+      if (/\$'|=~|\[.*\\/.test(source)) correctWords(script);
       if (hasArrays) restoreArrays(script, original, parseIfValid);
       if (hasArrays || isGuarded) changeStrings(script, unmarked);
       return script;
@@ -85,6 +88,7 @@ function parseIfValid(text: string): ScriptNode | undefined {
  * which is taken out of the tree again, also where it was in a string and no word.
  */
 const braceGuard = '\ufdd0';
+const guards = new RegExp(`[${braceGuard}${quoteGuard}]`, 'g');
 const beforeBraces = /(?<=^|[\s;&|(<>`])(?=\{(?!\\\n)[^\s;&|<>]{0,200}[\\"'$`])/g;
 
 function changeStrings(node: object, change: (text: string) => string): void {
@@ -120,12 +124,14 @@ function withoutLoneGroup(source: string, message: string): string | undefined {
 }
 
 /**
- * Inserts `''` before a word such as `a=1` after `for x in` or `case`, which the parser takes for an assignment;
+ * Inserts `''` before a word such as `a=1` after `for x in`, `case` or `<<<`, which the parser takes for an assignment;
  * undefined for any other error.
  */
 function withoutFalseAssignment(source: string, message: string): string | undefined {
   const [, row, column] =
-    /error at (\d+):(\d+): Expected (?:DO, got ASSIGNMENT_WORD|word after 'case')/.exec(message) ?? [];
+    /error at (\d+):(\d+): Expected (?:DO, got ASSIGNMENT_WORD|word after 'case'|redirection target)/.exec(
+      message,
+    ) ?? [];
   const lines = source.split('\n');
   const line = lines[Number(row) - 1];
   const at = Number(column) - 1;
