@@ -124,9 +124,7 @@ function disruptionName(
       return fault.host === host ? msg('thePause') : undefined;
     case 'cut':
     case 'partition':
-      return linksOf(fault, host).length > 0
-        ? msg(fault.kind === 'cut' ? 'theCut' : 'thePartition')
-        : undefined;
+      return cutsOff(record, event, host) ? msg(fault.kind === 'cut' ? 'theCut' : 'thePartition') : undefined;
     case 'close':
       return fault.host === manager && fault.port === managersPort ? msg('theClosing') : undefined;
     case 'firewall':
@@ -134,6 +132,22 @@ function disruptionName(
     default:
       return undefined;
   }
+}
+
+/** Whether a cut matters to the swarm's view of `host`. That another worker is cut off from it does not. */
+function cutsOff(record: RunRecord, { body, seq }: Event, host: string): boolean {
+  const links = linksOf(body, host);
+  if (links.length === 0) return false;
+  const isWorker = (name: string) => record.nodeBefore(record.nodeId(name) ?? '', seq)?.role === 'worker';
+  return (
+    record.hits.get(seq)?.includes(host) === true ||
+    record.world
+      .hostNames()
+      .some(
+        (peer) =>
+          peer !== host && linksOf(body, peer).some((link) => links.includes(link)) && !isWorker(peer),
+      )
+  );
 }
 
 /** Whether a firewall keeps `host` from its manager, or a manager from all of its peers. */

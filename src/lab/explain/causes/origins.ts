@@ -84,11 +84,23 @@ export function faultAround(
     const found = lastDisruption(record, host, seq) ?? disruptionSince(record, host, seq, at - faultWindow);
     if (found !== undefined) return found;
   }
-  const event = record.lastEvent(seq, ({ kind, body }) => {
-    if (kind !== 'fault') return false;
-    if (body.kind === 'link') return [...body.from, ...body.to].some((host) => hosts.includes(host));
-    return (body.kind === 'clock' || body.kind === 'slow-disk') && hosts.includes(body.host);
-  });
+  const isOnLink = ({ kind, body }: Event): boolean =>
+    kind === 'fault' &&
+    body.kind === 'link' &&
+    [...body.from, ...body.to].some((host) => hosts.includes(host));
+  const link = record.lastEvent(seq, isOnLink);
+  // Heavy loss silences a machine, whatever has happened to a clock or a disk since.
+  const loss = link?.body.kind === 'link' ? link.body.settings.loss : undefined;
+  const event =
+    loss !== undefined && 2 * loss.num >= loss.den
+      ? link
+      : record.lastEvent(seq, (each) => {
+          const { body } = each;
+          return (
+            isOnLink(each) ||
+            ((body.kind === 'clock' || body.kind === 'slow-disk') && hosts.includes(body.host))
+          );
+        });
   return event && { event, link: rootLink(record, event) };
 }
 

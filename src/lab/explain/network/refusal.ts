@@ -10,6 +10,7 @@ import { specLinks } from '../causes/origins.ts';
 import type { Diagnosis, Step } from '../diagnosis.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { type Note, type RunRecord, stateOf } from '../record.ts';
+import { explainByPastCauses } from './past-causes.ts';
 import type { Request } from './recorded-requests.ts';
 
 type Refusal = Extract<Note['note'], { readonly kind: 'container.refused' }>;
@@ -20,9 +21,10 @@ type Refusal = Extract<Note['note'], { readonly kind: 'container.refused' }>;
  */
 export function explainRefusal(
   record: RunRecord,
-  { ended, ending, time = 0 }: Request,
+  request: Request,
   outcome: Message,
 ): Pick<Diagnosis, 'line' | 'chain' | 'rule' | 'next'> | undefined {
+  const { ended, ending, time = 0 } = request;
   if (ending.kind !== 'refused') return undefined;
   const causes = new Set<number>();
   for (
@@ -40,9 +42,11 @@ export function explainRefusal(
   const { note } = refused;
   const name = record.taskNameOf(note.container);
   const reason = msg('notListening', name, note.reason);
+  // The managers may not have known of the stop yet.
+  const past = note.reason === 'stopped' ? explainByPastCauses(record, request, outcome, false) : undefined;
   return {
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
-    chain: reasonLinks(record, refused, note, name),
+    chain: [...(past?.chain ?? []), ...reasonLinks(record, refused, note, name)],
     rule: { text: msg('ruleRunningIsNotListening'), tag: 'src', reference: 'R-O8' },
     next: msg('untilListening', note.reason),
   };

@@ -12,7 +12,7 @@ import { causesOf } from '../causes/causes.ts';
 import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
 import { heartbeatSilence, timerOrigin } from '../causes/origins.ts';
 import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
-import { chainOf } from '../explanation.ts';
+import { chainOf, isUserCause } from '../explanation.ts';
 import {
   forceUpdate,
   isReady,
@@ -259,10 +259,30 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
   return {
     subject: host,
     line: grace ? msg('nodeReady', host, duration(silent), duration(limit)) : msg('nodeRegistered', host),
-    chain: chainOf([...causesOf(record, stateChange), ...(grace ? graceLinks(grace, grace.begun.at) : [])]),
+    chain: chainOf([
+      ...returnLinks(record, stateChange),
+      ...(grace ? graceLinks(grace, grace.begun.at) : []),
+    ]),
     rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
     ifQuiet: msg('nodeRunsTasks', host, quantity(tasks.length, 'task')),
   };
+}
+
+/** The causes of a node's change. If the node is back from being down, they begin with why it was. */
+function returnLinks(record: RunRecord, change: Change<'node'>): readonly Step[] {
+  const { event } = change;
+  const links = causesOf(record, change);
+  if (event.action !== 'update' || event.before.status.state !== 'down') return links;
+  const down = record.lastChange(
+    change,
+    ({ event: earlier }) =>
+      earlier.kind === 'node' &&
+      earlier.id === event.id &&
+      earlier.action === 'update' &&
+      earlier.before.status.state !== 'down',
+  );
+  if (down === undefined) return links;
+  return [...causesOf(record, down).filter(isUserCause), ...links.filter(({ at }) => at > down.at)];
 }
 
 function isMeantToRun({ status, desiredState }: Task): boolean {
@@ -369,7 +389,7 @@ function explainEmpty(
         : msg('nodeEmpty', host, running, wanted),
     chain: chainOf([
       ...(recovery ? [recovery.link] : []),
-      ...causesOf(record, change),
+      ...returnLinks(record, change),
       linkOf('orchestrator', msg('orchestratorCompares', wanted, running, list(names)), { wanted, running }),
       linkOf(
         'scheduler',
