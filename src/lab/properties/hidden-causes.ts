@@ -1,7 +1,7 @@
 // What a violation rests on that neither its condition nor the errors of tasks show.
 
 import { ownerOf } from '../../simulation/agent/container.ts';
-import { bulkSyncTimeout } from '../../simulation/agent/network/bulk-sync.ts';
+import { bulkSyncTimeout, delayOf } from '../../simulation/agent/network/bulk-sync.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { changedIn, type EngineChange } from '../../simulation/model/engine-versions.ts';
@@ -41,12 +41,12 @@ export function hiddenCauses(swarm: Swarm, condition: Condition, since: number):
       ({ task }) =>
         isSubject(task.serviceAnnotations.name) && task.networks.some((each) => each.networkId === networkId),
     );
-  const late = joinRacesSince(swarm, since - bulkSyncTimeout).find(
-    ({ isLost, host, networkId }) => isLost && isUsed(host, networkId),
+  const late = joinRacesSince(swarm, since - 2 * bulkSyncTimeout).find(
+    (race) => race.isLost && race.endsAt >= since && isUsed(race.host, race.networkId),
   );
   if (late !== undefined) {
     const reason = late.cause === 'collision' ? bugText('syncCollision') : 'a race in gossip';
-    causes.add(`${reason} makes ${late.host} wait 30s to join ${late.overlay}`);
+    causes.add(`${reason} makes ${late.host} wait ${delayOf(late) / second}s to join ${late.overlay}`);
   }
   for (const service of store?.list('service') ?? []) {
     const { name: own, task } = service.spec;

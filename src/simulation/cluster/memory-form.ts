@@ -1,4 +1,4 @@
 // Written by `npm run forms`.
 
 /** Hash of the schema of the programs' volatile state. Saved state with another hash is rebuilt (docs/dev/determinism.md). */
-export const memoryForm = '61ca5899aa84';
+export const memoryForm = 'df6380f5149c';

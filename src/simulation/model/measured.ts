@@ -1,5 +1,5 @@
-// What depends on the speed of real machines. All of it was recorded on Docker Engine 28.5.2, on a busy machine with
-// two cores (test/conformance/real-swarm/overlays).
+// What depends on the speed of real machines. All of it was recorded on Docker Engine 28.5.2, on a machine with
+// two cores (test/conformance/real-swarm/overlays): the odds while it was idle, and the times while it was busy.
 
 import type { Ratio } from '../sim/fault.ts';
 import { millisecond, second } from './duration.ts';
@@ -17,6 +17,6 @@ export const containerRemovalTime = 2_250 * millisecond;
 /** How long the name of a restarted engine may take to reach all workers. */
 export const newNameTime = second;
 /** That one of them has not heard it when its sync arrives. The number of workers made little difference. */
-export const unheardNameOdds: Ratio = { num: 15, den: 33 };
+export const unheardNameOdds: Ratio = { num: 6, den: 8 };
 /** That two overlays that a node joins at once have their syncs with a given common peer at the same time. */
-export const syncCollisionOdds: Ratio = { num: 11, den: 159 };
+export const syncCollisionOdds: Ratio = { num: 17, den: 144 };

@@ -59,7 +59,7 @@ export function joinOverlays(context: AgentContext, state: AgentState, local: Lo
     }
     for (const id of join.overlays) {
       const races = racesOf(context, state, id, hasNewName, rivals);
-      const race = races.find(({ isLost }) => isLost) ?? races[0];
+      const race = worstOf(races, rivals.length);
       if (race !== undefined) network.joinRaces = new Map(network.joinRaces).set(id, race);
     }
   }
@@ -69,7 +69,20 @@ export function joinOverlays(context: AgentContext, state: AgentState, local: Lo
 
 /** How much longer a join waits for the reply that it has lost. */
 export function waitFor(race: JoinRace | undefined, now: number): number {
-  return race?.isLost ? Math.max(0, race.at + bulkSyncTimeout - now) : 0;
+  return race === undefined ? 0 : Math.max(0, race.at + delayOf(race) - now);
+}
+
+/** How long a join takes in all. */
+export function delayOf({ isLost, isLostAgain }: JoinRace): number {
+  return isLost ? (isLostAgain ? 2 : 1) * bulkSyncTimeout : 0;
+}
+
+/** Two joins that a third has overwritten give up together, and can collide again at their next peer. */
+function worstOf(races: readonly JoinRace[], rivals: number): JoinRace | undefined {
+  const [first, ...others] = races.filter(({ isLost }) => isLost);
+  if (first === undefined) return races[0];
+  const isLostAgain = rivals > 1 && others.some(({ peer }) => peer !== first.peer);
+  return isLostAgain ? { ...first, isLostAgain } : first;
 }
 
 /** A node joins ingress with the swarm, and not for a task. */

@@ -82,6 +82,8 @@ export interface JoinRace {
   readonly peer: string;
   readonly cause: 'new name' | 'collision';
   readonly isLost: boolean;
+  /** Set if its sync with the next peer is lost too, so that it waits twice. */
+  readonly isLostAgain?: true;
 }
 
 /** A program's call to one of its dependencies, or a proxy's to a backend. */

@@ -26,8 +26,8 @@ export async function runOverlays(print: (line: string) => void, names: readonly
   let failed = 0;
   for (const name of names) {
     const path = join(folder, `${name}.sh`);
-    // The lines that turn on and read the logs of the rig's daemons are left out.
-    writeFileSync(path, read(`${name}.bash`).replace(/^(?:mount |.*\/tmp\/nodes).*$/gm, ''));
+    // The lines about the rig's load and the logs of its daemons are left out.
+    writeFileSync(path, read(`${name}.bash`).replace(/^(?:mount |.*\/tmp\/nodes|.*loadavg).*$/gm, ''));
     let output = '';
     const append = (text: string): void => {
       output += text;
