@@ -404,6 +404,8 @@ program
     1,
   )
   .addOption(propertyOption())
+  .addOption(strictOption())
+  .addOption(failOnOption())
   .option(
     '--back-to-back',
     'in held time, do not let the leader finish its follow-up writes between requests',

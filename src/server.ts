@@ -21,7 +21,10 @@ import { Session } from './lab/session/session.ts';
 import type { ClusterRequest } from './lab/setup/cluster.ts';
 import type { ServedSwarm } from './tools/run/client.ts';
 import { checkSpeed } from './tools/run/client.ts';
+import { caveatChecks, withSettings } from './tools/sweep/caveat-options.ts';
+import type { Caveat } from './tools/sweep/caveats.ts';
 import { judgeSession, type PropertyVerdict as Verdict } from './tools/sweep/judge-session.ts';
+import type { CaveatOptions } from './tools/sweep/review.ts';
 
 export type {
   ClientRequest,
@@ -32,7 +35,7 @@ export type {
 } from './tools/run/client.ts';
 export type { PropertyVerdict as Verdict } from './tools/sweep/judge-session.ts';
 
-interface Settings {
+interface Settings extends CaveatOptions {
   /** Default: `1`. */
   readonly seed?: Seed;
   /** The machines have not joined a swarm. Default: false. */
@@ -62,6 +65,8 @@ export interface Swarm extends ServedSwarm, AsyncDisposable {
    * Closes the ports, and gives each property its verdict. It rejects if one did not hold. A second call does nothing.
    */
   readonly close: () => Promise<readonly Verdict[]>;
+  /** What the verdicts of the last `reset` or `close` rest on, and the run has not shown. */
+  readonly caveats: () => readonly Caveat[];
 }
 
 const checkSettings = options<Settings>({
@@ -71,14 +76,17 @@ const checkSettings = options<Settings>({
   backToBack: boolean,
   properties: list(text),
   state: text,
+  ...caveatChecks,
 });
 
 /** Starts a swarm in this process, with a free port of the loopback interface for each machine. */
 export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
-  const { seed = '1', fresh = false, speed, backToBack, properties = [], state: first, ...machines } = given;
-  const settings = { seed, fresh, speed, backToBack, properties, state: first };
+  const { seed = '1', fresh = false, speed, backToBack, properties = [], state: first, ...rest } = given;
+  const { strict, failOn, accept, ...machines } = rest;
+  const settings = { seed, fresh, speed, backToBack, properties, state: first, strict, failOn, accept };
   rejectMisspelt('startSwarm', machines, Object.keys(settings));
   checkSettings('startSwarm', settings);
+  const caveatOptions = withSettings(settings, undefined);
   const parsed = properties.map((line) => parseProperty(line));
   const { managers = 3, workers = 3 } = machines;
   const setup = { seed: String(seed), cluster: { ...machines, managers, workers }, fresh };
@@ -97,13 +105,24 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
   void server.failure.then((found) => {
     failure = found;
   });
+  let caveats: readonly Caveat[] = [];
+  /** Gives the verdicts now. The returned function returns them, or throws unless they pass. */
+  const judge = (): (() => readonly Verdict[]) => {
+    const result = judgeSession(session, caveatOptions);
+    const failures = session.properties.failures.map(propertyFailureText);
+    caveats = result.caveats;
+    return () => {
+      if (result.passed) return result.verdicts;
+      throw new ScenarioFailure([...failures, ...result.problems.map(({ message }) => message)].join('\n'));
+    };
+  };
   let isClosed = false;
   const close = async (): Promise<readonly Verdict[]> => {
     if (isClosed) return [];
     isClosed = true;
     await server.close();
     if (failure !== undefined) throw failure.error;
-    return judge(session)();
+    return judge()();
   };
   const reset = async (state = first): Promise<readonly Verdict[]> => {
     if (isClosed) throw new ScenarioFailure('the swarm is closed');
@@ -113,7 +132,7 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
       if (!session.properties.isEmpty) openSession(state);
     }
     server.abort(new ScenarioFailure('the swarm was reset'));
-    const outcome = judge(session);
+    const outcome = judge();
     session.properties.clear();
     if (state === undefined) session.reset(setup);
     else session.load(state);
@@ -131,16 +150,7 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
     save: () => session.save(),
     reset,
     close,
+    caveats: () => caveats,
     [Symbol.asyncDispose]: async () => void (await close()),
   });
-}
-
-/** Gives the verdicts now. The returned function returns them, or throws if a property did not hold. */
-function judge(session: Session): () => readonly Verdict[] {
-  const verdicts = judgeSession(session);
-  const problems = session.properties.failures.map(propertyFailureText);
-  return () => {
-    if (verdicts.some(({ verdict }) => verdict !== 'held')) throw new ScenarioFailure(problems.join('\n'));
-    return verdicts;
-  };
 }

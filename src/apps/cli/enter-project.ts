@@ -2,6 +2,7 @@
 
 import type { Session } from '../../lab/session/session.ts';
 import { printError } from '../../tools/io/output.ts';
+import type { Assumption } from '../../tools/project/assumptions.ts';
 import { guessLines } from '../../tools/project/guess-lines.ts';
 import { readStart } from '../../tools/project/load/read-project.ts';
 import { Deployments } from '../../tools/project/workload.ts';
@@ -9,6 +10,7 @@ import { Deployments } from '../../tools/project/workload.ts';
 /**
  * Replaces the world of a session with the deployed project, and prints the guesses. The user breaks things on purpose
  * there, so the default properties do not apply.
+ * @returns the guesses
  * @throws ScenarioFailure if a file has a mistake
  */
 export async function enterProject(
@@ -25,8 +27,10 @@ export async function enterProject(
     readonly envFile?: readonly string[];
     readonly property?: readonly string[];
   },
-): Promise<void> {
+): Promise<readonly Assumption[]> {
   const deployments = new Deployments(readStart(path, { swarm: from, envFile, engine }));
   await deployments.enter(session, property, true);
-  for (const line of guessLines(await deployments.guesses())) printError(line);
+  const guesses = await deployments.guesses();
+  for (const line of guessLines(guesses)) printError(line);
+  return guesses;
 }

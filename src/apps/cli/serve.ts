@@ -11,13 +11,18 @@ import { withEngine } from '../../lab/setup/cluster.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { checkWritable, loadSession, messageOf, saveSession } from '../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../tools/io/swarm-file.ts';
+import type { Assumption } from '../../tools/project/assumptions.ts';
+import { caveatLines } from '../../tools/report/caveat-content.ts';
 import type { EngineAddress } from '../../tools/run/client.ts';
+import { caveatsMember } from '../../tools/sweep/caveats.ts';
 import { judgeSession } from '../../tools/sweep/judge-session.ts';
+import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import type { Speed } from '../serve/pacer.ts';
 import { dockerHost, SwarmServer } from '../serve/swarm-server.ts';
+import { caveatOptionsOf } from './caveat-flags.ts';
 import { createStopControl } from './stop.ts';
 
-export interface ServeFlags {
+export interface ServeFlags extends Pick<CaveatOptions, 'strict' | 'failOn'> {
   readonly port: number;
   /** The address to listen on. Default: loopback. */
   readonly host: string;
@@ -41,6 +46,12 @@ export interface ServeFlags {
   readonly save?: string;
 }
 
+interface Served {
+  readonly session: Session;
+  readonly guesses: readonly Assumption[];
+  readonly caveatOptions: CaveatOptions;
+}
+
 interface Addresses {
   readonly main: EngineAddress;
   /** The `DOCKER_HOST` of each machine that has a port of its own. */
@@ -49,15 +60,16 @@ interface Addresses {
 
 /** Serves until SIGINT or SIGTERM, and returns the exit code. */
 export async function serveCommand(flags: ServeFlags): Promise<number> {
-  let session: Session;
+  let served: Served;
   try {
     if (flags.save !== undefined) checkWritable(flags.save);
-    session = await openSession(flags);
+    served = await openSession(flags);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);
     return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
   }
+  const { session } = served;
   const { speed, host, json = false } = flags;
   const server = new SwarmServer(session, {
     speed,
@@ -86,7 +98,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   if (flags.save !== undefined && !json) print('');
   const isSaved =
     flags.save === undefined || saveSession(session, flags.save, 'serve', json ? printError : print);
-  const isPassed = failure === undefined && reportVerdicts(session, json);
+  const isPassed = failure === undefined && reportVerdicts(served, json);
   return isSaved && isPassed ? exitCodes.passed : exitCodes.failed;
 }
 
@@ -96,28 +108,39 @@ function printBug(error: unknown, session: Session): void {
   );
 }
 
-/** @returns whether every property held */
-function reportVerdicts(session: Session, json: boolean): boolean {
+/** @returns whether it has passed */
+function reportVerdicts({ session, guesses, caveatOptions }: Served, json: boolean): boolean {
   const { digest } = session.swarm.world;
-  const verdicts = judgeSession(session);
-  const passed = verdicts.every(({ verdict }) => verdict === 'held');
+  const { passed, verdicts, caveats, problems, warnings } = judgeSession(session, caveatOptions, guesses);
   for (const failure of session.properties.failures) printError(propertyFailureText(failure));
-  if (json) print(JSON.stringify({ passed, verdicts, digest }));
-  else
+  if (json) print(JSON.stringify({ passed, verdicts, digest, ...caveatsMember(caveats) }));
+  else {
     for (const { property, verdict } of verdicts)
       if (verdict === 'held') print(`the property ${JSON.stringify(property)} held`);
+    if (verdicts.length > 0 || !passed) for (const line of caveatLines(caveats)) printError(line);
+  }
+  for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
   return passed;
 }
 
-async function openSession(flags: ServeFlags): Promise<Session> {
+async function openSession(flags: ServeFlags): Promise<Served> {
   const { seed, managers, workers, from, fresh = false, project, load, property = [] } = flags;
   const properties = property.map((line) => asUsageError(() => parseProperty(line)));
   const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
   const session = new Session({ seed, cluster: withEngine(cluster, flags.engine), fresh });
   if (load !== undefined) loadSession(session, load);
-  if (project !== undefined) await (await import('./enter-project.ts')).enterProject(session, project, flags);
-  else for (const each of properties) session.properties.add(each, true);
-  return session;
+  if (project === undefined) for (const each of properties) session.properties.add(each, true);
+  const guesses =
+    project === undefined
+      ? []
+      : await (await import('./enter-project.ts')).enterProject(session, project, flags);
+  // Without a project, the entries are those of the current folder.
+  const hasEntries = (project ?? flags.failOn) !== undefined;
+  return {
+    session,
+    guesses,
+    caveatOptions: hasEntries ? await caveatOptionsOf(project ?? '.', flags) : flags,
+  };
 }
 
 function listenFailure({ host, port }: ServeFlags, error: unknown): string {

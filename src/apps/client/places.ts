@@ -1,7 +1,6 @@
 // Which requests of a run without faults become places for faults, and which faults each gets.
 
 import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
-import type { Layout } from '../../lab/session/faults/layout.ts';
 import {
   isVersioned,
   type RequestFault,
@@ -9,6 +8,7 @@ import {
   type RequestPlace,
 } from '../../lab/session/faults/request-place.ts';
 import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
+import type { Layout } from '../../lab/setup/layout.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
 import { type FaultKind, kindOf } from '../../simulation/faults/kinds.ts';
 import { second } from '../../simulation/model/duration.ts';

@@ -3,8 +3,8 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
 import { formatTime } from '../../lab/base/time.ts';
-import { layoutOf } from '../../lab/session/faults/layout.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { layoutOf } from '../../lab/setup/layout.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { type ClientOptions, type Program, realTime } from '../../tools/run/client.ts';
 import type { Workload, WorkloadFailure } from '../../tools/run/workload.ts';

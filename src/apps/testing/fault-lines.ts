@@ -1,8 +1,8 @@
 // Rounds of faults as the command lines of a plan, for a swarm that is known before it runs.
 
-import { initialLayout, type Layout } from '../../lab/session/faults/layout.ts';
 import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { initialLayout, type Layout } from '../../lab/setup/layout.ts';
 import { injectionLine } from '../../simulation/faults/inject.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
 import { second } from '../../simulation/model/duration.ts';

@@ -5,9 +5,9 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { optionOrAlias } from '../../lab/base/option-alias.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { type Seed, text } from '../../lab/base/validate.ts';
-import { initialLayout } from '../../lab/session/faults/layout.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { type ClusterRequest, clusterShape, withMachines } from '../../lab/setup/cluster.ts';
+import { initialLayout } from '../../lab/setup/layout.ts';
 import { sizeLimits } from '../../simulation/model/limits.ts';
 import {
   checkFaultOptions,

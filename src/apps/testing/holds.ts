@@ -7,10 +7,12 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { boolean, isRecord, options, rejectMisspelt } from '../../lab/base/validate.ts';
 import { count } from '../../lab/base/wording.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { needsFault } from '../../lab/properties/result.ts';
 import { areDefaults } from '../../tools/campaign/fault-options.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { caveatLines } from '../../tools/report/caveat-content.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
+import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
 import { type Caveat, caveatsOf } from '../../tools/sweep/caveats.ts';
 import { evidenceText } from '../../tools/sweep/evidence-text.ts';
 import {
@@ -23,7 +25,6 @@ import {
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
 import { countsText, summaryLines } from '../client/search-text.ts';
-import { caveatChecks, withSettings } from './caveat-options.ts';
 import { hasGeneratedFaults, lossPlanOf } from './generators.ts';
 import type { TestPlan } from './plan-options.ts';
 import { hasClient } from './plan-subject.ts';
@@ -195,7 +196,7 @@ function checkParameters(parameters: object): void {
 }
 
 function hasOpenObligation({ obligations = [] }: PropertyEvidence): boolean {
-  return obligations.some(({ isMet }) => !isMet);
+  return obligations.some(needsFault);
 }
 
 function judgeRuns(outcomes: readonly RunOutcome[], isUnderFaults: boolean): Judgement {

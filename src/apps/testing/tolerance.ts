@@ -25,6 +25,7 @@ import { openSource, readSource, sourceOfWorkload } from '../../tools/project/so
 import { caveatLines } from '../../tools/report/caveat-content.ts';
 import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
+import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
@@ -34,7 +35,6 @@ import type { FileTolerance, ToleranceReport } from '../../tools/tolerance/resul
 import { reviewedReport } from '../../tools/tolerance/review.ts';
 import type { Runner } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
-import { caveatChecks, withSettings } from './caveat-options.ts';
 import type { Replay } from './replay.ts';
 import { checkReplay } from './replay.ts';
 

@@ -102,7 +102,7 @@ export class Quiescence {
   }
 }
 
-function isUpdating({ updateStatus }: Service): boolean {
+export function isUpdating({ updateStatus }: Service): boolean {
   return updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
 }
 

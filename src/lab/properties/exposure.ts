@@ -16,6 +16,8 @@ export interface Impact {
   readonly service?: string | undefined;
   /** The hosts to which the user has limited the faults. Default: all. */
   readonly reach?: readonly string[] | undefined;
+  /** Set for the orderly shutdown of an engine. */
+  readonly isOrderly?: boolean;
   /** Whether it is still in force. Default: it is over at once. */
   readonly lasts?: () => boolean;
   /** False for a workload's own fault in a test that injects others, which is no evidence. Default: true. */
@@ -50,6 +52,7 @@ export class Exposures {
           taskId === undefined
             ? undefined
             : (swarm.state()?.get('task', taskId)?.serviceAnnotations.name ?? ''),
+        isOrderly: kind === 'shutdown',
         isEvidence: !faults.hasSource,
         endsStartup: kind !== 'drain',
         ...(isOff && { lasts: () => hosts.some((host) => !world.isUp(host) || world.isPaused(host)) }),
@@ -73,9 +76,11 @@ export class Exposures {
       if (impact.lasts !== undefined) this.#lasting.push(impact);
       // No service starts without its managers.
       const delaysAll = impact.service === undefined && impact.hosts.some((host) => managers.has(host));
-      for (const { stated, dependencies, targets } of open)
-        if (apply(impact, stated, dependencies, delaysAll, swarm))
-          this.#obligations.follow(stated.monitor.result, targets, impact.hosts);
+      for (const { stated, dependencies, targets } of open) {
+        if (!apply(impact, stated, dependencies, delaysAll, swarm)) continue;
+        this.#obligations.follow(stated.monitor.result, targets, impact.hosts);
+        if (impact.isOrderly) this.#obligations.countRestart(targets, impact.hosts);
+      }
     };
   }
 
@@ -101,7 +106,7 @@ export class Exposures {
     this.#obligations.check(true);
   }
 
-  /** The open obligations that a fault could meet now. */
+  /** The obligations that need a fault, and that one could meet now. */
   targets(): readonly Target[] {
     return this.#dependents(this.#host.properties.inForce, 0).flatMap(([{ monitor }, dependencies]) =>
       this.#obligations.open(monitor.result, dependencies),

@@ -2,11 +2,21 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import { isJob } from '../../simulation/model/job.ts';
 import type { Node } from '../../simulation/model/objects.ts';
 import { groupsOf } from '../base/groups.ts';
+import { isUpdating } from '../observe/quiescence.ts';
+import { layoutOf, zonesOf } from '../setup/layout.ts';
 import { type Dependency, managersOf } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
-import { allowanceOf, type Obligation, type PropertyResult } from './result.ts';
+import {
+  allowanceOf,
+  needsFault,
+  type Obligation,
+  obligationKey,
+  type PropertyResult,
+  restartsNeeded,
+} from './result.ts';
 
 /** An obligation, with the machines whose loss would meet it now. */
 export interface Target {
@@ -16,9 +26,12 @@ export interface Target {
 
 interface Loss {
   readonly obligation: Obligation;
-  readonly host: string;
+  /** All of them have to stay off. */
+  readonly hosts: readonly string[];
   /** Virtual time, microseconds. */
   readonly metAt: number;
+  /** That of the obligation's service at the fault. Absent if it was being updated. */
+  readonly specVersion: number | undefined;
 }
 
 export class Obligations {
@@ -32,45 +45,100 @@ export class Obligations {
     });
   }
 
-  /** Adds what a property depends on now to its obligations. @returns those that are still open */
+  /** Adds what a property depends on now to its obligations. @returns those that need a fault */
   open(result: PropertyResult, dependencies: readonly Dependency[]): readonly Target[] {
     if (result.operator === 'sometimes') return [];
     result.obligations ??= [];
     const known = result.obligations;
-    const managers = managersOf(this.#host.swarm);
-    return dependencies.flatMap(({ service, hosts }) =>
-      classesOf(this.#host.swarm, service).flatMap((machines) => {
-        const own = machines.filter((name) => hosts.includes(name));
-        if (own.length === 0) return [];
-        const costsQuorum = managers.size < 3 && own.every((name) => managers.has(name));
-        const added = { ...(service !== undefined && { service }), machines, costsQuorum, isMet: false };
-        const obligation = known.find((each) => isSameObligation(each, added)) ?? added;
-        if (obligation === added) known.push(added);
-        return obligation.isMet ? [] : { obligation, hosts: own };
-      }),
-    );
+    const { swarm } = this.#host;
+    const all = [
+      ...dependencies.flatMap((each) => machineTargets(swarm, each)),
+      ...zoneTargets(swarm, dependencies),
+    ];
+    return all.flatMap(({ obligation: added, hosts }) => {
+      const key = obligationKey(added);
+      const obligation = known.find((each) => obligationKey(each) === key) ?? added;
+      if (obligation === added) known.push(added);
+      return needsFault(obligation) ? { obligation, hosts } : [];
+    });
   }
 
   /** Follows the machines that a fault has just hit. Only one that is off takes its tasks away for certain. */
   follow(result: PropertyResult, targets: readonly Target[], hit: readonly string[]): void {
     const metAt = this.#host.swarm.world.now + allowanceOf(result);
-    const added = targets.flatMap(({ obligation, hosts }) =>
-      hosts.filter((host) => hit.includes(host)).map((host) => ({ obligation, host, metAt })),
-    );
+    const added = targets.flatMap(({ obligation, hosts }) => {
+      const lost = obligation.restarts === undefined ? hosts.filter((host) => hit.includes(host)) : [];
+      const specVersion = this.#settledVersion(obligation);
+      return lost.map((host) => ({
+        obligation,
+        hosts: obligation.zone === undefined ? [host] : hosts,
+        metAt,
+        specVersion,
+      }));
+    });
     this.#losses = [...this.#losses, ...added];
+  }
+
+  /** Counts the orderly restart of the engines on these machines. */
+  countRestart(targets: readonly Target[], hit: readonly string[]): void {
+    for (const { obligation, hosts } of targets) {
+      if (obligation.restarts === undefined || !hosts.some((host) => hit.includes(host))) continue;
+      obligation.restarts += 1;
+      obligation.isMet = obligation.restarts >= restartsNeeded;
+    }
   }
 
   /** Call it once per virtual second. @param isFinal no fault is repaired before its outage has been judged */
   check(isFinal = false): void {
     const { world } = this.#host.swarm;
-    const lasting = this.#losses.filter(({ host }) => !world.isUp(host));
-    for (const { obligation, metAt } of lasting) obligation.isMet ||= isFinal || world.now > metAt;
-    this.#losses = lasting.filter(({ obligation }) => !obligation.isMet);
+    const lasting = this.#losses.filter(({ hosts }) => !hosts.some((host) => world.isUp(host)));
+    this.#losses = lasting.filter(({ metAt }) => !isFinal && world.now <= metAt);
+    for (const loss of lasting) if (!this.#losses.includes(loss)) this.#meet(loss);
+  }
+
+  #meet({ obligation, specVersion }: Loss): void {
+    if (specVersion !== undefined && specVersion === this.#settledVersion(obligation))
+      delete obligation.isMetInUpdate;
+    else if (!obligation.isMet) obligation.isMetInUpdate = true;
+    obligation.isMet = true;
+  }
+
+  /** Undefined during an update. */
+  #settledVersion({ service: name = '' }: Obligation): number | undefined {
+    const service = this.#host.swarm.state()?.findByName('service', name);
+    return service !== undefined && isUpdating(service) ? undefined : (service?.specVersion ?? 0);
   }
 }
 
-function isSameObligation(one: Obligation, other: Obligation): boolean {
-  return one.service === other.service && one.machines.join() === other.machines.join();
+/** The loss of one machine of each class, and the restart of its engine if that can leave the service stopped. */
+function machineTargets(swarm: Swarm, { service, hosts }: Dependency): readonly Target[] {
+  const managers = managersOf(swarm);
+  return classesOf(swarm, service).flatMap((machines) => {
+    const own = machines.filter((name) => hosts.includes(name));
+    if (own.length === 0) return [];
+    const costsQuorum = managers.size < 3 && own.every((name) => managers.has(name));
+    const loss = { ...(service !== undefined && { service }), machines, costsQuorum, isMet: false };
+    const obligations = mayStayStopped(swarm, service) ? [loss, { ...loss, restarts: 0 }] : [loss];
+    return obligations.map((obligation) => ({ obligation, hosts: own }));
+  });
+}
+
+/** An engine that shuts down ends its tasks on overlays as if they had finished, which is no failure (R-N24). */
+function mayStayStopped(swarm: Swarm, name = ''): boolean {
+  const state = swarm.state();
+  const service = state?.findByName('service', name);
+  if (service?.spec.task.restart?.condition !== 'on-failure' || isJob(service.spec.mode)) return false;
+  return state?.tasksOfService(service.id).some(({ networks }) => networks.length > 0) === true;
+}
+
+/** The class of a machine stands for a zone that has no other, and nothing survives the loss of all machines. */
+function zoneTargets(swarm: Swarm, dependencies: readonly Dependency[]): readonly Target[] {
+  const isNeeded = (name: string): boolean => dependencies.some(({ hosts }) => hosts.includes(name));
+  return zonesOf(layoutOf(swarm)).flatMap(([zone, machines]) =>
+    machines.length > 1 && machines.length < swarm.machines.length && machines.some(isNeeded)
+      ? { obligation: { zone, machines, costsQuorum: false, isMet: false }, hosts: machines }
+      : [],
+  );
 }
 
 /** What Swarm can tell machines apart by, given these placement constraints. */

@@ -24,7 +24,26 @@ export interface Obligation {
   readonly machines: readonly string[];
   /** They are one of one or two managers, which default faults spare. */
   readonly costsQuorum: boolean;
+  /** Set if the machines are a zone or rack, and have to be off together: its label, such as `zone=a`. */
+  readonly zone?: string;
+  /** Set if it is met by `restartsNeeded` orderly restarts of an engine instead: how many there have been. */
+  restarts?: number;
   isMet: boolean;
+  /** Set while it was met only in updates of its service, which replace a lost task whatever the restart policy. */
+  isMetInUpdate?: true;
+}
+
+/** A task that is restarted only on failure comes through about one engine restart of five, by chance (R-N24). */
+export const restartsNeeded = 4;
+
+/** Whether a further fault would show more. */
+export function needsFault({ isMet, isMetInUpdate }: Obligation): boolean {
+  return !isMet || isMetInUpdate === true;
+}
+
+/** What tells it from the other obligations of its property. */
+export function obligationKey({ service, machines, zone, restarts }: Obligation): string {
+  return JSON.stringify([service, machines, zone, restarts === undefined]);
 }
 
 export interface PropertyResult {

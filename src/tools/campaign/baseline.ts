@@ -4,8 +4,8 @@
 import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
 import { verdictText } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
-import { groupsBy, type Layout, layoutOf } from '../../lab/session/faults/layout.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
+import { type Layout, layoutOf, zonesOf } from '../../lab/setup/layout.ts';
 import { checkTest } from '../run/check-test.ts';
 import { hasEarlyAssertions } from '../run/early-assertions.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
@@ -62,8 +62,6 @@ function inventoryOf({ machines, domains }: Layout, by: string | undefined): Inv
   return {
     machines: names(machines),
     managers: names(machines.filter(({ role }) => role === 'manager')),
-    domains: (by === undefined ? domains : [by]).flatMap((key) =>
-      Array.from(groupsBy(machines, key), ([value, members]) => [`${key}=${value}`, names(members)] as const),
-    ),
+    domains: zonesOf({ machines, domains: by === undefined ? domains : [by] }),
   };
 }

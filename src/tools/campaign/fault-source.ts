@@ -3,8 +3,8 @@
 
 import type { Obligation } from '../../lab/properties/result.ts';
 import type { FaultSource, PlannedFault } from '../../lab/session/faults/injector.ts';
-import { layoutOf } from '../../lab/session/faults/layout.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { layoutOf } from '../../lab/setup/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
@@ -12,7 +12,7 @@ import type { FaultOptions } from './fault-options.ts';
 import { type FaultPick, type FaultWindow, type Round, startOf, timingOf } from './fault-rounds.ts';
 import { maxFaultsOf, RoundTargets, reachOf, servicesUnderTest, taskCounts } from './fault-targets.ts';
 import { nextLoss } from './next-loss.ts';
-import { longLoss, maxListedMachines } from './strata.ts';
+import { longFault, maxListedMachines } from './strata.ts';
 
 /** Gives the rounds for a swarm in which one round may have this many faults. */
 export type Rounds = (maxPicks: number, session: Session, window: FaultWindow) => readonly Round[];
@@ -20,7 +20,10 @@ export type Rounds = (maxPicks: number, session: Session, window: FaultWindow) =
 /** Faults that begin when the workload has ended come just after its last command. */
 export const afterWorkload: FaultWindow = { length: 0, commands: [] };
 
-/** @param meetsObligations after the rounds, machines are lost one by one until no obligation in reach is open */
+/** systemd refuses a fourth start of Docker within a minute. */
+const restartInterval = 20 * second;
+
+/** @param meetsObligations after the rounds, faults come one by one until no obligation in reach is open */
 export function fromRounds(
   rounds: Rounds,
   options: FaultOptions,
@@ -39,13 +42,15 @@ export function fromRounds(
       yield* recover();
       yield* play(round);
     }
-    const tried = new Set<Obligation>();
-    for (let i = 0; meetsObligations && i < maxListedMachines && nextLoss(session, options, tried); i++) {
+    const tries = new Map<Obligation, number>();
+    for (let i = 0; meetsObligations && i < maxListedMachines && nextLoss(session, options, tries); i++) {
       yield* recover();
       // Tasks may have moved meanwhile.
-      const { machines = [], obligations = [] } = nextLoss(session, options, tried) ?? {};
-      for (const obligation of obligations) tried.add(obligation);
-      if (machines.length > 0) yield* play(longLoss(machines));
+      const loss = nextLoss(session, options, tries);
+      if (loss === undefined) break;
+      for (const obligation of loss.obligations) tries.set(obligation, (tries.get(obligation) ?? 0) + 1);
+      if (loss.kind !== 'crash') earliest += restartInterval;
+      yield* play(longFault(loss.kind, loss.machines));
     }
 
     function* recover(): Fiber<void> {

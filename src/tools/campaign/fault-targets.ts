@@ -1,14 +1,8 @@
 // Gives the faults of one round their machines, within the limits of the options.
 
 import { compareStrings } from '../../lab/base/wording.ts';
-import {
-  groupsBy,
-  type Layout,
-  type Machine,
-  requireLabel,
-  selectMachines,
-} from '../../lab/session/faults/layout.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { groupsBy, type Layout, type Machine, requireLabel, selectMachines } from '../../lab/setup/layout.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';

@@ -10,7 +10,6 @@ import {
   faultKinds,
   usualName,
 } from '../../simulation/faults/kinds.ts';
-import type { Caveat } from '../sweep/caveats.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
 import { type CoverageTable, coverageTable } from './coverage-table.ts';
 
@@ -110,15 +109,7 @@ function hitAt(faults: readonly ScheduledFault[], time: number): ReadonlySet<str
 
 const maxListed = 12;
 
-/** The obligations of a property are about single machines, so they do not tell that a zone was never lost. */
-export function gapCaveats({ neverLost }: Gaps): readonly Caveat[] {
-  const text = `the loss of all machines with ${neverLost.slice(0, maxListed).join(' or ')} (--by)`;
-  return neverLost.length === 0
-    ? []
-    : [{ id: 'zone-never-lost', kind: 'not tested', subject: neverLost.join(','), text }];
-}
-
-/** One line for each other thing that the campaign could not have found, with the option that adds it. */
+/** One line for each thing, besides its caveats, that the campaign could not have found, with the option that adds it. */
 export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[] {
   const { neverHit, neverLostForLong, kindsNotTried, mostAtOnce, hitQuorum } = gaps;
   const more = [

@@ -2,7 +2,7 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { placementTraits } from '../../lab/properties/obligations.ts';
-import { layoutOf } from '../../lab/session/faults/layout.ts';
+import { layoutOf } from '../../lab/setup/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 

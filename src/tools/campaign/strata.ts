@@ -2,8 +2,8 @@
 // of each machine and zone, then each other kind of fault on the leader and on each class of machines. So a single
 // point of failure is found by construction, while seeds stay independent of each other.
 
-import { layoutOf } from '../../lab/session/faults/layout.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { layoutOf } from '../../lab/setup/layout.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import type { FaultOptions } from './fault-options.ts';
@@ -115,11 +115,11 @@ function leaderOrBusiest(session: Session, machines: readonly string[], service:
   };
 }
 
-/** The crash of these machines, for longer than every limit. */
-export function longLoss(machines: readonly string[]): Round {
+/** A fault on these machines, for longer than every limit. */
+export function longFault(kind: FaultKind, machines: readonly string[]): Round {
   return round(
     0,
-    pick('crash', () => machines),
+    pick(kind, () => machines),
   );
 }
 

@@ -9,7 +9,7 @@ import { type Caveat, caveatsOf } from '../sweep/caveats.ts';
 import { injectedText } from '../sweep/evidence-text.ts';
 import { type Gap, type Judgement, judge } from '../sweep/judge.ts';
 import { compareSeeds, seedsText } from '../sweep/shard.ts';
-import { type Gaps, gapCaveats, gapLines, gapsOf } from './gaps.ts';
+import { type Gaps, gapLines, gapsOf } from './gaps.ts';
 import { isSaved, type SeedOutcome } from './outcome.ts';
 import type { RunRecord } from './record.ts';
 
@@ -73,7 +73,7 @@ export function summaryOf({ outcomes: given, problems, run }: CampaignRuns): Cam
     facts: [...faultLines(judgement), ...(run?.file === undefined ? coverageLines(outcomes) : [])],
     gaps,
     scope: inventory && gaps ? gapLines(gaps, inventory) : [],
-    caveats: [...caveatsOf(judgement, run?.guesses), ...(gaps ? gapCaveats(gaps) : [])],
+    caveats: caveatsOf(judgement, run?.guesses),
   };
 }
 

@@ -2,9 +2,9 @@
 
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
-import { type Layout, layoutOf } from '../../lab/session/faults/layout.ts';
 import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { type Layout, layoutOf } from '../../lab/setup/layout.ts';
 import { sleepUntil } from '../../simulation/engine/fiber.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { type CheckedRun, checkTest } from '../run/check-test.ts';

@@ -1,8 +1,8 @@
 // Describes the machines that faults hit by what they do, so that the script can find their like in a real swarm.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { type Machine, selectMachines } from '../../lab/session/faults/layout.ts';
 import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
+import { type Machine, selectMachines } from '../../lab/setup/layout.ts';
 import { lasts, type TargetedFault } from '../../simulation/faults/inject.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
 import type { Placement } from './prediction.ts';

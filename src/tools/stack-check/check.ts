@@ -5,6 +5,7 @@ import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
 import { deploy, describeServices } from '../project/deploy/deploy.ts';
+import { guessesOf } from '../project/guesses.ts';
 import { findingNames } from '../project/load/finding-names.ts';
 import { locator } from '../project/load/locate.ts';
 import { noSettings, type Settings } from '../project/load/settings.ts';
@@ -139,13 +140,14 @@ async function resultOf(
 ): Promise<Omit<StackResult, 'stack'>> {
   const { settings, setup, stacks } = project;
   const locate = locatorOf(stacks);
-  const { cells, findings, services, ...trials } = await withHiddenVerdicts(first, repair);
+  const { cells, findings, services, notSimulated = [], ...trials } = await withHiddenVerdicts(first, repair);
   const located = findings.map((finding) => ({
     ...finding,
     ...locate(finding.service, finding.cause)?.place,
   }));
   const judged = withAcceptances({ cells, findings: located }, services, settings.accept);
   const guesses = { assumptions: assumptionsOf(project, services), assumed: imageAssumptions(services) };
+  const caveats = stackCaveats(guesses, guessesOf(project, services), { notSimulated });
   return {
     failOn: settings.failOn,
     ...trials,
@@ -153,7 +155,7 @@ async function resultOf(
     ...judged,
     weaknesses: byCause(judged.weaknesses, services, locate),
     ...guesses,
-    caveats: review(stackCaveats(guesses), { accept: settings.acceptedCaveats }, false).caveats,
+    caveats: review(caveats, { accept: settings.acceptedCaveats }, false).caveats,
     made: setup.made,
   };
 }

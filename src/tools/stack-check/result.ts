@@ -132,7 +132,7 @@ export interface StackResult {
   readonly facts: readonly Fact[];
   readonly assumptions: readonly Assumption[];
   readonly assumed: readonly ImageAssumption[];
-  /** The two lists above, as every command has them. */
+  /** As every command has them. They include the two lists above. */
   readonly caveats: readonly Caveat[];
   /** Descriptions of what was created for the stack: machines, networks, secrets. */
   readonly made: readonly string[];

@@ -1,8 +1,11 @@
 // A session that its clients have driven, such as a served swarm, judged as a sweep of one run.
 
 import type { Session } from '../../lab/session/session.ts';
+import type { Assumption } from '../project/assumptions.ts';
+import { caveatsOf } from './caveats.ts';
 import { judge, type Verdict } from './judge.ts';
 import { held, propertyOutcomes } from './outcome.ts';
+import { type CaveatOptions, type Review, reviewed } from './review.ts';
 
 /** What `startSwarm` returns and `swarmlab serve --json` prints, so the keys are fixed. */
 export interface PropertyVerdict {
@@ -15,11 +18,21 @@ export interface PropertyVerdict {
   readonly at?: number;
 }
 
+export interface SessionVerdict extends Review {
+  readonly passed: boolean;
+  /** The failures first, earliest first. */
+  readonly verdicts: readonly PropertyVerdict[];
+}
+
 /**
  * Ends the run, which lets virtual time pass and may repair faults.
- * @returns the failures first, earliest first
+ * @param guesses those about the project that the session began with
  */
-export function judgeSession(session: Session): readonly PropertyVerdict[] {
+export function judgeSession(
+  session: Session,
+  options: CaveatOptions,
+  guesses: readonly Assumption[] = [],
+): SessionVerdict {
   session.properties.keepsGoing = true;
   session.properties.finish();
   const { failures, results } = session.properties;
@@ -29,12 +42,25 @@ export function judgeSession(session: Session): readonly PropertyVerdict[] {
     broken: failures[0],
     causeOf: ({ found }) => ({ cause: found }),
   });
-  const outcome = { run: 'the session', properties: observed, workload: held };
+  const outcome = {
+    run: 'the session',
+    properties: observed,
+    workload: held,
+    ...session.notSimulated.member,
+  };
   const judgement = judge({ runs: [outcome.run], properties, isUnderFaults: false }, [outcome]);
-  return judgement.properties.map(({ property, verdict }) => {
+  const verdicts = judgement.properties.map(({ property, verdict }): PropertyVerdict => {
     if (verdict === 'held') return { property, verdict };
     const { found = 'the run ended without evidence for it', at = session.swarm.world.now } =
       failures.find(({ promise }) => promise === property) ?? {};
     return { property, verdict, found, at };
   });
+  // The verdicts say what is wrong with the properties.
+  const { caveats, problems, warnings } = reviewed(
+    { ...judgement, problems: [] },
+    caveatsOf(judgement, guesses),
+    options,
+  );
+  const passed = problems.length === 0 && verdicts.every(({ verdict }) => verdict === 'held');
+  return { passed, verdicts, caveats, problems, warnings };
 }

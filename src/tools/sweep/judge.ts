@@ -6,7 +6,7 @@ import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Obligation } from '../../lab/properties/result.ts';
 import { addFaultCounts, type FaultCounts, noFaults } from '../run/fault-counts.ts';
 import { rounded } from './evidence-text.ts';
-import { mergedObligations, obligationText, openObligations } from './obligations.ts';
+import { isMachineLoss, mergedObligations, obligationText, openObligations } from './obligations.ts';
 import {
   hasFailed,
   type Observation,
@@ -109,7 +109,10 @@ export function judge<O extends RunOutcome>(plan: SweepPlan, given: readonly O[]
   const hasPassed = problems.length === 0 && verdicts.every((verdict) => verdict === 'held');
   const verdict = verdicts.includes('violated') ? 'violated' : hasPassed ? 'held' : 'not tested';
   // A shard does not know which obligations the others have met.
-  const open = plan.isUnderFaults && plan.isPart !== true ? openObligations(properties) : [];
+  const isWhole = plan.isUnderFaults && plan.isPart !== true;
+  // That no fault has exposed a property says more than its obligations do.
+  const exposed = properties.filter(({ exposed }) => exposed !== 0);
+  const open = isWhole ? openObligations(exposed) : [];
   const notes = [
     ...gapsThat(false),
     ...open,
@@ -238,15 +241,16 @@ interface Lack extends Pick<Gap, 'id'> {
   readonly isExcused: boolean;
 }
 
-/** Default faults have to meet at least one obligation. */
+/** Default faults have to take away at least one machine that it depends on. */
 function lackOfLoss(
   { obligations = [] }: Pick<PropertyEvidence, 'obligations'>,
   { isUnderFaults }: SweepPlan,
   outcomes: readonly RunOutcome[],
 ): Lack | undefined {
-  if (obligations.length === 0 || obligations.some(({ isMet }) => isMet)) return undefined;
+  const losses = obligations.filter(isMachineLoss);
+  if (losses.length === 0 || losses.some(({ isMet }) => isMet)) return undefined;
   if (!isUnderFaults || !outcomes.some(({ hasDefaultFaults }) => hasDefaultFaults)) return undefined;
-  const reason = `no fault outlasted its limit by taking away ${obligationText(obligations)}: try more runs, or name such a machine as a target`;
+  const reason = `no fault outlasted its limit by taking away ${obligationText(losses)}: try more runs, or name such a machine as a target`;
   return { reason, isExcused: false };
 }
 

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { faultsAt, placesAmong } from '../../../src/apps/client/places.ts';
 import type { SeenRequest } from '../../../src/lab/session/faults/client-requests.ts';
-import { initialLayout } from '../../../src/lab/session/faults/layout.ts';
 import { routeOf } from '../../../src/lab/session/faults/request-place.ts';
 import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/schedule.ts';
+import { initialLayout } from '../../../src/lab/setup/layout.ts';
 import { usualName } from '../../../src/simulation/faults/kinds.ts';
 import type { FaultOptions } from '../../../src/tools/campaign/fault-options.ts';
 

@@ -11,7 +11,7 @@ test('each property gets one verdict, and a malformed one is not tested', () => 
     session.properties.add(parseProperty(text));
   session.properties.reject('web respond', 'it is malformed');
   const { now: at } = session.swarm.world;
-  expect(judgeSession(session)).toEqual([
+  expect(judgeSession(session, {}).verdicts).toEqual([
     { property: 'never leader', verdict: 'violated', found: 'the leader is manager1', at },
     { property: 'web respond', verdict: 'not tested', found: 'it is malformed', at },
     { property: 'has quorum', verdict: 'held' },

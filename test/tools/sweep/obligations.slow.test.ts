@@ -10,6 +10,12 @@ const { write, run, campaign, search } = commandsOnScripts();
 const small = 'lab cluster --managers 1 --workers 2';
 const pinned = 'docker service create -q --name db -p 80:80 --constraint node.hostname==worker1 nginx';
 const web = 'docker service create -q --name web --replicas 2 --constraint node.role==worker nginx';
+const onFailure = [
+  small,
+  'lab image app:1 --stop 200ms',
+  'docker network create -d overlay net',
+  'docker service create -q --name web --network net --restart-condition on-failure --constraint node.role==worker app:1',
+];
 const saying = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
 const zones = '--label manager1:zone=a,manager2:zone=a,manager3:zone=b,worker1:zone=a,worker2:zone=b';
 
@@ -56,6 +62,24 @@ describe('a campaign', () => {
     const flags = { seeds: ['1', '2'], by: 'zone', faultKinds: ['clock'], property: ['web.running >= 1'] };
     const { text } = await campaign([`lab cluster --managers 3 --workers 2 ${zones}`, web], flags);
     expect(text).toMatch(/loss of all machines with zone=a or zone=b/);
+  });
+
+  test('restarts the engine under a service that restarts only on failure', async () => {
+    const flags = { seeds: ['1'], property: ['web.running >= 1 within 2m'] };
+    expect(await campaign(onFailure, flags)).toMatchObject(saying(1, /systemctl restart docker|lab reboot/));
+    expect(await campaign(onFailure, { ...flags, faultKinds: ['crash'] })).toMatchObject(
+      saying(0, /4 faults of the kind daemon-restart or reboot under web on worker1 or worker2/),
+    );
+  });
+
+  test('repeats a loss that an update has made good', async () => {
+    const slow =
+      'docker service create -q --name web --restart-delay 3m --constraint node.role==worker nginx';
+    const update = ['lab faults begin', 'docker service update -d --image nginx:2 web'];
+    const check = holds('web.running >= 1 within 2m');
+    const file = write('update.sh', [small, slow, ...update].join('\n'));
+    for (const seed of [1, 2, 3])
+      await expect(check.assert(plans({ file }), { seed, numRuns: 1, endOnFailure: true })).rejects.toThrow();
   });
 
   test('says that the workload has waited for a lost machine', async () => {

@@ -19,9 +19,9 @@ import { ScenarioFailure } from '../../base/failure.ts';
 import { type FiberHandle, Fibers } from '../../base/fibers.ts';
 import { count } from '../../base/wording.ts';
 import { allowanceOf, reactionTime } from '../../properties/result.ts';
+import { layoutOf, selectMachines } from '../../setup/layout.ts';
 import type { Session } from '../session.ts';
 import { ClientRequests } from './client-requests.ts';
-import { layoutOf, selectMachines } from './layout.ts';
 import { OwnChanges } from './own-changes.ts';
 import {
   endOf,
@@ -358,6 +358,7 @@ export class FaultInjector {
       // A task is named after its service, whose name has no dot.
       service: hit.service?.split('.')[0],
       reach: chosen,
+      isOrderly: faultKindRecords[kind].isAway !== undefined,
       lasts: () => this.#active.includes(fault) || this.#returns.get(fault) === Number.POSITIVE_INFINITY,
     });
     this.#record(injectionLine(fault, this.#machines), false, kind);

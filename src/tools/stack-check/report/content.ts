@@ -173,6 +173,7 @@ export function sections(result: StackResult): readonly Section[] {
         ([text, same]) => `${same.map(({ name }) => name).join(', ')}: ${text}`,
       ),
     },
+    { title: caveatHeadings['not simulated'], lines: caveatTexts(caveats, 'not simulated') },
     { title: caveatHeadings.guess, lines: caveatTexts(caveats, 'guess') },
   ];
   return all.filter(({ lines }) => lines.length > 0);

@@ -2,12 +2,13 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { verdictText } from '../../../lab/properties/failure.ts';
-import { layoutOf } from '../../../lab/session/faults/layout.ts';
+import { layoutOf } from '../../../lab/setup/layout.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { eachSetting, type Settings } from '../../project/load/settings.ts';
 import { userProperties } from '../../project/properties.ts';
 import { addressesOf, isPlainPort } from '../../project/routes/addresses.ts';
 import { isLongRunning } from '../../project/services/services.ts';
+import { notSimulatedIn, type WithNotSimulated } from '../../run/not-simulated.ts';
 import { judge } from '../../sweep/judge.ts';
 import { isFailure, type PropertyOutcome } from '../../sweep/outcome.ts';
 import { Sweep } from '../../sweep/sweep.ts';
@@ -31,6 +32,7 @@ export interface TrialOptions {
 
 /** The findings have no place yet, and none is accepted. */
 export type Trials = Evaluation &
+  WithNotSimulated &
   Pick<StackResult, 'managers' | 'workers' | 'tried' | 'comesUp' | 'services' | 'facts' | 'addresses'>;
 
 /** @param isReal whether the swarm is a copy of the user's */
@@ -99,6 +101,7 @@ export async function runTrials(
       finding.name === 'machine-tied' ? { ...finding, plan: without(finding.plan) } : finding,
     ),
     facts: [...sizeFacts(swarm), ...factsOf(observed, cells, results)],
+    ...notSimulatedIn(results),
   };
 }
 

@@ -4,7 +4,7 @@
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { countSets, setsOf } from '../../../lab/base/subsets.ts';
 import { listOf } from '../../../lab/base/wording.ts';
-import { groupsBy, type Layout, leadersOf, type Machine } from '../../../lab/session/faults/layout.ts';
+import { groupsBy, type Layout, leadersOf, type Machine } from '../../../lab/setup/layout.ts';
 import { candidatesAmong, leadersFor } from '../../sweep/failure-sets.ts';
 import type { Trial } from './trials.ts';
 

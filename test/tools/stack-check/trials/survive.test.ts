@@ -1,7 +1,7 @@
 // Parsing `--survive` into trials.
 
 import { expect, test } from 'vitest';
-import { initialLayout } from '../../../../src/lab/session/faults/layout.ts';
+import { initialLayout } from '../../../../src/lab/setup/layout.ts';
 import { generateSetup } from '../../../../src/tools/project/cluster/cluster.ts';
 import { readSettings } from '../../../../src/tools/project/load/settings.ts';
 import { openStack } from '../../../../src/tools/project/load/stack-file.ts';

@@ -77,8 +77,9 @@ export async function answersOf(
   const { by, ...rest } = options.narrowing;
   const narrowing = { ...rest, ...(by !== undefined && Object.keys(system.zones).length > 0 && { by }) };
   const given = { ...options, narrowing };
-  // The zones come from the script, which the stack check does not run.
-  const isCheckable = options.search === 'check' && Object.keys(system.zones).length === 0;
+  // The zones come from the script, which the stack check does not run. And it spares no manager.
+  const isCheckable =
+    options.search === 'check' && Object.keys(system.zones).length === 0 && system.managers >= 3;
   const search = isCheckable ? stackCheck : options.search === 'tolerance' ? searchCommand : searchFunction;
   return [
     await campaign(project, given),

@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
 import { isFullRun } from '../../../full-run.ts';
 import { temporaryFolder } from '../../tolerance/files.ts';
-import { flaws } from './flaws.ts';
+import { type Flaw, flaws } from './flaws.ts';
 import { answersOf, isViolatedBy, someOptions } from './front-ends.ts';
 import { filesOf, type System, soundSystems } from './system.ts';
 
@@ -30,13 +30,11 @@ function projectOf(name: string, system: System): string {
   return join(folder, name);
 }
 
-function covers(
-  { id, kind, text, properties }: Caveat,
-  property: string,
-  witnesses: readonly string[],
-): boolean {
-  if (kind !== 'not tested' || properties?.includes(property) === false) return false;
-  return id === 'not-exposed' || witnesses.some((witness) => text.includes(witness));
+function covers({ id, kind, text, properties }: Caveat, flaw: Flaw): boolean {
+  if (kind !== 'not tested' || properties?.includes(flaw.property) === false) return false;
+  if (id === 'not-exposed') return true;
+  const isAboutRestarts = id === 'engine-never-restarted';
+  return isAboutRestarts === (flaw.kind !== undefined) && flaw.witnesses.some((each) => text.includes(each));
 }
 
 test.each(cases)('$i: a sound system passes', async ({ i, sound, options }) => {
@@ -64,7 +62,9 @@ test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, option
   const needsOneFault = !costsQuorum && witnesses.every((witness) => !witness.includes('='));
   const mustFail = needsOneFault && Object.keys(options.narrowing).length === 0;
   for (const answer of await answersOf(project, flawed, options)) {
-    const isCovered = !mustFail && answer.caveats.some((caveat) => covers(caveat, property, witnesses));
+    // A search tries one kind of fault, which is a crash by default.
+    const isInReach = mustFail && (kind === undefined || answer.frontEnd !== 'tolerance');
+    const isCovered = !isInReach && answer.caveats.some((caveat) => covers(caveat, flaw));
     expect
       .soft(answer.verdict !== 'held' || isCovered, JSON.stringify({ answer, options, flawed }))
       .toBe(true);

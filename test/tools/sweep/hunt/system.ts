@@ -49,6 +49,7 @@ export const proxy: Service = {
 
 const routingLabels = [
   'traefik.enable=true',
+  'traefik.swarm.lbswarm=true',
   'traefik.http.routers.shop.rule=Host(`shop.example`)',
   'traefik.http.services.shop.loadbalancer.server.port=80',
 ];
@@ -59,10 +60,11 @@ const deployScript = [
   'until docker service update -d --image shop/web:2 app_web; do sleep 5; done',
 ];
 
-const aboutWeb = [
+/** An isolated task still gets requests, and fails them without its database. So a system with one has none of these. */
+const aboutRequests = ['app_web:8080 responds within 2m', 'app_web:8080.success >= 50% over 6m'];
+
+const aboutTasks = [
   'app_web.running >= 1 within 2m',
-  'app_web:8080 responds within 2m',
-  'app_web:8080.success >= 50% over 6m',
   'never app_web.running < 1 within 2m',
   'tasks app_web 2 within 3m',
 ];
@@ -84,9 +86,12 @@ export const soundSystems: fc.Arbitrary<System> = fc
     hasDatabase: fc.boolean(),
     hasScript: fc.boolean(),
     convergence: fc.subarray(aboutUpdates, { maxLength: 1 }),
-    conditions: fc.subarray(aboutWeb, { minLength: 1, maxLength: 2 }),
+    tasks: fc.constantFrom(...aboutTasks),
+    requests: fc.subarray(aboutRequests, { maxLength: 1 }),
   })
-  .map(({ managers, workers, hasZones, hasDatabase, hasScript, conditions, ...more }) => {
+  .map(({ managers, hasZones, hasDatabase, hasScript, ...more }) => {
+    // Default faults hit a minority of the machines, which must leave a worker.
+    const workers = Math.max(more.workers, managers);
     const hasProxy = more.hasProxy && managers >= 3;
     // With four managers, one of three zones has half of them.
     const zoned = hasZones && [3, 5].includes(managers) ? machinesOf({ managers, workers }) : [];
@@ -110,7 +115,8 @@ export const soundSystems: fc.Arbitrary<System> = fc
       startup: '2s',
       script: hasScript ? deployScript : [],
       properties: [
-        ...conditions,
+        more.tasks,
+        ...(hasDatabase ? [] : more.requests),
         ...(hasScript ? [] : more.convergence),
         ...(managers >= 3 ? ['has quorum within 2m'] : []),
         ...(hasDatabase ? ['app_db keeps its data'] : []),

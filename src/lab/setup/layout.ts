@@ -1,13 +1,13 @@
 // The machines of a swarm as targets of faults: their roles and labels, and the words that select them.
 
-import type { MachineShape } from '../../../simulation/cluster/shape.ts';
-import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { lookupLabel, makeLabels } from '../../../simulation/model/labels.ts';
-import type { Labels } from '../../../simulation/model/spec.ts';
-import type { NodeRole } from '../../../simulation/model/state.ts';
-import { ScenarioFailure } from '../../base/failure.ts';
-import { listOf } from '../../base/wording.ts';
-import { type ClusterRequest, clusterShape } from '../../setup/cluster.ts';
+import type { MachineShape } from '../../simulation/cluster/shape.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { lookupLabel, makeLabels } from '../../simulation/model/labels.ts';
+import type { Labels } from '../../simulation/model/spec.ts';
+import type { NodeRole } from '../../simulation/model/state.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import { listOf } from '../base/wording.ts';
+import { type ClusterRequest, clusterShape } from './cluster.ts';
 
 export interface Machine {
   readonly name: string;
@@ -114,4 +114,17 @@ export function selectMachines({ machines, leader }: Layout, selector: string): 
 export function leadersOf({ machines, leader }: Layout): readonly string[] {
   const managers = machines.flatMap(({ name, role, isAlive }) => (role === 'manager' && isAlive ? name : []));
   return leader === undefined ? [] : [...new Set([leader, ...managers])];
+}
+
+/** The machines of each zone or rack, by its label, such as `zone=a`. */
+export function zonesOf({
+  machines,
+  domains,
+}: Omit<Layout, 'leader'>): readonly (readonly [string, readonly string[]])[] {
+  return domains.flatMap((key) =>
+    Array.from(
+      groupsBy(machines, key),
+      ([value, members]) => [`${key}=${value}`, members.map(({ name }) => name)] as const,
+    ),
+  );
 }

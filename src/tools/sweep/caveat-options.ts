@@ -1,9 +1,9 @@
 // The options `strict`, `failOn` and `accept`, which every function with a verdict has.
 
 import { boolean, type Check, list, oneOf, options, text } from '../../lab/base/validate.ts';
-import { acceptedCaveats } from '../../tools/project/load/accepted-caveats.ts';
-import { type CaveatAcceptance, caveatAcceptanceOf } from '../../tools/project/load/settings.ts';
-import type { CaveatOptions } from '../../tools/sweep/review.ts';
+import { acceptedCaveats } from '../project/load/accepted-caveats.ts';
+import { type CaveatAcceptance, caveatAcceptanceOf } from '../project/load/settings.ts';
+import type { CaveatOptions } from './review.ts';
 
 export const caveatChecks: Readonly<Record<keyof CaveatOptions, Check>> = {
   strict: boolean,
