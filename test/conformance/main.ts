@@ -7,6 +7,7 @@ import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
 import { overlayNames, runOverlays } from './real-swarm/overlays/recordings.ts';
 import { returnNames, runRealSwarm, scriptNames } from './real-swarm/run.ts';
+import { runSearches, searchNames } from './real-swarm/searches/suite.ts';
 import { runVerdicts, verdictNames } from './real-swarm/verdicts/recordings.ts';
 import { pageNames } from './rules/pages.ts';
 import { runRules } from './rules/run.ts';
@@ -28,6 +29,7 @@ const SUITES = new Map<string, Suite>([
   ['returns', { parts: returnNames, run: runRealSwarm }],
   ['overlays', { parts: overlayNames, run: runOverlays }],
   ['verdicts', { parts: verdictNames, run: runVerdicts }],
+  ['searches', { parts: searchNames, run: runSearches }],
   ['rules', { parts: pageNames, run: runRules }],
 ]);
 

@@ -65,6 +65,30 @@ test('it prints its addresses, runs lines in held time, and ends with the verdic
   expect(resumed.digest).toBe(end.digest);
 });
 
+test('--fail-on caveat fails a project for its guesses', async () => {
+  needs('posix');
+  const stack = join(folder, 'shop.yml');
+  writeFileSync(stack, 'services: { web: { image: nginx } }');
+  const server = spawn(process.execPath, [
+    cli,
+    'serve',
+    stack,
+    '--port',
+    '0',
+    '--json',
+    '--fail-on',
+    'caveat',
+  ]);
+  onTestFinished(() => void server.kill());
+  const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
+  await lines.next();
+  const exit = once(server, 'exit');
+  server.kill('SIGTERM');
+  const { passed, caveats } = JSON.parse((await lines.next()).value);
+  expect(caveats).toContainEqual(expect.objectContaining({ id: 'swarm-size' }));
+  expect([passed, await exit]).toEqual([false, [1, null]]);
+});
+
 const python = ['/usr/bin/python3', 'python3'].find(
   (each) => spawnSync(each, ['-c', 'import docker, pytest']).status === 0,
 );

@@ -241,6 +241,19 @@ test('a reset and the end give the verdicts, and reject unless all held', async 
   await expect(swarm.close()).rejects.toThrow('was not tested');
 });
 
+test('the verdicts have caveats, on which they can fail', async () => {
+  const line = 'docker service create -q --name web --health-cmd /opt/probe nginx';
+  const options = { ...small, properties: ['web.running >= 1'], failOn: 'caveat' } as const;
+  const swarm = await startSwarm(options);
+  await swarm.run(line);
+  await expect(swarm.close()).rejects.toThrow('caveat: unsimulated-health-check');
+  const accept = [{ caveat: 'unsimulated-health-check', reason: 'it is tested elsewhere' }];
+  const accepting = await startSwarm({ ...options, accept });
+  await accepting.run(line);
+  await accepting.close();
+  expect(accepting.caveats()).toMatchObject([{ subject: 'web', accepted: 'it is tested elsewhere' }]);
+});
+
 test.each<[object, string]>([
   [{ sed: '1' }, 'did you mean seed?'],
   [{ speed: -1 }, 'startSwarm.speed must be a number from 0 to 3600'],

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { needs } from '../../installed.ts';
 import { runScript } from '../../run-script.ts';
 
 /** For each snippet its output, errors and exit status. */
@@ -19,6 +20,7 @@ function outputs(text: string): readonly string[] {
 }
 
 export async function runInBoth(pieces: readonly string[]): Promise<Outputs> {
+  needs('gnu');
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-pieces-'));
   try {
     const all = pieces.map(

@@ -78,6 +78,23 @@ test.each([
   expect(all).toBe(`${atOnce}\n${networks.split(' ').length}`);
 });
 
+test('R-N27: a node that joins three overlays can wait for two peers in turn', async () => {
+  const all = await output(`${globalServices('--managers 1 --workers 2', 'a b c')} ${undrain}
+    for wait in 28 30 5; do sleep $wait; docker -c worker1 ps -q | wc -l; done`);
+  expect(all).toBe('1\n2\n3');
+});
+
+test.each([
+  ['0s', 'daemon-restart', true],
+  ['4s', 'daemon-restart', false],
+  ['0s', 'reboot', false],
+])('R-N25: after a stop in %s and %s, a device may be left: %s', async (stop, fault, isListed) => {
+  const { session } = await sessionAfter(
+    `${oneTask(`--stop ${stop}`)} for i in 1 2 3; do lab ${fault} worker1; sleep 60; done`,
+  );
+  expect(session.notSimulated.entries.some(({ id }) => id === 'leftover-vxlan')).toBe(isListed);
+});
+
 test('R-N27: a node that has run nothing yet can wait too, and the wait is explained', async () => {
   const all = await output(`lab cluster --managers 1 --workers 2
     docker node update --availability pause worker1 >/dev/null

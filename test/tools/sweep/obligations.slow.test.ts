@@ -66,7 +66,7 @@ describe('a campaign', () => {
 
   test('restarts the engine under a service that restarts only on failure', async () => {
     const flags = { seeds: ['1'], property: ['web.running >= 1 within 2m'] };
-    expect(await campaign(onFailure, flags)).toMatchObject(saying(1, /systemctl restart docker|lab reboot/));
+    expect(await campaign(onFailure, flags)).toMatchObject(saying(1, /lab daemon-restart worker/));
     expect(await campaign(onFailure, { ...flags, faultKinds: ['crash'] })).toMatchObject(
       saying(0, /4 faults of the kind daemon-restart or reboot under web on worker1 or worker2/),
     );
@@ -161,6 +161,12 @@ describe('a search', () => {
       saying(1, /not tested.*no manager runs/),
     );
   });
+});
+
+test('a search of single machines says that it has lost no zone', async () => {
+  const lines = [`lab cluster --managers 3 --workers 2 ${zones}`, web];
+  const { text } = await search(lines, { property: ['web.running >= 1 within 2m'] });
+  expect(text).toMatch(/loss of all machines with zone=a or zone=b/);
 });
 
 test('`run --seeds` names the commands that failed on the way', async () => {

@@ -1,4 +1,4 @@
-// Generated tests: a layout, one property and a fault schedule, from a number. README.md has the rule by which 30 are drawn.
+// Generated tests: a layout, one property and a fault schedule, from a number.
 
 import { parseSchedule } from '../../../../src/lab/session/faults/schedule.ts';
 import { type ExportedTest, exportTest } from '../../../../src/tools/export/script.ts';
@@ -19,7 +19,6 @@ export interface GeneratedTest {
   readonly faults: string;
 }
 
-export const images = ['web:1', 'web:2', 'db:1'];
 const zones = ['a', 'b', 'c'];
 
 export function generateTest(number: number): GeneratedTest {
@@ -108,39 +107,4 @@ export function exportGenerated(
     skipsRepair: false,
     otherSeeds: 0,
   });
-}
-
-/** Three passes and three counterexamples of each pattern. A pass counts only if its fault caused an outage. */
-export async function drawTests(): Promise<readonly (readonly [GeneratedTest, ExportedTest])[]> {
-  const drawn: (readonly [GeneratedTest, ExportedTest])[] = [];
-  const counts = new Map<string, number>();
-  for (let number = 1; drawn.length < 6 * patterns.length; number += 1) {
-    const test = generateTest(number);
-    const countOf = (verdict: string): number => counts.get(`${test.pattern} ${verdict}`) ?? 0;
-    if (countOf('held') + countOf('violated') === 6) continue;
-    const exported = await exportGenerated(test).catch(() => undefined);
-    const [property] = exported?.outcome.properties ?? [];
-    if (exported?.outcome.workload.verdict !== 'held' || property === undefined) continue;
-    const isTelling = property.verdict === 'held' ? property.recovery > 0 : property.verdict === 'violated';
-    if (!isTelling || property.exposure !== 'exposed' || countOf(property.verdict) === 3) continue;
-    counts.set(`${test.pattern} ${property.verdict}`, countOf(property.verdict) + 1);
-    drawn.push([test, exported]);
-  }
-  return drawn;
-}
-
-/** The script for rig/run: it forms the swarm and runs the exported test. */
-export function rigScript({ name, managers, workers, labels }: GeneratedTest): string {
-  return [
-    `lab cluster --managers ${managers} --workers ${workers}`,
-    ...images.map((image) => `lab image ${image}`),
-    ...labels.map(
-      (label) => `docker node update --label-add ${label.split(':').reverse().join(' ')} >/dev/null`,
-    ),
-    'echo "load before: $(cat /proc/loadavg)"',
-    `bash /lab/${name}.export.sh /rig/swarm.bash --yes`,
-    'echo "exit code: $?"',
-    'echo "load after: $(cat /proc/loadavg)"',
-    '',
-  ].join('\n');
 }

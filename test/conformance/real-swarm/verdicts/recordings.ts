@@ -1,4 +1,4 @@
-// Reads what the exported tests printed on the rig, sums it up, and compares it with today's simulator.
+// Reads what the exported tests printed on the rig, and compares it with today's simulator.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseSchedule, scheduleText } from '../../../../src/lab/session/faults/schedule.ts';
@@ -14,8 +14,6 @@ interface Result {
 interface Recording {
   /** Such as `zone-41.2`. */
   readonly name: string;
-  /** When the recording was made. */
-  readonly predicted: Result;
   readonly real: Result;
   /** The machines that each fault hit. */
   readonly targets: readonly (readonly string[])[];
@@ -33,40 +31,11 @@ export const verdictNames = readdirSync(here).flatMap((file) => /^(.*\.\d+)\.txt
 
 function read(name: string): Recording {
   const text = readFileSync(new URL(`${name}.txt`, here), 'utf8');
-  const result = (label: string): Result => {
-    const line = new RegExp(`^ {2}${label}: +(.*)`, 'm').exec(text)?.[1] ?? 'not tested';
-    const outage = /outage ([\d.]+) s/.exec(line)?.[1];
-    return { verdict: line.replace(/,.*/, ''), ...(outage !== undefined && { outage: Number(outage) }) };
-  };
+  const line = /^ {2}this swarm: +(.*)/m.exec(text)?.[1] ?? 'not tested';
+  const outage = /outage ([\d.]+) s/.exec(line)?.[1];
+  const real = { verdict: line.replace(/,.*/, ''), ...(outage !== undefined && { outage: Number(outage) }) };
   const targets = Array.from(text.matchAll(/ s {2}target: (.*?) \(/g), ([, hosts = '']) => hosts.split(' '));
-  return { name, predicted: result('swarmlab'), real: result('this swarm'), targets };
-}
-
-/** The figure at first sight, by the rule of README.md. */
-export function summary(): readonly string[] {
-  const all = verdictNames.filter((name) => name.endsWith('.1')).map(read);
-  const others = all.filter(({ predicted, real }) => predicted.verdict !== real.verdict);
-  const falsePasses = others.filter(
-    ({ predicted, real }) => predicted.verdict === 'held' && real.verdict === 'violated',
-  );
-  const errors = all
-    .flatMap(({ predicted, real }) =>
-      predicted.outage === undefined || real.outage === undefined ? [] : real.outage - predicted.outage,
-    )
-    .sort((a, b) => a - b);
-  const median = (list: readonly number[]): string => {
-    const sorted = list.toSorted((a, b) => a - b);
-    const middle = (sorted.length - 1) / 2;
-    return (((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2).toFixed(1);
-  };
-  return [
-    `${all.length - others.length} of ${all.length} verdicts held; false passes: ${falsePasses.length}`,
-    ...others.map(
-      ({ name, predicted, real }) => `  ${name}: predicted ${predicted.verdict}, on the rig ${real.verdict}`,
-    ),
-    `errors of ${errors.length} recovery times, in seconds: ${errors.map((error) => error.toFixed(1)).join(' ')}`,
-    `  median ${median(errors)}, and ${median(errors.map(Math.abs))} without the sign`,
-  ];
+  return { name, real, targets };
 }
 
 /** The suite `verdicts`. README.md says when a recording agrees. */
