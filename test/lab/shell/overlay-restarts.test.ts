@@ -67,6 +67,7 @@ const undrain = `for to in drain active; do sleep 10; docker node update --avail
 
 test.each([
   ['R-N26: a worker returns', '--workers 2', 'a', returns, 0],
+  ['R-N26: a worker reboots', '--workers 2', 'a', 'lab reboot worker1; sleep 34', 0],
   ['R-N26: a worker returns, in 29', '--workers 2 --engine 29', 'a', returns, 0],
   ['R-N26: its only peer is a manager', '--workers 1', 'a', returns, 1],
   ['R-N27: a node joins two overlays', '--workers 1', 'a b', undrain, 1],

@@ -8,7 +8,7 @@ import { millisecond, second } from '../../model/duration.ts';
 import { hasChange } from '../../model/engine-versions.ts';
 import { newNameTime, syncCollisionOdds, unheardNameOdds } from '../../model/measured.ts';
 import type { Task } from '../../model/objects.ts';
-import { isTerminal, TaskState } from '../../model/state.ts';
+import { isTerminal } from '../../model/state.ts';
 import type { Ratio } from '../../sim/fault.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState, LocalTask } from '../state.ts';
@@ -95,7 +95,9 @@ function overlaysOf({ network }: AgentState, { networks }: Task): readonly strin
 function isJoined(state: AgentState, id: string): boolean {
   for (const { task, join } of state.tasks.values()) {
     const { state: at } = task.status;
-    const hasJoined = at === TaskState.Running || (join !== undefined && !isTerminal(at));
+    // After a restart, a task counts as running for a moment although its container is gone.
+    const hasJoined =
+      join === undefined ? state.containers.get(task.id)?.phase === 'running' : !isTerminal(at);
     if (hasJoined && task.networks.some(({ networkId }) => networkId === id)) return true;
   }
   return false;
