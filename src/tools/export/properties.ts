@@ -1,8 +1,11 @@
 // The properties of an exported test, each with what swarmlab predicts for it.
 
+import { servicePrograms } from '../../lab/observe/programs.ts';
 import { entranceOf } from '../../lab/observe/request-routes.ts';
 import { isAboutRequests, type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { timeText } from '../../lab/session/faults/schedule.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import { formatWebAddress } from '../../simulation/model/networking/web-address.ts';
 import type { CheckedRun } from '../run/check-test.ts';
@@ -45,6 +48,19 @@ export function propertiesOf(
 export function whyUnmeasured({ condition, verdict }: PredictedProperty): string | undefined {
   if (conditionWords(condition) === undefined) return 'the script cannot measure its condition';
   return verdict === 'not tested' ? 'this run has not tested it in swarmlab either' : undefined;
+}
+
+/** The outage of `running` in a project includes the startup of a program, which only a health check shows from outside. */
+export function startupNotes(properties: readonly PredictedProperty[], swarm: Swarm): readonly string[] {
+  return properties.flatMap(({ text, operator, within, condition }) => {
+    if (condition.kind !== 'running' || operator !== 'always' || within === 0) return [];
+    const { service } = condition;
+    const program = servicePrograms(swarm.world).get(service);
+    const check = swarm.state()?.findByName('service', service)?.spec.task.container.healthCheck;
+    if (program === undefined || program.startup === 0 || program.startsWhenReady || check !== undefined)
+      return [];
+    return `the outages of "${text}" are up to ${timeText(program.startup)} shorter in the script: without a health check, it cannot see that ${service} is still starting`;
+  });
 }
 
 /** What the runs of all seeds say about a property. */

@@ -29,6 +29,7 @@ import {
   propertiesOf,
   propertyLines,
   type Spread,
+  startupNotes,
   whyUnmeasured,
 } from './properties.ts';
 import { runnerText } from './runner.ts';
@@ -118,6 +119,7 @@ export async function exportTest(original: ExportRequest): Promise<ExportedTest>
       const reason = whyUnmeasured(property);
       return reason === undefined ? [] : `the property "${property.text}" will be "not tested": ${reason}`;
     }),
+    ...startupNotes(properties, session.swarm),
     ...(schedule.leaders ?? []).map(({ manager }) => `"lead ${manager}" is left out: ${noHandOver}`),
     ...(schedule.slowJoinsAt === undefined
       ? []

@@ -121,6 +121,16 @@ test('leaves the values of variables out of the script', async () => {
   expect(script).not.toContain('1.27-hidden');
 });
 
+test.each([
+  ['{ image: nginx }', true],
+  ['{ image: nginx, healthcheck: { test: "true" } }', false],
+])('says whether the script misses the startup of %s', async (service, isMissed) => {
+  const flags = { faults, name: 'shop', property: ['web.running >= 1 within 1m'] };
+  const { err } = await new Folder().export('a.yml', `services: { web: ${service} }`, flags);
+  expect(err).toContain('Not carried over');
+  expect(err.includes('cannot see that shop_web is still starting')).toBe(isMissed);
+});
+
 const hasShellcheck = isInstalled('shellcheck', spawnSync('shellcheck', ['--version']).status === 0);
 
 test.runIf(hasShellcheck)(
