@@ -196,8 +196,8 @@ test('E4: a node that returns stays empty, because nothing is left to place', ()
   );
   expect(explanation.line).toBe('worker1 is ready and stays empty: all 6 web tasks run elsewhere.');
   expect(explanation.chain[0]).toMatchObject({
-    root: 'command',
-    sentence: 'worker1 comes up again.',
+    root: 'fault',
+    sentence: 'worker1 loses power: an injected fault.',
   });
   const compares = linkOf(
     explanation,

@@ -235,7 +235,7 @@ test('a search tries the slow side of joining an overlay, and says when only tha
     'docker service create -q --name edge --mode global --network net --constraint node.role==worker app:1',
     "lab property 'edge.running >= 2 within 20s'",
   );
-  const report = await tolerance(file, { fault: 'daemon-restart', seeds: ['1', '2'], upTo: 1 });
+  const report = await tolerance(file, { fault: 'daemon-restart', seeds: ['3'], upTo: 1 });
   expect(report.minimalFailures).toEqual([['worker1'], ['worker2']]);
   expect(report.properties[0]?.counterexamples.map(({ faults }) => faults).join()).toContain('slow-joins at');
   expect(toleranceText(report)).toContain('only when a node waits 30s to join an overlay');

@@ -6,13 +6,14 @@ import { join } from 'node:path';
 import { runScript } from '../../../run-script.ts';
 import { compareDistributions } from '../distribution.ts';
 
-export const overlayNames = ['late', 'late3', 'late5', 'undrain', 'stop'];
+export const overlayNames = ['late', 'late3', 'late5', 'undrain', 'stop', 'cut-off-update'];
 const seeds = ['1', '2', '3', '4', '5'];
 
 const read = (file: string): string => readFileSync(new URL(file, import.meta.url), 'utf8');
 
 function observations(output: string): readonly string[] {
   return output.split('\n').flatMap((line) => {
+    if (/^(?:rollback_)?(?:completed|paused)$/.test(line)) return `update: ${line}`;
     const delay = /(?:task runs|all run) after (\d+ s)/.exec(line)?.[1];
     if (delay !== undefined) return `tasks run after: ${delay}`;
     const [, stop, time, end] = /^(stop \S+) \| shutdown (\d+) ms \| (\w+)/.exec(line) ?? [];

@@ -12,6 +12,8 @@ export const images = {
   'acme/api': { start: 7, stop: 3 },
 };
 
+type Name = 'edge' | 'web' | 'api';
+
 export interface GeneratedProject {
   readonly name: string;
   readonly managers: number;
@@ -20,6 +22,8 @@ export interface GeneratedProject {
   readonly files: { readonly 'app.yml': string; readonly 'swarmlab.yml': string };
   readonly fault: (typeof faultKinds)[number];
   readonly condition: string;
+  /** The startup time of its service, if no health check shows it to the exported script. In seconds. */
+  readonly unseenStartup: number;
   /** How far the limit lies from the prediction, in seconds. */
   readonly margin: number;
 }
@@ -47,10 +51,10 @@ export function generateProject(number: number): GeneratedProject {
   const [web, api] = [replicated('acme/web:1'), replicated('acme/api:1')];
   const edge = { image: 'acme/edge:1', networks: overlays, deploy: { ...onWorkers, mode: 'global' } };
   const machineReturns = fault === 'reboot' || fault === 'daemon-restart';
-  const condition = dice.pick([
-    `web.running >= ${web.deploy.replicas}`,
-    `api.running >= ${api.deploy.replicas}`,
-    ...(hasEdge && machineReturns ? [`edge.running >= ${workers}`] : []),
+  const [name, count, service] = dice.pick<readonly [Name, number, object]>([
+    ['web', web.deploy.replicas, web],
+    ['api', api.deploy.replicas, api],
+    ...(hasEdge && machineReturns ? [['edge', workers, edge] as const] : []),
   ]);
   const stack = {
     services: { web, api, ...(hasEdge && { edge }) },
@@ -69,7 +73,8 @@ export function generateProject(number: number): GeneratedProject {
       'swarmlab.yml': stringify({ managers, workers, images: Object.fromEntries(times) }),
     },
     fault,
-    condition,
+    condition: `${name}.running >= ${count}`,
+    unseenStartup: 'healthcheck' in service ? 0 : images[`acme/${name}`].start,
     margin: dice.between(2, 9),
   };
 }
