@@ -30,9 +30,10 @@ function projectOf(name: string, system: System): string {
   return join(folder, name);
 }
 
-function covers({ id, kind, text, properties }: Caveat, flaw: Flaw): boolean {
+function covers({ id, kind, text, properties }: Caveat, flaw: Flaw, frontEnd: string): boolean {
   if (kind !== 'not tested' || properties?.includes(flaw.property) === false) return false;
-  if (id === 'not-exposed') return true;
+  // A search that is required to tolerate a failure has to expose its properties.
+  if (id === 'not-exposed') return frontEnd !== 'tolerance';
   const isAboutRestarts = id === 'engine-never-restarted';
   return isAboutRestarts === (flaw.kind !== undefined) && flaw.witnesses.some((each) => text.includes(each));
 }
@@ -64,7 +65,7 @@ test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, option
   for (const answer of await answersOf(project, flawed, options)) {
     // A search tries one kind of fault, which is a crash by default.
     const isInReach = mustFail && (kind === undefined || answer.frontEnd !== 'tolerance');
-    const isCovered = !isInReach && answer.caveats.some((caveat) => covers(caveat, flaw));
+    const isCovered = !isInReach && answer.caveats.some((caveat) => covers(caveat, flaw, answer.frontEnd));
     expect
       .soft(answer.verdict !== 'held' || isCovered, JSON.stringify({ answer, options, flawed }))
       .toBe(true);
