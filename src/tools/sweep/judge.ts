@@ -109,10 +109,7 @@ export function judge<O extends RunOutcome>(plan: SweepPlan, given: readonly O[]
   const hasPassed = problems.length === 0 && verdicts.every((verdict) => verdict === 'held');
   const verdict = verdicts.includes('violated') ? 'violated' : hasPassed ? 'held' : 'not tested';
   // A shard does not know which obligations the others have met.
-  const isWhole = plan.isUnderFaults && plan.isPart !== true;
-  // That no fault has exposed a property says more than its obligations do.
-  const exposed = properties.filter(({ exposed }) => exposed !== 0);
-  const open = isWhole ? openObligations(exposed) : [];
+  const open = plan.isUnderFaults && plan.isPart !== true ? openObligations(properties) : [];
   const notes = [
     ...gapsThat(false),
     ...open,

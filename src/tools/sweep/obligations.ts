@@ -22,10 +22,10 @@ export function mergedObligations(all: readonly Obligation[]): readonly Obligati
 
 type Open = Obligation & { readonly property: string };
 
-/** What the properties that held were never put through. */
+/** What the properties that held were never put through. One that no fault has exposed has a caveat of its own. */
 export function openObligations(properties: readonly PropertyEvidence[]): readonly Gap[] {
   const open = properties
-    .filter(({ verdict }) => verdict === 'held')
+    .filter(({ verdict, exposed }) => verdict === 'held' && exposed !== 0)
     .flatMap(({ property, obligations = [] }) =>
       obligations.flatMap((each) => (each.isMet ? [] : { ...each, property })),
     );

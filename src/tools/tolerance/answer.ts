@@ -9,7 +9,15 @@ import type { ReplayFlags } from '../run/command-line.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { caveatsMember, caveatsOf } from '../sweep/caveats.ts';
-import { type Gap, type Judgement, judge, type Tally, type Verdict } from '../sweep/judge.ts';
+import {
+  type Gap,
+  type Judgement,
+  judge,
+  type PropertyEvidence,
+  type Tally,
+  type Verdict,
+} from '../sweep/judge.ts';
+import { openObligations } from '../sweep/obligations.ts';
 import { type Failure, isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { type RunIdentity, readRunName } from '../sweep/run-name.ts';
 import { closerRuns } from './closer-look.ts';
@@ -92,6 +100,10 @@ export function answerOf(
   const closer = answers.flatMap((each) => each.closer);
   const runs = [...needed.flatMap((each) => each.runs), ...closer.flatMap((each) => each.closer)];
   const made = judgeRuns(runs, [], true).outcomes;
+  const gaps = [
+    ...answers.flatMap((each) => each.gaps),
+    ...openObligations(answers.flatMap(({ evidence }) => evidence)),
+  ];
   const leaders = seeds[0]?.settled?.leaders ?? [];
   const placementSeeds = plan.furtherPlacements?.map(({ seed }) => seed) ?? [];
   const momentSeeds = seeds.flatMap(({ seed, moments }) => (moments === undefined ? [] : seed));
@@ -132,9 +144,7 @@ export function answerOf(
       ...failedCommandNotes(plan, made),
     ],
     ...notSimulatedIn(made),
-    ...caveatsMember(
-      caveatsOf({ outcomes: made, properties, notes: answers.flatMap(({ gaps }) => gaps) }, plan.guesses),
-    ),
+    ...caveatsMember(caveatsOf({ outcomes: made, properties, notes: gaps }, plan.guesses)),
   };
 }
 
@@ -180,6 +190,8 @@ function propertyAnswer(
   all: readonly SetRuns[],
 ): {
   readonly answer: PropertyTolerance;
+  readonly evidence: readonly PropertyEvidence[];
+  /** Without the open obligations, which several properties may share. */
   readonly gaps: readonly Gap[];
   readonly notes: readonly string[];
   /** The sets that got a closer look. */
@@ -288,12 +300,14 @@ function propertyAnswer(
   const failing = all.flatMap(({ set, runs, closer }) =>
     minimalFailures.includes(set) ? { set, runs: [...runs, ...closer] } : [],
   );
+  const gaps = whole.notes.filter(({ properties }) => properties === undefined);
   return {
     answer,
     closer,
-    gaps: whole.notes,
+    evidence: whole.properties,
+    gaps,
     notes: [
-      ...[...lacks, ...whole.notes].map(({ message }) => message),
+      ...[...lacks, ...gaps].map(({ message }) => message),
       ...untested,
       ...slowSideNotes(text, failing),
     ],

@@ -165,8 +165,10 @@ describe('a search', () => {
 
 test('a search of single machines says that it has lost no zone', async () => {
   const lines = [`lab cluster --managers 3 --workers 2 ${zones}`, web];
-  const { text } = await search(lines, { property: ['web.running >= 1 within 2m'] });
-  expect(text).toMatch(/loss of all machines with zone=a or zone=b/);
+  const { text } = await search(lines, { property: ['web.running >= 1 within 2m', 'has quorum within 2m'] });
+  expect(text.match(/loss of all machines with .*/g)).toEqual([
+    'loss of all machines with zone=a or zone=b (--by)',
+  ]);
 });
 
 test('`run --seeds` names the commands that failed on the way', async () => {

@@ -120,7 +120,8 @@ export const soundSystems: fc.Arbitrary<System> = fc
         ...(hasScript ? [] : more.convergence),
         ...(managers >= 3 ? ['has quorum within 2m'] : []),
         ...(hasDatabase ? ['app_db keeps its data'] : []),
-        ...(hasProxy ? [site] : []),
+        // A proxy that is cut off still gets requests, and fails them.
+        ...(hasProxy ? ['eventually http://shop.example responds'] : []),
       ],
     };
   });
