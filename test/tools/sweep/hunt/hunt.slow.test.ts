@@ -5,7 +5,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
 import { isFullRun } from '../../../full-run.ts';
 import { temporaryFolder } from '../../tolerance/files.ts';
@@ -16,6 +16,9 @@ import { filesOf, type System, soundSystems } from './system.ts';
 const { folder, write } = temporaryFolder();
 const count = Number(process.env.HUNT_CASES ?? (isFullRun ? 300 : 2));
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
+
+// A system of ten machines takes a minute.
+vi.setConfig({ testTimeout: 600_000 });
 
 const cases = fc
   .sample(fc.noBias(fc.tuple(soundSystems, someOptions)), { seed, numRuns: count })

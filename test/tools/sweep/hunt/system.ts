@@ -121,7 +121,7 @@ export const soundSystems: fc.Arbitrary<System> = fc
         ...(managers >= 3 ? ['has quorum within 2m'] : []),
         ...(hasDatabase ? ['app_db keeps its data'] : []),
         // A proxy that is cut off still gets requests, and fails them.
-        ...(hasProxy ? ['eventually http://shop.example responds'] : []),
+        ...(hasProxy ? [`eventually ${site}`] : []),
       ],
     };
   });
