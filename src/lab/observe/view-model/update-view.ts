@@ -68,7 +68,7 @@ export interface SlotLane {
 export interface TaskBar {
   readonly id: string;
   readonly image: string;
-  /** Whether it has the spec of the update. A rollback goes from new tasks to old ones, whoever started it. */
+  /** Whether it has the spec of the update. A rollback goes from new tasks to old ones, manual or automatic. */
   readonly isNew: boolean;
   /** Times before the update count as its start. The last two are absent until they have happened. */
   readonly created: number;
