@@ -22,6 +22,7 @@ import type { ContainerRecord } from './container-record.ts';
 import type { LocalImage } from './local-images.ts';
 import type { MountFiles } from './mounts.ts';
 import type { LocalNetwork } from './network/local-network.ts';
+import type { PathNote } from './network/path-note.ts';
 
 export type AgentTimer =
   /** The backoff after a failed session has expired. */
@@ -101,6 +102,7 @@ export type ContainerMoment =
 /** What an agent reports to watchers. */
 export type AgentNote =
   | CommandNote
+  | PathNote
   /** A client's request has come one step further. */
   | { readonly kind: 'request.hop'; readonly stream: number; readonly id: number; readonly hop: Hop }
   /** Gossip has declared a peer failed, so it gets no more requests. */

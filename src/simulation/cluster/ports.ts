@@ -13,7 +13,7 @@ export const managersPort = `${defaultListenPort}/tcp`;
  * The port at which a message arrives. Empty for a reply, which returns on the connection that its recipient
  * opened, and for messages that a manager pushes on a session's streams.
  */
-export function portOf(body: SwarmTypes['body'], state: SwarmTypes['state']): string {
+export function portOf(body: SwarmTypes['body'], state: SwarmTypes['state'] | undefined): string {
   switch (body.kind) {
     case 'request':
       return `${body.port}/${body.protocol}`;

@@ -66,6 +66,7 @@ function isChange(note: SwarmTypes['note']): boolean {
   switch (note.kind) {
     case 'lines':
     case 'request.sent':
+    case 'request.path':
     case 'request.ended':
     case 'container.connection':
     case 'container.refused':

@@ -185,6 +185,7 @@ export class Story implements Watcher<SwarmTypes> {
       case 'pruned':
       case 'request.sent':
       case 'request.hop':
+      case 'request.path':
       case 'request.ended':
       case 'lines':
         return;

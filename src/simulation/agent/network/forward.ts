@@ -14,6 +14,7 @@ import { findByHostPort } from '../ports.ts';
 import type { AgentState } from '../state.ts';
 import { balancerOfAddress, balancerOfPort, nextTask } from './balancers.ts';
 import { containerOfTask, endpointsOnLocalNetwork, withoutPrefix } from './endpoints.ts';
+import type { StopReason } from './path-note.ts';
 import { endConnection, requestKey, sendAnswer, serve } from './serve.ts';
 import { type Backend, type Balancer, type NetworkState, recordsOf, type Waiting } from './state.ts';
 
@@ -32,9 +33,18 @@ export function serveOnHostPort(context: AgentContext, state: AgentState, reques
   const container = findByHostPort(state, port, protocol, route[0] === context.host);
   if (container === undefined) return false;
   const networks = state.tasks.get(container.taskId)?.task.networks ?? [];
-  if (networks.some(({ addresses }) => isShadowed(context, request, addresses[0]))) return true;
-  serve(context, state, container, { id, route, overlay: false, client, mtu: undefined, http }, confirm);
+  if (networks.some(({ addresses }) => isShadowed(context, request, addresses[0])))
+    noteStop(context, request, 'subnet overlap');
+  else serve(context, state, container, { id, route, overlay: false, client, mtu: undefined, http }, confirm);
   return true;
+}
+
+function noteStop(
+  context: AgentContext,
+  { id, route }: Pick<PortRequest, 'id' | 'route'>,
+  reason: StopReason,
+): void {
+  context.note({ kind: 'request.path', id, route, step: 'stopped', reason });
 }
 
 /** Picks a container for a request to a service. If the service has none, the connection is refused. */
@@ -45,17 +55,25 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
   const key = requestKey({ id: connection, route });
   const known = existingSelection(network, key);
   // The kernel has no entry for this packet's connection, so it drops the packet.
-  if (known === undefined && connection !== id) return;
+  if (known === undefined && connection !== id) {
+    noteStop(context, waiting, 'unknown connection');
+    return;
+  }
   const chosen = known ?? choose(network, waiting);
   if (chosen === undefined) {
     const draining =
       waiting.to === 'port' ? balancerOfPort(network, waiting.port, waiting.protocol) : undefined;
+    if (draining !== undefined || waiting.to === 'service') noteStop(context, waiting, 'no task');
     if (draining !== undefined && !takeIcmpToken(context, draining, client)) return;
     sendAnswer(context, { id, route, overlay: false }, { kind: 'refused' });
     return;
   }
-  if (waiting.to === 'port' && isShadowed(context, waiting, network.ingressAddress)) return;
+  if (waiting.to === 'port' && isShadowed(context, waiting, network.ingressAddress)) {
+    noteStop(context, waiting, 'subnet overlap');
+    return;
+  }
   const { balancer, taskId, backend } = chosen;
+  context.note({ kind: 'request.path', id, route, step: 'balanced', balancer: balancer.key, taskId });
   // Keeps the map in least-recently-used order.
   network.connections.delete(key);
   network.connections.set(key, {
@@ -165,7 +183,7 @@ export function sendToContainer(
   if (host !== undefined) forward(context, state, host, request);
   else if (endpointsOnLocalNetwork(state, networkId).some((endpoint) => endpoint.address === address)) {
     deliver(context, state, request, false);
-  }
+  } else noteStop(context, request, 'unknown address');
 }
 
 /** The node that has a container with this address. */

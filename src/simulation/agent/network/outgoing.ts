@@ -52,6 +52,8 @@ export interface Destination {
   /** A name or an IPv4 address. */
   readonly to: string;
   readonly port: number;
+  /** The request that the container is serving, if it makes this one for it. */
+  readonly key?: string | undefined;
 }
 
 /**
@@ -63,7 +65,7 @@ export function requestFrom(
   context: AgentContext,
   state: AgentState,
   { id, connection, http, confirm }: Pick<PortRequest, 'id' | 'connection' | 'http' | 'confirm'>,
-  { taskId, to, port }: Destination,
+  { taskId, to, port, key: served }: Destination,
 ): string | undefined {
   const container = state.containers.get(taskId);
   if (container?.phase !== 'running') return undefined;
@@ -71,17 +73,34 @@ export function requestFrom(
   if (task === undefined) return undefined;
   const isAddress = parseIpv4(to) !== undefined;
   const found = isAddress || context.isDaemonKilled() ? undefined : resolveName(state, task, to);
-  if (!isAddress && found === undefined) return undefined;
+  const route = [context.host];
+  const noteSent = (address: string | undefined, networkId: string | undefined): void =>
+    context.note({
+      kind: 'request.path',
+      id,
+      route,
+      step: 'sent',
+      container: taskId,
+      served,
+      to,
+      port,
+      address,
+      networkId,
+    });
+  if (!isAddress && found === undefined) {
+    noteSent(undefined, undefined);
+    return undefined;
+  }
   // A client takes the first address of an answer, and the answer is shuffled.
   const addresses = found?.addresses ?? [to];
   const index = addresses.length > 1 ? context.random(`names/${context.host}`, addresses.length) : 0;
   const address = addresses[index] ?? to;
   const networkId = found?.networkId ?? networkOfAddress(state, task, address);
+  noteSent(address, networkId);
   // No container or service has the address, so the request is lost.
   if (networkId === undefined) return address;
   const attached = container.networks.find((each) => each.networkId === networkId);
   const client = withoutPrefix(attached?.addresses[0] ?? '');
-  const route = [context.host];
   if (isVirtualIp(state.network, networkId, address)) {
     sendToService(context, state, {
       to: 'service',

@@ -53,12 +53,23 @@ export function serve(
       context.note({ kind: 'container.refused', container: container.key, reason, listensAfter });
     }
     if (container === undefined || reason !== undefined) {
+      noteDelivery(context, arrival, container, false);
       finish(context, state, arrival, { kind: 'refused' });
       return;
     }
     begin(context, state, container, arrival, key);
   }
+  noteDelivery(context, arrival, container, true);
   if (confirm) sendConnected(context, arrival);
+}
+
+function noteDelivery(
+  context: AgentContext,
+  { id, route }: IncomingRequest,
+  container: Container | undefined,
+  isAccepted: boolean,
+): void {
+  context.note({ kind: 'request.path', id, route, step: 'delivered', container: container?.key, isAccepted });
 }
 
 /** Accepts the connection and starts processing the request. */

@@ -99,7 +99,7 @@ export type RequestsCommand =
 
 /** Reports the start and the outcome of every request to watchers. */
 export type RequestsNote =
-  | { readonly kind: 'request.sent'; readonly stream: number }
+  | { readonly kind: 'request.sent'; readonly stream: number; readonly id: number }
   | {
       readonly kind: 'request.ended';
       readonly stream: number;
@@ -201,7 +201,7 @@ function sendNext(context: RequestsContext, requests: Requests, number: number):
 
   requests.last += 1;
   const id = requests.last;
-  context.note({ kind: 'request.sent', stream: number });
+  context.note({ kind: 'request.sent', stream: number, id });
   const { timeout } = stream;
   const { http } = stream.target;
   const target =
