@@ -14,6 +14,8 @@ const mostLegs = 400;
 export class Requests implements Watcher<SwarmTypes> {
   readonly #world: SwarmWorld;
   #legs: RequestLeg[] = [];
+  /** The containers that wait for a response, by request, oldest first. */
+  readonly #clients = new Map<string, Stop>();
 
   constructor(world: SwarmWorld) {
     this.#world = world;
@@ -29,7 +31,7 @@ export class Requests implements Watcher<SwarmTypes> {
       case 'overlay.request': {
         const task = this.#taskAt(from, body.address);
         const end = { machine: to, ...(task !== undefined && { task }) };
-        this.#add(keyOf(body), 'request', { machine: from }, end, due);
+        this.#add(keyOf(body), 'request', this.#clients.get(keyOf(body)) ?? { machine: from }, end, due);
         return;
       }
       case 'request.answered':
@@ -38,10 +40,26 @@ export class Requests implements Watcher<SwarmTypes> {
         const task = answer.kind === 'response' && answer.by.host === from ? answer.by.taskId : '';
         const start = { ...this.#stop(from), ...(task !== '' && { task }) };
         // The last host that it passes is the client's.
-        const client = body.route[0] ?? to;
-        this.#add(`${client}/${body.id}`, kindOf(answer), start, this.#stop(to), due);
+        const request = `${body.route[0] ?? to}/${body.id}`;
+        this.#add(request, kindOf(answer), start, this.#clients.get(request) ?? this.#stop(to), due);
+        this.#clients.delete(request);
       }
     }
+  }
+
+  note(host: string, note: SwarmTypes['note']): void {
+    if (note.kind !== 'request.path') return;
+    const request = keyOf(note);
+    if (note.step === 'sent') {
+      this.#clients.set(request, { machine: host, task: note.container });
+      // Lost requests would stay for ever.
+      const [oldest = ''] = this.#clients.keys();
+      if (this.#clients.size > mostLegs) this.#clients.delete(oldest);
+    }
+    const client = this.#clients.get(request);
+    // A request to a container on the same machine is no message.
+    if (note.step === 'delivered' && note.container !== undefined && client?.machine === host)
+      this.#add(request, 'request', client, { machine: host, task: note.container }, this.#world.now);
   }
 
   handled({ at, kind, to, body }: SimEvent<SwarmTypes>): void {

@@ -164,7 +164,8 @@ function endedFor(part: Part, { now, at }: Instant): number {
 
 /** Whether it has returned to its client. */
 function isHome(trip: Trip, { kind, to }: RequestLeg): boolean {
-  return kind !== 'request' && to.task === undefined && to.machine === (trip[0]?.leg.from.machine ?? '');
+  const { machine = '', task } = trip[0]?.leg.from ?? {};
+  return kind !== 'request' && (to.task === undefined || to.task === task) && to.machine === machine;
 }
 
 function isOver(trip: Trip, instant: Instant): boolean {
