@@ -4,6 +4,7 @@ import type { Diagnosis } from '../../lab/explain/diagnosis.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
 import type { ContainerChange } from '../../lab/observe/plain-containers.ts';
 import type { DiscardedEntries } from '../../lab/observe/raft/entry-summary.ts';
+import type { NetworkViewModel } from '../../lab/observe/view-model/network/network-view.ts';
 import type { Restored } from '../../lab/observe/view-model/restored.ts';
 import type { UpdateViewModel } from '../../lab/observe/view-model/update-view.ts';
 import type {
@@ -46,6 +47,8 @@ export type ToWorker =
   | { readonly kind: 'beside'; readonly branch: number | undefined }
   /** Whether elections are shown in slow motion. */
   | { readonly kind: 'slow-elections'; readonly on: boolean }
+  /** Whether frames have `network`. */
+  | { readonly kind: 'watch-network'; readonly on: boolean }
   /** Cancels the what-if branch that is being computed. */
   | { readonly kind: 'cancel-what-if' }
   | LessonMessage
@@ -228,6 +231,8 @@ export interface Frame {
   readonly flights: readonly Flight[];
   /** Request legs since the last frame; absent if there were none. */
   readonly requests?: readonly RequestLeg[];
+  /** Absent unless the page watches it, and it has changed. */
+  readonly network?: NetworkViewModel;
   /** Links that are cut or slow. */
   readonly links?: readonly LinkViewModel[];
   /** The latest update of each service, newest first; absent if they have not changed. */

@@ -115,7 +115,7 @@ export interface Lesson {
   /** Whether the word "Raft" occurs in the file. If not, the playground hides terms, votes and logs. */
   readonly showsRaft: boolean;
   /** The playground's views that the file names, as in "the Raft view". The playground opens them. */
-  readonly views: readonly ('raft' | 'update')[];
+  readonly views: readonly ('raft' | 'update' | 'network')[];
 }
 
 /** A step, or one of its what-if branches. Both indexes start at 0. */

@@ -72,7 +72,7 @@ export function translationProblem(translation: Lesson, original: Lesson, file: 
   if (translation.views.join() !== original.views.join())
     return {
       line: 1,
-      message: `the Raft view and the update view must be named both here and in ${file}, or in neither`,
+      message: `the Raft, update and network views must be named both here and in ${file}, or in neither`,
     };
   if (translation.showsRaft === original.showsRaft) return undefined;
   return { line: 1, message: `the word "Raft" must occur both here and in ${file}, or in neither` };

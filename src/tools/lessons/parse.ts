@@ -28,6 +28,7 @@ export class LessonError extends Error {
 const viewNames = [
   ['raft', /\bRaft view\b|Raft 视图/],
   ['update', /\bupdate view\b|更新视图/],
+  ['network', /\bnetwork view\b|网络视图/],
 ] as const;
 
 /** The maximum length of a lesson, in characters. */

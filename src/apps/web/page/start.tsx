@@ -15,6 +15,7 @@ import { followComparison } from './state/comparison.ts';
 import { keepDraft } from './state/editor.ts';
 import { openDropped, openPasted } from './state/files.ts';
 import { lessonView } from './state/lesson.ts';
+import { followNetwork, network } from './state/network.ts';
 import { notify } from './state/notices.ts';
 import { followChoices, terminal } from './state/preferences.ts';
 import { followSeeks } from './state/seek.ts';
@@ -29,6 +30,7 @@ export function start(root: HTMLElement, worker: WorkerPort): void {
   watchChanges();
   followSeeks();
   followComparison();
+  followNetwork();
   listenToKeys();
   openDropped();
   openPasted();
@@ -54,6 +56,7 @@ export function take(message: ToPage): void {
     case 'frame':
       takeMotion(message.frame);
       takeFrame(message.frame);
+      if (message.frame.network !== undefined) network.value = message.frame.network;
       break;
     case 'branches':
       branches.value = message.branches;

@@ -18,6 +18,7 @@ import { bugText } from './bug-text.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
 import { linksOf } from './links.ts';
+import { NetworkFeed } from './network-feed.ts';
 import { Pace } from './pace.ts';
 import { query } from './query.ts';
 import { Questions } from './questions.ts';
@@ -58,6 +59,7 @@ export class Playground {
   #viewBuilder = new ViewModelBuilder();
   readonly #sent = new SentState();
   readonly #terminals: TerminalFeed;
+  readonly #network = new NetworkFeed();
 
   constructor(
     post: (message: ToPage) => void,
@@ -99,6 +101,7 @@ export class Playground {
     // The speed may be set before there is a world.
     if (message.kind === 'speed') this.#pace.speed = message.speed;
     if (message.kind === 'slow-elections') this.#pace.slowsElections = message.on;
+    if (message.kind === 'watch-network') this.#network.watch(message.on);
     if (this.#branches.all.length === 0) return;
     if (message.kind === 'speed' || message.kind === 'step') this.#lesson?.releaseClock();
     switch (message.kind) {
@@ -114,6 +117,7 @@ export class Playground {
         if (message.speed === 0 && this.#branches.run.served !== undefined) this.#branches.freeze();
         break;
       case 'slow-elections':
+      case 'watch-network':
         break;
       case 'seek':
         this.#seek(message.to);
@@ -391,6 +395,7 @@ export class Playground {
       machineCount: machines.length,
       flights: flights.take(),
       ...(legs.length > 0 && { requests: legs }),
+      ...this.#network.news(run, swarm),
       ...(this.#beside && { beside: this.#beside.frameAt(this.#branches.now) }),
     };
     if (this.#sent.isNew(frame)) this.#post({ kind: 'frame', frame });

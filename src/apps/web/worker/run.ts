@@ -4,6 +4,7 @@ import type { Screen } from '../../../lab/base/screen.ts';
 import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
+import { RequestTraces } from '../../../lab/observe/view-model/network/request-traces.ts';
 import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
 import { Session } from '../../../lab/session/session.ts';
@@ -219,6 +220,7 @@ export class Run {
   /** Attaches the observers to the world that the session has just entered. */
   #observe(): readonly [Timeline, UpdateHistory, Requests, RequestCounter, Past] {
     const { swarm } = this.session;
+    RequestTraces.of(swarm);
     const watchers = [
       new Timeline(swarm),
       new UpdateHistory(swarm),

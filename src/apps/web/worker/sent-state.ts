@@ -67,10 +67,11 @@ export class SentState {
     updates,
     flights,
     requests,
+    network,
     beside,
   }: Frame): boolean {
     const text = [now, end, speed, behind].join();
-    const isSame = text === this.#frame && flights.length === 0 && beside === undefined;
+    const isSame = text === this.#frame && flights.length === 0 && (beside ?? network) === undefined;
     this.#frame = text;
     return !isSame || [picture, machines, marks, links, updates, requests].some((part) => part !== undefined);
   }

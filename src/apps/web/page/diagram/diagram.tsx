@@ -6,6 +6,7 @@ import { useEffect } from 'preact/hooks';
 import { maxDetailedMachines, type SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
 import { ComparedBranches, CompareHeadline } from '../panels/compare.tsx';
 import { FirstSuggestion } from '../panels/phone.tsx';
+import { networkStage } from '../state/network.ts';
 import { phone } from '../state/preferences.ts';
 import { restartFresh } from '../state/storage.ts';
 import { raftStage } from '../state/views.ts';
@@ -16,6 +17,7 @@ import { headline } from './headline-text.ts';
 import { Heat } from './heat-map.tsx';
 import { Cards, SwarmCards } from './machines.tsx';
 import { Managers } from './managers.tsx';
+import { NetworkView } from './network/network.tsx';
 import { Objects } from './objects.tsx';
 import { Pending } from './pending.tsx';
 import { Registry } from './registry.tsx';
@@ -82,6 +84,14 @@ export function Diagram(): JSX.Element {
       <Root class="stage" id="stage">
         <CompareHeadline />
         <ComparedBranches />
+      </Root>
+    );
+  }
+  if (networkStage.value && count <= maxDetailedMachines) {
+    return (
+      <Root class="stage" id="stage">
+        <Headline />
+        <NetworkView />
       </Root>
     );
   }

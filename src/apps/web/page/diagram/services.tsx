@@ -11,6 +11,7 @@ import { marks, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { Name, withoutStack } from './name.tsx';
+import { NetworkButton } from './network/open.tsx';
 import { Version } from './registry.tsx';
 import { colourOf, serviceMarks } from './service-colours.ts';
 import { services as allServices } from './swarms.ts';
@@ -83,6 +84,7 @@ export function Services({
           </li>
         );
       })}
+      <NetworkButton services={services} />
     </ul>
   );
 }

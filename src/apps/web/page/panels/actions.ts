@@ -6,6 +6,7 @@ import {
   type ServiceViewModel,
   type SwarmView,
 } from '../../../../lab/observe/view-model/view-model.ts';
+import { networkChoices } from '../diagram/network/open.tsx';
 import { servicesById, swarms } from '../diagram/swarms.ts';
 import { explain } from '../state/explanation.ts';
 import { showsRaft } from '../state/lesson.ts';
@@ -171,6 +172,7 @@ export function serviceActions(service: ServiceViewModel): readonly (Action | Ch
   return [
     whyChoice(name),
     ...(hasView ? [view] : []),
+    ...networkChoices(service),
     ...commands.map((action) => inSwarm(swarmOfService(service), action)),
   ];
 }

@@ -4,6 +4,7 @@ import { computed, effect, signal } from '@preact/signals';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
 import { second } from '../timeline/format-time.ts';
 import { lessonView } from './lesson.ts';
+import { networkStage } from './network.ts';
 import { now, updates } from './world.ts';
 
 /** The index of the swarm whose Raft view takes the whole stage. */
@@ -21,6 +22,7 @@ const newestStart = computed(() => updates.value[0]?.from);
 
 effect(() => {
   raftStage.value = lessonViews.value?.includes('raft') ? 0 : undefined;
+  networkStage.value = lessonViews.value?.includes('network') ?? false;
 });
 newestStart.subscribe(() => {
   updateChoice.value = undefined;

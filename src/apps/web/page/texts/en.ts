@@ -6,6 +6,7 @@ import { compareTexts } from './en/compare.ts';
 import { diagramTexts } from './en/diagram.ts';
 import { editorTexts } from './en/editor.ts';
 import { headlineTexts } from './en/headline.ts';
+import { network } from './en/network.ts';
 import { pageTexts } from './en/page.ts';
 import { raftTexts } from './en/raft.ts';
 import { storyTexts } from './en/story.ts';
@@ -23,6 +24,7 @@ export const en = {
   ...diagramTexts,
   ...raftTexts,
   ...updateTexts,
+  network,
   ...timelineTexts,
   ...storyTexts,
   ...actionsTexts,

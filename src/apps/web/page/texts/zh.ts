@@ -7,6 +7,7 @@ import { compareTexts } from './zh/compare.ts';
 import { diagramTexts } from './zh/diagram.ts';
 import { editorTexts } from './zh/editor.ts';
 import { headlineTexts } from './zh/headline.ts';
+import { network } from './zh/network.ts';
 import { pageTexts } from './zh/page.ts';
 import { raftTexts } from './zh/raft.ts';
 import { storyTexts } from './zh/story.ts';
@@ -24,6 +25,7 @@ export const zh: Texts = {
   ...diagramTexts,
   ...raftTexts,
   ...updateTexts,
+  network,
   ...timelineTexts,
   ...storyTexts,
   ...actionsTexts,

@@ -1,0 +1,47 @@
+// The state of the network view: whether it is open, what it draws, and the step that the user has turned to.
+
+import { computed, effect, signal } from '@preact/signals';
+import {
+  isSuccess,
+  type NetworkViewModel,
+  type RequestTrace,
+} from '../../../../lab/observe/view-model/network/network-view.ts';
+import { tell } from './worker-link.ts';
+
+/** Whether the network view takes the whole stage. */
+export const networkStage = signal(false);
+
+/** Undefined until the worker has answered. */
+export const network = signal<NetworkViewModel | undefined>(undefined);
+
+/** The user's choice of a request and of a step of it. It lasts until another client asks for something. */
+export const requestChoice = signal<{ readonly id: string; readonly step?: number } | undefined>(undefined);
+
+/** The chosen request, or else the latest. */
+export const shownRequest = computed((): RequestTrace | undefined => {
+  const requests = network.value?.requests ?? [];
+  return requests.find(({ id }) => id === requestChoice.value?.id) ?? requests.at(-1);
+});
+
+/** The index of the chosen step. Without a choice, a request opens where it died, or else at its start. */
+export const shownStep = computed((): number => {
+  const [request, choice] = [shownRequest.value, requestChoice.value];
+  if (request === undefined) return 0;
+  const { id, steps, outcome } = request;
+  if (choice?.id === id && choice.step !== undefined) return Math.min(choice.step, steps.length - 1);
+  if (outcome !== undefined && isSuccess(outcome)) return 0;
+  const failure = steps.findLastIndex(({ kind }) => kind === 'failure');
+  return failure >= 0 ? failure : outcome === undefined ? 0 : steps.length - 1;
+});
+
+const newestSource = computed(() => network.value?.requests.at(-1)?.source);
+
+export function followNetwork(): void {
+  effect(() => {
+    tell({ kind: 'watch-network', on: networkStage.value });
+    network.value = undefined;
+  });
+  newestSource.subscribe(() => {
+    requestChoice.value = undefined;
+  });
+}
