@@ -63,6 +63,18 @@ export const courseTerms = {
     'Virtual IP',
     'The one address of a service on a network. The node of the client forwards each connection to it to a running task.',
   ],
+  dns: [
+    'DNS',
+    'Docker answers the name lookups of containers itself. The name of a service resolves to its virtual IP, but only on a network that both share.',
+  ],
+  proxy: [
+    'Reverse proxy',
+    'A service that accepts the requests for a site, and passes each on to another service over a connection of its own.',
+  ],
+  staleEndpoint: [
+    'Stale endpoint',
+    'The address of a task that no longer runs, to which a node or a proxy still sends requests. They fail until it learns of the change.',
+  ],
   bindMount: [
     'Bind mount',
     'A path of the machine that is mounted into a container. It must exist on every node that gets the task.',

@@ -38,6 +38,12 @@ const courseTerms: Readonly<Record<CourseTerm, Definition>> = {
     '虚拟 IP（virtual IP）',
     '服务在一个网络上的唯一地址。客户端所在的节点把发往它的每个连接转发给一个运行中的任务。',
   ],
+  dns: ['DNS', 'Docker 自己应答容器的名字查询。服务名会解析为它的虚拟 IP，但前提是双方在同一个网络中。'],
+  proxy: ['反向代理（reverse proxy）', '一种服务，它接收发往网站的请求，再另建连接把每个请求转给其他服务。'],
+  staleEndpoint: [
+    '过期端点（stale endpoint）',
+    '任务已经不在运行，节点或代理却仍向它的地址发送请求。在它们得知变化之前，这些请求都会失败。',
+  ],
   bindMount: ['绑定挂载（bind mount）', '挂载到容器中的机器路径。每个得到该任务的节点上都必须有这个路径。'],
   digest: ['摘要（digest）', '标识镜像某一个版本的哈希值。标签（tag）只是名称，可以改为指向另一个版本。'],
   update: ['滚动更新（rolling update）', '每次只替换服务的少量任务，其余任务继续提供服务。'],
