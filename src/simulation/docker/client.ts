@@ -28,7 +28,7 @@ export interface ApiClient {
 }
 
 export interface Query {
-  readonly [name: string]: string | undefined;
+  readonly [name: string]: string | readonly string[] | undefined;
 }
 
 /** A request body that is sent as it is. */
@@ -274,7 +274,9 @@ function encodePath(path: string): string {
 /** Sorts by key and omits undefined values. */
 function encodeQuery(query: Query = {}): string {
   const pairs = Object.entries(query)
-    .flatMap(([name, value]) => (value === undefined ? [] : [`${escapeQuery(name)}=${escapeQuery(value)}`]))
-    .sort((a, b) => (a < b ? -1 : 1));
+    .sort(([a], [b]) => (`${a}=` < `${b}=` ? -1 : 1))
+    .flatMap(([name, value = []]) =>
+      [value].flat().map((each) => `${escapeQuery(name)}=${escapeQuery(each)}`),
+    );
   return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }

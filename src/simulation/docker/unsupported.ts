@@ -38,8 +38,6 @@ export const unsupportedContainerCommands: readonly Command[] = [
 export const unsupportedImageCommands: readonly Command[] = [
   unsupportedCommand('history', 'Show the history of an image'),
   unsupportedCommand('import', 'Import the contents from a tarball to create a filesystem image'),
-  unsupportedCommand('load', 'Load an image from a tar archive or STDIN'),
-  unsupportedCommand('save', 'Save one or more images to a tar archive (streamed to STDOUT by default)'),
 ];
 
 /** Unsupported commands of the "Common Commands" section, in help order. */

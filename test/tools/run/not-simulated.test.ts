@@ -80,8 +80,10 @@ test('an entry is listed once, with each of its lines', async () => {
 });
 
 test('a route is listed with the request and the line', async () => {
-  const list = await listOf('curl -s --unix-socket /var/run/docker.sock http://localhost/v1.47/images/get');
-  expect(list).toMatchObject([{ kind: 'route', locations: ['GET /images/get'] }]);
+  const list = await listOf(
+    'curl -s --unix-socket /var/run/docker.sock http://localhost/v1.47/images/search',
+  );
+  expect(list).toMatchObject([{ kind: 'route', locations: ['GET /images/search'] }]);
   const top = await listOf('docker run -d --name one alpine sleep 99\ndocker top one -o pid || true');
   expect(top).toMatchObject([{ kind: 'route', locations: ['GET /containers/one/top', 'script.sh: line 3'] }]);
 });

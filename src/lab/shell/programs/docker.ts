@@ -229,6 +229,7 @@ function readsInput(args: readonly string[]): boolean {
   if (startsProcess(args)) return / --env-file[ =]\/dev\/stdin /.test(args.join(' '));
   return (
     args.some((arg) => /(?:^|[=@]|^-c)-$|^\/dev\/stdin$|^--password-stdin$|^@\/dev\/stdin$/.test(arg)) ||
+    /^(?:image )?load (?!.*(?:-q?i|--input))/.test(commandLine(args)) ||
     /\b(?:unlock|login)\b/.test(args.slice(0, 4).join(' '))
   );
 }

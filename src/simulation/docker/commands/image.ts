@@ -15,6 +15,7 @@ import { pruneCommand, pruneFlags, pruneImages } from '../prune.ts';
 import { typed } from '../template/typed.ts';
 import { unsupportedImageCommands } from '../unsupported.ts';
 import { imageBuild } from './build.ts';
+import { imageLoad, imageSave } from './image-archive.ts';
 import { imageLs } from './images.ts';
 import { imagePull } from './pull.ts';
 import { imagePush } from './push.ts';
@@ -152,18 +153,22 @@ export const image: Command = {
   commands: [
     imageBuild,
     imageInspect,
+    imageLoad,
     imageLs,
     imagePrune,
     imagePull,
     imagePush,
     imageRm,
+    imageSave,
     imageTag,
     ...unsupportedImageCommands,
   ],
 };
 
-/** The top-level shortcuts: `docker tag`, `docker rmi` and the unsupported image commands. */
+/** The top-level shortcuts: `docker tag`, `save`, `load`, `rmi` and the unsupported image commands. */
 export const imageCommands: readonly Command[] = [
+  imageLoad,
+  imageSave,
   imageTag,
   { ...imageRm, name: 'rmi', aliases: [] },
   ...unsupportedImageCommands,

@@ -19,6 +19,12 @@ export function parseQuery(text: string): Query {
   return query;
 }
 
+/** Every value of a parameter that may be repeated. @param target a path with its query */
+export function queryValues(target: string, name: string): readonly string[] {
+  const pairs = target.replace(/^[^?]*\??/, '').split('&');
+  return pairs.flatMap((pair) => parseQuery(pair).get(name) ?? []);
+}
+
 function unescapeQuery(text: string): string {
   return unescapePart(text.replaceAll('+', ' '));
 }

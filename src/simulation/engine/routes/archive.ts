@@ -114,7 +114,8 @@ function ownerOf({ config, image }: Container): Pick<TarMember, 'uid' | 'gid'> |
   return user && { uid: user.uid, gid: user.gid };
 }
 
-function membersOf(body: string): readonly TarMember[] {
+/** @throws RequestFailure unless the body is a plain or gzip archive */
+export function membersOf(body: string): readonly TarMember[] {
   const bytes = toBytes(body);
   if (/^(?:BZh\d1AY&SY|\xfd7zXZ|\(\xb5\/\xfd)/.test(bytes))
     throw new NotSimulatedRequest('bzip2, xz and zstd are not simulated', 'send a plain or gzip archive');

@@ -40,6 +40,7 @@ import { checkPlatform } from '../platform.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
 import { goArchitecture } from '../version.ts';
 import { toMap } from '../wire/common.ts';
+import { imageArchiveRoutes } from './image-archive.ts';
 import { build } from './image-build.ts';
 import { commit } from './image-commit.ts';
 import { pull } from './image-pull.ts';
@@ -53,6 +54,7 @@ export const imageRoutes: readonly Route[] = [
   { method: 'POST', path: '/images/{*}/tag', handle: tag },
   { method: 'DELETE', path: '/images/{*}', handle: remove },
   { method: 'POST', path: '/images/{*}/push', handle: push },
+  ...imageArchiveRoutes,
   { method: 'POST', path: '/build', handle: build },
   { method: 'POST', path: '/commit', handle: commit },
   { method: 'POST', path: '/auth', handle: login },

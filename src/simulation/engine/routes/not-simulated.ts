@@ -26,8 +26,7 @@ const noFiles = {
 
 const reasons: readonly (readonly [reason: Omission, method: Method, ...paths: readonly string[]])[] = [
   [noBuilds, 'POST', '/build/cancel', '/session', '/grpc'],
-  [noContent, 'GET', '/images/get', '/images/{*}/get', '/images/{*}/history'],
-  [noContent, 'POST', '/images/load'],
+  [noContent, 'GET', '/images/{*}/history'],
   [
     { what: 'registry search is not simulated', remedy: 'the registry has an image for any name' },
     'GET',
