@@ -29,10 +29,10 @@ const conditionTimeout = 30 * second;
 const scriptTimeout = 30 * minute;
 /** Stops busy loops. */
 const maxCommands = 200_000;
-/** Commands that post inputs to the world, but that a condition needs to send requests and to look at files. */
+/** Commands that post inputs to the world, but that a condition needs to send requests, to look at files and to try a command. */
 const probes: ReadonlyMap<string, RegExp> = new Map([
   ['lab', /^(?:volume|load) /],
-  ['docker', /^(?:container )?exec /],
+  ['docker', /^(?:container )?(?:exec|run --rm) /],
 ]);
 
 /** Errors that do not depend on the swarm. Those of `lab expect` that do start with the time or a missing name. */

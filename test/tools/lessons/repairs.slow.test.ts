@@ -64,6 +64,13 @@ test.each([
     /任务重启之后/,
   ],
   [
+    'e7',
+    '1',
+    `${update} --health-cmd 'curl --version localhost || true' api`,
+    /check fails in a/,
+    /检查会失败/,
+  ],
+  [
     'e6',
     '3',
     `lab image registry.example.com/web:2 --error-percent 0; ${update} --force --update-delay 0s web`,
@@ -79,8 +86,22 @@ test.each([
   60_000,
 );
 
-test('a service may be created again', async () => {
-  const again =
-    'docker service rm web; docker service create -d --name web --mode global -p mode=host,published=8080,target=80 registry.example.com/web:1';
-  expect(await refusal('e6', '2', again, 'en')).toBeUndefined();
-}, 60_000);
+test.each([
+  [
+    'e6',
+    '2',
+    'docker service rm web; docker service create -d --name web --mode global -p mode=host,published=8080,target=80 registry.example.com/web:1',
+  ],
+  [
+    'e3',
+    '1',
+    `for n in 1 2 3; do docker save registry.example.com/shop:2 | ssh worker$n docker load; done; ${update} --force shop`,
+  ],
+  ['e7', '1', `${update} --health-cmd 'if wget -qO- $(hostname); then exit 0; else exit 1; fi' api`],
+])(
+  '%s with seed %s accepts `%s`',
+  async (id, seed, commands) => {
+    expect(await refusal(id, seed, commands, 'en')).toBeUndefined();
+  },
+  60_000,
+);
