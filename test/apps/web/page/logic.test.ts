@@ -109,6 +109,16 @@ test('labels on the time line never touch: the newer keeps its words', () => {
   }
 });
 
+test('only an update or a rollback that pauses is marked as a failure', () => {
+  const words = { flag: () => '', title: () => '', term: () => '', noLeader: () => '' };
+  const isMarked = (['completed', 'rollback_completed', 'paused', 'rollback_paused'] as const).map((how) => {
+    const timelineEvents = [{ at: 1_000_000, what: 'update-ended', service: 'web', how } as const];
+    const marks: Marks = { terms: [], busy: [], missing: [], timelineEvents };
+    return layOut(marks, 2_000_000, 300, words).flags.some(({ bad }) => bad);
+  });
+  expect(isMarked).toEqual([false, false, true, true]);
+});
+
 test('every rule can be extracted from its page, without markup or source references', () => {
   const folder = new URL('../../../../docs/rules/', import.meta.url);
   const pages = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));

@@ -63,6 +63,40 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await barriers(page)).toEqual([]);
   });
 
+  test('lesson 23 tells a committed entry from one that can be lost, and its terms apart', async () => {
+    const page = await open('/#lesson=23&step=2', { ...laptop, reducedMotion: 'reduce' });
+    await page.locator('.choices button').first().click();
+    await page.locator('button.typed').click();
+    await page.locator('.lesson[data-phase="done"]').waitFor();
+    const colourOf = (term: RegExp) =>
+      page
+        .locator('.log .copy', { hasText: term })
+        .first()
+        .evaluate((cell) => getComputedStyle(cell).getPropertyValue('--term-fill'));
+    expect(await colourOf(/^2 /)).not.toBe(await colourOf(/^[3-9] /));
+    await page.locator('.proof .decisive').click();
+    await page.getByText(/is committed, but manager2 does not know/).waitFor();
+    expect(await page.locator('.log .unconfirmed').count()).toBe(2);
+    expect(await page.locator('.log .uncommitted').count()).toBe(0);
+  });
+
+  test('lesson 15 keeps an update apart from its automatic rollback', async () => {
+    const page = await open('/#lesson=15&step=5', { ...laptop, reducedMotion: 'reduce' });
+    await page.locator('button.typed').click();
+    await page.locator('.lesson[data-phase="done"]').waitFor();
+    expect(await page.locator('.settings b').allTextContents()).toEqual([
+      expect.stringMatching(/^Failures of the update: 1 of 5/),
+      expect.stringMatching(/^Failures of the rollback: 0 of/),
+    ]);
+    const overlaps = await page.locator('.lane .batch').evaluateAll((marks) => {
+      const boxes = marks.map((mark) => mark.getBoundingClientRect());
+      return boxes.filter((a, i) =>
+        boxes.slice(i + 1).some((b) => a.top === b.top && Math.abs(a.x - b.x) < a.width),
+      );
+    });
+    expect(overlaps).toEqual([]);
+  });
+
   test('nothing marks the stopped managers of exercise 2', async () => {
     const page = await open('/#lesson=e2&seed=1', laptop);
     await page.getByRole('heading', { name: 'Scale the service' }).waitFor();

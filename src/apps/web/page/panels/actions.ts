@@ -156,6 +156,7 @@ export function serviceActions(service: ServiceViewModel): readonly (Action | Ch
     update === undefined
       ? { what: actions.update, line: `docker service update --image ${nextImage(image)} ${name}` }
       : { what: actions.rollback(name), line: `docker service rollback ${name}` },
+    ...failingUpdates(service),
     ...loadActions(service),
     { what: actions.tasks, line: `docker service ps ${name}` },
     { what: actions.logs, line: `docker service logs ${name}` },
@@ -172,6 +173,19 @@ export function serviceActions(service: ServiceViewModel): readonly (Action | Ch
     whyChoice(name),
     ...(hasView ? [view] : []),
     ...commands.map((action) => inSwarm(swarmOfService(service), action)),
+  ];
+}
+
+/** Updates with the failure action `rollback`, to an image that crashes within the default monitor period or long after it. */
+export function failingUpdates({ name, image, mode }: ServiceViewModel): readonly Action[] {
+  if (mode.endsWith('job')) return [];
+  const { actions } = texts.value;
+  const next = nextImage(image);
+  const line = (after: string) =>
+    `lab image ${next} --exit 1 --after ${after} && docker service update --update-failure-action rollback --image ${next} ${name}`;
+  return [
+    { what: actions.automaticRollback, line: line('2s') },
+    { what: actions.lateCrash, line: line('1m') },
   ];
 }
 

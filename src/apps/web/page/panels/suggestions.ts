@@ -13,6 +13,7 @@ import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import {
   type Action,
+  failingUpdates,
   inSwarm,
   joinActions,
   loadActions,
@@ -185,11 +186,16 @@ function experiments({ services: own, leader }: SwarmView, isPaused: boolean): r
   const { name, wanted, image } = service;
   const next = nextImage(image);
   const badUpdate = `lab image ${next} --exit 1 --after 2s && docker service update --image ${next} ${name}`;
+  // Who has seen a rollback can try when one happens by itself.
+  const updates =
+    service.update === 'rollback_completed'
+      ? failingUpdates(service)
+      : [{ what: actions.badImage, line: badUpdate }];
   return [
     { what: actions.scale(name, wanted + 5), line: `docker service scale ${name}=${wanted + 5}` },
     ...loadActions(service),
     ...crashLeader,
-    ...(isPaused ? [] : [{ what: actions.badImage, line: badUpdate }]),
+    ...(isPaused ? [] : updates),
     ...activate,
     ...(worker === undefined || drained !== undefined
       ? []

@@ -22,6 +22,8 @@ export const actionsTexts = {
     drainMachine: 'Drain a node for maintenance',
     activate: (machine: string) => `Let ${machine} take tasks again`,
     badImage: 'Update to an image that fails',
+    automaticRollback: 'Let a failed update roll back by itself',
+    lateCrash: 'Update to an image that crashes too late for a rollback',
     update: 'Update to a newer image',
     load: (service: string) => `Send requests to ${service}`,
     rollback: (service: string) => `Roll ${service} back`,

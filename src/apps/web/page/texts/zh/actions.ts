@@ -24,6 +24,8 @@ export const actionsTexts: typeof english = {
     drainMachine: '排空一台机器以便维护',
     activate: (machine) => `让 ${machine} 重新接受任务`,
     badImage: '更新到一个会失败的镜像',
+    automaticRollback: '让失败的更新自动回滚',
+    lateCrash: '更新到一个崩溃得太晚、不会触发回滚的镜像',
     update: '更新到更新的镜像',
     load: (service) => `向 ${service} 发送请求`,
     rollback: (service) => `回滚 ${service}`,
