@@ -2,6 +2,7 @@
 // describes the file format. Line numbers start at 1.
 
 import type { Language } from '../../lab/base/language.ts';
+import type { ViewName } from './views.ts';
 
 export type { Language };
 
@@ -70,6 +71,8 @@ export type Block = ProseBlock | CommandBlock | ProofBlock | Question;
 export interface Section {
   readonly line: number;
   readonly title: readonly Inline[];
+  /** What the playground shows during it. */
+  readonly view: ViewName;
   /** Shown from the start. */
   readonly before: readonly Block[];
   /** The section ends when all of these succeed. Without any, it ends when its commands have run. */
@@ -114,8 +117,6 @@ export interface Lesson {
   readonly takeaway: readonly Prose[];
   /** Whether the word "Raft" occurs in the file. If not, the playground hides terms, votes and logs. */
   readonly showsRaft: boolean;
-  /** The playground's views that the file names, as in "the Raft view". The playground opens them. */
-  readonly views: readonly ('raft' | 'update')[];
 }
 
 /** A step, or one of its what-if branches. Both indexes start at 0. */

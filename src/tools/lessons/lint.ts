@@ -69,11 +69,6 @@ export function translationProblem(translation: Lesson, original: Lesson, file: 
     const line = (found ?? ours.at(-1))?.line ?? 1;
     return { line, message: `the translation has ${found?.text ?? 'no more'}, but ${there}` };
   }
-  if (translation.views.join() !== original.views.join())
-    return {
-      line: 1,
-      message: `the Raft view and the update view must be named both here and in ${file}, or in neither`,
-    };
   if (translation.showsRaft === original.showsRaft) return undefined;
   return { line: 1, message: `the word "Raft" must occur both here and in ${file}, or in neither` };
 }
@@ -107,9 +102,10 @@ function skeletonOf({ intro, steps, variables }: Lesson): SourceLine[] {
   };
   const ofSection = (
     kind: string,
-    { line, before, until, mustSurviveRestart, after, hints }: Section,
+    { line, view, before, until, mustSurviveRestart, after, hints }: Section,
   ): SourceLine[] => [
     { line, text: `a ${kind} with ${hints.length} ${hints.length === 1 ? 'hint' : 'hints'}` },
+    { line, text: `the view \`${view}\`` },
     ...before.flatMap(ofBlock),
     ...labelled(mustSurviveRestart ? 'the `until restarted` condition' : 'the condition', until),
     ...after.flatMap(ofBlock),

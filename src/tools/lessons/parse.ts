@@ -19,13 +19,15 @@ import {
   type Variable,
 } from './lesson.ts';
 import { inlineOf, isBuiltIn, proseOf } from './markdown.ts';
+import { type ViewName, viewNamed, viewNames } from './views.ts';
 
 /** A malformed lesson. The message is `FILE:LINE: problem`. */
 export class LessonError extends Error {
   override readonly name = 'LessonError';
 }
 
-const viewNames = [
+/** Without a `view` block, a lesson has the first view that its text mentions. */
+const viewMentions = [
   ['raft', /\bRaft view\b|Raft 视图/],
   ['update', /\bupdate view\b|更新视图/],
 ] as const;
@@ -69,6 +71,7 @@ function lineBreaks(text: string): number {
 interface Draft {
   readonly line: number;
   readonly title: readonly Inline[];
+  view?: ViewName;
   readonly before: Block[];
   readonly until: SourceLine[];
   mustSurviveRestart: boolean;
@@ -140,15 +143,15 @@ class Parser {
       this.fail(intro.line, 'the lesson has no steps; start each with `## Heading`');
     const title = plainText(intro.title);
     const prose = JSON.stringify(intro.before.filter(({ kind }) => kind === 'prose'));
+    const view = intro.view ?? viewMentions.find(([, name]) => name.test(text))?.[0] ?? 'machines';
     const lesson: Lesson = {
       title,
       language: /\p{Script=Han}/u.test(title + prose) ? 'zh' : 'en',
       intro: intro.before,
-      steps: this.#steps.map((step) => this.#step(step)),
+      steps: this.#steps.map((step) => this.#step(step, step.view ?? view)),
       variables: this.#variables,
       takeaway: this.#takeaway,
       showsRaft: /\braft\b/i.test(text),
-      views: viewNames.flatMap(([view, name]) => (name.test(text) ? [view] : [])),
     };
     const others = lesson.steps.flatMap((step, i) => [
       ...(i === 0 && isExercise(lesson) ? [] : [step]),
@@ -163,10 +166,14 @@ class Parser {
     return lesson;
   }
 
-  #step(step: Draft): Step {
-    const causes = step.subsections.filter((each) => blocksIn(each).some(isSetup)).map(causeOf);
-    const whatIfs = step.subsections.filter((each) => !blocksIn(each).some(isSetup)).map(sectionOf);
-    const section = sectionOf(step);
+  #step(step: Draft, view: ViewName): Step {
+    const causes = step.subsections
+      .filter((each) => blocksIn(each).some(isSetup))
+      .map((each) => causeOf(each, view));
+    const whatIfs = step.subsections
+      .filter((each) => !blocksIn(each).some(isSetup))
+      .map((each) => sectionOf(each, each.view ?? view));
+    const section = sectionOf(step, view);
     for (const cause of causes) {
       if (step !== this.#steps[0])
         this.fail(cause.line, 'a cause (`###` with an `sh hidden` block) belongs below the first step');
@@ -238,7 +245,14 @@ class Parser {
         section.until.push(...commands.map(withComment));
       }
     } else if (language === 'vary') this.#vary(token.text, line + 1);
+    else if (language === 'view') this.#view(section, token.text.trim(), line);
     else blocks.push({ kind: 'prose', line, prose: { kind: 'listing', text: token.text } });
+  }
+
+  #view(section: Draft, name: string, line: number): void {
+    if (section.view !== undefined) this.fail(line, 'a step has only one `view` block');
+    section.view =
+      viewNamed(name) ?? this.fail(line, `unknown view \`${name}\`; write one of: ${viewNames.join(', ')}`);
   }
 
   #vary(text: string, firstLine: number): void {
@@ -337,7 +351,7 @@ function isSolution(block: Block): boolean {
 }
 
 /** Without an `until` block, what follows the last command or question is shown once the section has ended. */
-function sectionOf(section: Draft): Section {
+function sectionOf(section: Draft, view: ViewName): Section {
   const { line, title, before, until, mustSurviveRestart, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const last = before.findLastIndex(({ kind }) => kind === 'commands' || kind === 'question') + 1;
@@ -346,6 +360,7 @@ function sectionOf(section: Draft): Section {
   return {
     line,
     title,
+    view,
     before: [...shown(blocks.slice(0, end)), ...blocks.filter(isSolution)],
     until,
     mustSurviveRestart,
@@ -356,7 +371,7 @@ function sectionOf(section: Draft): Section {
 }
 
 /** All text of a cause is shown at the end. A proof above its solution is about the broken swarm. */
-function causeOf(section: Draft): Cause {
+function causeOf(section: Draft, view: ViewName): Cause {
   const { line, title, until, mustSurviveRestart, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const solutionAt = blocks.findLastIndex(isSolution);
@@ -365,6 +380,7 @@ function causeOf(section: Draft): Cause {
   return {
     line,
     title,
+    view,
     setup: blocks.filter(isSetup),
     before,
     until,

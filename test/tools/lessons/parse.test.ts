@@ -69,7 +69,20 @@ test('the text gives the language, and whether Raft is shown', () => {
   expect(parse(text.replace('Title', 'A draft')).showsRaft).toBe(false);
 });
 
+test('a step has its own view, or that of the lesson, and a what-if branch that of its step', () => {
+  const views = (source: string) =>
+    parse(source).steps.flatMap((step) => [step, ...step.whatIfs].map(({ view }) => view));
+  const source = lessonText(fence('view', 'log'), '### A', '### B', fence('view', 'raft'), '## Second');
+  expect(views(source)).toEqual(['log', 'log', 'raft', 'machines']);
+  expect(views(source.replace('Introduction', 'See the update view')).at(-1)).toBe('update');
+  expect(views(source.replace('Introduction.', `The update view.\n${fence('view', 'raft')}`)).at(-1)).toBe(
+    'raft',
+  );
+});
+
 test.each([
+  [lessonText(fence('view', 'ring')), '12: unknown view `ring`; write one of: machines, raft'],
+  [lessonText(fence('view', 'log'), fence('view', 'log')), '15: a step has only one `view` block'],
   ['', '1: a lesson must start with its title'],
   ['# A\n\nText.', '1: the lesson has no steps'],
   ['# A\n### B', '2: a what-if branch (`###`) must follow a step'],

@@ -8,6 +8,7 @@ import { isLessonLink, withLessons } from './state/lesson.ts';
 import { notify } from './state/notices.ts';
 import { pace, slowElections } from './state/preferences.ts';
 import { keepWorlds, lastWorld } from './state/storage.ts';
+import { openNamedView } from './state/views.ts';
 import { tell } from './state/worker-link.ts';
 import { speed, swarm } from './state/world.ts';
 
@@ -70,6 +71,7 @@ async function play(root: HTMLElement): Promise<void> {
     const world = worldOfAddress();
     if (world === undefined) return;
     before = speed.value;
+    openNamedView();
     begin(world);
     tell({ kind: 'speed', speed: 0 });
   });

@@ -145,7 +145,8 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
         await page.locator('.proof > p').first().waitFor();
         await audit(page, `${number} ${how}`);
       }
-      const raftButton = lesson.views.includes('raft') ? visitor.texts.backToMachines : visitor.texts.raft;
+      const isWhole = ['raft', 'log'].includes(lesson.steps.at(-1)?.view ?? '');
+      const raftButton = isWhole ? visitor.texts.backToMachines : visitor.texts.raft;
       expect(await button(page, raftButton).count()).toBe(lesson.showsRaft ? 1 : 0);
       await page.getByText(w.takeaway, { exact: true }).waitFor();
       await visitor.press(button(page, w.allLessons).first());

@@ -12,6 +12,7 @@ import { raftStage } from '../state/views.ts';
 import { beside, machines, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { Balancers } from './balancers.tsx';
+import { useFit } from './fit.ts';
 import { headline } from './headline-text.ts';
 import { Heat } from './heat-map.tsx';
 import { Cards, SwarmCards } from './machines.tsx';
@@ -74,6 +75,7 @@ export function Headline(): JSX.Element {
 const maxPlates = 300;
 
 export function Diagram(): JSX.Element {
+  useFit();
   const count = machines.value.length;
   // On a phone, `main` also holds the terminal and the story.
   const Root = phone.value ? 'div' : 'main';

@@ -60,9 +60,16 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
   useLayoutEffect(() => {
     const element = box.current;
     const column = element?.querySelector<HTMLElement>('.in-focus');
-    // The user may be reading older entries.
-    if (!element || !column || element.matches(':hover, :focus-visible')) return;
-    element.scrollLeft = column.offsetLeft + 2 * column.offsetWidth - element.clientWidth;
+    if (!element || !column) return undefined;
+    const scroll = () => {
+      // The user may be reading older entries.
+      if (element.matches(':hover, :focus-visible')) return;
+      element.scrollLeft = column.offsetLeft + 2 * column.offsetWidth - element.clientWidth;
+    };
+    const sizes = new ResizeObserver(scroll);
+    sizes.observe(element);
+    scroll();
+    return () => sizes.disconnect();
   }, [focus, log.length, log[0]?.index]);
   return (
     <div class="logs">

@@ -8,7 +8,7 @@ import { hasQuorum, type SwarmView } from '../../../../lab/observe/view-model/vi
 import { Term } from '../panels/term.tsx';
 import { namedInLesson, showsRaft } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
-import { raftStage } from '../state/views.ts';
+import { raftStage, shownView } from '../state/views.ts';
 import { machines, marks, now, speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
@@ -105,16 +105,7 @@ export function Managers({ swarm, index, title, showsRing, showsReady }: Manager
           )}
         </span>
       </div>
-      {isWhole && (
-        <div class="raft-stage">
-          <Ring swarm={swarm} size="stage" />
-          <div>
-            <Log swarm={swarm} showsProgress={!phone.value} />
-            <LogNote swarm={swarm} />
-            <MessageList swarm={swarm} />
-          </div>
-        </div>
-      )}
+      {isWhole && <RaftStage swarm={swarm} />}
       {isOpen && phone.value && <Ring swarm={swarm} size="phone" />}
       {isOpen && !phone.value && (
         <div class={`managers ${large ? 'large' : ''}`}>
@@ -126,6 +117,28 @@ export function Managers({ swarm, index, title, showsRing, showsReady }: Manager
         </div>
       )}
     </>
+  );
+}
+
+/** The views `raft` and `log`. They differ in what comes first. */
+function RaftStage({ swarm }: { readonly swarm: SwarmView }): JSX.Element {
+  const isLogFirst = shownView.value === 'log';
+  const logs = (
+    <div class="whole-row">
+      <Log swarm={swarm} showsProgress={!phone.value} />
+      {isLogFirst && <LogNote swarm={swarm} />}
+    </div>
+  );
+  return (
+    <div class="raft-stage">
+      {isLogFirst && logs}
+      <Ring swarm={swarm} size="stage" />
+      <div>
+        <MessageList swarm={swarm} />
+        {!isLogFirst && <LogNote swarm={swarm} />}
+      </div>
+      {!isLogFirst && logs}
+    </div>
   );
 }
 

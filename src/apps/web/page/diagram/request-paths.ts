@@ -26,9 +26,11 @@ function findStops(picture: string): StopPlaces {
   const find = (selector: string, across: number, down: number): Place | undefined => {
     const box = stage?.querySelector(`${picture} ${selector}`)?.getBoundingClientRect();
     if (stage === null || corner === undefined || box === undefined) return undefined;
+    // Boxes are in the window's pixels, and the stage may be scaled.
+    const scale = corner.width / stage.offsetWidth || 1;
     return {
-      x: box.left - corner.left + stage.scrollLeft + box.width * across,
-      y: box.top - corner.top + stage.scrollTop + box.height * down,
+      x: (box.left - corner.left + box.width * across) / scale + stage.scrollLeft,
+      y: (box.top - corner.top + box.height * down) / scale + stage.scrollTop,
     };
   };
   return ({ machine, task, port, balancer }) => {

@@ -47,8 +47,10 @@ const labelHeight = 52;
 function stageRing(count: number, isNarrow: boolean): RingShape {
   const width = isNarrow ? 358 : 436;
   const radius = count > 7 ? 17 : count > 3 ? 24 : 30;
-  const ry = count === 1 ? 0 : count > 5 && isNarrow ? 140 : 98;
-  const places = around(count, width / 2, labelHeight + radius + ry, width / 2 - 58, ry);
+  const ry = count === 1 ? 0 : count === 3 ? 62 : count > 5 && isNarrow ? 140 : 98;
+  // The first of three has its label beside it, which leaves room for the logs.
+  const top = count === 3 ? 8 : labelHeight;
+  const places = around(count, width / 2, top + radius + ry, width / 2 - 58, ry);
   const height = Math.max(...places.map(({ y }) => y)) + radius + labelHeight;
   return { width, height, radius, small: count > 7, places };
 }

@@ -190,11 +190,11 @@ function Manager(props: ManagerProps): JSX.Element {
   const { x, y } = place;
   const r = shape.radius;
   const isStage = situation.size === 'stage';
-  const top = props.number === 1 && all % 2 === 1 && all > 1 && !isStage;
+  const top = props.number === 1 && (isStage ? all === 3 : all % 2 === 1 && all > 1);
   const lines = linesOf(manager, situation, top);
   const isAbove = isStage && y < shape.height / 2 - 1;
   const [whoX, whoY, anchor] = top
-    ? [x + r + 12, y - 3, 'start' as const]
+    ? [x + r + 12, y - (isStage ? 20 : 3), 'start' as const]
     : [x, isAbove ? y - r - 9 - lineHeight * lines.length : y + r + 17, 'middle' as const];
   return (
     <g class={classes[manager.state]}>

@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { maxDetailedMachines } from '../../../../lab/observe/view-model/view-model.ts';
 import { headline } from '../diagram/headline-text.ts';
+import { phoneParts } from '../state/embedding.ts';
 import { chosen, forget } from '../state/explanation.ts';
 import { lessonView } from '../state/lesson.ts';
 import { type Part, part } from '../state/preferences.ts';
@@ -12,8 +13,6 @@ import { texts } from '../texts/texts.ts';
 import { ActionButton } from './menu.tsx';
 import { suggestions } from './suggestions.ts';
 import { Why } from './why.tsx';
-
-const parts: readonly Part[] = ['picture', 'terminal', 'story', 'lessons'];
 
 const iconPaths = {
   terminal: 'M3 4h16v14H3zM6.5 8.5l3 2.5-3 2.5M12 14h4',
@@ -37,11 +36,12 @@ function Icon({ of }: { readonly of: Part }): JSX.Element {
   );
 }
 
-export function Bar(): JSX.Element {
+export function Bar(): JSX.Element | null {
   const t = texts.value;
+  if (phoneParts.length === 1) return null;
   return (
     <nav class="bar" aria-label={t.parts}>
-      {parts.map((each) => (
+      {phoneParts.map((each) => (
         <button
           key={each}
           type="button"

@@ -11,6 +11,7 @@ import { isLessonLink, lessonToShare, withLessons } from './lesson.ts';
 import { notify } from './notices.ts';
 import { terminal } from './preferences.ts';
 import { isIdle } from './terminals.ts';
+import { shownView } from './views.ts';
 import { askFile } from './worker-link.ts';
 
 /** Larger files are not read. */
@@ -53,9 +54,12 @@ export async function share(): Promise<void> {
   await copyLink(`#${file.text}`);
 }
 
-/** Copies the page's address with another fragment. */
+/** Copies the page's address with another fragment, and with the view unless a lesson's step names it. */
 export async function copyLink(fragment: string): Promise<void> {
-  const link = location.href.replace(/#.*/, '') + fragment;
+  const address = new URL(fragment, location.href);
+  if (isLessonLink(fragment)) address.searchParams.delete('view');
+  else address.searchParams.set('view', shownView.value);
+  const link = address.href;
   try {
     await navigator.clipboard.writeText(link);
     notify({ what: 'copied', isLesson: isLessonLink(fragment) });

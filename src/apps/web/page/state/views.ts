@@ -1,10 +1,12 @@
-// Which of the two detailed views are open: Raft on the whole stage, and the update of a service.
+// Which view the stage shows: the one that the lesson's step or the address names, until the user opens another.
 
-import { computed, effect, signal } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
+import { sectionAt } from '../../../../tools/lessons/lesson.ts';
+import { type ViewName, viewNamed } from '../../../../tools/lessons/views.ts';
 import { second } from '../timeline/format-time.ts';
 import { lessonView } from './lesson.ts';
-import { now, updates } from './world.ts';
+import { now, speed, updates } from './world.ts';
 
 /** The index of the swarm whose Raft view takes the whole stage. */
 export const raftStage = signal<number | undefined>(undefined);
@@ -15,24 +17,54 @@ export const updateChoice = signal<{ readonly serviceId: string | undefined } | 
 /** How long the view stays after an update has ended, unless it was paused. */
 const afterglow = 30 * second;
 
-/** Undefined outside a lesson. A string, so that it changes only with the lesson. */
-const lessonViews = computed(() => lessonView.value?.lesson.views.join());
+const query = new URLSearchParams(globalThis.location?.search);
+const addressView = viewNamed(query.get('view'));
+/** The address describes the moment at which it opens. A later update is shown as usual. */
+const hasLaterUpdate = signal(false);
+
+/** Undefined outside a lesson. */
+const stepView = computed(() => {
+  const view = lessonView.value;
+  return view && sectionAt(view.lesson, view.state.position)?.view;
+});
+/** A string, so that it changes only with the step. */
+const step = computed(() => JSON.stringify([lessonView.value?.name, lessonView.value?.state.position]));
+const namedView = computed(() => stepView.value ?? addressView);
 const newestStart = computed(() => updates.value[0]?.from);
 
-effect(() => {
-  raftStage.value = lessonViews.value?.includes('raft') ? 0 : undefined;
-});
+/** Undoes the user's own choices. */
+export function openNamedView(): void {
+  const name = namedView.peek();
+  batch(() => {
+    raftStage.value = name === 'raft' || name === 'log' ? 0 : undefined;
+    updateChoice.value = undefined;
+    hasLaterUpdate.value = false;
+  });
+}
+
+step.subscribe(openNamedView);
 newestStart.subscribe(() => {
   updateChoice.value = undefined;
+  if (speed.peek() > 0) hasLaterUpdate.value = true;
 });
 
 export const shownUpdate = computed((): UpdateViewModel | undefined => {
   const choice = updateChoice.value;
   if (choice !== undefined) return updates.value.find(({ serviceId }) => serviceId === choice.serviceId);
-  if (lessonViews.value !== undefined)
-    return lessonViews.value.includes('update') ? updates.value[0] : undefined;
+  if (namedView.value === 'update') return updates.value[0];
+  if (stepView.value !== undefined || (addressView !== undefined && !hasLaterUpdate.value)) return undefined;
   return updates.value.find(({ transitions, to }) => {
     const state = transitions.at(-1)?.to;
     return state !== undefined && (!state.endsWith('completed') || now.value - to < afterglow);
   });
 });
+
+export const shownView = computed((): ViewName => {
+  if (raftStage.value !== undefined) return namedView.value === 'log' ? 'log' : 'raft';
+  return shownUpdate.value === undefined ? 'machines' : 'update';
+});
+
+/** The machines keep their size, and scroll, unless something has asked for a view. */
+export const isFitted = computed(
+  () => namedView.value !== undefined || shownView.value !== 'machines' || query.has('hide'),
+);

@@ -3,6 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { chooseTerminalHeight, terminalHeight } from '../state/preferences.ts';
+import { raftStage } from '../state/views.ts';
 import { beside, machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 
@@ -23,7 +24,9 @@ export function toggleMaximised(): void {
 
 /** The height in pixels. The default shows all of `docker node ls` for six machines. */
 export function currentHeight(): number {
-  return terminalHeight.value ?? (isCrowded.value ? 144 : innerHeight > 860 ? 228 : 194);
+  const isTall = innerHeight > 860;
+  const givesWay = isCrowded.value || (!isTall && raftStage.value !== undefined);
+  return terminalHeight.value ?? (givesWay ? 144 : isTall ? 228 : 194);
 }
 
 function resize(height: number): void {

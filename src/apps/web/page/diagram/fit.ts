@@ -1,0 +1,117 @@
+// Fits the view to the stage. What is too tall is drawn smaller, and what is still too tall is scrolled to.
+
+import { computed, effect } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import type { ViewName } from '../../../../tools/lessons/views.ts';
+import { namedInLesson } from '../state/lesson.ts';
+import { phone } from '../state/preferences.ts';
+import { isFitted, shownView } from '../state/views.ts';
+import { speed } from '../state/world.ts';
+
+/** What must be in sight in each view. The wide layout, `.page`, has room for more. */
+const subjects: Readonly<Record<ViewName, string>> = {
+  machines: '.node, .pending',
+  raft: '.ring-box, .in-flight .row, .in-flight li:nth-child(-n + 2), .page .logs',
+  log: '.logs, .log-note, .page .ring-box',
+  update: '.states, .lanes, .verdict-note, .page .update-view, .page .node',
+};
+
+/** Below the last, the smallest text is no longer legible. */
+const scales = [1, 0.95, 0.9, 0.85, 0.8];
+/** Pixels that stay free for the outline of what a lesson names. */
+const margin = 4;
+
+const isPaused = computed(() => speed.value === 0);
+
+/** Keeps the element `#stage` fitted. */
+export function useFit(): void {
+  useEffect(
+    () =>
+      effect(() => {
+        const stage = document.getElementById('stage');
+        // A change of these starts again at full size.
+        void [namedInLesson.value, isPaused.value];
+        if (stage === null) return undefined;
+        if (isFitted.value) return follow(stage, subjects[shownView.value]);
+        setScale(stage, 1);
+        return undefined;
+      }),
+    [phone.value],
+  );
+}
+
+/** While the stage keeps its place, the scale only falls, so that a picture in motion does not pulse. */
+function follow(stage: HTMLElement, subject: string): () => void {
+  let [largest, frame] = [1, 0];
+  let scrolledTo: number | undefined;
+  const fit = (): void => {
+    const { scrollTop } = stage;
+    largest = shrink(stage, `${subject}, .is-named`, largest);
+    const wanted = scrollFor(stage, subject);
+    // The user may have scrolled since.
+    stage.scrollTop = wanted === scrolledTo ? scrollTop : wanted;
+    scrolledTo = wanted;
+  };
+  // A change of size inside an observer's callback is an error.
+  const schedule = (): void => {
+    cancelAnimationFrame(frame);
+    frame = requestAnimationFrame(fit);
+  };
+  const sizes = new ResizeObserver(schedule);
+  const observe = (): void => {
+    sizes.disconnect();
+    for (const element of [stage, ...stage.children]) sizes.observe(element);
+  };
+  const children = new MutationObserver(observe);
+  const restart = (): void => {
+    largest = 1;
+    schedule();
+  };
+  // The room changes with the window, the terminal's height, and the part that a phone shows.
+  const layout = new MutationObserver(restart);
+  children.observe(stage, { childList: true });
+  layout.observe(stage.closest('.page, .phone') ?? stage, { attributes: true });
+  addEventListener('resize', restart);
+  observe();
+  return () => {
+    cancelAnimationFrame(frame);
+    for (const observer of [sizes, children, layout]) observer.disconnect();
+    removeEventListener('resize', restart);
+  };
+}
+
+/** Applies the largest scale at which the elements are in sight without scrolling, or else the smallest. */
+function shrink(stage: HTMLElement, selector: string, largest: number): number {
+  const fitting = scales.find((scale) => {
+    if (scale > largest) return false;
+    setScale(stage, scale);
+    return (spanOf(stage, selector)?.bottom ?? 0) <= stage.clientHeight;
+  });
+  return fitting ?? Math.min(...scales);
+}
+
+function setScale(stage: HTMLElement, scale: number): void {
+  if (scale === 1) stage.style.removeProperty('--fit');
+  else stage.style.setProperty('--fit', String(scale));
+}
+
+/** The least scrolling that shows the subject. If it is too tall, what the lesson names comes first. */
+function scrollFor(stage: HTMLElement, subject: string): number {
+  const spans = [`${subject}, .is-named`, '.is-named', subject].flatMap((each) => spanOf(stage, each) ?? []);
+  const span = spans.find(({ top, bottom }) => bottom - top <= stage.clientHeight) ?? spans[0];
+  return span === undefined ? 0 : Math.max(0, Math.min(span.top, span.bottom - stage.clientHeight));
+}
+
+/** From the top of the stage's content, in its own pixels. Undefined if no such element is drawn. */
+function spanOf(stage: HTMLElement, selector: string): { top: number; bottom: number } | undefined {
+  const boxes = [...stage.querySelectorAll(selector)]
+    .map((element) => element.getBoundingClientRect())
+    .filter(({ height }) => height > 0);
+  if (boxes.length === 0) return undefined;
+  const { top, width } = stage.getBoundingClientRect();
+  const own = (y: number): number => Math.round(((y - top) * stage.offsetWidth) / width + stage.scrollTop);
+  return {
+    top: own(Math.min(...boxes.map((box) => box.top))) - margin,
+    bottom: own(Math.max(...boxes.map((box) => box.bottom))) + margin,
+  };
+}
