@@ -1,8 +1,8 @@
-// `lab expect` and `lab property`: the commands that give a run its verdict.
+// `lab expect`, `lab property` and `lab verdicts`: the commands that give a run its verdict.
 
-import { atLeast } from '../../simulation/docker/command-line/command.ts';
+import { atLeast, noArguments } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
-import { endProperty, expectCondition, stateProperty } from '../operations/conditions.ts';
+import { endProperty, expectCondition, giveVerdicts, stateProperty } from '../operations/conditions.ts';
 import { conditionHelp } from '../properties/conditions/parse.ts';
 import type { LabCommand } from './command.ts';
 
@@ -61,5 +61,18 @@ ${conditionHelp}`,
   *run({ args, flags, session, terminal }) {
     if (flags.on('end')) yield* endProperty(session, args, terminal);
     else stateProperty(session, args, flags.on('persistent'));
+  },
+};
+
+export const verdicts: LabCommand = {
+  name: 'verdicts',
+  usage: '',
+  short: 'Give all properties their verdicts, as the end of a run does',
+  long: 'It waits until the last command has taken effect. For `eventually` properties, it then repairs all faults.',
+  arity: noArguments,
+  flags: [{ name: 'no-repair', kind: bool, usage: 'Leave the faults in force' }],
+  *run({ flags, session, terminal }) {
+    for (const text of yield* giveVerdicts(session, flags.on('no-repair'), terminal))
+      terminal.out(`${text}: held\n`);
   },
 };

@@ -11,7 +11,7 @@ import { splitCommandLine } from '../base/shell-words.ts';
 import { openCheck } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
-import { expect, property } from './checks.ts';
+import { expect, property, verdicts } from './checks.ts';
 import { asHelp, type LabCommand, type LabFlag } from './command.ts';
 import { faultSchedule } from './fault-schedule.ts';
 import { faults } from './faults.ts';
@@ -33,6 +33,7 @@ export const labCommands: readonly LabCommand[] = [
   program,
   wait,
   property,
+  verdicts,
   load,
   ...faults,
   ...restartCommands,

@@ -8,6 +8,7 @@ import { cachedUntilChange } from '../observe/blockers.ts';
 import { commandProbe } from '../properties/conditions/in-command.ts';
 import { parseProperty } from '../properties/conditions/parse.ts';
 import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
+import { propertyFailureText } from '../properties/failure.ts';
 import type { Session } from '../session/session.ts';
 import type { Caller, WaitLimit } from './wait.ts';
 import { deadlineOf } from './wait.ts';
@@ -73,6 +74,25 @@ export function stateProperty(
     if (error instanceof ScenarioFailure) properties.reject(words.join(' '), error.message);
     throw error;
   }
+}
+
+/**
+ * Gives the properties in force their verdicts, as the end of a run does.
+ * @returns the texts of those that have held
+ * @throws ScenarioFailure if there is none, or a property of the session has not held
+ */
+export function* giveVerdicts(
+  { properties }: Session,
+  skipsRepair: boolean,
+  caller: Caller,
+): Fiber<readonly string[]> {
+  if (properties.isEmpty && !properties.hasFailed)
+    throw new ScenarioFailure('no property is in force: state one with `lab property`');
+  const texts = properties.inForce.map(({ property }) => property.text);
+  yield* properties.finishNow({ skipsRepair }, caller.interrupted);
+  if (properties.hasFailed)
+    throw new ScenarioFailure(properties.failures.map(propertyFailureText).join('\n'));
+  return caller.interrupted() ? [] : texts;
 }
 
 /** @param words a property, the name of one that is written in TypeScript, or `all` */

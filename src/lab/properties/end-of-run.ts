@@ -26,6 +26,9 @@ export function positionOf({ now, handled, digest }: SwarmWorld): RunPosition {
   return { time: now, events: handled, digest };
 }
 
+/** Yields whenever the world has to move on. */
+export type Steps<R = void> = Generator<undefined, R, void>;
+
 export class EndOfRun {
   readonly #stated: readonly StatedProperty[];
   readonly #host: PropertyHost;
@@ -50,15 +53,15 @@ export class EndOfRun {
    *
    * @returns the first moment at which all properties were met
    */
-  run(skipsRepair: boolean): RunPosition | undefined {
+  *run(skipsRepair: boolean): Steps<RunPosition | undefined> {
     const eventually = this.#stated.filter(
       ({ property, monitor }) => property.operator === 'eventually' && !monitor.hasFailed,
     );
     if (eventually.length > 0) {
       // Without a fault there is nothing to wait for, and the wait would add to the `within` of `eventually`.
       if (!skipsRepair && this.#active().length > 0 && hasFaults(this.#host.swarm))
-        this.#awaitEffects(() => {});
-      if (!skipsRepair) this.#awaitStops();
+        yield* this.#awaitEffects(() => {});
+      if (!skipsRepair) yield* this.#awaitStops();
       if (this.#host.properties.endsRun) return undefined;
       const { now, handled } = this.#host.swarm.world;
       const { time = now, events = handled } = this.#allMetAt ?? {};
@@ -66,9 +69,9 @@ export class EndOfRun {
       this.#allMetAt = undefined;
       if (!skipsRepair) this.#repair();
       for (const { monitor } of eventually) monitor.start();
-      this.#awaitSettling(eventually);
+      yield* this.#awaitSettling(eventually);
     }
-    this.#awaitEffects((monitor) => monitor.stop());
+    yield* this.#awaitEffects((monitor) => monitor.stop());
     const [end, { time, events }] = [this.#allMetAt, this.#uncounted];
     return end && { ...end, time: end.time - time, events: end.events - events };
   }
@@ -80,8 +83,8 @@ export class EndOfRun {
   }
 
   /** Simulates, without repairs, until the last command has taken effect and each property is met or out of time. */
-  #awaitEffects(onDone: (monitor: Monitor) => void): void {
-    this.#simulateUntilEach(this.#active(), (monitor) => {
+  #awaitEffects(onDone: (monitor: Monitor) => void): Steps {
+    return this.#simulateUntilEach(this.#active(), (monitor) => {
       const { measurement } = monitor.probe;
       const isEndless = this.#effects.withoutProgressFor >= effectHorizon;
       const isCurrent = measurement?.isCurrent() ?? true;
@@ -93,9 +96,9 @@ export class EndOfRun {
   }
 
   /** The repair would miss an engine that is still stopping, which would then stay down. */
-  #awaitStops(): void {
+  #awaitStops(): Steps {
     const { swarm } = this.#host;
-    this.#simulateUntilEach(
+    return this.#simulateUntilEach(
       swarm.machines,
       ({ name }) => swarm.memoryOf(name)?.shutdown?.restart !== false || swarm.world.isPaused(name),
     );
@@ -116,10 +119,10 @@ export class EndOfRun {
   }
 
   /** Simulates until each `eventually` property is true in a swarm that has stopped changing, or is violated. */
-  #awaitSettling(eventually: readonly StatedProperty[]): void {
+  #awaitSettling(eventually: readonly StatedProperty[]): Steps {
     const { swarm } = this.#host;
     const quiescence = new Quiescence(swarm);
-    this.#simulateUntilEach(eventually, ({ property, monitor }) => {
+    return this.#simulateUntilEach(eventually, ({ property, monitor }) => {
       // `all settled` is itself a statement about the final state.
       const isFinal = 'condition' in property && property.condition.kind === 'all settled';
       const isSettled =
@@ -133,8 +136,8 @@ export class EndOfRun {
     });
   }
 
-  #simulateUntilEach<T>(items: readonly T[], isDone: (item: T) => boolean): void {
-    const { properties, fibers, swarm } = this.#host;
+  *#simulateUntilEach<T>(items: readonly T[], isDone: (item: T) => boolean): Steps {
+    const { properties, swarm } = this.#host;
     const open = new Set(items);
     while (!properties.endsRun) {
       if (this.#allMetAt === undefined && this.#stated.every(({ monitor }) => isMet(monitor)))
@@ -143,7 +146,7 @@ export class EndOfRun {
       this.#effects.isReached();
       for (const item of open) if (isDone(item)) open.delete(item);
       if (open.size === 0) return;
-      fibers.step(Number.POSITIVE_INFINITY);
+      yield;
     }
   }
 }

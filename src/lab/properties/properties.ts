@@ -1,6 +1,6 @@
 // The properties of a session: it monitors them during the run and gives their verdicts at its end (docs/reference/properties.md).
 
-import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { copyPlain } from '../../simulation/sim/copy.ts';
@@ -18,7 +18,14 @@ import type { Probe, ProbeState } from './conditions/probe.ts';
 import { createProbe } from './conditions/probes.ts';
 import { clientStates, restoreClients, type SavedClients } from './conditions/service-client.ts';
 import type { SubjectsState } from './conditions/subjects.ts';
-import { EndOfRun, endIfTornDown, isDecided, positionOf, type RunPosition } from './end-of-run.ts';
+import {
+  EndOfRun,
+  endIfTornDown,
+  isDecided,
+  positionOf,
+  type RunPosition,
+  type Steps,
+} from './end-of-run.ts';
 import { Exposures } from './exposure.ts';
 import { type PropertyFailure, verdictText } from './failure.ts';
 import { hiddenCauses } from './hidden-causes.ts';
@@ -100,6 +107,8 @@ export class Properties {
   grace = 0;
   /** Called at the moment of each failure. */
   onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
+  /** Called for each property of each world, before it is first evaluated. */
+  onStated: (stated: StatedProperty) => void = () => {};
 
   constructor(host: PropertyHost) {
     this.#host = host;
@@ -246,13 +255,10 @@ export class Properties {
     monitor.grace = this.grace;
     this.#abandoned.delete(property.text);
     const unknownSubject = () => condition && subjects.unknownIn(condition);
-    this.#stated.push({
-      property,
-      monitor,
-      statedAt: saved?.statedAt ?? swarm.world.now,
-      isPersistent,
-      unknownSubject,
-    });
+    const statedAt = saved?.statedAt ?? swarm.world.now;
+    const stated = { property, monitor, statedAt, isPersistent, unknownSubject };
+    this.#stated.push(stated);
+    this.onStated(stated);
     if (saved === undefined && property.operator !== 'eventually') monitor.start();
     if (this.#isWatching) return;
     this.#isWatching = true;
@@ -317,13 +323,33 @@ export class Properties {
   }
 
   /** Gives every property its verdict after the last command. Lets virtual time pass as needed. */
-  finish({ sharesSometimes = false, skipsRepair = false }: FinishOptions = {}): void {
+  finish(options: FinishOptions = {}): void {
+    for (const _ of this.#conclude(options)) this.#host.fibers.step(Number.POSITIVE_INFINITY);
+  }
+
+  /**
+   * As `finish`, in a session that goes on. It looks once a second, so that it does not depend on the steps in which
+   * the caller advances time. Afterwards no property is in force.
+   */
+  *finishNow(options: FinishOptions, isInterrupted: () => boolean): Fiber<void> {
+    const { world } = this.#host.swarm;
+    for (const _ of this.#conclude(options)) {
+      yield* sleepUntil(world.now + second, isInterrupted);
+      if (isInterrupted()) return;
+    }
+    for (const { monitor } of this.#stated.splice(0)) if (monitor.isActive) monitor.stop();
+    this.#held.length = 0;
+    this.#abandoned.clear();
+    this.#end = undefined;
+  }
+
+  *#conclude({ sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
     this.#sample();
     if (this.endsRun) return;
     this.exposures.finish();
     for (const failure of this.#abandoned.values()) this.#fail(failure);
     for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
-    const end = this.isEmpty ? undefined : new EndOfRun(this.#stated, this.#host).run(skipsRepair);
+    const end = this.isEmpty ? undefined : yield* new EndOfRun(this.#stated, this.#host).run(skipsRepair);
     if (this.endsRun) return;
     for (const each of this.#stated) {
       const { probe, hasEvidence } = each.monitor;

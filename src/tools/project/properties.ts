@@ -54,6 +54,19 @@ export function userProperties(
   return lines.map((line) => withFullName(parseProperty(line), services, mayGrow));
 }
 
+/** What stands before the service in the text of a property. */
+const beforeService = String.raw`(?:(?:always|never|eventually|in the end|sometimes)[\s,:]+)?(?:(?:converged|tasks|update|failed|image)\s+)?`;
+
+/** The text of one of `userProperties` with the full names, which is how a plan has to state it. */
+export function fullText({ text, condition }: Property): string {
+  const [written, full] = [serviceOf(parseProperty(text).condition), serviceOf(condition)];
+  if (written === undefined || full === undefined) return text;
+  const service = new RegExp(`^(${beforeService})${written.replace(/\W/g, '\\$&')}(?![\\w-])`, 'i');
+  const named = text.replace(service, (_, before) => before + full);
+  const from = 'from' in condition ? condition.from : undefined;
+  return from === undefined ? named : named.replace(/(?<=\sfrom\s+)\S+/, () => from);
+}
+
 function withFullName(property: Property, services: readonly StackService[], mayGrow: boolean): Property {
   const { condition, text } = property;
   const fullNameOf = (service: string): string => {

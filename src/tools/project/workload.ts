@@ -1,6 +1,8 @@
 // A project as a workload, or as the start of another.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { Property } from '../../lab/properties/conditions/condition.ts';
+import { propertyLine } from '../../lab/properties/lines.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Execution, Workload } from '../run/workload.ts';
@@ -10,7 +12,7 @@ import type { SettledSwarm } from './deploy/settle.ts';
 import { guessesOf } from './guesses.ts';
 import { readSettings } from './load/settings.ts';
 import { type OpenProject, openProject, type Project, stackFilesOf } from './project.ts';
-import { projectProperties, userProperties } from './properties.ts';
+import { fullText, projectProperties, userProperties } from './properties.ts';
 import { addressesOf, type ProjectAddress } from './routes/addresses.ts';
 import type { StackService } from './services/services.ts';
 
@@ -54,9 +56,15 @@ export class Deployments {
             // The end of a run repairs all faults, after which no replica may be missing.
             const converges = defaults.length > 0 ? ['all converged'] : [];
             const lines = given.filter((each) => typeof each === 'string');
-            await this.enter(session, [...lines, ...defaults, ...converges], next !== undefined);
+            const stated = await this.enter(
+              session,
+              [...lines, ...defaults, ...converges],
+              next !== undefined,
+            );
             for (const each of given) if (typeof each !== 'string') session.properties.add(each);
-            const { swarm } = session;
+            const { swarm, history } = session;
+            for (const property of stated)
+              history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', propertyLine(fullText(property)));
             execution = next?.start(session, { ...io, cwd: this.#cwd });
             const failure = await execution?.run();
             if (session.swarm === swarm) return failure;
@@ -73,12 +81,13 @@ export class Deployments {
    * Replaces the world of a session with the deployed project, and states these properties and those of `swarmlab.yml`.
    * @param mayGrow a property may be about a service that is created later
    */
-  async enter(session: Session, given: readonly string[], mayGrow: boolean): Promise<void> {
+  async enter(session: Session, given: readonly string[], mayGrow: boolean): Promise<readonly Property[]> {
     const deployed = await this.#deploy(session.beginning.seed);
     const lines = [...new Set([...this.#project.settings.properties, ...given])];
     session.copy(deployed.session);
-    for (const property of userProperties(lines, deployed.services, mayGrow))
-      session.properties.add(property);
+    const properties = userProperties(lines, deployed.services, mayGrow);
+    for (const property of properties) session.properties.add(property);
+    return properties;
   }
 
   /** Empty if `swarmlab.yml` has properties. */

@@ -71,6 +71,7 @@ test('lists all commands', () => {
       'story',
       'tear-write',
       'timeout',
+      'verdicts',
       'volume',
       'wait',
       'why-not',

@@ -11,6 +11,7 @@ import { CommandHarness } from '../commands/harness.ts';
 const withoutMethod = new Map([
   ['cluster', 'a scenario has the field `cluster`'],
   ['story', 'a quiet run records no story, so the result would depend on the flags: `onLine` receives it'],
+  ['verdicts', 'a scenario always has an end, which gives the verdicts'],
 ]);
 
 const otherNames = new Map([
