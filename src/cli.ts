@@ -22,6 +22,8 @@ import type { LearnFlags } from './apps/cli/learn/learn.ts';
 import {
   addFaultOptions,
   addMerge,
+  addPageOptions,
+  addReplayOptions,
   addReportOptions,
   addSeedOptions,
   addStackOptions,
@@ -30,6 +32,7 @@ import {
   FlagAlias,
   failOnOption,
   isOneOf,
+  playgroundOption,
   propertyOption,
   spareOption,
   strictOption,
@@ -76,7 +79,7 @@ async function judged(command: () => Promise<number>): Promise<void> {
 }
 
 function addCampaignMerge(parent: Command, ...more: readonly string[]): void {
-  addMerge(parent, ['--json', '--junit', '--html', ...more], async (paths, merge) => {
+  addMerge(parent, ['--json', '--junit', '--html', '--playground', ...more], async (paths, merge) => {
     const { mergeCommand } = await import('./apps/cli/campaign/merge.ts');
     await judged(() => mergeCommand(paths, merge.optsWithGlobals<CampaignFlags>()));
   });
@@ -113,20 +116,8 @@ const run = program
   .option('--trace <file>', 'write every event as a line of JSON')
   .option('--plan <file>', 'record the run as a plan, or as a script if the name ends in .sh')
   .option('--export <file>', 'write the test as a bash script that confirms its verdicts on a real swarm')
-  .option('--allow-unsafe', 'with --export: also export lines that can change the computer that runs them')
-  .option(
-    '--faults <schedule>',
-    'inject faults as a campaign does, such as "crash worker1 at 10s for 2m; pause leader for 30s", or none',
-  )
-  .addOption(propertyOption())
-  .option(
-    '--cluster <json>',
-    'the swarm of a script without `lab cluster`, such as {"managers":5,"workers":2}',
-  )
-  .option('--keep-going', 'continue after a violation, so that every property gets its verdict')
-  .option('--no-repair', 'leave the faults in force for the `eventually` properties')
-  .option('--invariants', "check the simulator's invariants after every event")
-  .addOption(strictOption())
+  .option('--allow-unsafe', 'with --export: also export lines that can change the computer that runs them');
+addReplayOptions(run)
   .addOption(failOnOption())
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
   .option('--json', 'print the outcome as a line of JSON, after those of the story of a scenario')
@@ -227,7 +218,12 @@ addReportOptions(
   .option('--sarif <file>', 'write a SARIF report, for code scanning')
   .option('--annotations', 'also print the findings as annotations for GitHub Actions')
   .option('--write-baseline', 'add the current findings to accept: in swarmlab.yml')
-  .optionsGroup(checkSections.campaign);
+  .addOption(
+    new Option('--play <number>', 'open this finding in the playground')
+      .argParser(wholeNumber(1, 1000))
+      .conflicts(['show', 'writeBaseline']),
+  );
+addPageOptions(check).optionsGroup(checkSections.campaign);
 addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
   async (files: readonly string[], given: CheckFlags, command: Command) => {
     const { checkCommand, isStackCheck } = await import('./apps/cli/check/check.ts');
@@ -285,6 +281,7 @@ const tolerance = program
   .option('--verbose', 'also print the sets, the slowest run and the evidence of each property')
   .option('--json', 'print the answer as one line of JSON')
   .option('--html <file>', 'write a self-contained HTML report')
+  .addOption(playgroundOption())
   .option(
     '--max-runs <number>',
     'refuse a search that may need more runs (default: 10000)',
@@ -423,16 +420,17 @@ program
     exitCode = await serveCommand({ ...flags, project });
   });
 
-program
+const play = program
   .command('play')
-  .description('open the playground: a swarm in a web page')
+  .description('open the playground: a swarm in a web page. With the flags of a run, it shows that run')
   .argument('[file]', 'a plan, saved session, script, scenario, stack file or project folder to open')
-  .option('--port <port>', 'port to listen on; 0 picks a free one', wholeNumber(0, 65_535), 8111)
-  .option('--no-open', 'print the address without opening a browser')
-  .action(async (file: string | undefined, flags: PlayFlags) => {
+  .action(async (file: string | undefined, flags: PlayFlags, command: Command) => {
+    const given = Object.entries(flags).filter(([name]) => command.getOptionValueSource(name) === 'cli');
     const { playCommand } = await import('./apps/cli/play.ts');
-    exitCode = await playCommand(file, flags);
+    exitCode = await playCommand(file, Object.fromEntries(given));
   });
+addPageOptions(play).option('--seed <seed>', 'seed for all random choices', seedText, '1');
+addStackOptions(addReplayOptions(play));
 
 const tour = fileURLToPath(new URL('../sim-scenarios/tour.ts', import.meta.url));
 const args = process.argv.slice(2);

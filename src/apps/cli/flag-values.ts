@@ -70,6 +70,13 @@ export function shard(text: string): Shard {
   throw new InvalidArgumentError('Give a shard such as 3/16.');
 }
 
+/** The address of a playground, without a fragment. */
+export function pageAddress(text: string): string {
+  if (!/^https?:\/\//i.test(text) || !URL.canParse(text))
+    throw new InvalidArgumentError('Give an address such as https://example.org/swarm/.');
+  return new URL(text).href.replace(/#.*/, '');
+}
+
 export function seedText(text: string): string {
   if (text === '') throw new InvalidArgumentError('The seed must not be empty.');
   return text;

@@ -11,6 +11,8 @@ import { reportingFailure } from './report-failure.ts';
 export interface HtmlFlags {
   /** Where to write the HTML report. */
   readonly html?: string;
+  /** The address of the playground to which the report links, in its text too. */
+  readonly playground?: string;
 }
 
 /**

@@ -2,7 +2,16 @@
 
 import process from 'node:process';
 import { type Command, Option } from 'commander';
-import { collect, engineVersion, seedList, shard, wallTime, wholeNumber, wordList } from './flag-values.ts';
+import {
+  collect,
+  engineVersion,
+  pageAddress,
+  seedList,
+  shard,
+  wallTime,
+  wholeNumber,
+  wordList,
+} from './flag-values.ts';
 
 /** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */
 export class FlagAlias extends Option {
@@ -82,12 +91,52 @@ export function addStackOptions(command: Command): Command {
     .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect));
 }
 
+/** The flags of `swarmlab run` that decide what happens in the run, besides its seed and those of `addStackOptions`. */
+export function addReplayOptions(command: Command): Command {
+  return command
+    .option(
+      '--faults <schedule>',
+      'inject faults as a campaign does, such as "crash worker1 at 10s for 2m; pause leader for 30s", or none',
+    )
+    .addOption(propertyOption())
+    .option(
+      '--cluster <json>',
+      'the swarm of a script without `lab cluster`, such as {"managers":5,"workers":2}',
+    )
+    .option('--keep-going', 'continue after a violation, so that every property gets its verdict')
+    .option('--no-repair', 'leave the faults in force for the `eventually` properties')
+    .option('--invariants', "check the simulator's invariants after every event")
+    .addOption(strictOption());
+}
+
+export const defaultPagePort = 8111;
+
+/** The flags of a command that serves the playground. */
+export function addPageOptions(command: Command): Command {
+  return command
+    .option(
+      '--port <port>',
+      'port of the playground; 0 picks a free one',
+      wholeNumber(0, 65_535),
+      defaultPagePort,
+    )
+    .option('--no-open', 'print its address without opening a browser');
+}
+
+export function playgroundOption(): Option {
+  return new Option(
+    '--playground <address>',
+    'link each counterexample and finding to the playground at this address',
+  ).argParser(pageAddress);
+}
+
 /** @param json what `--json` prints */
 export function addReportOptions(command: Command, json: string): Command {
   return command
     .option('--json', json)
     .option('--junit <file>', 'write a JUnit XML report')
-    .option('--html <file>', 'write a self-contained HTML report');
+    .option('--html <file>', 'write a self-contained HTML report')
+    .addOption(playgroundOption());
 }
 
 export function addSeedOptions(command: Command): Command {

@@ -4,33 +4,63 @@ import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
 import { basename } from 'node:path';
 import process from 'node:process';
-import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
-import { recordFile } from '../../tools/project/record-file.ts';
 import { rejectionReason } from '../serve/guard.ts';
 import { checkPage, servePage } from '../serve/page-files.ts';
+import { defaultPagePort } from './options.ts';
+import { reportingFailure } from './report-failure.ts';
+import type { RunFlags } from './run/flags.ts';
+import { recordFile } from './run/record-file.ts';
 
-export interface PlayFlags {
-  readonly port: number;
-  /** Whether to open a browser. The address is printed either way. */
-  readonly open: boolean;
+export interface PageFlags {
+  /** Default: 8111. */
+  readonly port?: number | undefined;
+  /** Whether to open a browser. The address is printed either way. Default: true. */
+  readonly open?: boolean | undefined;
+}
+
+export type PlayFlags = PageFlags & RunFlags;
+
+/** A plan or a saved session that the page opens. */
+interface World {
+  readonly name: string;
+  readonly text: string;
+  readonly isPaused: boolean;
 }
 
 /** The URL path under which the page fetches the file from the command line. */
 const worldAddress = '/world/';
 
-/** Serves the page until SIGINT or SIGTERM, and returns the exit code. */
-export async function playCommand(file: string | undefined, { port, open }: PlayFlags): Promise<number> {
-  let world: string | undefined;
-  try {
+/**
+ * @param flags only those that the user has given
+ * @returns the exit code
+ */
+export function playCommand(file: string | undefined, { port, open, ...flags }: PlayFlags): Promise<number> {
+  return reportingFailure(async () => {
     checkPage();
-    if (file !== undefined) world = (await recordFile(file)).text;
-  } catch (error) {
-    if (!(error instanceof ScenarioFailure)) throw error;
-    printError(error.message);
-    return 1;
-  }
-  const opened = file === undefined ? undefined : `.${worldAddress}${encodeURIComponent(basename(file))}`;
+    const path = file ?? flags.swarm;
+    if (path === undefined && Object.keys(flags).length > 0)
+      throw new UsageError('the flags of a run need a file: name one, or remove them');
+    if (path === undefined) return await servePlayground(undefined, { port, open });
+    const { text, hasFailed } = await recordFile(file, flags);
+    return await servePlayground({ name: basename(path), text, isPaused: hasFailed }, { port, open });
+  });
+}
+
+/**
+ * Serves the page until SIGINT or SIGTERM, and returns the exit code.
+ * @throws ScenarioFailure if the page has not been built
+ */
+export async function servePlayground(
+  world: World | undefined,
+  { port = defaultPagePort, open = true }: PageFlags,
+): Promise<number> {
+  checkPage();
+  const start = world && {
+    open: `.${worldAddress}${encodeURIComponent(world.name)}`,
+    isPaused: world.isPaused,
+  };
   const server = createServer((request, response) => {
     const rejection = rejectionReason(request.headers.host, request.headers.origin);
     const path = (request.url ?? '/').replace(/[?#].*/, '');
@@ -39,8 +69,8 @@ export async function playCommand(file: string | undefined, { port, open }: Play
       response.writeHead(403, { 'content-type': 'text/plain' }).end(`${rejection}\n`);
     else if (!isRead) response.writeHead(405, { allow: 'GET' }).end();
     else if (world !== undefined && path.startsWith(worldAddress)) {
-      response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8' }).end(world);
-    } else if (!servePage(path, opened === undefined ? {} : { open: opened }, response)) {
+      response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8' }).end(world.text);
+    } else if (!servePage(path, start ?? {}, response)) {
       response.writeHead(404, { 'content-type': 'text/plain' }).end('there is no such file\n');
     }
   });

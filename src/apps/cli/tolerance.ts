@@ -4,7 +4,10 @@ import process from 'node:process';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
-import { toleranceHint, toleranceText } from '../../tools/report/tolerance-content.ts';
+import { linkLine } from '../../tools/report/playground-link.ts';
+import { sectionLines } from '../../tools/report/text.ts';
+import { toleranceHints, toleranceText } from '../../tools/report/tolerance-content.ts';
+import { type CauseLink, causeLinks } from '../../tools/report/tolerance-links.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { answerOf, verdictOf } from '../../tools/tolerance/answer.ts';
@@ -75,7 +78,14 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     const { report } = reviewed;
     printReport(report, flags, shard && shardJson(shard, id, searches));
     const subjects = prepared.map(({ runner }) => runner.subject);
-    await html?.writeTolerance(report, { subjects, required: flags.require, problems: reviewed.problems });
+    const links = flags.playground === undefined ? [] : await causeLinks(flags.playground, report, subjects);
+    if (flags.json !== true) printLinks(links);
+    await html?.writeTolerance(report, {
+      subjects,
+      links,
+      required: flags.require,
+      problems: reviewed.problems,
+    });
     // The answer of a shard is never complete, so it is `merge` that passes or fails.
     if (shard === undefined) return exitCodeOf(reviewed, flags);
     return searches.every(({ problems }) => problems.length === 0) ? exitCodes.passed : exitCodes.failed;
@@ -145,12 +155,15 @@ function printReport(
   else {
     const more = verbose ? [] : ['--verbose and --html have the details of each property.'];
     print(
-      [toleranceText(report, { verbose }), '', ...more]
-        .concat(toleranceHint(report) ?? [])
-        .join('\n')
-        .trimEnd(),
+      [toleranceText(report, { verbose }), '', ...more].concat(toleranceHints(report)).join('\n').trimEnd(),
     );
   }
+}
+
+function printLinks(links: readonly CauseLink[]): void {
+  const items = links.map(({ title, link }) => ({ title, lines: [linkLine(link)], command: undefined }));
+  if (items.length > 0)
+    print(['', ...sectionLines({ heading: 'In the playground', kind: 'runs', items })].join('\n'));
 }
 
 function exitCodeOf(

@@ -22,6 +22,8 @@ const folder = ['./web/', '../../../dist/web/']
 export interface PageStart {
   /** The URL of a file. */
   readonly open?: string;
+  /** Whether time stands still once that file is open. */
+  readonly isPaused?: boolean;
   /** The URL of this server's run stream. */
   readonly live?: string;
 }
@@ -45,9 +47,10 @@ export function servePage(path: string, start: PageStart, response: ServerRespon
   return true;
 }
 
-function withStart(html: string, { open, live }: PageStart): string {
+function withStart(html: string, { open, isPaused, live }: PageStart): string {
   const attributes = [
     ...(open === undefined ? [] : [`data-open="${open}"`]),
+    ...(isPaused === true ? ['data-paused'] : []),
     ...(live === undefined ? [] : [`data-live="${live}"`]),
   ];
   return html.replace('<div id="page"', `<div id="page" ${attributes.join(' ')}`);

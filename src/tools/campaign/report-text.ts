@@ -107,7 +107,7 @@ export function eventSections(
   ];
 }
 
-function section(heading: string, text: string): string {
+export function section(heading: string, text: string): string {
   return `${heading}:\n\n${indented(text)}`;
 }
 

@@ -8,10 +8,11 @@ import { stackName } from '../../lab/base/stack-name.ts';
 import { count } from '../../lab/base/wording.ts';
 import { FileSystemError, type Folder } from '../../lab/bash/files.ts';
 import { checkProperty } from '../../lab/properties/conditions/parse.ts';
-import { propertyLine } from '../../lab/properties/lines.ts';
+import { propertyLine, verdictsLine } from '../../lab/properties/lines.ts';
+import { limitsOutages } from '../../lab/properties/result.ts';
 import type { AsyncProgram } from '../../lab/shell/async-programs.ts';
 import { runBaseline } from '../campaign/baseline.ts';
-import { counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
+import { type Counterexample, counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
 import { firstFailures } from '../campaign/outcome.ts';
 import { runSeed } from '../campaign/random-run.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
@@ -155,9 +156,16 @@ async function* runCampaign(
     found.checked.run.session.faults.isDuringWorkload
       ? script.trimEnd().replace(/\blab\s+faults\s+begin\b/, () => `{ (${faults.join('; ') || ':'}) & }`)
       : [script.trimEnd(), ...faults].join('\n'),
+    ...(needsEnd(found) ? ['wait', verdictsLine()] : []),
   ];
   const text = `seed ${first.seed}: ${scheduleReport(found, `bash ${counterexampleFile}`)}\n\n${summary}`;
   return { ...report, text, counterexample: `${lines.join('\n')}\n` };
+}
+
+/** Whether only the end of a run shows the violation. A shell has none. */
+function needsEnd({ failure, checked }: Counterexample): boolean {
+  const result = checked.run.session.properties.results.find(({ text }) => text === failure.promise);
+  return result !== undefined && (!limitsOutages(result) || failure.never === true);
 }
 
 /**

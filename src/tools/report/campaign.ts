@@ -8,6 +8,7 @@ import { hitTogether } from '../campaign/gaps.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
 import { checkTest, type Subject } from '../run/check-test.ts';
+import { playCommandLine } from '../run/command-line.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import { withCaveatCount } from '../sweep/caveat-text.ts';
 import { rounded } from '../sweep/evidence-text.ts';
@@ -29,8 +30,10 @@ import {
   section,
 } from './page.ts';
 import { type PairCell, pairGrid, pairKey } from './pair-grid.ts';
+import type { PlaygroundLink } from './playground-link.ts';
 import { type Run, rerun, underSchedule } from './rerun.ts';
 import { sectionHtml } from './sections.ts';
+import { watchRow } from './watch.ts';
 
 /** The first seed that failed in one way. */
 export interface Finding {
@@ -42,6 +45,8 @@ export interface Finding {
   readonly plan: Plan | undefined;
   readonly isShrunk: boolean;
   readonly replay: string;
+  /** Undefined without the address of a playground. */
+  readonly link: PlaygroundLink | undefined;
   /** As in `ReliableCounterexample`; empty if it was not tried with other seeds. */
   readonly reliability: readonly string[];
   /** Its report, if that has been printed. */
@@ -98,7 +103,7 @@ export async function campaignHtml(summary: CampaignReport): Promise<string> {
 }
 
 async function counterexample(finding: Finding, summary: CampaignReport): Promise<Html> {
-  const { seed, schedule, isShrunk, replay, reliability, text } = finding;
+  const { seed, schedule, isShrunk, replay, link, reliability, text } = finding;
   const { chart, failure } = await rerun(runOf(finding, summary), (each) =>
     isSameFailure(each, finding.failure),
   );
@@ -111,6 +116,7 @@ async function counterexample(finding: Finding, summary: CampaignReport): Promis
       [`Faults, ${shrunk}`, schedule !== undefined && preformatted(schedule.replaceAll('; ', '\n'))],
       ['Other seeds', reliability.length > 0 && reliability.join(' ')],
       ['Run it again', command(replay)],
+      watchRow(playCommandLine(replay), link),
     ]),
     text !== undefined && folded('The last events, and why', preformatted(text)),
   );

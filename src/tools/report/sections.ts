@@ -5,18 +5,33 @@ import { type Content, html } from './html.ts';
 import { badge, command, list, plate, scrolling, section, table } from './page.ts';
 import { addressesHtml } from './route-chart.ts';
 
-/** @param charts what is drawn for some of the runs */
-export function sectionHtml(content: Section, charts?: ReadonlyMap<RunEntry, Content>): Content {
+/** What a run has besides its text. */
+export interface RunExtras {
+  readonly chart?: Content;
+  /** It follows the command. */
+  readonly ending?: Content;
+}
+
+export function sectionHtml(content: Section, extras?: ReadonlyMap<RunEntry, RunExtras>): Content {
   if (content.items.length === 0) return false;
   if (content.kind !== 'runs') return section(content.heading, plate(bodyHtml(content)));
   return section(
     content.heading,
-    content.items.map((entry) => plate(entryHtml(entry, charts?.get(entry)))),
+    content.items.map((entry) => plate(entryHtml(entry, extras?.get(entry)))),
   );
 }
 
-export function entryHtml({ title, lines, command: line }: RunEntry, chart?: Content): Content {
-  return [html`<h3>${title}</h3>`, lines.map((text) => html`<p>${text}</p>`), chart, line && command(line)];
+export function entryHtml(
+  { title, lines, command: line }: RunEntry,
+  { chart, ending }: RunExtras = {},
+): Content {
+  return [
+    html`<h3>${title}</h3>`,
+    lines.map((text) => html`<p>${text}</p>`),
+    chart,
+    line && command(line),
+    ending,
+  ];
 }
 
 function bodyHtml(content: Exclude<Section, { kind: 'runs' }>): Content {

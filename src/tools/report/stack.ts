@@ -20,9 +20,14 @@ import {
   signs,
   tones,
 } from './page.ts';
+import type { PlaygroundLink } from './playground-link.ts';
 import { sectionHtml } from './sections.ts';
+import { watchRow } from './watch.ts';
 
-type Source = Pick<TextOptions, 'file' | 'args'>;
+interface Source extends Pick<TextOptions, 'file' | 'args'> {
+  /** One for each finding. */
+  readonly links?: readonly PlaygroundLink[];
+}
 
 export function stackHtml(result: ResultWithFixes, source: Source): string {
   const [verdict, summary] = headline(result);
@@ -84,7 +89,7 @@ function findingPlate(
   finding: FindingWithFix,
   number: number,
   result: ResultWithFixes,
-  { file, args }: Source,
+  { file, args, links }: Source,
 ): Html {
   const { breaks, name, severity } = finding;
   const labelled: [string, Content[]][] = [];
@@ -94,7 +99,11 @@ function findingPlate(
   }
   return plate(
     html`<h3>${number}. <span class="badge ${severity === 'error' ? 'bad' : 'partial'}">${signs.bad} ${severity}</span> ${breaks} <code>(${name})</code></h3>`,
-    rows([...labelled, ['replay', command(`swarmlab check ${args} --show ${number}`)]]),
+    rows([
+      ...labelled,
+      ['replay', command(`swarmlab check ${args} --show ${number}`)],
+      ['watch', watchRow(`swarmlab check ${args} --play ${number}`, links?.[number - 1])[1]],
+    ]),
   );
 }
 

@@ -5,7 +5,7 @@ import { count, listOf } from '../../lab/base/wording.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { causeKinds } from '../run/cause.ts';
-import { exportHint } from '../run/command-line.ts';
+import { exportHint, playHint } from '../run/command-line.ts';
 import { printable } from '../stack-check/report/format.ts';
 import { caveatCount } from '../sweep/caveat-text.ts';
 import { type Breakage, type CauseGroup, causeGroups } from '../tolerance/cause-groups.ts';
@@ -45,10 +45,11 @@ export function toleranceText(
   return parts.flatMap((lines) => lines.join('\n') || []).join('\n\n');
 }
 
-export function toleranceHint({ files }: ToleranceReport): string | undefined {
+export function toleranceHints({ files }: ToleranceReport): readonly string[] {
   const properties = files.flatMap((each) => (each.needsTypeScript ? [] : each.properties));
   const withRuns = properties.filter((each) => each.counterexamples.length > 0 || each.slowestRecovery);
-  return exportHint(...withRuns.map(({ file }) => file));
+  const isBroken = properties.some(({ counterexamples }) => counterexamples.length > 0);
+  return [isBroken ? playHint : [], exportHint(...withRuns.map(({ file }) => file)) ?? []].flat();
 }
 
 export interface CauseEntry extends RunEntry {

@@ -4,6 +4,7 @@ import { count } from '../../lab/base/wording.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Subject } from '../run/check-test.ts';
+import { playCommandLine } from '../run/command-line.ts';
 import { verdictOf } from '../tolerance/answer.ts';
 import type {
   FailureSet,
@@ -17,17 +18,20 @@ import { toleratesText, unitOf } from '../tolerance/text.ts';
 import type { RunEntry } from './content.ts';
 import { histogram } from './histogram.ts';
 import { type Content, html } from './html.ts';
-import { folded, list, listSection, note, notMeasured, page, plate, section } from './page.ts';
+import { folded, list, listSection, note, notMeasured, page, plate, rows, section } from './page.ts';
 import { type PairCell, pairGrid } from './pair-grid.ts';
 import { rerun, underSchedule } from './rerun.ts';
-import { entryHtml, sectionHtml } from './sections.ts';
-import { comparison, detailsOf, fileContent, toleranceHint } from './tolerance-content.ts';
+import { entryHtml, type RunExtras, sectionHtml } from './sections.ts';
+import { comparison, detailsOf, fileContent, toleranceHints } from './tolerance-content.ts';
+import type { CauseLink } from './tolerance-links.ts';
+import { watchRow } from './watch.ts';
 
 export interface ToleranceContext {
   /** Why the search does not pass, whatever it tolerates. */
   readonly problems?: readonly string[];
   /** The test of each file; none after a merge. */
   readonly subjects: readonly Subject[];
+  readonly links?: readonly CauseLink[];
   /** The value of `--require`. */
   readonly required: number | undefined;
 }
@@ -37,7 +41,7 @@ const maxTimelines = 24;
 
 export async function toleranceHtml(
   report: ToleranceReport,
-  { subjects, required, problems = [] }: ToleranceContext,
+  { subjects, required, problems = [], links = [] }: ToleranceContext,
 ): Promise<string> {
   const { files } = report;
   const [only] = files.length === 1 ? files : [];
@@ -46,9 +50,8 @@ export async function toleranceHtml(
     only === undefined && sectionHtml(comparison(files)),
   ];
   for (const [i, file] of files.entries())
-    body.push(await fileSections(file, subjects[i], only === undefined));
-  const hint = toleranceHint(report);
-  if (hint !== undefined) body.push(note(hint));
+    body.push(await fileSections(file, subjects[i], only === undefined, links));
+  body.push(toleranceHints(report).map(note));
   const answer =
     only === undefined
       ? `${files.length} files compared`
@@ -75,23 +78,32 @@ async function fileSections(
   file: FileTolerance,
   subject: Subject | undefined,
   isOneOfSeveral: boolean,
+  links: readonly CauseLink[],
 ): Promise<Content> {
   const { search, properties } = file;
   const heading = (text: string) => (isOneOfSeveral ? `${file.file}: ${text}` : text);
   const { facts, sections, causes } = fileContent(file);
-  const charts = new Map<RunEntry, Content>();
+  const extras = new Map<RunEntry, RunExtras>();
+  for (const cause of causes) {
+    const { replay } = cause.shown.example;
+    const link = links.find((each) => each.replay === replay)?.link;
+    extras.set(cause, { ending: rows([watchRow(playCommandLine(replay), link)]) });
+  }
   for (const cause of causes.slice(0, maxTimelines)) {
     const { answer, example } = cause.shown;
     const { chart } = await rerun(
       subject && underSchedule(subject, example.seed, example.faults),
       ({ promise, at }) => promise === answer.property && at === example.at,
     );
-    charts.set(cause, charts.size > 0 ? folded('Timeline', chart) : chart);
+    extras.set(cause, {
+      ...extras.get(cause),
+      chart: cause === causes[0] ? chart : folded('Timeline', chart),
+    });
   }
   const sorted = properties.toSorted((one, other) => one.tolerates - other.tolerates);
   return [
     isOneOfSeveral && section(file.file, note(facts.join(' '))),
-    sections.map((each) => sectionHtml({ ...each, heading: heading(each.heading) }, charts)),
+    sections.map((each) => sectionHtml({ ...each, heading: heading(each.heading) }, extras)),
     section(heading('Outside this search'), plate(list(limitsOf(search)))),
     section(heading('Details'), plate(sorted.map((each) => folded(each.property, details(each, search))))),
   ];

@@ -20,6 +20,8 @@ export interface Finding extends Place {
   /** The name in the stack file; empty for a finding about the whole swarm. */
   readonly service: string;
   readonly promise: StackProperty;
+  /** For `promise-broken`: the user's property. */
+  readonly property?: string;
   /** The symptom, such as `db starts without its data`. */
   readonly breaks: string;
   /** A second symptom of the same cause. */

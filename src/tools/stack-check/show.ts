@@ -8,6 +8,7 @@ import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { play } from '../run/plan.ts';
+import type { Finding } from './finding.ts';
 import { printable } from './report/format.ts';
 import type { StackResult } from './result.ts';
 
@@ -15,19 +16,22 @@ import type { StackResult } from './result.ts';
  * @param number starts at 1
  * @throws ScenarioFailure if there is no such finding
  */
+export function numberedFinding({ weaknesses }: StackResult, flag: string, number: number): Finding {
+  const finding = weaknesses[number - 1];
+  if (finding !== undefined) return finding;
+  const hint = weaknesses.length === 0 ? 'the check has no findings' : `the last one is ${weaknesses.length}`;
+  throw new ScenarioFailure(`${flag} ${number}: no finding has this number; ${hint}`);
+}
+
+/** @throws as `numberedFinding` */
 export async function showFinding(
-  { stack, weaknesses }: StackResult,
+  result: StackResult,
   number: number,
   paint: Paint,
   print: (line: string) => void,
 ): Promise<void> {
-  const finding = weaknesses[number - 1];
-  if (finding === undefined) {
-    const hint =
-      weaknesses.length === 0 ? 'the check has no findings' : `the last one is ${weaknesses.length}`;
-    throw new ScenarioFailure(`--show ${number}: no finding has this number; ${hint}`);
-  }
-  const { plan, breaks, when, why, service } = finding;
+  const { stack } = result;
+  const { plan, breaks, when, why, service } = numberedFinding(result, '--show', number);
   print(`${paint('bold', printable(breaks))}\nwhen ${when}\n`);
   const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false });
   // Skip the events of the deployment.

@@ -18,7 +18,8 @@ describe('a campaign', () => {
     const { code, out, text, markup } = await check(script, lostWorker);
     expect(code).toBe(1);
     expect(text).toContain('violated 2 seeds: 0 passed, 2 failed');
-    expect(text).toContain(`Run it again ${/swarmlab run .*/.exec(out)?.[0]} The last events`);
+    const [run, play] = [/swarmlab run .*/, /swarmlab play .*/].map((command) => command.exec(out)?.[0]);
+    expect(text).toContain(`Run it again ${run} Watch it ${play} The last events`);
     expect(text).toContain('Faults, shrunk');
     expect(text).toContain('replicas of db down to 0 of 1 running');
     expect(text).toContain('requests Not measured: no requests were sent');

@@ -15,12 +15,18 @@ import {
 import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { reportOf } from '../../../tools/campaign/report.ts';
-import { briefReport, scheduleReport } from '../../../tools/campaign/report-text.ts';
+import { briefReport, scheduleReport, section } from '../../../tools/campaign/report-text.ts';
 import type { SavedCounterexample } from '../../../tools/campaign/saved.ts';
 import { Progress, print } from '../../../tools/io/output.ts';
 import type { Finding } from '../../../tools/report/campaign.ts';
+import {
+  linkLine,
+  linkToPlan,
+  linkToRun,
+  type PlaygroundLink,
+} from '../../../tools/report/playground-link.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
-import { runCommandLine } from '../../../tools/run/command-line.ts';
+import { playCommandLine, runCommandLine } from '../../../tools/run/command-line.ts';
 import { noFaults } from '../../../tools/run/fault-counts.ts';
 import { runAndCheck } from '../../../tools/self-test/run-plan.ts';
 import { selfTestName } from '../../../tools/self-test/self-test.ts';
@@ -41,9 +47,19 @@ export class Findings {
   readonly #shrunkPlans = new Map<string, Plan>();
   readonly #reliabilities = new Map<string, readonly string[]>();
   readonly #texts = new Map<string, string | undefined>();
+  readonly #playground: string | undefined;
+  readonly #links = new Map<string, PlaygroundLink>();
 
-  /** @param subject the user's workload; undefined for generated swarms, or if its file is not at hand */
-  constructor(run: Pick<RunRecord, 'file' | 'test'> | undefined, subject: Subject | undefined) {
+  /**
+   * @param subject the user's workload; undefined for generated swarms, or if its file is not at hand
+   * @param playground the address to which counterexamples link
+   */
+  constructor(
+    run: Pick<RunRecord, 'file' | 'test'> | undefined,
+    subject: Subject | undefined,
+    playground?: string,
+  ) {
+    this.#playground = playground;
     this.#run = run;
     this.#subject = subject;
   }
@@ -80,7 +96,8 @@ export class Findings {
   }
 
   /** The counterexamples as data. They are shrunk only if they have been printed. */
-  list(outcomes: readonly SeedOutcome[]): readonly Finding[] {
+  async list(outcomes: readonly SeedOutcome[]): Promise<readonly Finding[]> {
+    for (const outcome of firstOfEachCause(outcomes)) await this.#linkOf(outcome);
     return firstOfEachCause(outcomes).flatMap((outcome) => {
       const { run, seed, broken: failure } = outcome;
       if (failure === undefined) return [];
@@ -91,10 +108,33 @@ export class Findings {
         plan: this.#shrunkPlans.get(run) ?? outcome.plan,
         isShrunk: this.#shrunk.has(run) || this.#shrunkPlans.has(run),
         replay: this.#replayOrHint(outcome),
+        link: this.#links.get(run),
         reliability: this.#reliabilities.get(run) ?? [],
         text: this.#texts.get(run),
       };
     });
+  }
+
+  /** Undefined without the address of a playground. */
+  async #linkOf({ run, seed, schedule, plan }: SeedOutcome): Promise<PlaygroundLink | undefined> {
+    const address = this.#playground;
+    if (address === undefined || this.#links.has(run)) return this.#links.get(run);
+    const link =
+      schedule === undefined && plan !== undefined
+        ? await linkToPlan(address, this.#shrunkPlans.get(run) ?? plan)
+        : await linkToRun(address, this.#subject, {
+            seed,
+            faults: this.#shrunk.get(run) ?? schedule ?? 'none',
+          });
+    this.#links.set(run, link);
+    return link;
+  }
+
+  /** How to open a counterexample in the playground; empty if there is no way. */
+  async #watchText(outcome: SeedOutcome): Promise<string> {
+    const link = await this.#linkOf(outcome);
+    const lines = [playCommandLine(this.#replayOrHint(outcome)) ?? [], link ? linkLine(link) : []].flat();
+    return lines.length === 0 ? '' : `\n${section('Watch it in the playground', lines.join('\n'))}\n`;
   }
 
   #replayOrHint(outcome: SeedOutcome): string {
@@ -127,7 +167,7 @@ export class Findings {
       progress.end();
       this.#texts.set(run, text);
       print(
-        `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n`,
+        `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n${await this.#watchText(outcome)}`,
       );
     }
     process.off('SIGINT', interrupt);

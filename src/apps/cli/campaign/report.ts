@@ -31,6 +31,7 @@ export interface ReportFlags extends CaveatOptions {
   readonly junit?: string;
   /** The file of saved counterexamples. */
   readonly regressions?: string;
+  readonly playground?: string;
 }
 
 export interface ReportOptions extends ReportFlags {
@@ -50,7 +51,7 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
   const summary = reviewed(given, given.caveats, options);
   const { verdict, outcomes, problems, warnings, notes, run } = summary;
   const { json, junit, html, subject, wall, skipsShrinking = false } = options;
-  const findings = new Findings(run, subject);
+  const findings = new Findings(run, subject, options.playground);
   const writeJunit = (): void => {
     if (junit !== undefined) writeFileSync(junit, junitText(summary, findings.replayOf));
   };
@@ -73,7 +74,7 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
   const added = options.savesTo?.add(await findings.unsaved(outcomes)) ?? 0;
   if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
   for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
-  await html?.writeCampaign({ ...summary, ...content, subject, findings: findings.list(outcomes) });
+  await html?.writeCampaign({ ...summary, ...content, subject, findings: await findings.list(outcomes) });
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 

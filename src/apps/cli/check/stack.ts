@@ -27,6 +27,7 @@ import { sourcesOf } from '../../../tools/project/load/stack-file.ts';
 import { stackFilesOf } from '../../../tools/project/project.ts';
 import { untagged } from '../../../tools/project/services/images.ts';
 import { serviceCalled } from '../../../tools/project/services/names.ts';
+import { linkLine } from '../../../tools/report/playground-link.ts';
 import { baselineChanges, withEntries } from '../../../tools/stack-check/acceptance.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../../../tools/stack-check/check.ts';
 import { fixStack, fixSwarm } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
@@ -46,9 +47,10 @@ import {
 import { showFinding } from '../../../tools/stack-check/show.ts';
 import { review } from '../../../tools/sweep/review.ts';
 import { HtmlFile, type HtmlFlags } from '../html-file.ts';
+import type { PageFlags } from '../play.ts';
 import { type CiFlags, CiReports } from './ci.ts';
 
-export interface StackFlags extends HtmlFlags, CiFlags {
+export interface StackFlags extends HtmlFlags, CiFlags, PageFlags {
   /** The stack files, if there are several or they are given with `-c`. */
   readonly composeFile?: readonly string[];
   readonly failOn?: FailOn | undefined;
@@ -62,6 +64,8 @@ export interface StackFlags extends HtmlFlags, CiFlags {
   readonly envFile?: readonly string[];
   /** The number of the finding to replay. */
   readonly show?: number;
+  /** The number of the finding to open in the playground. */
+  readonly play?: number;
   readonly json?: boolean;
   readonly markdown?: boolean;
   /** Whether a long report gives every finding and assumption in full. */
@@ -166,8 +170,8 @@ async function runCheck(
   flags: StackFlags,
   read: () => Subject,
 ): Promise<number> {
-  const { show, json, markdown, fixed, diff, writeBaseline } = flags;
-  const hasReport = show === undefined && writeBaseline !== true;
+  const { show, play, playground, json, markdown, fixed, diff, writeBaseline } = flags;
+  const hasReport = (show ?? play) === undefined && writeBaseline !== true;
   warnAboutUnusedFlags(flags);
   const progress = new TrialProgress();
   let ci: CiReports | undefined;
@@ -182,6 +186,7 @@ async function runCheck(
     const result = await subject.check({ ...settings, onTrial: progress.start('Checking') });
     progress.end();
     warnAboutUnusedSettings(settings, result);
+    if (play !== undefined) return await (await import('./playground.ts')).playFinding(result, play, flags);
     if (show !== undefined) await showFinding(result, show, painter(process.stdout), print);
     else if (writeBaseline)
       await saveBaseline(settingsPath(path), result, (accept) => subject.check({ ...settings, accept }));
@@ -198,9 +203,16 @@ async function runCheck(
     }));
     if (fixed !== undefined && edits[0] !== undefined) writeFileSync(fixed, edits[0].edited);
     const options = textOptions(path, files, flags);
-    html?.write((await import('../../../tools/report/stack.ts')).stackHtml(withFixes, options));
+    const links =
+      playground === undefined
+        ? []
+        : await (await import('./playground.ts')).findingLinks(playground, result);
+    html?.write((await import('../../../tools/report/stack.ts')).stackHtml(withFixes, { ...options, links }));
     if (json === true) print(reportJson(withFixes));
     else print(markdown === true ? reportMarkdown(withFixes, path) : reportText(withFixes, options));
+    if (json !== true)
+      for (const [i, link] of links.entries())
+        print(`\nFinding ${i + 1} in the playground: ${printable(linkLine(link))}`);
     ci?.write(withFixes, settings);
     if (diff === true && json !== true)
       for (const { original, edited } of edits) printDiff(original, edited, markdown === true);
@@ -226,9 +238,20 @@ async function runCheck(
 
 function warnAboutUnusedFlags(flags: StackFlags): void {
   const { show, writeBaseline, json, markdown, junit, html, sarif, annotations, fixed, diff } = flags;
-  const reports = { json, markdown, junit, html, sarif, annotations, fixed, diff };
+  const reports = {
+    json,
+    markdown,
+    junit,
+    html,
+    sarif,
+    annotations,
+    fixed,
+    diff,
+    playground: flags.playground,
+  };
   const dashed = Object.fromEntries(Object.entries(reports).map(([name, value]) => [`--${name}`, value]));
   if (show !== undefined) warnIgnored('with --show', { ...dashed, '--write-baseline': writeBaseline });
+  else if (flags.play !== undefined) warnIgnored('with --play', dashed);
   else if (writeBaseline) warnIgnored('with --write-baseline', dashed);
   else if (json === true) warnIgnored('with --json', { '--markdown': markdown, '--diff': diff });
 }

@@ -221,6 +221,7 @@ function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgemen
           {
             name: 'promise-broken',
             promise: 'answers',
+            property: each.property,
             breaks: `the property "${each.property}" is violated`,
             why: each.cause,
             cause: [],

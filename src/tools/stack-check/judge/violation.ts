@@ -37,7 +37,7 @@ export type Deployed = Pick<Subject, 'service' | 'all' | 'swarm'>;
 /** The part of a finding that does not come from its trial. */
 export type Violation = Pick<
   Finding,
-  'name' | 'promise' | 'breaks' | 'alsoBreaks' | 'why' | 'cause' | 'measured'
+  'name' | 'promise' | 'property' | 'breaks' | 'alsoBreaks' | 'why' | 'cause' | 'measured'
 > &
   Partial<Pick<Finding, 'guesses'>>;
 

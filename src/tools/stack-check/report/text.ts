@@ -109,7 +109,7 @@ function shortened(all: readonly Section[]): readonly Section[] {
 
 function shortenedSteps({ weaknesses }: StackResult, { args }: TextOptions): readonly string[] {
   const more =
-    'Add --diff for the fixes, --show 1 to replay a finding, or --write-baseline to accept them all.';
+    'Add --diff for the fixes, --show 1 or --play 1 to replay a finding, or --write-baseline to accept them all.';
   return [
     `This report is shortened. For all of it: swarmlab check ${printable(args)} --verbose`,
     ...(weaknesses.length > 0 ? [more] : []),
@@ -148,6 +148,7 @@ function nextSteps(
   if (accept === undefined) return '';
   return [
     `To replay a finding: swarmlab check ${printable(args)} --show 1`,
+    `To watch it in the playground: swarmlab check ${printable(args)} --play 1`,
     wrapped(accept.text, columns),
     ...(accept.code?.lines ?? []).map((line) => `  ${paint('cyan', printable(line))}`),
   ].join('\n');

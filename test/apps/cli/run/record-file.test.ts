@@ -1,12 +1,12 @@
-// Recording the file that `swarmlab check` or `swarmlab play` starts from.
+// Recording the file that `swarmlab play` starts from.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readPlan } from '../../../src/lab/session/plan/read.ts';
-import { recordFile } from '../../../src/tools/project/record-file.ts';
-import { captured } from '../../apps/cli/captured.ts';
+import { recordFile } from '../../../../src/apps/cli/run/record-file.ts';
+import { readPlan } from '../../../../src/lab/session/plan/read.ts';
+import { captured } from '../captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-record-'));
 afterAll(() => rmSync(folder, { recursive: true }));

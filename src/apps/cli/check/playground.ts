@@ -1,0 +1,28 @@
+// The findings of a stack check in the playground: `--play` and `--playground`.
+
+import { planText } from '../../../lab/session/plan/read.ts';
+import { linkToPlan, type PlaygroundLink } from '../../../tools/report/playground-link.ts';
+import { findingPlan } from '../../../tools/stack-check/finding-plan.ts';
+import type { StackResult } from '../../../tools/stack-check/result.ts';
+import { numberedFinding } from '../../../tools/stack-check/show.ts';
+import { type PageFlags, servePlayground } from '../play.ts';
+
+/**
+ * @returns the exit code
+ * @throws ScenarioFailure if there is no such finding
+ */
+export async function playFinding(result: StackResult, number: number, flags: PageFlags): Promise<number> {
+  const plan = await findingPlan(numberedFinding(result, '--play', number), result);
+  return await servePlayground(
+    { name: `finding-${number}.json`, text: planText(plan), isPaused: true },
+    flags,
+  );
+}
+
+/** One for each finding. */
+export async function findingLinks(address: string, result: StackResult): Promise<readonly PlaygroundLink[]> {
+  const links: PlaygroundLink[] = [];
+  for (const finding of result.weaknesses)
+    links.push(await linkToPlan(address, await findingPlan(finding, result), { skipsRepair: true }));
+  return links;
+}

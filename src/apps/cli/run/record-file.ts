@@ -1,0 +1,74 @@
+// Turns any runnable file into a recording. Without flags, a plan or saved session is read as it is. Anything else
+// is run once, as `swarmlab run` would, and its failures are printed to stderr.
+
+import { existsSync } from 'node:fs';
+import { asUsageError, inFile, ScenarioFailure } from '../../../lab/base/failure.ts';
+import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
+import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { planText } from '../../../lab/session/plan/read.ts';
+import { fileKindOf } from '../../../tools/io/file-kind.ts';
+import { printError, StreamWriter } from '../../../tools/io/output.ts';
+import { readSessionFile } from '../../../tools/io/session-file.ts';
+import { stopWatching } from '../../../tools/io/watchdog.ts';
+import { guessLines } from '../../../tools/project/guess-lines.ts';
+import { planToVerdict } from '../../../tools/run/plan-to-verdict.ts';
+import type { RunFlags } from './flags.ts';
+import { runProgram } from './program.ts';
+import { programsIn } from './programs.ts';
+
+export interface RecordedFile {
+  /** The text of a plan or saved session. For a script or scenario, the plan of its run. */
+  readonly text: string;
+  /** Whether the run failed. The reason has been printed. */
+  readonly hasFailed: boolean;
+}
+
+/**
+ * @param path absent for the services of `--swarm`
+ * @param flags only those that the user has given
+ * @throws ScenarioFailure if the file cannot be read, or fails before a plan is recorded
+ */
+export async function recordFile(path: string | undefined, flags: RunFlags = {}): Promise<RecordedFile> {
+  const file = path ?? flags.swarm ?? '';
+  if (!existsSync(file)) throw new ScenarioFailure(`${file}: there is no such file`);
+  for (const text of flags.property ?? []) asUsageError(() => checkProperty('--property', text));
+  asUsageError(() => parseSchedule('--faults', flags.faults ?? 'none'));
+  try {
+    if (Object.keys(flags).length === 0 && fileKindOf(file) === 'plan')
+      return { text: readSessionFile(file), hasFailed: false };
+    return await recordRun(file, await programsIn(path, flags), flags);
+  } catch (error) {
+    throw inFile(file, error);
+  } finally {
+    stopWatching();
+  }
+}
+
+async function recordRun(
+  file: string,
+  [program, ...others]: Awaited<ReturnType<typeof programsIn>>,
+  flags: RunFlags,
+): Promise<RecordedFile> {
+  if (program === undefined || others.length > 0)
+    throw new ScenarioFailure(`it has ${others.length + 1} scenarios: use a file that exports only one`);
+  for (const line of guessLines(program.guesses)) printError(line);
+  const seed = flags.seed ?? program.seed ?? '1';
+  const writer = new StreamWriter();
+  const { outcome, checked } = await runProgram({ file, program, seed, name: seed }, flags, {
+    err: writer.err,
+  });
+  writer.endLine();
+  const { result, problems } = outcome;
+  if (checked === undefined) throw new ScenarioFailure(problems.join('\n'));
+  for (const line of result.passed || problems.length > 0 ? problems : [`${file}: ${result.failure}`])
+    printError(line);
+  const { session, plan } = checked.run;
+  const recorded = plan() ?? session.plan;
+  if (!session.properties.hasFailed) return { text: planText(recorded), hasFailed: !result.passed };
+  // The replay is no scenario, and may take its time.
+  stopWatching();
+  const judged = await planToVerdict(recorded, { skipsRepair: flags.repair === false });
+  if (judged.failure === undefined)
+    printError('warning: the page replays the recorded commands of the run, and those violate no property');
+  return { text: planText(judged.plan), hasFailed: true };
+}
