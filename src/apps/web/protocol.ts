@@ -19,6 +19,7 @@ import type { Fault } from '../../simulation/sim/fault.ts';
 import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
 import type { PlayerState } from '../../tools/lessons/player.ts';
 import type { UnmetText } from '../../tools/lessons/unmet-text.ts';
+import type { PropertyEvent, PropertyView } from './property-view.ts';
 
 /** Messages from the page. All times are virtual, in microseconds. */
 export type ToWorker =
@@ -265,6 +266,8 @@ export interface Marks {
   readonly missing: readonly Span[];
   /** Those that have ended, oldest first. Default: none. */
   readonly downtimes?: readonly Downtime[];
+  /** In the order of their statement. Default: none. */
+  readonly properties?: readonly PropertyView[];
 }
 
 /** A period in which a service had no healthy container. */
@@ -351,6 +354,7 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly what: 'asks'; readonly machine: string; readonly term: number }
   | { readonly what: 'leads'; readonly machine: string; readonly term: number }
   | { readonly what: 'no-leader' }
+  | PropertyEvent
   /** By `lab timeout`. */
   | { readonly what: 'timed-out'; readonly machine: string }
   | {

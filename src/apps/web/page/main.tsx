@@ -58,11 +58,12 @@ async function play(root: HTMLElement): Promise<void> {
   const linked = worldOfAddress();
   const world = linked ?? (await firstOf(root.dataset));
   if (world === firstWorld && !isLessonLink(location.hash)) take({ kind: 'frame', frame: FIRST_FRAME });
-  begin(world);
   tell({ kind: 'slow-elections', on: slowElections.value });
   // A link opens paused, at exactly the moment that was shared.
   if (linked !== undefined) before = pace.value;
-  tell({ kind: 'speed', speed: linked === undefined ? pace.value : 0 });
+  // The speed comes first, because a world with a violation pauses.
+  tell({ kind: 'speed', speed: linked === undefined && !('paused' in root.dataset) ? pace.value : 0 });
+  begin(world);
   keepWorlds();
   followLessonLink();
   addEventListener('hashchange', () => {

@@ -1,5 +1,6 @@
 // The speed of virtual time: the one that was chosen, or slow motion during an election.
 
+import type { Run } from './run.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The speed during an election. */
@@ -17,6 +18,8 @@ export class Pace {
   #slowUntil = 0;
   /** The number of elections seen, so that each is slowed down only once. */
   #campaigns = 0;
+  /** The same for violations, each of which pauses once. */
+  #violations = 0;
   /** Virtual time that is due but has not run yet: a fraction of a microsecond. */
   #remainder = 0;
 
@@ -37,10 +40,19 @@ export class Pace {
     return due;
   }
 
-  /** Continues on another branch, whose elections so far are not new. */
-  switchTo({ campaigns }: Timeline): void {
+  /** Continues on another branch, whose elections and violations so far are not new. */
+  switchTo({ timeline, properties }: Run): void {
     this.#remainder = 0;
-    this.#campaigns = campaigns;
+    this.#campaigns = timeline.campaigns;
+    this.#violations = properties.violations;
+  }
+
+  /** Pauses if a property has just been violated. @returns whether it did */
+  detectViolation({ properties: { violations } }: Run): boolean {
+    if (violations === this.#violations) return false;
+    this.#violations = violations;
+    this.speed = 0;
+    return true;
   }
 
   endSlowMotion(): void {

@@ -4,6 +4,7 @@
 import { formatTime } from '../../../lab/base/time.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
+import { violationsIn } from '../property-view.ts';
 import {
   clickMark,
   type Frame,
@@ -26,7 +27,7 @@ import { SentState } from './sent-state.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { type Why, whyHere } from './why.ts';
-import { openWorld, type PageBranch } from './worlds.ts';
+import { openWorld, type PageBranch, runOf } from './worlds.ts';
 
 export { Explainer, whyThere } from './why.ts';
 
@@ -174,13 +175,14 @@ export class Playground {
       this.#behind = this.#pace.speed > 0;
     } else if (this.#pace.speed > 0) {
       const due = this.#pace.takeDue(elapsed, this.#actualSpeed);
-      if (this.#branches.past !== undefined) this.#branches.playPast(this.#branches.now + due);
+      if (this.#branches.past !== undefined) this.#playPast(this.#branches.now + due);
       else {
         const showsRaft = this.#shownLesson?.showsElections ?? true;
         const isDone = await player.advance(
           this.#branches.run.now + due,
           () =>
             this.#clock() - started < budget &&
+            !this.#pace.detectViolation(this.#branches.run) &&
             !this.#pace.detectElection(this.#branches.run.timeline, showsRaft),
         );
         // Time that did not fit into this turn is dropped.
@@ -188,9 +190,38 @@ export class Playground {
       }
     } else if (this.#branches.past === undefined)
       await player.advance(this.#branches.run.now, () => this.#clock() - started < budget);
+    await this.#showReplay();
     await this.#followBeside(budget);
     await this.#questions.advanceWhatIf(budget);
     if (this.#clock() >= this.#nextFrame) this.#frame();
+  }
+
+  /** Pauses at a violation on the way. */
+  #playPast(to: number): void {
+    const { now, run } = this.#branches;
+    const violation = violationsIn(run.timeline.marks.properties).find(({ at }) => at > now && at <= to);
+    if (violation !== undefined) this.#pace.speed = 0;
+    this.#branches.playPast(violation?.at ?? to);
+  }
+
+  #pauseAtFirstViolation(): void {
+    const [first] = violationsIn(this.#branches.run.timeline.marks.properties);
+    if (first === undefined) return;
+    this.#pace.speed = 0;
+    this.#seek(first.at);
+  }
+
+  /** Shows the run that `swarmlab run` has made, on a new branch. */
+  async #showReplay(): Promise<void> {
+    const { run } = this.#branches;
+    const { replay } = run;
+    if (replay === undefined) return;
+    run.replay = undefined;
+    this.#branches.all.push({ name: replay.name, run: await runOf(replay.plan, run.files) });
+    this.#beside = undefined;
+    this.#pace.speed = 0;
+    this.#show(this.#branches.all.length - 1);
+    this.#pauseAtFirstViolation();
   }
 
   /** Follows the live run of a server. */
@@ -207,11 +238,12 @@ export class Playground {
   }
 
   async #begin(source: Exclude<WorldSource, { kind: 'live' }>): Promise<void> {
-    const { notice, branches, shown = 0 } = await openWorld(source);
+    const { notice, branches, shown = 0, isRestored } = await openWorld(source);
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
     // If nothing could be opened, the current world is kept.
     if (branches === undefined) return;
     this.#replace(branches, shown);
+    if (!isRestored) this.#pauseAtFirstViolation();
     this.#frame();
   }
 
@@ -328,7 +360,9 @@ export class Playground {
   #show(branch: number): void {
     if (this.#branches.all[branch] === undefined) return;
     this.#branches.show(branch);
-    this.#pace.switchTo(this.#branches.run.timeline);
+    this.#pace.switchTo(this.#branches.run);
+    // Its commands may have been typed again to restore it.
+    this.#branches.run.replay = undefined;
     this.#viewBuilder = new ViewModelBuilder();
     this.#sent.forget();
   }
@@ -362,6 +396,7 @@ export class Playground {
     const started = this.#clock();
     const run = this.#branches.run;
     const swarm = this.#branches.swarm;
+    this.#pace.detectViolation(run);
     if (nameAfterFirstChange(this.#branches.branch)) this.#branches.send();
     this.#terminals.update(run, this.#showsProof ? run.now : this.#branches.now);
     const { machines, ...picture } = this.#viewBuilder.take(swarm);

@@ -14,9 +14,11 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { clickMark, maxFileLength, type UserFile } from '../protocol.ts';
 import { Flights } from './messages.ts';
 import { Past } from './past.ts';
+import { PropertyHistory } from './property-history.ts';
 import { RequestCounter } from './request-counts.ts';
 import { Requests } from './requests.ts';
 import type { ServerRun } from './server-run.ts';
+import type { Replay } from './swarmlab-program.ts';
 import { Timeline } from './timeline.ts';
 import { Transcript } from './transcript.ts';
 
@@ -43,11 +45,13 @@ const loadsWorld = /\blab\s+load-world\s+\S+\s*(?:;|&&)(.*)$/s;
 /** Independent of the page's width, so that a run has the same output everywhere. */
 export const screen: Screen = { columns: () => 120, rows: () => 24, paint: (_colour, text) => text };
 
-/** `swarmlab check`, which lessons use. Every run has it, so that their branches and links replay. */
-const swarmlab: AsyncProgram = async function* (call) {
-  const { campaignProgram } = await import('../../../tools/lessons/campaign-program.ts');
-  return yield* campaignProgram(call);
-};
+/** Every run has the `swarmlab` command, so that the branches and links of lessons replay. */
+function swarmlab(onReplay: (replay: Replay) => void): AsyncProgram {
+  return async function* (call) {
+    const { swarmlabProgram } = await import('./swarmlab-program.ts');
+    return yield* swarmlabProgram(call, onReplay);
+  };
+}
 
 export class Run {
   readonly session: Session;
@@ -55,6 +59,9 @@ export class Run {
   /** By machine. */
   readonly transcripts = new Map<string, Transcript>();
   readonly flights = new Flights();
+  readonly properties: PropertyHistory;
+  /** What `swarmlab run` has just made here. Showing it is up to the caller. */
+  replay: Replay | undefined;
   base: Base;
   lines: TypedLine[] = [];
   /** Set if this run only mirrors the run of a server. */
@@ -78,6 +85,7 @@ export class Run {
     const first: WorldSetup = { seed: '1', cluster: { managers: 1 }, fresh: true };
     this.session = new Session(base.kind === 'cluster' ? base.beginning : first);
     if (base.kind === 'session') this.session.load(base.text);
+    this.properties = new PropertyHistory(this.session);
     this.terminals = new Terminals({
       session: this.session,
       print: (machine, text, isTyped) => {
@@ -86,7 +94,11 @@ export class Run {
       },
       onFailure: (_machine, failure) => this.onFailure?.(failure),
       screen,
-      programs: { swarmlab },
+      programs: {
+        swarmlab: swarmlab((replay) => {
+          this.replay = replay;
+        }),
+      },
     });
     [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();
     // `lab cluster` and similar commands switch to another world, whose time starts again.
@@ -176,6 +188,7 @@ export class Run {
   advance(limit: number, shouldContinue: () => boolean = () => true): Promise<boolean> {
     return this.terminals.advance(limit, () => {
       this.past.keep(this.session.swarm.world);
+      this.properties.update(this.timeline);
       return shouldContinue();
     });
   }

@@ -29,6 +29,7 @@ import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { reader } from '../../../simulation/store/store.ts';
+import type { PropertyEvent, PropertyView } from '../property-view.ts';
 import type { Marks, TimelineEvent } from '../protocol.ts';
 import { Downtimes } from './downtimes.ts';
 import { Spans } from './spans.ts';
@@ -74,6 +75,7 @@ export class Timeline implements Watcher<SwarmTypes> {
   #sawHopelessCampaign = false;
   /** The campaigns worth watching. Of those that cannot win, only the first counts. */
   campaigns = 0;
+  #properties: readonly PropertyView[] = [];
   #now = 0;
   #marks: Marks | undefined;
 
@@ -118,6 +120,7 @@ export class Timeline implements Watcher<SwarmTypes> {
       busy: this.#busy.list(),
       missing: this.#missing.list(),
       downtimes: this.#downtimes.list(),
+      properties: this.#properties,
     };
     return this.#marks;
   }
@@ -130,6 +133,13 @@ export class Timeline implements Watcher<SwarmTypes> {
   get isLed(): boolean {
     const current = this.#terms.at(-1);
     return current !== undefined && current.to === undefined;
+  }
+
+  /** @param events those that are new */
+  takeProperties(properties: readonly PropertyView[], events: readonly PropertyEvent[]): void {
+    this.#properties = properties;
+    this.#timelineEvents.push(...events);
+    this.#marks = undefined;
   }
 
   typed(machine: string, line: string, clicked: boolean): void {

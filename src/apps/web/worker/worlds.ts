@@ -2,7 +2,9 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { release } from '../../../lab/base/release.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
 import { scriptText } from '../../../lab/session/export/script-text.ts';
+import { withInput } from '../../../lab/session/plan/input.ts';
 import { linkText, NewerLink, readLink } from '../../../lab/session/plan/link.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../../lab/session/plan/read.ts';
@@ -10,7 +12,8 @@ import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
-import type { Answers, Notice, Question, WorldSource } from '../protocol.ts';
+import { planToVerdict } from '../../../tools/run/plan-to-verdict.ts';
+import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 
 /** A run with its name and origin. */
@@ -41,13 +44,15 @@ export interface OpenedWorld {
   readonly branches?: readonly PageBranch[];
   readonly shown?: number;
   readonly notice?: Notice;
+  /** It is the page as it was before a reload. */
+  readonly isRestored?: true;
 }
 
 export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>): Promise<OpenedWorld> {
   try {
     switch (source.kind) {
       case 'plan':
-        return await openPlan(checkPlan(source.plan));
+        return await openToVerdict(checkPlan(source.plan));
       case 'link': {
         const { plan, digest, release: by } = await readLink(source.text);
         const opened = await openPlan(checkPlan(plan));
@@ -67,7 +72,7 @@ export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>):
 }
 
 async function openFile(text: string): Promise<OpenedWorld> {
-  if (isPlan(text)) return await openPlan(readPlan(text));
+  if (isPlan(text)) return await openToVerdict(readPlan(text));
   const page = pageIn(text);
   if (page !== undefined) return await openPage(page);
   if (isInspectOutput(text)) {
@@ -77,10 +82,26 @@ async function openFile(text: string): Promise<OpenedWorld> {
   return { branches: [{ name: 'main', run: new Run({ kind: 'session', text }) }] };
 }
 
+/** A property may be violated only after the end of a recording. The plan then goes on to that moment. */
+async function openToVerdict(plan: Plan): Promise<OpenedWorld> {
+  const run = await runOf(plan);
+  const { isEmpty, hasFailed } = run.session.properties;
+  const judged = isEmpty || hasFailed ? undefined : await planToVerdict(plan);
+  if (judged?.failure?.verdict === 'violated') return await openPlan(judged.plan);
+  return { branches: [{ name: 'main', run }] };
+}
+
 async function openPlan(plan: Plan): Promise<OpenedWorld> {
+  return { branches: [{ name: 'main', run: await runOf(plan) }] };
+}
+
+/** @param files those of the branch from which the user comes */
+export async function runOf(plan: Plan, files: readonly UserFile[] = []): Promise<Run> {
   const { seed, cluster, fresh = false, until } = plan;
   const run = new Run({ kind: 'cluster', beginning: { seed, cluster, fresh } });
   const first = run.swarm.machines[0]?.name ?? '';
+  for (const { name, text } of files)
+    run.type(first, withInput(`cat > ${quoted(name)}`, text), false, 'command');
   const lines = timedLines(plan, first).map(({ at, on, type }) => ({
     at: Math.max(at, run.now),
     machine: on,
@@ -89,7 +110,7 @@ async function openPlan(plan: Plan): Promise<OpenedWorld> {
   }));
   const end = until === undefined ? (lines.at(-1)?.at ?? 0) : parseDuration(until);
   await run.repeat(lines, Math.max(end, run.now));
-  return { branches: [{ name: 'main', run }] };
+  return run;
 }
 
 async function openPage({ branches, shown }: SavedPage): Promise<OpenedWorld> {
@@ -100,7 +121,7 @@ async function openPage({ branches, shown }: SavedPage): Promise<OpenedWorld> {
     await run.repeat(lines, end);
     opened.push({ ...branch, run });
   }
-  return { branches: opened, shown };
+  return { branches: opened, shown, isRestored: true };
 }
 
 /** The page wrote this text to the browser's storage, so checking the version is enough. */

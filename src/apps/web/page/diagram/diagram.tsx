@@ -18,6 +18,7 @@ import { Cards, SwarmCards } from './machines.tsx';
 import { Managers } from './managers.tsx';
 import { Objects } from './objects.tsx';
 import { Pending } from './pending.tsx';
+import { Properties } from './properties.tsx';
 import { Registry } from './registry.tsx';
 import { Requests } from './requests.tsx';
 import { Services } from './services.tsx';
@@ -66,6 +67,7 @@ export function Headline(): JSX.Element {
       <p class="unseen" role="status">
         {announced}
       </p>
+      <Properties />
     </>
   );
 }

@@ -2,9 +2,13 @@
 
 import { computed } from '@preact/signals';
 import { showsRaft } from '../state/lesson.ts';
+import { recentViolation } from '../state/properties.ts';
 import { machines, marks, now, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { headlineOf } from './headline.ts';
+import { type Headline, headlineOf } from './headline.ts';
+
+/** These say nothing about the cause of a violation. */
+const calm: readonly Headline['what'][] = ['well', 'jobs', 'outside', 'empty'];
 
 export const headline = computed<readonly [head: string, more: string]>(() => {
   const picture = swarm.value;
@@ -12,5 +16,9 @@ export const headline = computed<readonly [head: string, more: string]>(() => {
   // Only how long nobody leads changes with each moment.
   const moment = picture.leader === undefined ? now.value : picture.now;
   const known = showsRaft.value ? marks.value : { ...marks.value, timelineEvents: [] };
-  return texts.value.headline(headlineOf(picture, machines.value, known, moment));
+  const fact = headlineOf(picture, machines.value, known, moment);
+  const usual = texts.value.headline(fact);
+  const violation = recentViolation.value;
+  if (violation === undefined) return usual;
+  return texts.value.violationHeadline(violation, calm.includes(fact.what) ? undefined : usual);
 });

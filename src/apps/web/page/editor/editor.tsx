@@ -10,6 +10,7 @@ import { chooseFile } from '../state/files.ts';
 import { files } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { CheckReport } from './check-report.tsx';
+import { ScenarioNote } from './scenario-note.tsx';
 
 /** A new file that is still empty does not count as changed. */
 function isChanged(file: UserFile): boolean {
@@ -88,6 +89,7 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
         {checked.value?.name === file.name && <CheckReport file={checked.value} />}
       </div>
       <footer class="row">
+        <ScenarioNote name={file.name} />
         {command !== undefined && (
           <button
             type="button"

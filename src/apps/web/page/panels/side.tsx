@@ -12,6 +12,7 @@ import { Find } from './find.tsx';
 import { Intro } from './intro.tsx';
 import { FirstLesson, Lessons } from './lessons.tsx';
 import { Story } from './story.tsx';
+import { Violation } from './violation.tsx';
 import { Why } from './why.tsx';
 
 export function Side(): JSX.Element {
@@ -58,6 +59,7 @@ export function Side(): JSX.Element {
         {(services > maxInline || (services > 0 && machines.value.length > 12)) && open === 'story' && (
           <ServiceTable />
         )}
+        {open === 'story' && <Violation />}
         {open === 'story' && <FirstLesson />}
         {open === 'story' && <Story />}
         {open === 'why' && <Why />}

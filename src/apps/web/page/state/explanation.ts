@@ -77,6 +77,8 @@ export function subjectOf(timelineEvent: TimelineEvent): string | undefined {
     case 'reconfigured':
     case 'pending':
       return timelineEvent.service;
+    case 'property':
+      return timelineEvent.subject;
     case 'task-failed':
       return timelineEvent.task;
     case 'moved':

@@ -7,6 +7,7 @@ import { diagramTexts } from './en/diagram.ts';
 import { editorTexts } from './en/editor.ts';
 import { headlineTexts } from './en/headline.ts';
 import { pageTexts } from './en/page.ts';
+import { propertyTexts } from './en/properties.ts';
 import { raftTexts } from './en/raft.ts';
 import { storyTexts } from './en/story.ts';
 import { terminalTexts } from './en/terminal.ts';
@@ -25,6 +26,7 @@ export const en = {
   ...updateTexts,
   ...timelineTexts,
   ...storyTexts,
+  ...propertyTexts,
   ...actionsTexts,
   ...compareTexts,
   ...whyTexts,

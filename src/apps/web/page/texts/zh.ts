@@ -8,6 +8,7 @@ import { diagramTexts } from './zh/diagram.ts';
 import { editorTexts } from './zh/editor.ts';
 import { headlineTexts } from './zh/headline.ts';
 import { pageTexts } from './zh/page.ts';
+import { propertyTexts } from './zh/properties.ts';
 import { raftTexts } from './zh/raft.ts';
 import { storyTexts } from './zh/story.ts';
 import { terminalTexts } from './zh/terminal.ts';
@@ -26,6 +27,7 @@ export const zh: Texts = {
   ...updateTexts,
   ...timelineTexts,
   ...storyTexts,
+  ...propertyTexts,
   ...actionsTexts,
   ...compareTexts,
   ...whyTexts,

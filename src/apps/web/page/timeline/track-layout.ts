@@ -138,6 +138,7 @@ const unflagged: ReadonlySet<TimelineEvent['what']> = new Set([
   'refused',
   'leads',
   'no-leader',
+  'property',
 ]);
 
 function isFlagged(timelineEvent: TimelineEvent): boolean {

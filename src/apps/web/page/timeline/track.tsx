@@ -11,6 +11,7 @@ import { beside, end, marks, now } from '../state/world.ts';
 import { plain } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { moment, second } from './format-time.ts';
+import { laneHeight, PropertyLane } from './property-lane.tsx';
 import { layOut, rangeOf, type TrackLayout } from './track-layout.ts';
 
 const width = signal(0);
@@ -152,7 +153,9 @@ function Ticks({ layout: { ticks }, y }: { readonly layout: TrackLayout; readonl
 function Drawn({ layout: drawn }: { readonly layout: TrackLayout }): JSX.Element {
   const short = phone.value;
   const wide = width.value;
-  const high = short ? 44 : 76;
+  const hasProperties = (marks.value.properties ?? []).length > 0;
+  const lane = hasProperties ? laneHeight : 0;
+  const high = short ? 44 : 76 + lane;
   // The band's upper edge and height.
   const [top, thick] = short ? [10, 16] : [24, 20];
   return (
@@ -180,8 +183,9 @@ function Drawn({ layout: drawn }: { readonly layout: TrackLayout }): JSX.Element
           )}
         </g>
       ))}
-      {!short && <Ticks layout={drawn} y={64} />}
+      {!short && <Ticks layout={drawn} y={64 + lane} />}
       <Knob range={drawn.range} top={top} thick={thick} />
+      {hasProperties && <PropertyLane range={drawn.range} width={wide} y={short ? 20 : 63} words={!short} />}
     </svg>
   );
 }

@@ -5,6 +5,7 @@ import { discardText, refusalText, votesText } from '../../../../../lab/observe/
 import type { TimelineEvent } from '../../../protocol.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, many, restoredText } from './format.ts';
+import { propertySentence } from './properties.ts';
 
 const updateEnds = {
   completed: ['completed the update', ''] as const,
@@ -99,6 +100,8 @@ export const storyTexts = {
         return say`${b(timelineEvent.machine)} asks for votes in term ${timelineEvent.term}.`;
       case 'leads':
         return say`${b(timelineEvent.machine)} leads in term ${timelineEvent.term}.`;
+      case 'property':
+        return propertySentence(timelineEvent);
       case 'no-leader':
         return say`There is no leader.`;
       case 'stack':

@@ -5,6 +5,7 @@ import { chineseFaultText } from '../../../../../simulation/faults/records.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, restoredText } from './format.ts';
+import { propertySentence } from './properties.ts';
 import { entryRange, refusalReason, votesText } from './raft.ts';
 
 const beliefs = { ready: '就绪', down: '已下线', unknown: '未知', disconnected: '已断开' };
@@ -105,6 +106,8 @@ export const storyTexts: typeof english = {
         return say`${b(timelineEvent.machine)} 在任期 ${timelineEvent.term} 请求投票。`;
       case 'leads':
         return say`${b(timelineEvent.machine)} 在任期 ${timelineEvent.term} 成为领导者。`;
+      case 'property':
+        return propertySentence(timelineEvent);
       case 'no-leader':
         return say`没有领导者。`;
       case 'stack':

@@ -1,0 +1,15 @@
+// What to do with a scenario, which the page cannot run.
+
+import type { JSX } from 'preact';
+import { quoted } from '../../../../lab/base/shell-words.ts';
+import { isScenarioName } from '../../scenario-name.ts';
+import { texts } from '../texts/texts.ts';
+
+export function ScenarioNote({ name }: { readonly name: string }): JSX.Element | null {
+  if (!isScenarioName(name)) return null;
+  return (
+    <p class="scenario-note" role="note">
+      {texts.value.scenarioNote} <code>swarmlab play {quoted(name)}</code>
+    </p>
+  );
+}

@@ -1,0 +1,99 @@
+// Follows the properties of a session, for the timeline of its present world.
+
+import type { PropertyFailure } from '../../../lab/properties/failure.ts';
+import type { ProbedCondition, StatedProperty } from '../../../lab/properties/properties.ts';
+import type { Outage } from '../../../lab/properties/result.ts';
+import type { Session } from '../../../lab/session/session.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { causeOf } from '../../../tools/run/cause.ts';
+import type { PropertyEvent, PropertyView } from '../property-view.ts';
+import type { Timeline } from './timeline.ts';
+
+interface Entry extends Pick<StatedProperty, 'monitor' | 'statedAt'> {
+  readonly swarm: Swarm;
+  /** A persistent property brings those of earlier worlds. */
+  readonly earlierOutages: ReadonlySet<Outage>;
+  metAt?: number;
+  endedAt?: number;
+  failure?: PropertyEvent;
+  /** What the timeline has of its monitor. */
+  shown?: { readonly metSince: number | undefined; readonly outage: Outage | undefined };
+}
+
+export class PropertyHistory {
+  readonly #session: Session;
+  #entries: Entry[] = [];
+  readonly #newEvents: PropertyEvent[] = [];
+  /** How many there have been, in all worlds. */
+  violations = 0;
+
+  constructor(session: Session) {
+    this.#session = session;
+    const { properties } = session;
+    properties.keepsGoing = true;
+    properties.onStated = ({ monitor, statedAt }) => {
+      const earlierOutages = new Set(monitor.result.outages);
+      this.#entries.push({ monitor, statedAt, swarm: session.swarm, earlierOutages });
+    };
+    properties.onFailure = (failure, probed) => this.#onFailure(failure, probed);
+    session.onWorldReplaced(() => {
+      this.#entries = this.#entries.filter(({ swarm }) => swarm === session.swarm);
+    });
+  }
+
+  /** Passes on what has changed. Call it between any two events. */
+  update(timeline: Timeline): void {
+    let hasChanged = this.#newEvents.length > 0;
+    for (const entry of this.#entries) hasChanged = this.#refresh(entry) || hasChanged;
+    if (hasChanged) timeline.takeProperties(this.#entries.map(viewOf), this.#newEvents.splice(0));
+  }
+
+  /** @returns whether it has changed */
+  #refresh(entry: Entry): boolean {
+    const { monitor, shown } = entry;
+    const { metSince, outage, wasMet } = monitor.state;
+    const hasEnded = entry.endedAt === undefined && !monitor.isActive && (wasMet || monitor.hasFailed);
+    // A `never` property is met before it can be evaluated, which is no evidence.
+    const isFirstMet = entry.metAt === undefined && monitor.hasEvidence;
+    const isSame = shown !== undefined && shown.metSince === metSince && shown.outage === outage;
+    if (isSame && !hasEnded && !isFirstMet) return false;
+    entry.shown = { metSince, outage };
+    if (isFirstMet) entry.metAt = monitor.now;
+    if (hasEnded) entry.endedAt = monitor.now;
+    return true;
+  }
+
+  #onFailure(failure: PropertyFailure, probed: ProbedCondition | undefined): void {
+    const { promise, verdict = 'violated', never = false, subject } = failure;
+    const { cause, causeKind } = causeOf(failure, probed, this.#session);
+    const event: PropertyEvent = {
+      what: 'property',
+      at: this.#session.swarm.world.now,
+      property: promise,
+      verdict,
+      wasNeverTrue: never,
+      subject,
+      cause,
+      ...(causeKind && { causeKind }),
+    };
+    const entry = this.#entries.find(
+      (each) => each.monitor.hasFailed && each.failure === undefined && each.monitor.result.text === promise,
+    );
+    if (entry !== undefined) entry.failure = event;
+    this.#newEvents.push(event);
+    if (verdict === 'violated') this.violations += 1;
+  }
+}
+
+function viewOf({
+  monitor: { result },
+  statedAt,
+  earlierOutages,
+  metAt,
+  endedAt,
+  failure,
+}: Entry): PropertyView {
+  const { text, operator, within } = result;
+  const outages = result.outages.flatMap((outage) => (earlierOutages.has(outage) ? [] : { ...outage }));
+  return { text, operator, within, statedAt, metAt, endedAt, outages, failure };
+}

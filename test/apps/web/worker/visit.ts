@@ -1,0 +1,63 @@
+// A page that only keeps what the worker sends, for tests of properties.
+
+import { stateAt } from '../../../../src/apps/web/property-view.ts';
+import type { Frame, ToPage, ToWorker, WorldSource } from '../../../../src/apps/web/protocol.ts';
+import { Playground } from '../../../../src/apps/web/worker/playground.ts';
+
+export class Visit {
+  #clock = 0;
+  readonly #playground = new Playground(
+    (message) => this.#receive(message),
+    () => this.#clock,
+  );
+  frame: Partial<Frame> = {};
+  output = '';
+  branches: readonly string[] = [];
+  files: readonly string[] = [];
+  readonly notices: unknown[] = [];
+
+  /** Opens a world in a page whose time runs. */
+  static async of(world: WorldSource): Promise<Visit> {
+    const visit = new Visit();
+    await visit.tell({ kind: 'speed', speed: 60 });
+    await visit.tell({ kind: 'begin', world });
+    return visit;
+  }
+
+  #receive(message: ToPage): void {
+    if (message.kind === 'frame') this.frame = { ...this.frame, ...message.frame };
+    else if (message.kind === 'output') this.output += message.text;
+    else if (message.kind === 'branches') this.branches = message.branches.map(({ name }) => name);
+    else if (message.kind === 'files') this.files = message.files.map(({ name }) => name);
+    else if (message.kind === 'notice') this.notices.push(message.notice);
+  }
+
+  tell(message: ToWorker): Promise<void> {
+    return this.#playground.take(message);
+  }
+
+  type(text: string): Promise<void> {
+    return this.tell({ kind: 'line', machine: 'manager1', text, clicked: false });
+  }
+
+  /** Lets wall-clock seconds pass. */
+  async wait(seconds: number): Promise<void> {
+    for (let i = 0; i < seconds * 20; i++) {
+      this.#clock += 50;
+      await this.#playground.turn(Number.POSITIVE_INFINITY);
+    }
+  }
+
+  /** Each property with its state at the moment that is shown. */
+  get states(): readonly string[] {
+    const { marks, now = 0 } = this.frame;
+    return (marks?.properties ?? []).map((view) => `${view.text}: ${stateAt(view, now).is}`);
+  }
+
+  /** The violation at which time is paused. */
+  get pausedAt() {
+    const { marks, now, speed } = this.frame;
+    const event = marks?.timelineEvents.find(({ what, at }) => what === 'property' && at === now);
+    return speed === 0 && event?.what === 'property' ? event : undefined;
+  }
+}
