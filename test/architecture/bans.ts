@@ -91,7 +91,6 @@ export const mayDoIo: readonly string[] = [
   'src/tools/export/runner.ts',
   'src/tools/io/',
   'src/tools/jobs/',
-  'src/tools/project/record-file.ts',
   'src/tools/run/workload-file.ts',
   'src/apps/serve/client-workload.ts',
   'src/apps/serve/clock.ts',

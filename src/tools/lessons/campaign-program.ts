@@ -1,15 +1,20 @@
 // `swarmlab campaign` and `swarmlab check` in the shell of a lesson or of the playground: a campaign on a script in the
-// simulated file system, or the check of a stack file.
+// simulated file system, or the check of a stack file. The playground also has `swarmlab run`.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { languageOf } from '../../lab/base/language.ts';
 import { noColour } from '../../lab/base/screen.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { stackName } from '../../lab/base/stack-name.ts';
 import { count } from '../../lab/base/wording.ts';
 import { FileSystemError, type Folder } from '../../lab/bash/files.ts';
+import type { Call } from '../../lab/bash/shell.ts';
 import { checkProperty } from '../../lab/properties/conditions/parse.ts';
 import { propertyLine, verdictsLine } from '../../lab/properties/lines.ts';
 import { limitsOutages } from '../../lab/properties/result.ts';
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { parseSchedule } from '../../lab/session/faults/schedule.ts';
+import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { AsyncProgram } from '../../lab/shell/async-programs.ts';
 import { runBaseline } from '../campaign/baseline.ts';
 import { type Counterexample, counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
@@ -17,10 +22,16 @@ import { firstFailures } from '../campaign/outcome.ts';
 import { runSeed } from '../campaign/random-run.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
 import { summaryOf } from '../campaign/summary.ts';
+import { checkTest } from '../run/check-test.ts';
+import { planToVerdict } from '../run/plan.ts';
 import { scriptWorkload } from '../run/script-workload.ts';
+import { problemLines, scriptOutcome } from '../run/session-run.ts';
+import type { Test } from '../run/test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { hasFailed } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
+import { type ReplayRequest, readRequest, runUsage, stackOf, testOf } from './replay-request.ts';
+import { type ReplayTexts, replayTexts } from './replay-texts.ts';
 
 const usage = `usage in this shell:
   swarmlab campaign SCRIPT [--property 'PROPERTY']... [--seeds FIRST..LAST]
@@ -194,4 +205,80 @@ async function checkStackFile(
   }
   print(reportText(await fixStack(stack, result, {}), { file, args: quoted(file), paint: noColour }));
   return verdictOf(result) === 'held' ? 0 : 1;
+}
+
+/** A run that a command has made, to be shown on a branch of this name. */
+export interface Replay {
+  readonly name: string;
+  readonly plan: Plan;
+}
+
+/** The command in the playground, which also repeats runs. */
+export async function* pageProgram(call: Call, onReplay: (replay: Replay) => void): ReturnType<AsyncProgram> {
+  const [command = '', ...args] = call.args.flatMap((arg) => /^(--[\w-]+)=(.*)$/s.exec(arg)?.slice(1) ?? arg);
+  const t = replayTexts[languageOf((name) => call.env.get(name)) ?? 'en'];
+  const playsFinding = command === 'check' && args.includes('--play');
+  if (!playsFinding && !['run', 'play', 'tolerance'].includes(command)) {
+    const status = yield* campaignProgram(call);
+    if (command !== 'campaign' && command !== 'check') call.errors.print(`  ${runUsage}\n`);
+    return status;
+  }
+  try {
+    if (command === 'tolerance') throw new ScenarioFailure(t.noTolerance);
+    const request = readRequest(args, call, t);
+    yield;
+    const { plan, status } = await (playsFinding ? finding(request) : repeat(request, call, t));
+    onReplay({ name: `${command} ${request.file}`, plan });
+    call.output.print(`${t.isOnBranch}\n`);
+    return status;
+  } catch (error) {
+    if (!(error instanceof ScenarioFailure || error instanceof FileSystemError)) throw error;
+    call.errors.print(`swarmlab: ${error.message}\n`);
+    return 2;
+  }
+}
+
+interface Repeated {
+  readonly plan: Plan;
+  readonly status: number;
+}
+
+async function repeat(request: ReplayRequest, { output, errors }: Call, t: ReplayTexts): Promise<Repeated> {
+  const { file, flags } = request;
+  const [schedule, skipsRepair] = [flags.get('--faults')?.at(-1), flags.has('--no-repair')];
+  const faults = schedule === undefined ? undefined : fromSchedule(parseSchedule('--faults', schedule));
+  const test = stackFile.test(file) ? await stackTest(request) : testOf(request);
+  const { run } = await checkTest(
+    { ...test, seed: flags.get('--seed')?.at(-1) ?? test.seed, faults },
+    {
+      skipsRepair,
+      keepsGoing: flags.has('--keep-going'),
+      invariants: flags.has('--invariants'),
+      strict: flags.has('--strict'),
+      err: (text) => errors.print(text),
+    },
+  );
+  const { exitCode, passed } = scriptOutcome(run);
+  for (const line of problemLines(run)) errors.print(`${line}\n`);
+  output.print(`${t.outcome(file, passed)}\n`);
+  const recorded = run.plan() ?? run.session.plan;
+  const judged = run.session.properties.hasFailed && (await planToVerdict(recorded, { skipsRepair }));
+  return { plan: judged ? judged.plan : recorded, status: exitCode };
+}
+
+async function stackTest({ file, text, flags }: ReplayRequest): Promise<Test> {
+  const { Deployments } = await import('../project/workload.ts');
+  const stacks = [{ ...stackOf(file, text), env: [] }];
+  const deployments = new Deployments({ options: {}, settings: ['', 'swarmlab.yml'], stacks });
+  return { workload: deployments.workload(flags.get('--property') ?? []), seed: '1' };
+}
+
+async function finding({ file, text, flags }: ReplayRequest): Promise<Repeated> {
+  const [{ checkStack }, { findingPlan, numberedFinding }] = await Promise.all([
+    import('../stack-check/check.ts'),
+    import('../stack-check/show.ts'),
+  ]);
+  const result = await checkStack({ ...stackOf(file, text), env: new Map() });
+  const number = Number(flags.get('--play')?.at(-1));
+  return { plan: await findingPlan(numberedFinding(result, '--play', number), result), status: 0 };
 }

@@ -1,18 +1,5 @@
 // The link that opens a counterexample or a finding in a playground.
 
-import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { release } from '../../lab/base/release.ts';
-import { listOf } from '../../lab/base/wording.ts';
-import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import { linkText } from '../../lab/session/plan/link.ts';
-import type { Plan } from '../../lab/session/plan/plan.ts';
-import type { Session } from '../../lab/session/session.ts';
-import { second } from '../../simulation/model/duration.ts';
-import type { Subject } from '../run/check-test.ts';
-import { planToVerdict } from '../run/plan-to-verdict.ts';
-import { type SeenValues, watchValues, withoutValues } from './hidden-values.ts';
-import { underSchedule } from './rerun.ts';
-
 /** `missing` says why there is none. */
 export type PlaygroundLink = { readonly url: string } | { readonly missing: string };
 
@@ -20,59 +7,10 @@ export function linkLine(link: PlaygroundLink): string {
   return 'url' in link ? link.url : `There is no link, because ${link.missing}.`;
 }
 
-interface LinkOptions {
-  readonly skipsRepair?: boolean;
-  /** Whether the run from which the plan was recorded has violated a property. */
-  readonly isViolated?: boolean;
-}
-
-/**
- * The link to a workload under a fault schedule.
- * @param subject undefined if the workload is not at hand
- */
-export async function linkToRun(
-  address: string,
-  subject: Subject | undefined,
-  { seed, faults }: { readonly seed: string; readonly faults: string },
-): Promise<PlaygroundLink> {
-  if (subject === undefined) return { missing: 'the file that was tested could not be run here' };
-  const { run } = await underSchedule(subject, seed, faults)({});
-  const plan = run.plan();
-  if (plan === undefined) return { missing: 'the session was saved without its commands' };
-  const { skipsRepair = false } = subject;
-  return await linkToPlan(address, plan, { skipsRepair, isViolated: run.session.properties.hasFailed });
-}
-
-/** The plan is replayed with and without the values that reports hide. There is a link only if both fail alike. */
-export async function linkToPlan(
-  address: string,
-  given: Plan,
-  { skipsRepair = false, isViolated = false }: LinkOptions = {},
-): Promise<PlaygroundLink> {
-  const replay = async (plan: Plan) => {
-    const seen: SeenValues = { variables: new Set(), exposed: new Set() };
-    const onSession = (session: Session): void => {
-      watchValues(session.swarm, seen);
-      session.onWorldReplaced(() => watchValues(session.swarm, seen));
-    };
-    return { ...(await planToVerdict(plan, { skipsRepair, onSession })), ...seen };
-  };
-  try {
-    const whole = await replay(given);
-    if (isViolated && whole.failure === undefined)
-      return { missing: 'the recorded commands of the run do not violate the property again' };
-    const { plan, digest, failure, exposed } = await replay(withoutValues(given, whole.variables));
-    if (exposed.size > 0) return { missing: `it would hold the value of ${listOf([...exposed], 3)}` };
-    if (!failsAlike(failure, whole.failure))
-      return { missing: 'the run takes another course without the values of its files and variables' };
-    return { url: `${address}#${await linkText({ plan, digest, release })}` };
-  } catch (error) {
-    if (error instanceof ScenarioFailure) return { missing: error.message };
-    throw error;
-  }
-}
-
-function failsAlike(one: PropertyFailure | undefined, other: PropertyFailure | undefined): boolean {
-  if (one === undefined || other === undefined) return one === other;
-  return one.promise === other.promise && one.never === other.never && Math.abs(one.at - other.at) < second;
+/** That of a cause in a tolerance search. */
+export interface CauseLink {
+  readonly title: string;
+  /** The command that repeats its run. */
+  readonly replay: string;
+  readonly link: PlaygroundLink;
 }

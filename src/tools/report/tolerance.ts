@@ -20,10 +20,10 @@ import { histogram } from './histogram.ts';
 import { type Content, html } from './html.ts';
 import { folded, list, listSection, note, notMeasured, page, plate, rows, section } from './page.ts';
 import { type PairCell, pairGrid } from './pair-grid.ts';
+import type { CauseLink } from './playground-link.ts';
 import { rerun, underSchedule } from './rerun.ts';
 import { entryHtml, type RunExtras, sectionHtml } from './sections.ts';
 import { comparison, detailsOf, fileContent, toleranceHints } from './tolerance-content.ts';
-import type { CauseLink } from './tolerance-links.ts';
 import { watchRow } from './watch.ts';
 
 export interface ToleranceContext {

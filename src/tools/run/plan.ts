@@ -1,9 +1,13 @@
-// Runs a plan, and prints a transcript of its terminals.
+// Runs a plan: with a transcript of its terminals, or to find the moment of its violation.
 
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import { verdictsLine } from '../../lab/properties/lines.ts';
+import { interruptLine } from '../../lab/session/plan/command-history.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
-import type { Session } from '../../lab/session/session.ts';
-import type { Terminals } from '../../lab/shell/terminals.ts';
-import { parseDuration } from '../../simulation/model/duration.ts';
+import { maxPlanTime, timedLines } from '../../lab/session/plan/read.ts';
+import { Session } from '../../lab/session/session.ts';
+import { Terminals } from '../../lab/shell/terminals.ts';
+import { formatDuration, minute, parseDuration } from '../../simulation/model/duration.ts';
 import { planWorkload, typeLines } from './plan-workload.ts';
 import { runAndPrint, type ScriptOptions, type ScriptOutcome } from './session-run.ts';
 import type { Fill } from './workload.ts';
@@ -38,4 +42,62 @@ export function withEndOf(source: Plan, recorded: Plan): Plan {
   // Some lines are not recorded, such as Ctrl-C at an idle prompt. If the run ended with one, only `until`
   // keeps its time.
   return hasLineAtEnd(source) && !hasLineAtEnd(recorded) ? recorded : open;
+}
+
+export interface VerdictOptions {
+  /** As `--no-repair`. */
+  readonly skipsRepair?: boolean;
+  /** Called before the first line. */
+  readonly onSession?: (session: Session) => void;
+}
+
+export interface JudgedPlan {
+  /** If a property fails only after the end of the given one, it goes on to that moment. */
+  readonly plan: Plan;
+  /** At its end. */
+  readonly digest: string;
+  /** The first property that does not hold. */
+  readonly failure: PropertyFailure | undefined;
+}
+
+/** How long the last commands of a plan without an end may take. */
+const maxCommandTime = 10 * minute;
+
+/**
+ * Makes a plan that shows its violation in the playground. A recording ends before its properties get their verdicts,
+ * and the playground has no end at which it would give them.
+ * @throws ScenarioFailure if a line cannot be typed
+ */
+export async function planToVerdict(given: Plan, options: VerdictOptions = {}): Promise<JudgedPlan> {
+  const { seed, cluster, fresh = false } = given;
+  const session = new Session({ seed, cluster, fresh }, { hasStory: false });
+  const { properties } = session;
+  options.onSession?.(session);
+  const terminals = new Terminals({ session, print: () => {} });
+  const now = (): number => session.swarm.world.now;
+  const machines = (): readonly string[] => session.swarm.machines.map(({ name }) => name);
+  const endHere = async (plan: Plan): Promise<JudgedPlan> => {
+    await terminals.advance(now(), () => true);
+    const until = formatDuration(now());
+    return { plan: { ...plan, until }, digest: session.swarm.world.digest, failure: properties.failures[0] };
+  };
+
+  const end = given.until === undefined ? undefined : Math.max(now(), parseDuration(given.until));
+  const lines = timedLines(given, machines()[0] ?? '').filter(({ at }) => at <= (end ?? at));
+  for (const { at, on, type } of lines) {
+    await terminals.advance(at, () => true);
+    terminals.type(on, type);
+  }
+  await terminals.advance(end ?? now() + maxCommandTime, () => end !== undefined || terminals.isBusy);
+  const asGiven = await endHere(given);
+  if (properties.hasFailed || properties.isEmpty) return asGiven;
+
+  const idle = machines().find((name) => terminals.promptOf(name)?.endsWith('$ '));
+  const [at, on = ''] = [formatDuration(now()), idle ?? machines()[0]];
+  const last = [...(idle === undefined ? [interruptLine] : []), verdictsLine(options.skipsRepair)];
+  for (const type of last) terminals.type(on, type);
+  await terminals.advance(maxPlanTime, () => terminals.isBusy && !properties.hasFailed);
+  if (!properties.hasFailed) return asGiven;
+  const typed = given.lines.filter((line) => parseDuration(line.at) <= parseDuration(at));
+  return await endHere({ ...given, lines: [...typed, ...last.map((type) => ({ at, on, type }))] });
 }

@@ -1,14 +1,17 @@
-// `swarmlab check --show`: replays a finding and prints its story.
+// Replays a finding: `swarmlab check --show` prints its story, and `--play` opens its plan in the playground.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Paint } from '../../lab/base/screen.ts';
 import type { StoryLine } from '../../lab/observe/story/story.ts';
 import { storyFormatter } from '../../lab/observe/story/story-text.ts';
+import { propertyLine } from '../../lab/properties/lines.ts';
+import type { Plan } from '../../lab/session/plan/plan.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';
-import { play } from '../run/plan.ts';
+import { planToVerdict, play } from '../run/plan.ts';
 import type { Finding } from './finding.ts';
+import { findingProperties } from './finding-properties.ts';
 import { printable } from './report/format.ts';
 import type { StackResult } from './result.ts';
 
@@ -48,4 +51,17 @@ export async function showFinding(
   });
   await play(plan, session, new Terminals({ session, print: () => {} }));
   print(`\n${printable(why)}.`);
+}
+
+/** Its plan, with the first property that its trial violates. Some findings have none, such as two writers of one volume. */
+export async function findingPlan(finding: Finding, result: Pick<StackResult, 'services'>): Promise<Plan> {
+  const { plan } = finding;
+  const first = plan.lines.findLastIndex(({ type }) => type.startsWith('docker stack deploy')) + 1;
+  const at = plan.lines[first]?.at ?? plan.until ?? '0s';
+  for (const text of findingProperties(finding, result)) {
+    const lines = plan.lines.toSpliced(first, 0, { at, type: propertyLine(text) });
+    const judged = await planToVerdict({ ...plan, lines }, { skipsRepair: true });
+    if (judged.failure?.verdict === 'violated') return judged.plan;
+  }
+  return plan;
 }

@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { pageAddress } from '../../../src/apps/cli/flag-values.ts';
+import { linkToPlan } from '../../../src/apps/cli/links.ts';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { parseProperty } from '../../../src/lab/properties/conditions/parse.ts';
 import { readLink } from '../../../src/lab/session/plan/link.ts';
 import type { Plan } from '../../../src/lab/session/plan/plan.ts';
 import { fullText } from '../../../src/tools/project/properties.ts';
-import { linkToPlan } from '../../../src/tools/report/playground-link.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { Visit } from '../../apps/web/worker/visit.ts';
 import { pinned, reportWriter } from './reports.ts';

@@ -19,18 +19,14 @@ import { briefReport, scheduleReport, section } from '../../../tools/campaign/re
 import type { SavedCounterexample } from '../../../tools/campaign/saved.ts';
 import { Progress, print } from '../../../tools/io/output.ts';
 import type { Finding } from '../../../tools/report/campaign.ts';
-import {
-  linkLine,
-  linkToPlan,
-  linkToRun,
-  type PlaygroundLink,
-} from '../../../tools/report/playground-link.ts';
+import { linkLine, type PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { playCommandLine, runCommandLine } from '../../../tools/run/command-line.ts';
 import { noFaults } from '../../../tools/run/fault-counts.ts';
 import { runAndCheck } from '../../../tools/self-test/run-plan.ts';
 import { selfTestName } from '../../../tools/self-test/self-test.ts';
 import { shrink } from '../../../tools/self-test/shrink.ts';
+import { linkToPlan, linkToRun } from '../links.ts';
 
 /** How long one counterexample is shrunk and tried with other seeds, milliseconds. */
 const shrinkTime = 60_000;

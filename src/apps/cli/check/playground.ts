@@ -1,10 +1,10 @@
 // The findings of a stack check in the playground: `--play` and `--playground`.
 
 import { planText } from '../../../lab/session/plan/read.ts';
-import { linkToPlan, type PlaygroundLink } from '../../../tools/report/playground-link.ts';
-import { findingPlan } from '../../../tools/stack-check/finding-plan.ts';
+import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { StackResult } from '../../../tools/stack-check/result.ts';
-import { numberedFinding } from '../../../tools/stack-check/show.ts';
+import { findingPlan, numberedFinding } from '../../../tools/stack-check/show.ts';
+import { linkToPlan } from '../links.ts';
 import { type PageFlags, servePlayground } from '../play.ts';
 
 /**

@@ -11,7 +11,7 @@ import { printError, StreamWriter } from '../../../tools/io/output.ts';
 import { readSessionFile } from '../../../tools/io/session-file.ts';
 import { stopWatching } from '../../../tools/io/watchdog.ts';
 import { guessLines } from '../../../tools/project/guess-lines.ts';
-import { planToVerdict } from '../../../tools/run/plan-to-verdict.ts';
+import { planToVerdict } from '../../../tools/run/plan.ts';
 import type { RunFlags } from './flags.ts';
 import { runProgram } from './program.ts';
 import { programsIn } from './programs.ts';

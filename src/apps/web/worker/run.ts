@@ -11,6 +11,7 @@ import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import type { AsyncProgram } from '../../../lab/shell/async-programs.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { Replay } from '../../../tools/lessons/campaign-program.ts';
 import { clickMark, maxFileLength, type UserFile } from '../protocol.ts';
 import { Flights } from './messages.ts';
 import { Past } from './past.ts';
@@ -18,7 +19,6 @@ import { PropertyHistory } from './property-history.ts';
 import { RequestCounter } from './request-counts.ts';
 import { Requests } from './requests.ts';
 import type { ServerRun } from './server-run.ts';
-import type { Replay } from './swarmlab-program.ts';
 import { Timeline } from './timeline.ts';
 import { Transcript } from './transcript.ts';
 
@@ -48,8 +48,8 @@ export const screen: Screen = { columns: () => 120, rows: () => 24, paint: (_col
 /** Every run has the `swarmlab` command, so that the branches and links of lessons replay. */
 function swarmlab(onReplay: (replay: Replay) => void): AsyncProgram {
   return async function* (call) {
-    const { swarmlabProgram } = await import('./swarmlab-program.ts');
-    return yield* swarmlabProgram(call, onReplay);
+    const { pageProgram } = await import('../../../tools/lessons/campaign-program.ts');
+    return yield* pageProgram(call, onReplay);
   };
 }
 

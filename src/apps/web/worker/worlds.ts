@@ -12,7 +12,7 @@ import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
-import { planToVerdict } from '../../../tools/run/plan-to-verdict.ts';
+import { planToVerdict } from '../../../tools/run/plan.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 

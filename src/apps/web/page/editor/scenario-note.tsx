@@ -1,8 +1,8 @@
 // What to do with a scenario, which the page cannot run.
 
 import type { JSX } from 'preact';
+import { isScenarioName } from '../../../../lab/base/scenario-name.ts';
 import { quoted } from '../../../../lab/base/shell-words.ts';
-import { isScenarioName } from '../../scenario-name.ts';
 import { texts } from '../texts/texts.ts';
 
 export function ScenarioNote({ name }: { readonly name: string }): JSX.Element | null {

@@ -1,29 +1,15 @@
-// The plan that shows a finding in the playground. Trials measure without stating properties, so this adds the one
-// that the finding is about.
+// The properties that may show a finding. Trials measure without stating any.
 
-import { propertyLine } from '../../lab/properties/lines.ts';
-import type { Plan } from '../../lab/session/plan/plan.ts';
 import { fullText, quorumProperty, userProperties } from '../project/properties.ts';
 import { addressesOf, isPlainPort } from '../project/routes/addresses.ts';
-import { planToVerdict } from '../run/plan-to-verdict.ts';
 import type { Finding } from './finding.ts';
 import type { StackResult } from './result.ts';
 
-/** With the first property that its trial violates. Some findings have none, such as two writers of one volume. */
-export async function findingPlan(finding: Finding, result: Pick<StackResult, 'services'>): Promise<Plan> {
-  const { plan } = finding;
-  const first = plan.lines.findLastIndex(({ type }) => type.startsWith('docker stack deploy')) + 1;
-  const at = plan.lines[first]?.at ?? plan.until ?? '0s';
-  for (const text of propertiesOf(finding, result)) {
-    const lines = plan.lines.toSpliced(first, 0, { at, type: propertyLine(text) });
-    const judged = await planToVerdict({ ...plan, lines }, { skipsRepair: true });
-    if (judged.failure?.verdict === 'violated') return judged.plan;
-  }
-  return plan;
-}
-
 /** The one that allows most comes first. */
-function propertiesOf(finding: Finding, { services }: Pick<StackResult, 'services'>): readonly string[] {
+export function findingProperties(
+  finding: Finding,
+  { services }: Pick<StackResult, 'services'>,
+): readonly string[] {
   if (finding.property !== undefined) return userProperties([finding.property], services).map(fullText);
   if (finding.promise === 'commands') return [quorumProperty];
   const service = services.find(({ name }) => name === finding.service);

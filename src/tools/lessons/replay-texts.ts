@@ -32,4 +32,6 @@ const zh: typeof en = {
   isOnBranch: '这次运行显示在一个新分支上。通过分支菜单可以回到这里。',
 };
 
-export const swarmlabTexts = { en, zh };
+export type ReplayTexts = typeof en;
+
+export const replayTexts = { en, zh };

@@ -1,0 +1,91 @@
+// `--playground`: makes the links to counterexamples and findings.
+
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { release } from '../../lab/base/release.ts';
+import { listOf } from '../../lab/base/wording.ts';
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import { linkText } from '../../lab/session/plan/link.ts';
+import type { Plan } from '../../lab/session/plan/plan.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { type SeenValues, watchValues, withoutValues } from '../../tools/report/hidden-values.ts';
+import type { CauseLink, PlaygroundLink } from '../../tools/report/playground-link.ts';
+import { underSchedule } from '../../tools/report/rerun.ts';
+import { fileContent } from '../../tools/report/tolerance-content.ts';
+import type { Subject } from '../../tools/run/check-test.ts';
+import { planToVerdict } from '../../tools/run/plan.ts';
+import type { ToleranceReport } from '../../tools/tolerance/result.ts';
+
+interface LinkOptions {
+  readonly skipsRepair?: boolean;
+  /** Whether the run from which the plan was recorded has violated a property. */
+  readonly isViolated?: boolean;
+}
+
+/**
+ * The link to a workload under a fault schedule.
+ * @param subject undefined if the workload is not at hand
+ */
+export async function linkToRun(
+  address: string,
+  subject: Subject | undefined,
+  { seed, faults }: { readonly seed: string; readonly faults: string },
+): Promise<PlaygroundLink> {
+  if (subject === undefined) return { missing: 'the file that was tested could not be run here' };
+  const { run } = await underSchedule(subject, seed, faults)({});
+  const plan = run.plan();
+  if (plan === undefined) return { missing: 'the session was saved without its commands' };
+  const { skipsRepair = false } = subject;
+  return await linkToPlan(address, plan, { skipsRepair, isViolated: run.session.properties.hasFailed });
+}
+
+/** The plan is replayed with and without the values that reports hide. There is a link only if both fail alike. */
+export async function linkToPlan(
+  address: string,
+  given: Plan,
+  { skipsRepair = false, isViolated = false }: LinkOptions = {},
+): Promise<PlaygroundLink> {
+  const replay = async (plan: Plan) => {
+    const seen: SeenValues = { variables: new Set(), exposed: new Set() };
+    const onSession = (session: Session): void => {
+      watchValues(session.swarm, seen);
+      session.onWorldReplaced(() => watchValues(session.swarm, seen));
+    };
+    return { ...(await planToVerdict(plan, { skipsRepair, onSession })), ...seen };
+  };
+  try {
+    const whole = await replay(given);
+    if (isViolated && whole.failure === undefined)
+      return { missing: 'the recorded commands of the run do not violate the property again' };
+    const { plan, digest, failure, exposed } = await replay(withoutValues(given, whole.variables));
+    if (exposed.size > 0) return { missing: `it would hold the value of ${listOf([...exposed], 3)}` };
+    if (!failsAlike(failure, whole.failure))
+      return { missing: 'the run takes another course without the values of its files and variables' };
+    return { url: `${address}#${await linkText({ plan, digest, release })}` };
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return { missing: error.message };
+    throw error;
+  }
+}
+
+function failsAlike(one: PropertyFailure | undefined, other: PropertyFailure | undefined): boolean {
+  if (one === undefined || other === undefined) return one === other;
+  return one.promise === other.promise && one.never === other.never && Math.abs(one.at - other.at) < second;
+}
+
+/** @param subjects the test of each file; none after a merge */
+export async function causeLinks(
+  address: string,
+  { files }: ToleranceReport,
+  subjects: readonly Subject[],
+): Promise<readonly CauseLink[]> {
+  const links: CauseLink[] = [];
+  for (const [i, file] of files.entries())
+    for (const { title, shown } of fileContent(file).causes)
+      links.push({
+        title: files.length > 1 ? `${file.file}: ${title}` : title,
+        replay: shown.example.replay,
+        link: await linkToRun(address, subjects[i], shown.example),
+      });
+  return links;
+}
