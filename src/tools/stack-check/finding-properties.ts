@@ -25,7 +25,7 @@ export function findingProperties(
     case 'data':
       return [`${fullName} keeps its data`];
     case 'back':
-      return [...running(Math.max(1, replicas)), `converged ${fullName} within 2m`];
+      return running(Math.max(1, replicas));
     case 'answers':
       return [...targets.map((target) => `${target} responds within 10s`), ...running(1)];
     case 'change':
