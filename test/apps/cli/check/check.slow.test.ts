@@ -80,8 +80,8 @@ test('the help has a section for each kind of check, and hides the old flag name
       [section.split('\n')[0], ...(section.match(/(?<=^ {2}(?:-\w, )?)--[\w-]+/gm) ?? [])].join(' '),
     );
   expect(sections).toEqual([
-    'Options: --property --json --junit --html --engine --fail-on --verbose --help',
-    'Stack file options: --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --sarif --annotations --write-baseline',
+    'Options: --property --json --junit --html --playground --engine --fail-on --verbose --help',
+    'Stack file options: --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --sarif --annotations --write-baseline --play --port --no-open',
     'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --spare --by --regressions --invariants --workers --shard --queue',
   ]);
 });
