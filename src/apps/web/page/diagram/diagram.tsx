@@ -21,6 +21,7 @@ import { Managers } from './managers.tsx';
 import { NetworkView } from './network/network.tsx';
 import { Objects } from './objects.tsx';
 import { Pending } from './pending.tsx';
+import { Properties } from './properties.tsx';
 import { Registry } from './registry.tsx';
 import { Requests } from './requests.tsx';
 import { Services } from './services.tsx';
@@ -69,6 +70,7 @@ export function Headline(): JSX.Element {
       <p class="unseen" role="status">
         {announced}
       </p>
+      <Properties />
     </>
   );
 }

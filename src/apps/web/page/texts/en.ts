@@ -8,6 +8,7 @@ import { editorTexts } from './en/editor.ts';
 import { headlineTexts } from './en/headline.ts';
 import { network } from './en/network.ts';
 import { pageTexts } from './en/page.ts';
+import { propertyTexts } from './en/properties.ts';
 import { raftTexts } from './en/raft.ts';
 import { storyTexts } from './en/story.ts';
 import { terminalTexts } from './en/terminal.ts';
@@ -27,6 +28,7 @@ export const en = {
   network,
   ...timelineTexts,
   ...storyTexts,
+  ...propertyTexts,
   ...actionsTexts,
   ...compareTexts,
   ...whyTexts,

@@ -9,6 +9,7 @@ import { editorTexts } from './zh/editor.ts';
 import { headlineTexts } from './zh/headline.ts';
 import { network } from './zh/network.ts';
 import { pageTexts } from './zh/page.ts';
+import { propertyTexts } from './zh/properties.ts';
 import { raftTexts } from './zh/raft.ts';
 import { storyTexts } from './zh/story.ts';
 import { terminalTexts } from './zh/terminal.ts';
@@ -28,6 +29,7 @@ export const zh: Texts = {
   network,
   ...timelineTexts,
   ...storyTexts,
+  ...propertyTexts,
   ...actionsTexts,
   ...compareTexts,
   ...whyTexts,
