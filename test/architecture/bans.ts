@@ -107,7 +107,6 @@ export const mayDoIo: readonly string[] = [
   'src/apps/serve/server.ts',
   'src/apps/serve/swarm-server.ts',
   'src/tools/project/load/files.ts',
-  'src/tools/project/load/find-files.ts',
   'src/tools/project/load/read-project.ts',
   'src/lab/shell/programs/optional-tools.ts',
   'src/lab/shell/shell-loop.ts',

@@ -8,7 +8,8 @@ import Ajv from 'ajv-draft-04';
 import addFormats from 'ajv-formats';
 import { afterAll, describe, expect, test } from 'vitest';
 import { type StackFlags, stackCommand } from '../../../src/apps/cli/check/stack.ts';
-import { settingsBeside, stackFileOf } from '../../../src/tools/project/load/files.ts';
+import { disk, settingsBeside } from '../../../src/tools/project/load/files.ts';
+import { stackFileOf } from '../../../src/tools/project/load/read-stack.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { acceptChanges, withEntries } from '../../../src/tools/stack-check/acceptance.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
@@ -253,7 +254,7 @@ services:
       'example/pulled',
     ];
     const text = `services:${images.map((image, i) => `\n  s${i}: { image: '${image}' }`).join('')}`;
-    expect(stackFileOf([{ path: at('stack.yml'), text }], {}).builds).toEqual([
+    expect(stackFileOf(disk, [{ path: at('stack.yml'), text }], {}).builds).toEqual([
       ['example/api:1', { base: 'node', hasHealthCheck: true }],
       ['example/all:front', { base: 'node', hasHealthCheck: true }],
       ['registry/named:1', { base: 'python' }],

@@ -1,17 +1,12 @@
-// Reads a user's stack files, with their variables, Dockerfiles and settings.
+// The user's disk and variables, as the loader reads them.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import process from 'node:process';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { fileText } from '../../../lab/base/file-text.ts';
-import { quoted } from '../../../lab/base/shell-words.ts';
-import { buildSections, isComposeFileName } from './builds.ts';
-import { readDockerfile } from './dockerfile.ts';
-import { readEnvFile } from './env-file.ts';
-import { openStack, type StackFile } from './stack-file.ts';
-import { defaultStackName, isStackName } from './stack-name.ts';
-import type { Source } from './written.ts';
+import { type FileTree, isFolderIn } from './file-tree.ts';
+import { isWholeProjectIn, settingsFilesIn, settingsIn, settingsPathIn } from './settings-file.ts';
 
 export interface StackOptions {
   /** The version of Docker Engine on every machine, such as `29`, whatever the files say. */
@@ -26,13 +21,40 @@ export interface StackOptions {
   readonly envFile?: readonly string[] | undefined;
 }
 
-export function isFolder(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory();
-}
+export const disk: FileTree = {
+  stat: (path) => {
+    if (!existsSync(path)) return undefined;
+    const stats = statSync(path);
+    return { kind: stats.isFile() ? 'file' : stats.isDirectory() ? 'folder' : 'other', size: stats.size };
+  },
+  entries: (folder) => {
+    try {
+      return readdirSync(folder, { withFileTypes: true }).map((entry) => ({
+        name: entry.name,
+        isFolder: entry.isDirectory(),
+      }));
+    } catch {
+      // The data folder of a container often belongs to another user.
+      return [];
+    }
+  },
+  read: (path, what) => fileText(readBytes(path, what)),
+  join: (folder, path) => (isAbsolute(path) ? path : join(folder, path)),
+  parent: dirname,
+  name: (path) => basename(resolve(path)),
+  steps: (from, to) =>
+    relative(from, to)
+      .split(sep)
+      .filter((step) => step !== ''),
+  variables: () =>
+    new Map(
+      Object.entries(process.env).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])),
+    ),
+};
 
 /** Recognizes a folder, and a YAML file by its extension or else by a top-level `services` key. */
 export function isProject(file: string): boolean {
-  if (isFolder(file)) return true;
+  if (isFolderIn(disk, file)) return true;
   if (/\.(?:[cm]?[jt]sx?|json|sh|bash)$/.test(file)) return false;
   if (/\.ya?ml$/i.test(file)) return true;
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
@@ -47,76 +69,20 @@ export function rejectStackOptions({ swarm, name, envFile }: StackOptions): void
     );
 }
 
-/** The text and the path of the `swarmlab.yml` in a folder or next to a file. The text is empty if there is none. */
 export function settingsBeside(file: string): readonly [text: string, path: string] {
-  const path = settingsPath(file);
-  return [existsSync(path) ? readText(path, path) : '', path];
+  return settingsIn(disk, file);
 }
 
-/** `swarmlab.yml`, or `swarmlab.yaml` if only that exists. */
 export function settingsPath(file: string): string {
-  return existingSettings(file)[0] ?? join(folderOf(file), 'swarmlab.yml');
+  return settingsPathIn(disk, file);
 }
 
-/** The settings files next to a file, in any letter case, as Windows and macOS find them. Only the first is read. */
 export function existingSettings(file: string): readonly string[] {
-  const folder = folderOf(file);
-  if (!isFolder(folder)) return [];
-  return readdirSync(folder)
-    .filter(isSettingsName)
-    .sort((a, b) => a.length - b.length || (a < b ? 1 : -1))
-    .map((name) => join(folder, name));
+  return settingsFilesIn(disk, file);
 }
 
-/** @throws ScenarioFailure if an option is invalid, or docker rejects the files */
-export function stackFileOf(
-  [first, ...overrides]: readonly [Required<Source>, ...Source[]],
-  { name, envFile = [] }: StackOptions,
-): StackFile {
-  const exported = Object.entries(process.env).flatMap(([key, value]) =>
-    value === undefined ? [] : [[key, value] as const],
-  );
-  const env = envFile.reduce<ReadonlyMap<string, string>>(
-    (variables, path) => readEnvFile(readText(path, `--env-file ${path}`), path, variables),
-    new Map(exported),
-  );
-  if (name !== undefined && !isStackName(name))
-    throw new ScenarioFailure(`--name ${quoted(name)} is not a stack name: use letters, digits, - and _`);
-  const { path } = first;
-  const unnamed = { ...first, ...(overrides.length > 0 && { overrides }), env };
-  const folder = dirname(resolve(path));
-  const file: StackFile =
-    name === undefined
-      ? {
-          ...unnamed,
-          stack: defaultStackName(basename(path), basename(folder), unnamed),
-          isNameGuessed: true,
-        }
-      : { ...unnamed, stack: name };
-  return { ...file, builds: buildsOf(file, folder) };
-}
-
-/** A Dockerfile that is not on this disk, such as that of a git URL, says nothing. */
-function buildsOf(file: StackFile, folder: string): NonNullable<StackFile['builds']> {
-  // The shortest name is that of the main file.
-  const names = readdirSync(folder)
-    .filter(isComposeFileName)
-    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
-  const composeTexts = names.flatMap((name) => textIfFile(join(folder, name)) ?? []);
-  return buildSections(openStack(file), composeTexts).flatMap(({ image, context, dockerfile, target }) => {
-    const text = textIfFile(resolve(folder, context, dockerfile || 'Dockerfile'));
-    const settings = text === undefined ? undefined : readDockerfile(text, target);
-    return settings === undefined ? [] : [[image, settings] as const];
-  });
-}
-
-export function textIfFile(path: string): string | undefined {
-  return existsSync(path) && statSync(path).isFile() ? readText(path, path) : undefined;
-}
-
-/** @param what names the file in an error message */
-export function readText(path: string, what: string): string {
-  return fileText(readBytes(path, what));
+export function isWholeProject(path: string): boolean {
+  return isWholeProjectIn(disk, path);
 }
 
 /** @param path a file, or 0 for standard input */
@@ -130,17 +96,4 @@ export function readBytes(path: string | 0, what: string): Uint8Array {
       `cannot read ${what}: ${error.code === 'EISDIR' ? 'it is a directory' : reason}`,
     );
   }
-}
-
-export function folderOf(path: string): string {
-  return isFolder(path) ? path : dirname(path);
-}
-
-/** As opposed to one stack file. */
-export function isWholeProject(path: string): boolean {
-  return isFolder(path) || isSettingsName(basename(path));
-}
-
-function isSettingsName(name: string): boolean {
-  return /^swarmlab\.ya?ml$/i.test(name);
 }

@@ -1,12 +1,10 @@
 // Searches a folder for the files that define services.
 
-import { type Dirent, readdirSync, statSync } from 'node:fs';
-import { join, posix } from 'node:path';
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { compareNames } from '../../../lab/base/name-order.ts';
 import { isRecord } from '../../../lab/base/validate.ts';
-import { readText } from './files.ts';
+import type { FileTree } from './file-tree.ts';
 
 export interface FoundFile {
   /** Below the folder, with `/`. */
@@ -28,37 +26,26 @@ const skipped = /^\.(?!docker|deploy|swarm)|^(?:node_modules|vendor|venv|__pycac
  * Links to folders are not followed.
  * @throws ScenarioFailure if the folder is too large
  */
-export function findStackFiles(root: string): readonly FoundFile[] {
+export function findStackFiles(tree: FileTree, root: string): readonly FoundFile[] {
   const found: FoundFile[] = [];
   const folders = [''];
   let [entries, bytes] = [0, 0];
   for (const folder of folders)
-    for (const entry of entriesOf(join(root, folder))) {
+    for (const entry of tree.entries(tree.join(root, folder))) {
       entries += 1;
       if (entries > limits.entries || bytes > limits.allBytes || found.length > limits.files)
         throw new ScenarioFailure(
           'the folder is too large to search: name a smaller one, or list its stacks under stacks: in swarmlab.yml',
         );
-      const path = posix.join(folder, entry.name);
+      const path = folder === '' ? entry.name : `${folder}/${entry.name}`;
       if (skipped.test(entry.name)) continue;
-      if (entry.isDirectory()) folders.push(path);
-      const stats = /\.ya?ml$/i.test(path)
-        ? statSync(join(root, path), { throwIfNoEntry: false })
-        : undefined;
-      if (!stats?.isFile() || stats.size > limits.bytes) continue;
+      if (entry.isFolder) folders.push(path);
+      const stats = /\.ya?ml$/i.test(path) ? tree.stat(tree.join(root, path)) : undefined;
+      if (stats?.kind !== 'file' || stats.size > limits.bytes) continue;
       bytes += stats.size;
-      found.push(...summaryOf(path, readText(join(root, path), path)));
+      found.push(...summaryOf(path, tree.read(tree.join(root, path), path)));
     }
   return found.sort((a, b) => compareNames(a.path, b.path));
-}
-
-/** The data folder of a container often belongs to another user. */
-function entriesOf(folder: string): readonly Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [];
-  }
 }
 
 const serviceKeys = [

@@ -1,0 +1,54 @@
+// Gives a stack file its name, its variables and its Dockerfiles.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import { buildSections, isComposeFileName } from './builds.ts';
+import { readDockerfile } from './dockerfile.ts';
+import { readEnvFile } from './env-file.ts';
+import { type FileTree, textIfFile } from './file-tree.ts';
+import type { StackOptions } from './files.ts';
+import { openStack, type StackFile } from './stack-file.ts';
+import { defaultStackName, isStackName } from './stack-name.ts';
+import type { Source } from './written.ts';
+
+/** @throws ScenarioFailure if an option is invalid, or docker rejects the files */
+export function stackFileOf(
+  tree: FileTree,
+  [first, ...overrides]: readonly [Required<Source>, ...Source[]],
+  { name, envFile = [] }: StackOptions,
+): StackFile {
+  const env = envFile.reduce<ReadonlyMap<string, string>>(
+    (variables, path) => readEnvFile(tree.read(path, `--env-file ${path}`), path, variables),
+    tree.variables(),
+  );
+  if (name !== undefined && !isStackName(name))
+    throw new ScenarioFailure(`--name ${quoted(name)} is not a stack name: use letters, digits, - and _`);
+  const { path } = first;
+  const unnamed = { ...first, ...(overrides.length > 0 && { overrides }), env };
+  const folder = tree.parent(path);
+  const file: StackFile =
+    name === undefined
+      ? {
+          ...unnamed,
+          stack: defaultStackName(tree.name(path), tree.name(folder), unnamed),
+          isNameGuessed: true,
+        }
+      : { ...unnamed, stack: name };
+  return { ...file, builds: buildsOf(tree, file, folder) };
+}
+
+/** A Dockerfile that is not among the files, such as that of a git URL, says nothing. */
+function buildsOf(tree: FileTree, file: StackFile, folder: string): NonNullable<StackFile['builds']> {
+  // The shortest name is that of the main file.
+  const names = tree
+    .entries(folder)
+    .map(({ name }) => name)
+    .filter(isComposeFileName)
+    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  const composeTexts = names.flatMap((name) => textIfFile(tree, tree.join(folder, name)) ?? []);
+  return buildSections(openStack(file), composeTexts).flatMap(({ image, context, dockerfile, target }) => {
+    const text = textIfFile(tree, tree.join(tree.join(folder, context), dockerfile || 'Dockerfile'));
+    const settings = text === undefined ? undefined : readDockerfile(text, target);
+    return settings === undefined ? [] : [[image, settings] as const];
+  });
+}
