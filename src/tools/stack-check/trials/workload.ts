@@ -33,7 +33,7 @@ export interface TrialRecord {
   readonly services: ReadonlyMap<string, ServiceObservation>;
   /** Empty in the trials that the table of addresses does not show. */
   readonly addresses: readonly AddressObservation[];
-  /** Seconds without a leader; Infinity if a step ended without one. */
+  /** Seconds without a leader that reaches a majority; Infinity if a step ended without one. */
   readonly leaderless: number;
   /** The duration of the trial, in seconds. */
   readonly took: number;
@@ -92,7 +92,7 @@ async function playSteps(
   const byName = new Map(observers.map((each) => [each.service.name, each]));
   const isInTable = isRelease || group === 'deploy' || group === 'machine lost';
   const visitors = isInTable ? addresses.map((address) => new AddressObserver(swarm, address)) : [];
-  const leader = new Gauge(createProbe({ kind: 'leader' }, session, 'always'), swarm);
+  const leader = new Gauge(createProbe({ kind: 'has quorum' }, session, 'always'), swarm);
   const updateTimes = /image|update/.test(group) ? services.map(updateTime) : [];
   const timeout =
     stepTimeout +
