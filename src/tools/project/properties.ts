@@ -14,8 +14,8 @@ import { isLongRunning } from './services/services.ts';
 
 export const quorumProperty = 'has quorum within 1m';
 
-export function runningProperty(service: string): string {
-  return `${service}.running >= 1 within 2m`;
+export function runningProperty(service: string, count = 1): string {
+  return `${service}.running >= ${count} within 2m`;
 }
 
 /** The managers have a quorum, each address and service comes back, and a service has its data unless the user accepts the loss. */

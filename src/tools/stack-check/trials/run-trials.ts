@@ -2,6 +2,7 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { verdictText } from '../../../lab/properties/failure.ts';
+import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { layoutOf } from '../../../lab/setup/layout.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { eachSetting, type Settings } from '../../project/load/settings.ts';
@@ -17,10 +18,11 @@ import { addressAnswers } from '../judge/addresses.ts';
 import { factsOf, sizeFacts } from '../judge/facts.ts';
 import type { Evaluation } from '../judge/judge.ts';
 import { evaluate } from '../judge/judge.ts';
+import type { Surroundings } from '../judge/violation.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import { EveryTrial, type TrialResult } from './strategy.ts';
 import { survivalTrials } from './survive.ts';
-import { deployTrial, releases, type Topology, trialsOf } from './trials.ts';
+import { deployTrial, releases, type Topology, type Trial, trialsOf } from './trials.ts';
 import type { TrialBase } from './workload.ts';
 
 export interface TrialOptions {
@@ -28,6 +30,18 @@ export interface TrialOptions {
   readonly groups?: ReadonlySet<TrialGroup>;
   /** Called before each trial. `number` starts at 1. */
   readonly onTrial?: (name: string, number: number, of: number) => void;
+  /** Called after each trial. A repaired swarm, in which prevented trials run again, has another `setting`. */
+  readonly onResult?: (result: TrialResult, setting: TrialSetting) => void;
+}
+
+/** What the trials of one deployment have in common. */
+export interface TrialSetting {
+  readonly settled: SettledSwarm;
+  readonly swarm: Surroundings;
+  /** The results may call for more. */
+  readonly planned: readonly Trial[];
+  /** Turns the plan of a trial into one in which no machine has a host path only for the trials. */
+  readonly without: (plan: Plan) => Plan;
 }
 
 /** The findings have no place yet, and none is accepted. */
@@ -80,11 +94,15 @@ export async function runTrials(
       },
     }),
   );
-  sweep.onOutcome = checkBaseline;
-  const results = (await sweep.runAll()).filter(({ trial }) => !trial.isPreparation);
   const managers = topology.managers.length;
   const workers = machines.length - managers;
   const swarm = { managers, workers, isReal, settings, suppliedPaths };
+  const setting = { settled, swarm, planned: [deployTrial, ...trials], without };
+  sweep.onOutcome = (result) => {
+    checkBaseline(result);
+    if (!result.trial.isPreparation) settings.onResult?.(result, setting);
+  };
+  const results = (await sweep.runAll()).filter(({ trial }) => !trial.isPreparation);
   // A part of the trials, as in the search for a fix, says nothing about `sometimes`.
   const { cells, findings } = evaluate(settled, settings.groups ? results : withUnmet(results), swarm);
   const down = findings.find(({ service }) => failed.has(service));

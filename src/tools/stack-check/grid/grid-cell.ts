@@ -1,0 +1,76 @@
+// What the grid says about one address or service under one failure.
+
+import type { Harm } from '../../../lab/observe/harm.ts';
+import type { FindingName, Severity } from '../../project/load/finding-names.ts';
+import type { Cell } from '../result.ts';
+import type { Replay } from './replay.ts';
+
+/** `violated`: a finding that does no harm of its own, such as two writers on one volume. */
+export type CellState = Harm | 'violated' | 'update is paused' | 'up' | 'not tested' | 'not applicable';
+
+export interface GridCell {
+  readonly state: CellState;
+  /** For how long requests failed or, without requests, no replica was ready. Rounded up. */
+  readonly seconds: number;
+  /** Absent without a finding. A service that waits for its machine is down without one. */
+  readonly severity?: Severity | 'accepted';
+  /** The service that has the findings. For an address, the one on its route at which it breaks. */
+  readonly service: string;
+  readonly findings: readonly FindingName[];
+  /** The number of the first of them in the report. Absent until the check has ended. */
+  readonly number?: number;
+  /** Why it was not tested, or does not apply. */
+  readonly reason?: string;
+  readonly replay?: Replay;
+}
+
+export function gridCellOf(cell: Cell): GridCell {
+  const { service, findings, verdict, reason, group, requests, downtime = 0 } = cell;
+  const seconds = group === 'deploy' ? 0 : Math.ceil(requests?.lostSeconds ?? downtime);
+  const severity = verdict === 'violated' && (cell.accepted ? 'accepted' : cell.severity);
+  return {
+    state: stateOf(cell, seconds),
+    seconds,
+    ...(severity && { severity }),
+    service,
+    findings,
+    ...(reason !== undefined && { reason }),
+  };
+}
+
+function stateOf({ verdict, harm, data, update, findings }: Cell, seconds: number): CellState {
+  if (verdict === 'not tested' || verdict === 'not applicable') return verdict;
+  if (data === 'lost') return 'data is lost';
+  if (findings.includes('never-comes-up')) return 'stays down';
+  if (harm !== undefined && harm !== 'down for a time') return harm;
+  if (verdict === 'held' && update === 'paused') return 'update is paused';
+  if (seconds > 0) return 'down for a time';
+  return verdict === 'violated' ? 'violated' : 'up';
+}
+
+export function isLasting(state: CellState | undefined): boolean {
+  return state === 'stays down' || state === 'waits for its machine';
+}
+
+/** Worst first. What was not tested is worse than what has held. */
+const severities = ['error', 'warning', 'accepted', undefined] as const;
+const states: readonly CellState[] = [
+  'data is lost',
+  'stays down',
+  'not tested',
+  'waits for its machine',
+  'update is paused',
+  'down for a time',
+  'violated',
+  'up',
+  'not applicable',
+];
+
+export function worstCell(cells: readonly GridCell[]): GridCell | undefined {
+  return cells.toSorted(
+    (a, b) =>
+      severities.indexOf(a.severity) - severities.indexOf(b.severity) ||
+      states.indexOf(a.state) - states.indexOf(b.state) ||
+      b.seconds - a.seconds,
+  )[0];
+}

@@ -1,0 +1,158 @@
+// The addresses and services of a stack check against its failures. It grows with each trial that ends.
+
+import { addressesOf } from '../../project/routes/addresses.ts';
+import { type Finding, occurrences } from '../finding.ts';
+import type { StackResult, TrialGroup } from '../result.ts';
+import type { TrialSetting } from '../trials/run-trials.ts';
+import type { TrialResult } from '../trials/strategy.ts';
+import { type GridCell, gridCellOf, worstCell } from './grid-cell.ts';
+import { type JudgedTrial, judgeTrial } from './judged-trial.ts';
+import { aboutRequests } from './properties.ts';
+import type { Replay } from './replay.ts';
+
+export interface Grid {
+  /** The loss of each machine, and a new image: the table of addresses in the report, with the machines apart. */
+  readonly byMachine: GridTable;
+  /** The table of services in the report. */
+  readonly byGroup: GridTable;
+}
+
+export interface GridTable {
+  readonly columns: readonly Column[];
+  readonly rows: readonly GridRow[];
+}
+
+export interface Column {
+  readonly group: TrialGroup;
+  /** Default: the worst of all. */
+  readonly machine?: string;
+}
+
+export interface GridRow {
+  readonly kind: 'address' | 'service';
+  /** Empty for the swarm itself. */
+  readonly name: string;
+  /** One for each column. Undefined while its trials have not run. */
+  readonly cells: readonly (GridCell | undefined)[];
+}
+
+/** The groups whose trials depend on the results of others, so that they are complete only at the end. */
+const growingGroups: readonly TrialGroup[] = ['engine restart', 'rebooted'];
+
+export class GridBuilder {
+  /** The result of the trial without a fault. A second setting is the swarm in which findings are repaired. */
+  readonly #deployments = new Map<TrialSetting, TrialResult>();
+  readonly #trials: JudgedTrial[] = [];
+  readonly #repaired: JudgedTrial[] = [];
+
+  get #setting(): TrialSetting | undefined {
+    const [first] = this.#deployments.keys();
+    return first;
+  }
+
+  /** For `onResult`. */
+  add(result: TrialResult, setting: TrialSetting): void {
+    const deployment = this.#deployments.get(setting) ?? result;
+    this.#deployments.set(setting, deployment);
+    (setting === this.#setting ? this.#trials : this.#repaired).push(judgeTrial(result, deployment, setting));
+  }
+
+  /** The share of the planned trials that have ended, from 0 to 1. */
+  get progress(): number {
+    return Math.min(1, this.#trials.length / (this.#setting?.planned.length ?? 1));
+  }
+
+  /** @param result once the check has ended */
+  grid(result?: StackResult): Grid {
+    const { settled, planned = [] } = this.#setting ?? {};
+    const { services = [], session } = settled ?? {};
+    const groups = [...new Set((result?.cells ?? planned).map(({ group }) => group))];
+    const machines = groups.includes('machine lost') ? (session?.swarm.machines ?? []) : [];
+    const table = (columns: readonly Column[], rows: readonly Omit<GridRow, 'cells'>[]): GridTable => ({
+      columns,
+      rows: rows
+        .map((row) => ({ ...row, cells: columns.map((column) => this.#cell(row, column, result)) }))
+        .filter(({ name, cells }) => name !== '' || cells.some((cell) => cell?.severity !== undefined)),
+    });
+    const serviceRows = [...services.map(({ name }) => name), ''].map(
+      (name) => ({ kind: 'service', name }) as const,
+    );
+    const addressRows = addressesOf(services).map(
+      ({ address }) => ({ kind: 'address', name: address }) as const,
+    );
+    return {
+      byMachine: table(
+        [
+          ...machines.map(({ name }): Column => ({ group: 'machine lost', machine: name })),
+          { group: 'new image' },
+        ],
+        [...addressRows, ...serviceRows],
+      ),
+      byGroup: table(
+        groups.map((group) => ({ group })),
+        serviceRows,
+      ),
+    };
+  }
+
+  replayOf({ service, try: name }: Finding): Replay | undefined {
+    const trials = [...this.#trials, ...this.#repaired].filter(({ trial }) => trial.name === name);
+    return worstCell(trials.flatMap(({ services }) => services.get(service) ?? []))?.replay;
+  }
+
+  #cell({ kind, name }: Omit<GridRow, 'cells'>, column: Column, result?: StackResult): GridCell | undefined {
+    const cell =
+      kind === 'address' ? this.#addressCell(name, column, result) : this.#serviceCell(name, column, result);
+    if (result === undefined) return cell;
+    if (cell === undefined) return { state: 'not tested', seconds: 0, service: name, findings: [] };
+    const index = result.weaknesses.findIndex((finding) =>
+      occurrences([finding]).some(
+        (each) => each.service === cell.service && cell.findings.includes(each.name),
+      ),
+    );
+    return index < 0 ? cell : { ...cell, number: index + 1 };
+  }
+
+  #addressCell(address: string, column: Column, result?: StackResult): GridCell | undefined {
+    const cells = within(column, this.#trials).flatMap(({ addresses }) => addresses.get(address) ?? []);
+    const cell = this.#trials[0]?.addresses.get(address) ?? this.#worstSoFar(cells, column, result);
+    if (cell?.state !== 'down for a time') return cell;
+    const seconds = Math.max(...cells.map((each) => each.seconds));
+    // An update is measured at the address in one trial, and judged for its service in another.
+    const own = this.#serviceCell(cell.service, column, result);
+    const isBlamed =
+      cell.severity === undefined && own?.findings.some((name) => aboutRequests.includes(name));
+    return { ...cell, ...(isBlamed && own), state: cell.state, seconds };
+  }
+
+  #serviceCell(service: string, column: Column, result?: StackResult): GridCell | undefined {
+    const cellsIn = (trials: readonly JudgedTrial[]) =>
+      within(column, trials).flatMap(({ services }) => services.get(service) ?? []);
+    const [own, repaired] = [cellsIn(this.#trials), cellsIn(this.#repaired)];
+    const reported = result?.cells.find((cell) => cell.service === service && cell.group === column.group);
+    // A repaired swarm has other machines, or other tasks on them, so it says nothing about the loss of this one.
+    if (reported === undefined || column.machine !== undefined) return this.#worstSoFar(own, column, result);
+    const cell = gridCellOf(reported);
+    const alike = [...own, ...repaired].filter(({ state }) => state === cell.state);
+    const { replay } = worstCell(alike) ?? worstCell([...own, ...repaired]) ?? {};
+    return { ...cell, ...(replay && { replay }) };
+  }
+
+  /** A finding is shown at once. That a service has held is known only after all trials of the column. */
+  #worstSoFar(cells: readonly GridCell[], column: Column, result?: StackResult): GridCell | undefined {
+    const worst = worstCell(cells);
+    const planned = within(column, this.#setting?.planned.map((trial) => ({ trial })) ?? []);
+    const isComplete =
+      !growingGroups.includes(column.group) && within(column, this.#trials).length >= planned.length;
+    return result !== undefined || isComplete || worst?.severity !== undefined ? worst : undefined;
+  }
+}
+
+function within<T extends Pick<JudgedTrial, 'trial'>>(
+  { group, machine }: Column,
+  all: readonly T[],
+): readonly T[] {
+  return all.filter(
+    ({ trial }) => trial.group === group && (machine === undefined || trial.touched.includes(machine)),
+  );
+}
