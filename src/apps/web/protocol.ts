@@ -19,6 +19,7 @@ import type { Fault } from '../../simulation/sim/fault.ts';
 import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
 import type { PlayerState } from '../../tools/lessons/player.ts';
 import type { UnmetText } from '../../tools/lessons/unmet-text.ts';
+import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 
 /** Messages from the page. All times are virtual, in microseconds. */
 export type ToWorker =
@@ -48,6 +49,8 @@ export type ToWorker =
   | { readonly kind: 'slow-elections'; readonly on: boolean }
   /** Cancels the what-if branch that is being computed. */
   | { readonly kind: 'cancel-what-if' }
+  /** Shows the start of a trial of the stack check, on a branch that replaces that of an earlier trial. */
+  | { readonly kind: 'show-trial'; readonly name: string; readonly replay: Replay }
   | LessonMessage
   /** Answered by `answer` with the same `id`. */
   | { readonly kind: 'ask'; readonly id: number; readonly question: Question };
@@ -193,19 +196,6 @@ export interface UserFile {
 
 /** Characters. Larger files are not offered for editing. */
 export const maxFileLength = 256_000;
-
-/** The name of the worker that checks one stack file. It receives a `CheckRequest` and sends `CheckProgress`. */
-export const checkerName = 'checker';
-
-export interface CheckRequest extends UserFile {
-  readonly stack: string;
-}
-
-export type CheckProgress =
-  | { readonly kind: 'trial'; readonly trial: string }
-  /** `fixed` is the file with all suggested fixes applied. */
-  | { readonly kind: 'report'; readonly report: string; readonly fixed: string }
-  | { readonly kind: 'failed'; readonly reason: string };
 
 /** An escape sequence that terminals do not display. */
 export const clickMark = '\u001b]7700;click\u0007';

@@ -4,6 +4,7 @@
 import { formatTime } from '../../../lab/base/time.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
+import { type Replay, replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import {
   clickMark,
   type Frame,
@@ -34,6 +35,9 @@ export { Explainer, whyThere } from './why.ts';
 const minFrameGap = 12;
 /** Below this speed, a read-only command is answered without waiting for virtual time. */
 const querySpeed = 0.1;
+
+/** For how long the swarm is shown before a trial starts, in microseconds. */
+const trialLeadIn = 5_000_000;
 
 /** An estimate of how many machines and tasks fit into the memory of a tab. Browsers do not report the limit. */
 const defaultMaxObjects = 60_000;
@@ -138,6 +142,9 @@ export class Playground {
         this.#sent.forget();
         break;
       }
+      case 'show-trial':
+        await this.#showTrial(message.name, message.replay);
+        break;
       case 'cancel-what-if':
         this.#questions.cancelWhatIf();
         break;
@@ -279,6 +286,21 @@ export class Playground {
     this.#pace.speed = 0;
     this.#show(index);
     lesson.sendView();
+  }
+
+  async #showTrial(name: string, replay: Replay): Promise<void> {
+    const { notice, branches: [opened] = [] } = await openWorld({ kind: 'plan', plan: replayPlan(replay) });
+    if (notice !== undefined) this.#post({ kind: 'notice', notice });
+    if (opened === undefined) return;
+    const found = this.#branches.all.findIndex(({ isTrial }) => isTrial);
+    const index = found < 0 ? this.#branches.all.length : found;
+    this.#questions.cancelWhatIf();
+    this.#branches.all[index] = { name, run: opened.run, isTrial: true };
+    this.#beside = undefined;
+    this.#show(index);
+    this.#seek(replay.from - trialLeadIn);
+    // Opening the plan has taken wall-clock time, which must not count as watched.
+    this.#last = this.#clock();
   }
 
   #closeLesson(): void {

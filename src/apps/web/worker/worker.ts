@@ -1,12 +1,7 @@
 // The worker's entry point. It handles the page's messages and advances virtual time by the wall clock.
 
-import {
-  type CheckProgress,
-  type CheckRequest,
-  checkerName,
-  type ToPage,
-  type ToWorker,
-} from '../protocol.ts';
+import { type CheckProgress, type CheckRequest, checkerName } from '../check-protocol.ts';
+import type { ToPage, ToWorker } from '../protocol.ts';
 import { bugText } from './bug-text.ts';
 import type { Playground } from './playground.ts';
 import type { ExplainRequest, Finding, Thread } from './why.ts';

@@ -21,6 +21,8 @@ export interface PageBranch {
   line?: string;
   /** Whether lessons are played on it. The next lesson replaces it. */
   readonly isLesson?: boolean;
+  /** Whether it replays a trial of the stack check. The next trial replaces it. */
+  readonly isTrial?: boolean;
   /** The journal length up to which the branch has changed nothing. Absent once it has its final name. */
   unchangedUntil?: number | undefined;
 }

@@ -123,8 +123,9 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
       buffer: Buffer.from('services:\r\n  web: {}\r\n'),
     });
     expect(await content(page).inputValue()).toBe('services:\n  web: {}\n');
-    await button(page, t.check).click();
-    await page.getByRole('region', { name: t.check }).getByText('no image specified').waitFor();
+    await button(page, t.check.title).click();
+    await page.getByRole('dialog', { name: t.check.title }).getByText('no image specified').waitFor();
+    await button(page, t.check.toEditor).click();
     await audit(page, 'editor');
     await content(page).fill(shop);
     await button(page, t.deploy).click();

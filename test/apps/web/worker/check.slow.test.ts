@@ -1,17 +1,155 @@
-// The check that the page's editor runs.
+// The stack check of the page: it answers as the command does, and each cell plays what it says.
 
+import { readdirSync, readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
-import type { CheckProgress } from '../../../../src/apps/web/protocol.ts';
+import { stackCommand } from '../../../../src/apps/cli/check/stack.ts';
+import type { CheckProgress } from '../../../../src/apps/web/check-protocol.ts';
 import { check } from '../../../../src/apps/web/worker/check.ts';
+import { checkSubject } from '../../../../src/tools/run/check-test.ts';
+import { planWorkload } from '../../../../src/tools/run/plan-workload.ts';
+import type { ResultWithFixes } from '../../../../src/tools/stack-check/fixes/fixed-result.ts';
+import type { GridTable } from '../../../../src/tools/stack-check/grid/grid.ts';
+import { type GridCell, gridCellOf } from '../../../../src/tools/stack-check/grid/grid-cell.ts';
+import { replayPlan } from '../../../../src/tools/stack-check/grid/replay.ts';
+import { isFullRun } from '../../../full-run.ts';
+import { folderWith } from '../../../tools/project/folders.ts';
+import { postgres } from '../../../tools/stack-check/checks.ts';
+import { captured } from '../../cli/captured.ts';
 
-test('reports progress, then the findings and the fixed file', async () => {
-  const text =
-    'services:\n  db:\n    image: postgres:16\n    volumes: [data:/var/lib/postgresql/data]\nvolumes:\n  data:\n';
+type Files = Readonly<Record<string, string>>;
+
+async function inPage(files: Files) {
   const received: CheckProgress[] = [];
-  await check({ name: 'shop.yml', stack: 'shop', text }, (progress) => received.push(progress));
-  expect(received[0]?.kind).toBe('trial');
-  const last = received.at(-1);
-  assert(last?.kind === 'report');
-  expect(last.report).toMatch(/^1 {2}error: .*\(data-left-behind\)\n +where +shop\.yml:4$/m);
-  expect(last.fixed).toContain('node.labels.shop_db');
+  const request = {
+    folder: 'site',
+    path: '.',
+    files: Object.entries(files).map(([name, text]) => ({ name, text })),
+  };
+  await check(request, (progress) => received.push(structuredClone(progress)));
+  const [findings, done] = received.slice(-2);
+  assert(findings?.kind === 'findings' && done?.kind === 'done', JSON.stringify(done));
+  const partial = received.flatMap((each) => (each.kind === 'trials' ? each.grid : []));
+  return { partial, grid: findings.grid, report: done.report };
+}
+
+function cellsOf({ rows, columns }: GridTable, name: string, group: string): readonly GridCell[] {
+  const { cells = [] } = rows.find((row) => row.name === name) ?? {};
+  return cells.flatMap((cell, i) => (columns[i]?.group === group && cell) || []);
+}
+
+/** The first property that the replay of a cell violates. */
+async function violatedBy({ replay }: Pick<GridCell, 'replay'>): Promise<string | undefined> {
+  assert(replay !== undefined);
+  const plan = replayPlan(replay);
+  const { broken } = await checkSubject(
+    { workload: planWorkload(plan), skipsRepair: true },
+    { seed: plan.seed },
+  );
+  return broken && `${broken.verdict}: ${broken.promise}`;
+}
+
+async function expectSameAnswer(
+  files: Files,
+  { grid, report }: Awaited<ReturnType<typeof inPage>>,
+): Promise<void> {
+  const root = folderWith(files);
+  const { out } = await captured(() => stackCommand([root], { json: true }));
+  const command: ResultWithFixes & { verdict: string } = JSON.parse(out);
+  expect(report.verdict).toBe(command.verdict);
+  expect(report.findings.map(({ breaks, severity, fix }) => [breaks, severity, fix !== undefined])).toEqual(
+    command.weaknesses.map(({ breaks, severity, mend }) => [breaks, severity, mend !== undefined]),
+  );
+  for (const { text } of report.fix?.files.filter(({ name }) => name !== 'swarmlab.yml') ?? [])
+    expect([command.mended, ...(command.fixedOverrides ?? [])]).toContain(text);
+  const shown = report.sections.flatMap(({ lines }) => lines).join('\n');
+  for (const { text } of command.caveats) expect(shown).toContain(text.replaceAll(`${root}/`, ''));
+  for (const cell of command.cells.filter(({ service }) => service !== '')) {
+    expect(cellsOf(grid.byGroup, cell.service, cell.group)).toMatchObject([gridCellOf(cell)]);
+    const apart = cellsOf(grid.byMachine, cell.service, cell.group);
+    if (cell.group !== 'machine lost' || apart.some(({ state }) => state === 'not tested')) continue;
+    expect(new Set(apart.flatMap(({ findings }) => findings))).toEqual(new Set(cell.findings));
+    expect(Math.max(...apart.map(({ seconds }) => seconds))).toBe(gridCellOf(cell).seconds);
+    if (cell.harm !== undefined && cell.harm !== 'down for a time')
+      expect(apart.map(({ state }) => state)).toContain(cell.harm);
+  }
+  for (const { address, faults, deploy, dataLost = [] } of command.addresses) {
+    const [release] = cellsOf(grid.byMachine, address, 'new image');
+    if (deploy?.state === 'up' && release?.state !== 'data is lost')
+      expect(release?.seconds).toBe(deploy.failsFor);
+    const cells = cellsOf(grid.byMachine, address, 'machine lost');
+    const down = grid.byMachine.columns.filter((_, i) => /^stays|^waits/.test(cells[i]?.state ?? ''));
+    if (faults.state === 'up') expect(Math.max(...cells.map(({ seconds }) => seconds))).toBe(faults.failsFor);
+    if (faults.state === 'down')
+      expect(down.map(({ machine }) => machine).sort()).toEqual(
+        faults.at.flatMap((each) => each.with).sort(),
+      );
+    if (faults.state === 'broken') expect(down.length).toBe(cells.length);
+    if (cells.some(({ state }) => state === 'data is lost')) expect(dataLost).not.toEqual([]);
+  }
+}
+
+const onWorkers = 'deploy: { placement: { constraints: [node.role == worker] } }';
+const shop: Files = {
+  'swarmlab.yml': 'managers: 1\nworkers: 2\n',
+  'data/stack.yml': `services:\n  db: { ${postgres}, volumes: [rows:/var/lib/postgresql/data], ${onWorkers} }\nvolumes: { rows: {} }\n`,
+  'app/stack.yml': `services:\n  web: { image: nginx, ports: ['80:80'], environment: [DB_HOST=db], networks: [data_default], ${onWorkers} }\nnetworks: { data_default: { external: true } }\n`,
+};
+
+test('a project loses its data with one machine, and waits for that machine once it is fixed', async () => {
+  const before = await inPage(shop);
+  await expectSameAnswer(shop, before);
+  const lost = (table: GridTable, name: string) => cellsOf(table, name, 'machine lost');
+  const filled = before.partial.map(({ byMachine }) => lost(byMachine, 'data_db').length);
+  expect([...new Set(filled)]).toEqual([0, 1, 2, 3]);
+  const [loss, ...others] = lost(before.grid.byMachine, 'app_web:80').filter(({ severity }) => severity);
+  assert(loss !== undefined);
+  expect([loss, others]).toMatchObject([{ state: 'data is lost', service: 'data_db', number: 1 }, []]);
+  expect(await violatedBy(loss)).toBe('violated: data_db keeps its data');
+
+  const { files = [], commands } = before.report.findings[0]?.fix ?? {};
+  expect(files.map(({ name }) => name)).toEqual(['data/stack.yml']);
+  expect(commands?.join()).toContain('docker node update --label-add');
+  const after = await inPage({ ...shop, ...Object.fromEntries(files.map(({ name, text }) => [name, text])) });
+  const wait = lost(after.grid.byMachine, 'app_web:80').find(({ service }) => service === 'data_db');
+  assert(wait !== undefined);
+  expect([after.report.verdict, wait.state, wait.severity]).toEqual([
+    'held',
+    'waits for its machine',
+    undefined,
+  ]);
+  expect(await violatedBy(wait)).toBe('violated: app_web:80 responds within 2m');
 });
+
+test('the fix for a lost quorum changes swarmlab.yml, and a violated property is stated with full names', async () => {
+  const { grid, report } = await inPage({
+    'swarmlab.yml': 'managers: 2 # for now\nworkers: 2\nproperties: [web.running >= 1]\n',
+    'stack.yml': `services: { web: { image: nginx, ${onWorkers} } }\n`,
+  });
+  expect(report.findings.find(({ name }) => name === 'no-majority')?.fix?.files).toEqual([
+    { name: 'swarmlab.yml', text: 'managers: 3 # for now\nworkers: 1\nproperties: [web.running >= 1]\n' },
+  ]);
+  expect(cellsOf(grid.byMachine, 'web', 'machine lost').slice(0, 2)).toMatchObject(
+    Array(2).fill({ state: 'not tested', reason: 'the managers lost their quorum' }),
+  );
+  const violated = cellsOf(grid.byMachine, '', 'machine lost').filter(({ severity }) => severity);
+  expect(violated.map(({ replay }) => replay?.properties)).toEqual([
+    ['has quorum within 1m'],
+    ['has quorum within 1m'],
+    ['site_web.running >= 1'],
+  ]);
+});
+
+const weak = new URL('../../../tools/stack-check/weak/', import.meta.url);
+/** No property expresses these. */
+const withoutProperty = ['two-writers', 'members-apart'];
+
+test.runIf(isFullRun).each(readdirSync(weak))(
+  '%s has the answer of the command, and its findings play',
+  async (name) => {
+    const files = { 'stack.yml': readFileSync(new URL(name, weak), 'utf8') };
+    const page = await inPage(files);
+    await expectSameAnswer(files, page);
+    for (const finding of page.report.findings.filter(({ name }) => !withoutProperty.includes(name)))
+      expect(await violatedBy(finding), finding.name).toMatch(/^violated/);
+  },
+);

@@ -1,18 +1,20 @@
-// Loads the editor when a file is first opened.
+// Loads the editor when a file is first opened. The stack check starts there, and comes with it.
 
 import { signal, useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
+import { checkDialog } from '../state/check.ts';
 import { draft } from '../state/editor.ts';
 
-const loaded = signal<typeof import('./editor.tsx') | undefined>(undefined);
+const loaded = signal<typeof import('./dialogs.ts') | undefined>(undefined);
 
 export function EditorLayer(): JSX.Element | null {
   useSignalEffect(() => {
     if (draft.value === undefined || loaded.value !== undefined) return;
-    void import('./editor.tsx').then((module) => {
+    void import('./dialogs.ts').then((module) => {
       loaded.value = module;
     });
   });
-  if (draft.value === undefined || loaded.value === undefined) return null;
-  return <loaded.value.Editor file={draft.value} />;
+  if (loaded.value === undefined) return null;
+  if (draft.value !== undefined) return <loaded.value.Editor file={draft.value} />;
+  return checkDialog.value === 'open' ? <loaded.value.CheckDialog /> : null;
 }

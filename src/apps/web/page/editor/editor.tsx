@@ -1,15 +1,16 @@
 // The editor for stack files and scripts. It is loaded on demand.
 
 import '../styles/editor.css';
-import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { UserFile } from '../../protocol.ts';
+import { chooseFolder } from '../check/folder.ts';
+import { startCheck } from '../check/run.ts';
 import { Modal } from '../panels/dialogs.tsx';
 import { commandFor, draft, edit, isSaved, kindOf, run, unusedName, write } from '../state/editor.ts';
 import { chooseFile } from '../state/files.ts';
 import { files } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { CheckReport } from './check-report.tsx';
+import { Code } from './code.tsx';
 
 /** A new file that is still empty does not count as changed. */
 function isChanged(file: UserFile): boolean {
@@ -33,13 +34,16 @@ function saveAndClose(): void {
 
 export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
   const t = texts.value;
-  const checked = useSignal<UserFile | undefined>(undefined);
   const kind = kindOf(file);
   const command = commandFor(file);
   const isNamed = file.name !== '';
+  const all = [...files.value.filter(({ name }) => name !== file.name), file];
+  const check = (path: string) => {
+    saveAndClose();
+    startCheck({ folder: 'stack', files: all, path });
+  };
   const switchTo = (name: string) => {
     save();
-    checked.value = undefined;
     edit(name);
   };
   return (
@@ -82,11 +86,18 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
         >
           {t.openFile}
         </button>
+        <button type="button" class="quiet" onClick={() => chooseFolder(saveAndClose)}>
+          {t.check.openFolder}
+        </button>
       </div>
-      <div class="panes">
-        <Code file={file} />
-        {checked.value?.name === file.name && <CheckReport file={checked.value} />}
-      </div>
+      <Code
+        file={file}
+        label={t.fileContent}
+        autofocus
+        onInput={(changed) => {
+          draft.value = changed;
+        }}
+      />
       <footer class="row">
         {command !== undefined && (
           <button
@@ -102,14 +113,13 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
           </button>
         )}
         {kind === 'stack' && (
-          <button
-            type="button"
-            class="button second"
-            onClick={() => {
-              checked.value = { ...file };
-            }}
-          >
-            {t.check}
+          <button type="button" class="button second" disabled={!isNamed} onClick={() => check(file.name)}>
+            {t.check.title}
+          </button>
+        )}
+        {kind === 'stack' && all.filter((each) => kindOf(each) === 'stack').length > 1 && (
+          <button type="button" class="button second" disabled={!isNamed} onClick={() => check('.')}>
+            {t.check.allFiles}
           </button>
         )}
         {command !== undefined && <code class="command">$ {command}</code>}
@@ -120,39 +130,5 @@ export function Editor({ file }: { readonly file: UserFile }): JSX.Element {
         )}
       </footer>
     </Modal>
-  );
-}
-
-/** A text area with line numbers. Enter keeps the indentation. */
-function Code({ file }: { readonly file: UserFile }): JSX.Element {
-  const t = texts.value;
-  const lines = file.text.split('\n');
-  return (
-    <div class="code">
-      <pre aria-hidden="true">{lines.map((_, i) => i + 1).join('\n')}</pre>
-      <textarea
-        autofocus
-        aria-label={t.fileContent}
-        placeholder={t.filePlaceholder}
-        value={file.text}
-        wrap="off"
-        spellcheck={false}
-        autocapitalize="off"
-        onScroll={({ currentTarget: { previousElementSibling, scrollTop } }) =>
-          previousElementSibling?.scrollTo(0, scrollTop)
-        }
-        onInput={({ currentTarget }) => {
-          draft.value = { ...file, text: currentTarget.value };
-        }}
-        onKeyDown={(event) => {
-          if (event.key !== 'Enter' || event.isComposing) return;
-          const { value, selectionStart } = event.currentTarget;
-          const line = value.slice(0, selectionStart).split('\n').at(-1) ?? '';
-          // Unlike setting the value, `insertText` keeps the browser's undo history.
-          if (document.execCommand('insertText', false, `\n${/^ */.exec(line)?.[0] ?? ''}`))
-            event.preventDefault();
-        }}
-      />
-    </div>
   );
 }

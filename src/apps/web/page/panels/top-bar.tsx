@@ -1,6 +1,7 @@
 // The top bar: the branch menu and page-wide actions.
 
 import type { JSX } from 'preact';
+import { BackToCheck } from '../check/back.tsx';
 import { compareWith, other } from '../state/comparison.ts';
 import { edit } from '../state/editor.ts';
 import { chooseFile, save, savePicture, share } from '../state/files.ts';
@@ -32,6 +33,7 @@ export function Top(): JSX.Element {
         swarmlab
       </a>
       <Branches />
+      <BackToCheck />
       <nav aria-label={t.page}>{phone.value ? <PhoneButtons /> : <Buttons />}</nav>
     </header>
   );

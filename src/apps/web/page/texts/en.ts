@@ -2,6 +2,7 @@
 
 import { glossary } from '../../../../lab/explain/catalogue/en/glossary.ts';
 import { actionsTexts } from './en/actions.ts';
+import { checkTexts } from './en/check.ts';
 import { compareTexts } from './en/compare.ts';
 import { diagramTexts } from './en/diagram.ts';
 import { editorTexts } from './en/editor.ts';
@@ -19,6 +20,7 @@ export const en = {
   ...pageTexts,
   glossary,
   ...editorTexts,
+  check: checkTexts,
   ...headlineTexts,
   ...diagramTexts,
   ...raftTexts,

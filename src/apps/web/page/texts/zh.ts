@@ -3,6 +3,7 @@
 import { glossary } from '../../../../lab/explain/catalogue/zh/glossary.ts';
 import type { Texts } from './texts.ts';
 import { actionsTexts } from './zh/actions.ts';
+import { checkTexts } from './zh/check.ts';
 import { compareTexts } from './zh/compare.ts';
 import { diagramTexts } from './zh/diagram.ts';
 import { editorTexts } from './zh/editor.ts';
@@ -20,6 +21,7 @@ export const zh: Texts = {
   ...pageTexts,
   glossary,
   ...editorTexts,
+  check: checkTexts,
   ...headlineTexts,
   ...diagramTexts,
   ...raftTexts,

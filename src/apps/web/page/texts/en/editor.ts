@@ -10,11 +10,4 @@ export const editorTexts = {
   discard: 'Discard changes',
   deploy: 'Deploy',
   runScript: 'Run',
-  check: 'Check against failures',
-  checking: 'Testing the file in a separate swarm …',
-  checkDone: 'Report',
-  checkOutdated: 'Report for an earlier version of the file',
-  checkFailed: 'The file was not checked.',
-  checkNotLoaded: 'The check could not be loaded. Check your connection and try again.',
-  applyFixes: 'Apply fixes to the file',
 };

@@ -1,0 +1,121 @@
+// A table of the stack check. Each cell that has a trial is a button that plays it.
+
+import type { JSX } from 'preact';
+import type { Column, GridRow, GridTable } from '../../../../tools/stack-check/grid/grid.ts';
+import type { GridCell } from '../../../../tools/stack-check/grid/grid-cell.ts';
+import { texts } from '../texts/texts.ts';
+import { play } from './run.ts';
+
+type Tone = 'error' | 'warning' | 'down' | 'held' | 'untested' | 'none';
+
+/** Colour is never the only sign. */
+const signs: Readonly<Record<Tone, string>> = {
+  error: '✕',
+  warning: '✕',
+  down: '!',
+  held: '✓',
+  untested: '?',
+  none: '',
+};
+
+function toneOf({ state, severity }: GridCell): Tone {
+  if (severity !== undefined) return severity === 'accepted' ? 'down' : severity;
+  if (state === 'not tested') return 'untested';
+  if (state === 'not applicable') return 'none';
+  return state === 'up' || state === 'down for a time' ? 'held' : 'down';
+}
+
+interface TableProps {
+  readonly title: string;
+  readonly table: GridTable;
+  /** Whether the missing cells will still come. */
+  readonly isRunning: boolean;
+}
+
+export function Table({ title, table: { columns, rows }, isRunning }: TableProps): JSX.Element {
+  const t = texts.value.check;
+  const machines = columns.filter(({ machine }) => machine !== undefined).length;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
+    <section class="failures" aria-label={title} tabIndex={0}>
+      <h3>{title}</h3>
+      <table>
+        <thead>
+          <tr>
+            <td />
+            {columns.map(({ group, machine }) => (
+              <th key={machine ?? group} scope="col">
+                {machine === undefined ? t.groups[group] : t.lost(machine)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, i) => (
+            <tr
+              key={`${row.kind} ${row.name}`}
+              class={i > 0 && rows[i - 1]?.kind !== row.kind ? 'first' : ''}
+            >
+              <th scope="row">{row.kind === 'address' ? <code>{row.name}</code> : row.name || t.swarm}</th>
+              {columns.map((column, j) => (
+                <td key={column.machine ?? column.group} class={j > 0 && j === machines ? 'first' : ''}>
+                  <Cell row={row} column={column} cell={row.cells[j]} isRunning={isRunning} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+interface CellProps extends Pick<TableProps, 'isRunning'> {
+  readonly row: GridRow;
+  readonly column: Column;
+  readonly cell: GridCell | undefined;
+}
+
+function Cell({ row, column: { group, machine }, cell: known, isRunning }: CellProps): JSX.Element {
+  const t = texts.value.check;
+  if (known === undefined && isRunning)
+    return (
+      <span class="outcome is-open">
+        <span class="unseen">{t.pending}</span>
+      </span>
+    );
+  const cell: GridCell = known ?? { state: 'not tested', seconds: 0, service: row.name, findings: [] };
+  const { state, seconds, severity, number, service, replay, reason } = cell;
+  const tone = toneOf(cell);
+  const details = [
+    row.kind === 'address' && tone !== 'held' && tone !== 'untested' && service,
+    severity !== undefined && [t.severities[severity], number].join(' ').trim(),
+  ].filter((detail) => detail !== false);
+  const look = `outcome is-${tone}${state === 'data is lost' && tone !== 'down' ? ' is-lost' : ''}`;
+  const content = (
+    <>
+      <span>
+        <span aria-hidden="true">{signs[tone]} </span>
+        {state === 'down for a time' ? t.downFor(seconds) : t.states[state]}
+      </span>{' '}
+      {details.length > 0 && <small>{details.join(' · ')}</small>}
+    </>
+  );
+  if (replay === undefined || tone === 'untested' || tone === 'none')
+    return (
+      <span class={look} title={reason}>
+        {content}
+      </span>
+    );
+  const failure = machine === undefined ? t.groups[group] : t.lost(machine);
+  return (
+    <button
+      type="button"
+      class={look}
+      title={t.playCell(row.name || t.swarm, failure)}
+      onClick={() => play(replay, failure)}
+    >
+      {content}
+    </button>
+  );
+}

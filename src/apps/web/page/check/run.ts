@@ -1,0 +1,111 @@
+// The stack check of the page: its files, its worker, and what that has found so far.
+
+import { signal } from '@preact/signals';
+import type { Grid } from '../../../../tools/stack-check/grid/grid.ts';
+import type { Replay } from '../../../../tools/stack-check/grid/replay.ts';
+import {
+  type CheckProgress,
+  type CheckReport,
+  type CheckRequest,
+  checkerName,
+  type FileFix,
+} from '../../check-protocol.ts';
+import type { UserFile } from '../../protocol.ts';
+import { checkDialog } from '../state/check.ts';
+import { forget } from '../state/explanation.ts';
+import { part, prefersReducedMotion, tab } from '../state/preferences.ts';
+import { tell } from '../state/worker-link.ts';
+import { texts } from '../texts/texts.ts';
+import { choosePace } from '../timeline/controls.tsx';
+
+export interface Check {
+  readonly request: CheckRequest;
+  /** The fixes that have led to its files, each with the request before it. */
+  readonly applied: readonly { readonly fix: FileFix; readonly before: CheckRequest }[];
+  /** The files that the user has changed since. */
+  readonly edited: readonly UserFile[];
+  readonly phase: 'trials' | 'findings' | 'done' | 'failed' | 'cancelled';
+  readonly lines?: readonly string[];
+  readonly part?: number;
+  readonly grid?: Grid;
+  readonly report?: CheckReport;
+  readonly reason?: string;
+}
+
+/** The speed of a replay. Most failures take between 20 s and 2 minutes. */
+const replayPace = 10;
+
+export const check = signal<Check | undefined>(undefined);
+let worker: Worker | undefined;
+
+export function startCheck(request: CheckRequest, applied: Check['applied'] = []): void {
+  worker?.terminate();
+  check.value = { request, applied, edited: [], phase: 'trials' };
+  checkDialog.value = 'open';
+  const own = new Worker(new URL('../../worker/worker.ts', import.meta.url), {
+    type: 'module',
+    name: checkerName,
+  });
+  worker = own;
+  const take = ({ kind, ...news }: CheckProgress): void => {
+    if (worker !== own) return;
+    update({ ...news, ...(kind !== 'choice' && { phase: kind }) });
+    if (kind === 'done' || kind === 'failed') stop();
+  };
+  own.addEventListener('message', ({ data }: MessageEvent<CheckProgress>) => take(data));
+  own.addEventListener('error', () => take({ kind: 'failed', reason: texts.value.check.notLoaded }));
+  own.postMessage(request);
+}
+
+function update(news: Partial<Check>): void {
+  if (check.value !== undefined) check.value = { ...check.value, ...news };
+}
+
+function stop(): void {
+  worker?.terminate();
+  worker = undefined;
+}
+
+export function isRunning({ phase }: Check): boolean {
+  return phase === 'trials' || phase === 'findings';
+}
+
+export function cancelCheck(): void {
+  stop();
+  update({ phase: 'cancelled' });
+}
+
+export function withFiles(files: readonly UserFile[], changed: readonly UserFile[]): readonly UserFile[] {
+  return [...new Map([...files, ...changed].map((file) => [file.name, file])).values()];
+}
+
+export function editFile({ edited }: Check, file: UserFile): void {
+  update({ edited: withFiles(edited, [file]) });
+}
+
+/** An edit cannot be undone together with a fix, so it ends the list of those. */
+export function checkAgain({ request, applied, edited }: Check): void {
+  startCheck({ ...request, files: withFiles(request.files, edited) }, edited.length === 0 ? applied : []);
+}
+
+export function applyFix({ request, applied }: Check, fix: FileFix): void {
+  startCheck({ ...request, files: withFiles(request.files, fix.files) }, [
+    ...applied,
+    { fix, before: request },
+  ]);
+}
+
+export function undoFix({ request, applied }: Check): void {
+  startCheck(applied.at(-1)?.before ?? request, applied.slice(0, -1));
+}
+
+/** @param name that of the branch on which it is played */
+export function play(replay: Replay, name: string): void {
+  checkDialog.value = 'closed';
+  forget();
+  tab.value = 'story';
+  part.value = 'picture';
+  tell({ kind: 'show-trial', name, replay });
+  if (prefersReducedMotion.value) tell({ kind: 'speed', speed: 0 });
+  else choosePace(replayPace);
+}

@@ -1,0 +1,87 @@
+// The report of a stack check for the page, in the words of the command, with each fix as changed files.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { sourcesOf } from '../../../tools/project/load/stack-file.ts';
+import { type Project, stackFilesOf } from '../../../tools/project/project.ts';
+import { withEntries } from '../../../tools/stack-check/acceptance.ts';
+import type { Finding } from '../../../tools/stack-check/finding.ts';
+import { fixedFiles, promoted } from '../../../tools/stack-check/fixes/apply.ts';
+import type { Fix, ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
+import type { GridBuilder } from '../../../tools/stack-check/grid/grid.ts';
+import { headline, sections } from '../../../tools/stack-check/report/content.ts';
+import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
+import { causeRows, findingRows } from '../../../tools/stack-check/report/finding-rows.ts';
+import { type StackResult, verdictOf } from '../../../tools/stack-check/result.ts';
+import type { CheckReport, FileFix, ReportedFinding } from '../check-protocol.ts';
+
+/** Before the search for fixes. */
+export function reportOf(result: StackResult, builder: GridBuilder): CheckReport {
+  return {
+    verdict: verdictOf(result),
+    headline: headline(result),
+    findings: result.weaknesses.map((finding) => ({
+      ...reported(finding, builder),
+      rows: causeRows(finding),
+    })),
+    sections: sections(result),
+  };
+}
+
+export function reportWithFixes(
+  result: ResultWithFixes,
+  builder: GridBuilder,
+  project: Project,
+): CheckReport {
+  const offered = (fixes: readonly Fix[]): { readonly fix?: FileFix } => {
+    const fix = fileFix(fixes, result, project);
+    return fix === undefined ? {} : { fix };
+  };
+  return {
+    ...reportOf(result, builder),
+    findings: result.weaknesses.map((finding) => ({
+      ...reported(finding, builder),
+      rows: findingRows(finding, result, project.stacks[0]?.path ?? ''),
+      ...offered(finding.mend ? [finding.mend] : []),
+    })),
+    ...offered([...new Set(result.weaknesses.flatMap(({ mend }) => mend ?? []))]),
+  };
+}
+
+function reported(finding: Finding, builder: GridBuilder): Omit<ReportedFinding, 'rows'> {
+  const { name, severity, breaks } = finding;
+  const replay = builder.replayOf(finding);
+  return { name, severity, breaks, ...(replay && { replay }) };
+}
+
+/** Undefined if the fixes change no file, or cannot be made without the others. */
+function fileFix(
+  fixes: readonly Fix[],
+  { managers, workers }: StackResult,
+  project: Project,
+): FileFix | undefined {
+  const stacks = stackFilesOf(project);
+  const [settings, settingsPath] = project.settings;
+  const size = promoted({ managers, workers }, fixes);
+  const resized = (['managers', 'workers'] as const).map((key) => ({ at: [key], value: size[key] ?? 0 }));
+  let texts: readonly string[];
+  try {
+    texts = [
+      ...fixedFiles(stacks, fixes)
+        .flatMap(sourcesOf)
+        .map(({ text }) => text),
+      size.managers === managers ? settings : withEntries(settings, resized),
+    ];
+  } catch (error) {
+    if (error instanceof ScenarioFailure) return undefined;
+    throw error;
+  }
+  const edits = [...stacks.flatMap(sourcesOf), { path: settingsPath, text: settings }]
+    .map(({ path = '', text }, i) => ({ name: path, before: text, text: texts[i] ?? text }))
+    .filter(({ before, text }) => before !== text);
+  if (edits.length === 0) return undefined;
+  return {
+    files: edits.map(({ name, text }) => ({ name, text })),
+    diff: edits.map(({ name, before, text }) => unifiedDiff(name, before, text)).join(''),
+    commands: [...new Set(fixes.flatMap(({ commands }) => commands))],
+  };
+}
