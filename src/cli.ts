@@ -18,11 +18,13 @@ import {
   speed,
   wholeNumber,
 } from './apps/cli/flag-values.ts';
+import { arrangeHelp } from './apps/cli/help.ts';
 import type { LearnFlags } from './apps/cli/learn/learn.ts';
 import {
   addFaultOptions,
   addMerge,
   addPageOptions,
+  addProcessesOption,
   addReplayOptions,
   addReportOptions,
   addSeedOptions,
@@ -61,11 +63,11 @@ interface ShellFlags {
   readonly plan?: string;
 }
 
-/** The help sections of `swarmlab check`. */
-const checkSections = { stack: 'Stack file options:', campaign: 'Campaign options:' } as const;
-
 const program = new Command('swarmlab')
-  .description('A deterministic Docker Swarm simulator in one process. Without a command, it runs the tour.')
+  .usage('[command] [options]')
+  .description(
+    'swarmlab simulates a Docker Swarm cluster. It needs no Docker, runs in virtual time, and repeats a run exactly from its seed. Without a command, it runs a tour of elections, updates and crashes.',
+  )
   .version(release, '--version', 'print the version')
   .showHelpAfterError('(run swarmlab --help for usage)')
   .exitOverride();
@@ -102,7 +104,7 @@ function warnAboutReplacedSetup(command: Command, { load, from }: Pick<ShellFlag
 
 const run = program
   .command('run')
-  .description('run a scenario, a script or a plan')
+  .description('run a scenario in TypeScript, a script in bash, or a recorded plan')
   .argument(
     '[file]',
     'a .ts or .js module that exports one or more scenarios, a .sh script, a .json plan, or a project: a stack file, a folder or its swarmlab.yml',
@@ -173,30 +175,22 @@ addCampaignMerge(selfTest);
 
 const check = program
   .command('check')
-  .description(
-    'test a stack file against common failures; with another file as `campaign`, and with none as `self-test`',
-  )
-  .argument(
-    '[files...]',
-    'a project folder, or stack files, merged in order, or - for standard input; or, for a campaign, the script, scenario, plan or saved session that each run executes (default: a campaign on generated swarms)',
-  )
-  .optionsGroup('Options:')
+  .usage('[options] [files...]')
+  .description('deploy stack files, try updates and common failures, and propose fixes')
+  .argument('[files...]', 'a project folder, or stack files, merged in order, or - for standard input')
   .addOption(propertyOption())
   .addOption(new FlagAlias('--promise <line>', 'property').argParser(collect));
-addReportOptions(
-  check,
-  'print JSON: the report of a stack file, or one line per seed and a summary, without shrinking',
-)
-  .helpOption('-h, --help', 'display help for command')
+addReportOptions(check, 'print the report as JSON')
   .addOption(engineOption())
   .addOption(
     new Option(
       '--fail-on <level>',
-      'the lowest severity that fails the check of a stack file; without the flag, warning. caveat also fails for each caveat that accept: does not list',
+      'the lowest severity that fails the check; without the flag, warning. caveat also fails for each caveat that accept: does not list',
     ).choices(['caveat', 'warning', 'error']),
   )
-  .option('--verbose', 'print the whole report, however long it gets')
-  .optionsGroup(checkSections.stack)
+  .option('--verbose', 'print the whole report, however long it gets');
+const sharedWithCampaigns = new Set(check.options);
+check
   .option('-c, --compose-file <file>', 'a stack file, as for docker stack deploy; repeatable', collect)
   .option('--name <stack>', 'the name of the stack (default: from the name of the file or its folder)')
   .option(
@@ -223,9 +217,13 @@ addReportOptions(
       .argParser(wholeNumber(1, 1000))
       .conflicts(['show', 'writeBaseline']),
   );
-addPageOptions(check).optionsGroup(checkSections.campaign);
-addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
-  async (files: readonly string[], given: CheckFlags, command: Command) => {
+const documented = new Set(addPageOptions(check).options);
+// With a script, `check` is the old form of `campaign`, and without a file that of `self-test`. Its help shows neither.
+addSweepOptions(addFaultOptions(addSeedOptions(check)));
+for (const option of check.options) if (!documented.has(option)) option.hideHelp();
+check
+  .configureHelp({ visibleCommands: () => [] })
+  .action(async (files: readonly string[], given: CheckFlags, command: Command) => {
     const { checkCommand, isStackCheck } = await import('./apps/cli/check/check.ts');
     if (files.length > 0 && given.composeFile !== undefined)
       command.error(
@@ -235,17 +233,15 @@ addSweepOptions(addFaultOptions(addSeedOptions(check))).action(
     const isStack = isStackCheck(file, given);
     if (!isStack && files.length > 1) command.error('error: too many arguments: a campaign takes one file');
     const flags = files.length > 1 ? { ...given, composeFile: files } : given;
-    const [section, subject] = isStack
-      ? [checkSections.campaign, 'campaigns']
-      : [checkSections.stack, 'stack files'];
-    warnAboutIgnored(
-      command,
-      ({ helpGroupHeading }) => helpGroupHeading === section,
-      `applies only to ${subject}`,
-    );
+    if (isStack) warnAboutIgnored(command, (option) => !documented.has(option), 'applies only to campaigns');
+    else
+      warnAboutIgnored(
+        command,
+        (option) => documented.has(option) && !sharedWithCampaigns.has(option),
+        'applies only to stack files',
+      );
     await judged(() => checkCommand(file, flags));
-  },
-);
+  });
 addCampaignMerge(check, '--fail-on', '--verbose', '--regressions');
 
 const tolerance = program
@@ -302,15 +298,18 @@ addMerge(
   },
 );
 
-program
+const worker = program
   .command('worker')
-  .description('make the runs of any campaign or tolerance search whose --queue is the same Redis')
+  .description(
+    "lend this computer's cores to every campaign or tolerance search whose --queue is the same Redis. It is no node of a swarm",
+  )
   .requiredOption('--queue <address>', 'the Redis address, such as redis://localhost:6379')
-  .option('--workers <number>', 'number of processes that run seeds', wholeNumber(1, 256), 1)
+  .setOptionValueWithSource('workers', 1, 'default')
   .action(async (flags: WorkerFlags) => {
     const { workerCommand } = await import('./tools/jobs/queue/worker.ts');
     exitCode = await workerCommand(flags);
   });
+addProcessesOption(worker, '1');
 
 program
   .command('shell')
@@ -431,6 +430,8 @@ const play = program
   });
 addPageOptions(play).option('--seed <seed>', 'seed for all random choices', seedText, '1');
 addStackOptions(addReplayOptions(play));
+
+arrangeHelp(program);
 
 const tour = fileURLToPath(new URL('../sim-scenarios/tour.ts', import.meta.url));
 const args = process.argv.slice(2);

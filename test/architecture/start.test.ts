@@ -27,6 +27,7 @@ test('the command line is read without the lab', () => {
     'package.json',
     'src/apps/cli/campaign/program-options.ts',
     'src/apps/cli/flag-values.ts',
+    'src/apps/cli/help.ts',
     'src/apps/cli/options.ts',
     'src/cli.ts',
     'src/lab/base/exit-codes.ts',

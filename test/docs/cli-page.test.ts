@@ -4,6 +4,6 @@ import { cliPage } from './cli-page.ts';
 
 test('docs/reference/cli.md is current; `npm run docs` writes it', () => {
   const page = cliPage();
-  expect(page).toContain('## swarmlab check merge');
+  expect(page).toContain('## swarmlab campaign merge');
   expect(readFileSync('docs/reference/cli.md', 'utf8')).toBe(page);
 }, 60_000);

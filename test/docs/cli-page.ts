@@ -19,8 +19,8 @@ export function cliPage(): string {
 
 function sections(words: readonly string[]): string[] {
   const help = execFileSync(process.execPath, [cli, ...words, '--help'], { encoding: 'utf8' });
-  const [, listed = ''] = help.split('\nCommands:\n');
-  const commands = [...listed.matchAll(/^ {2}(?!help )([a-z-]+)/gm)].map(([, name = '']) => name);
+  const listed = help.slice(help.indexOf('\nOptions:\n'));
+  const commands = [...listed.matchAll(/^ {2}(?!help )([a-z][a-z-]*)/gm)].map(([, name = '']) => name);
   return [
     `## ${['swarmlab', ...words].join(' ')}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\`\n`,
     ...commands.flatMap((name) => sections([...words, name])),

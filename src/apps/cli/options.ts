@@ -1,7 +1,7 @@
 // The flags that several commands of `swarmlab` share, and the warning about flags that a command does not use.
 
 import process from 'node:process';
-import { type Command, Option } from 'commander';
+import { type Command, Help, Option } from 'commander';
 import {
   collect,
   engineVersion,
@@ -13,18 +13,25 @@ import {
   wordList,
 } from './flag-values.ts';
 
-/** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */
-export class FlagAlias extends Option {
+/** A flag whose value is stored under another name than its own. */
+class StoredAs extends Option {
   readonly #attribute: string;
 
-  constructor(flags: string, attribute: string) {
-    super(flags);
+  constructor(flags: string, attribute: string, description?: string) {
+    super(flags, description);
     this.#attribute = attribute;
-    this.hideHelp();
   }
 
   override attributeName(): string {
     return this.#attribute;
+  }
+}
+
+/** The released name of a renamed flag. It is hidden from the help, and sets the value of the new flag. */
+export class FlagAlias extends StoredAs {
+  constructor(flags: string, attribute: string) {
+    super(flags, attribute);
+    this.hideHelp();
   }
 }
 
@@ -35,8 +42,8 @@ export function warnAboutIgnored(
   reason: string,
 ): void {
   for (const option of command.options) {
-    if (option.hidden || !isIgnored(option) || command.getOptionValueSource(option.attributeName()) !== 'cli')
-      continue;
+    if (option instanceof FlagAlias || !isIgnored(option)) continue;
+    if (command.getOptionValueSource(option.attributeName()) !== 'cli') continue;
     process.stderr.write(`warning: ${option.long} ${reason} and is ignored\n`);
   }
 }
@@ -192,14 +199,18 @@ export function addFaultOptions(command: Command): Command {
     .option('--invariants', "also check the simulator's own invariants");
 }
 
+/** Its old name is `--workers`, which counts nodes in `shell`, `serve` and `lab cluster`. */
+export function addProcessesOption(command: Command, byDefault: string): Command {
+  const count = wholeNumber(1, 256);
+  const description = `how many runs to make at once on this computer (default: ${byDefault})`;
+  return command
+    .addOption(new StoredAs('--processes <number>', 'workers', description).argParser(count))
+    .addOption(new FlagAlias('--workers <number>', 'workers').argParser(count));
+}
+
 /** Where the runs of a sweep are made. */
 export function addSweepOptions(command: Command): Command {
-  return command
-    .option(
-      '--workers <number>',
-      'number of processes (default: one per core in a long run)',
-      wholeNumber(1, 256),
-    )
+  return addProcessesOption(command, 'one per core in a long run')
     .option('--shard <n/total>', 'make one shard of the runs, such as 3/16', shard)
     .addOption(
       new Option(
@@ -221,9 +232,13 @@ export function addMerge(
 ): void {
   parent
     .command('merge')
-    .description(
-      `combine the --json output of shards; fail if a shard is missing or unfinished. Takes ${used.join(', ')}`,
-    )
+    .description('combine the --json output of shards; fail if a shard is missing or unfinished')
+    .configureHelp({
+      visibleOptions: (command) => [
+        ...parent.options.filter(isOneOf(...used)),
+        ...new Help().visibleOptions(command),
+      ],
+    })
     .argument('<paths...>', 'result files, or folders that contain them')
     .action(async (paths: readonly string[], _: object, command: Command) => {
       warnAboutIgnored(parent, (option) => !isOneOf(...used)(option), 'does not apply to merge');

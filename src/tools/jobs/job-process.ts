@@ -54,7 +54,7 @@ export class JobProcess<Outcome> {
         settle({ error: `the process of run ${runs} ${how}` });
     };
     child.once('exit', (code, signal) => onEnd(`exited with ${signal ?? code}`));
-    child.on('error', ({ message }) => onEnd(`cannot be started (${message}): use fewer --workers`));
+    child.on('error', ({ message }) => onEnd(`cannot be started (${message}): use fewer --processes`));
     return child;
   }
 

@@ -83,7 +83,7 @@ async function prepare(
   const { property = [], invariants = false, strict = false, seeds, junit, queue } = given;
   if (queue !== undefined)
     throw new UsageError(
-      'the workers of a queue never start a program: use --workers for several runs at once',
+      'the workers of a queue never start a program: use --processes for several runs at once',
     );
   const unsupported = (['shard', 'for', 'html', 'playground', 'regressions'] as const).find(
     (key) => given[key] !== undefined,
@@ -120,7 +120,7 @@ function flagOf(key: string): string {
   return `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
-/** The runs mostly wait for the wall clock, so `--workers` makes several at once in this process. */
+/** The runs mostly wait for the wall clock, so `--processes` makes several at once in this process. */
 async function runAll(
   search: ClientSearch,
   { workers = 1, json, faults }: ProgramFlags,
@@ -129,7 +129,7 @@ async function runAll(
   const { length: total } = search.runs();
   if (total > 1 && faults === undefined && json !== true)
     printError(
-      `The run without faults has passed. ${count(total - 1, 'run')} to go, ${workers} at a time (--workers).`,
+      `The run without faults has passed. ${count(total - 1, 'run')} to go, ${workers} at a time (--processes).`,
     );
   const onOutcome = (outcome: ClientOutcome, done: number) => {
     const { broken } = outcome;

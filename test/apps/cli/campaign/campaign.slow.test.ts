@@ -58,7 +58,7 @@ test('the replay command shows the same violation, and JUnit and merge have it t
     `Run it again: ${replayOf(out).replaceAll('>', '&gt;').replaceAll('"', '&quot;')}`,
   );
 
-  const json = swarmlab('check', ...campaign, '--json', '--workers', '2').out;
+  const json = swarmlab('check', ...campaign, '--json', '--processes', '2').out;
   const lines = json
     .trim()
     .split('\n')

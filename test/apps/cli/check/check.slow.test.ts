@@ -72,20 +72,6 @@ test('a failure to survive that does not exist is a usage error in a flag, and a
   expect(check(stack)).toEqual({ code: 1, out: '', err });
 });
 
-test('the help has a section for each kind of check, and hides the old flag names', () => {
-  const sections = check('--help')
-    .out.split('\n\n')
-    .filter((section) => /^.*options:\n/i.test(section))
-    .map((section) =>
-      [section.split('\n')[0], ...(section.match(/(?<=^ {2}(?:-\w, )?)--[\w-]+/gm) ?? [])].join(' '),
-    );
-  expect(sections).toEqual([
-    'Options: --property --json --junit --html --playground --engine --fail-on --verbose --help',
-    'Stack file options: --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --sarif --annotations --write-baseline --play --port --no-open',
-    'Campaign options: --seeds --for --fault-kinds --fault-duration --concurrent --rounds --targets --spare --by --regressions --invariants --workers --shard --queue',
-  ]);
-});
-
 test('a campaign warns about stack flags, and takes --promise mixed with --property', () => {
   const script = join(folder, 'tiny.sh');
   writeFileSync(script, 'lab cluster --managers 1 --workers 1\ndocker service create --name web nginx\n');

@@ -1,0 +1,63 @@
+// `swarmlab --help`, and the old forms that it hides. check/check.slow.test.ts runs `check` as a campaign.
+
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import process from 'node:process';
+import { expect, test } from 'vitest';
+import { cli } from '../../built.ts';
+
+const swarmlab = (...args: readonly string[]) =>
+  spawnSync(process.execPath, [cli, ...args], { encoding: 'utf8' });
+
+/** This page has the help of every command, and test/docs/cli-page.test.ts keeps it current. */
+const page = readFileSync('docs/reference/cli.md', 'utf8');
+const helpOf = (...words: readonly string[]): string =>
+  page.split(`## ${['swarmlab', ...words].join(' ')}\n\n\`\`\`text\n`)[1]?.split('```')[0] ?? '';
+const flagsIn = (help: string): string[] => help.match(/(?<=^ {2}(?:-\w, )?)--[\w-]+/gm) ?? [];
+
+test('the commands are grouped by use, each with one line and an example, in 80 columns', () => {
+  const help = helpOf();
+  const groups = [...help.matchAll(/^(\S.*:)\n((?: {2}([a-z-]+) +\S.*\n +\$ swarmlab \3 .*\n)+)\n/gm)];
+  expect(groups.map(([, use, entries = '']) => [use, entries.match(/(?<=^ {2})\S+/gm)])).toEqual([
+    ['Run a scenario:', ['run']],
+    ['Learn how a swarm behaves:', ['learn', 'play', 'shell']],
+    ['Test failure tolerance:', ['check', 'tolerance', 'campaign']],
+    ['Test your own tool:', ['serve']],
+    ['Other commands:', ['worker', 'self-test']],
+  ]);
+  expect(help.split('\n').filter((line) => line.length > 80)).toEqual([]);
+
+  const paths = help.match(/(?:docs|sim-scenarios)\/\S+/g) ?? [];
+  expect(paths).toContain('docs/README.md');
+  expect(paths.filter((path) => !existsSync(path))).toEqual([]);
+
+  for (const [example, command = ''] of help.matchAll(/\$ swarmlab (\S+).*/g)) {
+    const own = helpOf(command);
+    expect(own).toContain(example);
+    expect(flagsIn(own)).toEqual(expect.arrayContaining(example.match(/--[\w-]+/g) ?? []));
+    // A visitor meets `--workers` only where it counts nodes.
+    expect([command, own.includes('--workers')]).toEqual([command, ['shell', 'serve'].includes(command)]);
+  }
+});
+
+test('the help of check has only the stack check, and that of merge the flags that it takes', () => {
+  const help = helpOf('check');
+  expect(help).not.toMatch(/campaign|self-test|merge <|--promise|--mended/);
+  expect(flagsIn(help).join(' ')).toBe(
+    '--property --json --junit --html --playground --engine --fail-on --verbose --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --sarif --annotations --write-baseline --play --port --no-open --help',
+  );
+  expect(flagsIn(helpOf('tolerance', 'merge')).join(' ')).toBe(
+    '--require --verbose --json --html --strict --fail-on --help',
+  );
+});
+
+test('`help COMMAND` and `check merge` still work', () => {
+  expect(swarmlab('help', 'run').stdout).toBe(helpOf('run'));
+  expect(swarmlab('check', 'merge', '--help').stdout).toContain('Usage: swarmlab check merge');
+});
+
+test.each(['--processes', '--workers'])('%s counts the processes of a sweep', (flag) => {
+  const { status, stderr } = swarmlab('self-test', flag, '2', '--queue', 'unused');
+  expect([status, stderr]).toEqual([2, expect.stringContaining("cannot be used with option '--processes")]);
+  expect(swarmlab('worker', flag, '0').stderr).toMatch(/from 1 to 256/);
+});
