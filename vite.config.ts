@@ -44,7 +44,8 @@ export default defineConfig({
         'io/just-bash-program': 'src/tools/io/just-bash-program.ts',
         'serve/lab-client': 'src/apps/serve/lab-client.ts',
       },
-      output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },
+      // Editors read the comments from the declarations. In the code they would add 0.8 MB to the package.
+      output: { entryFileNames: '[name].js', chunkFileNames: '[name].js', comments: { jsdoc: false } },
     },
   },
 });

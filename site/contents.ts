@@ -1,4 +1,4 @@
-// The pages of the site. docs/README.md lists them, and so defines the sidebar.
+// The pages of the site. The contents pages list them, and so define the sidebar.
 
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -9,7 +9,8 @@ export interface Section {
   readonly pages: readonly { readonly title: string; readonly path: string }[];
 }
 
-const contentsPage = 'docs/README.md';
+/** That of the manual, and that of the contributors' pages, which are not in the package. */
+const contentsPages = ['docs/README.md', 'docs/dev/README.md'];
 
 /** The list of lessons, which the build writes. */
 export const coursePath = 'docs/lessons/index.md';
@@ -25,19 +26,27 @@ export const entryPoints: ReadonlyMap<string, string> = new Map([
 ]);
 
 export function sections(): Section[] {
+  return contentsPages.flatMap(sectionsOf);
+}
+
+function sectionsOf(contentsPage: string): Section[] {
   const [, ...parts] = readFileSync(contentsPage, 'utf8').split(/^## /m);
   return parts.map((part) => ({
     title: part.slice(0, part.indexOf('\n')),
     pages: [...part.matchAll(/^\| \[(.+?)\]\((.+?)\)/gm)].map(([, title = '', link = '']) => ({
       title: title.replaceAll('`', ''),
-      path: posix.join('docs', link),
+      path: posix.join(posix.dirname(contentsPage), link),
     })),
   }));
 }
 
 /** The Markdown files of the repository that become pages. */
 export function pagePaths(): string[] {
-  return [...startPages, contentsPage, ...sections().flatMap(({ pages }) => pages.map(({ path }) => path))];
+  return [
+    ...startPages,
+    ...contentsPages,
+    ...sections().flatMap(({ pages }) => pages.map(({ path }) => path)),
+  ];
 }
 
 /** Where a page, or the reference of an entry point, is on the site. A README is the index of its folder. */

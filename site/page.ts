@@ -40,7 +40,12 @@ export async function sitePage(path: string, text: string, pages: readonly strin
     address: string,
     anchor = '',
   ): string => {
-    if (backticks !== undefined) return link;
+    if (backticks !== undefined) {
+      // A page of the package cannot link to a file that the package lacks, and gives its path instead.
+      const named = link.slice(1, -1);
+      const isOnSite = pages.includes(named) || entryPoints.has(named);
+      return isOnSite ? `[${link}](${from(sitePath(named))})` : link;
+    }
     const target = posix.join(posix.dirname(path), address);
     if (link.startsWith('!')) {
       files.set(target, target);

@@ -1,10 +1,12 @@
 // The links of all Markdown pages, and the list of the manual's pages.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { pagePaths } from '../../site/contents.ts';
+import manifest from '../../package.json' with { type: 'json' };
+import { pagePaths, startPages } from '../../site/contents.ts';
 import { anchorOf, changeProse } from '../../site/markdown.ts';
+import { sitePage } from '../../site/page.ts';
 import { release } from '../../src/lab/base/release.ts';
 
 const inDocs = readdirSync('docs', { recursive: true, encoding: 'utf8' })
@@ -22,7 +24,38 @@ function anchorsOf(page: string): string[] {
   return [...found].map(([, heading = '', id]) => id ?? anchorOf(heading));
 }
 
-test('docs/README.md lists every page of the manual', () => {
+function linksOf(prose: string): RegExpExecArray[] {
+  return [...prose.replace(/`.*?`/g, '').matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)]*))?\)/g)];
+}
+
+/** npm adds the READMEs of the root to `files`, of which the last entry that matches decides. */
+function isInPackage(path: string): boolean {
+  const entry = manifest.files.findLast((each) => `${path}/`.startsWith(`${each.replace(/^!/, '')}/`));
+  return entry === undefined ? startPages.includes(path) : !entry.startsWith('!');
+}
+
+test('the pages of the package link only to files of the package', () => {
+  const pages = [...new Set([...pagePaths(), ...inDocs])].filter(isInPackage);
+  expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/fidelity.md']));
+  expect(pages).not.toContain('docs/dev/mutant-catalogues.md');
+  const dangling = pages
+    .filter((page) => !/^docs\/(?:guides|reference)\//.test(page))
+    .flatMap((page) =>
+      linksOf(proseOf(page))
+        .filter(([, path]) => path && !isInPackage(posix.join(posix.dirname(page), path)))
+        .map(([link]) => `${page}: ${link}`),
+    );
+  expect(dangling).toEqual([]);
+});
+
+test('the site links the path of a page or an entry point', async () => {
+  const text = '`docs/dev/README.md`, `src/testing.ts` and `src/cli.ts`';
+  expect((await sitePage('docs/fidelity.md', text, pagePaths())).markdown).toBe(
+    '[`docs/dev/README.md`](./dev/index.md), [`src/testing.ts`](./reference/api/testing.md) and `src/cli.ts`',
+  );
+});
+
+test('the contents pages list every page', () => {
   const listed = pagePaths();
   expect(inDocs.filter((page) => !page.startsWith('docs/lessons/') && !listed.includes(page))).toEqual([]);
 });
@@ -33,9 +66,8 @@ test('the guide installs the tarball of this version', () => {
 
 test.each([...new Set([...pagePaths(), ...inDocs])])('the links and source paths of %s exist', (page) => {
   const prose = proseOf(page);
-  const links = [...prose.replace(/`.*?`/g, '').matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)]*))?\)/g)];
   const anchors = new Map<string, string[]>();
-  const broken = links.filter(([, path, anchor]) => {
+  const broken = linksOf(prose).filter(([, path, anchor]) => {
     const target = path ? join(dirname(page), path) : page;
     if (!existsSync(target)) return true;
     if (anchor === undefined) return false;
