@@ -1,4 +1,4 @@
-// The observations of `returns/` in which the simulator is known to differ. docs/fidelity.md counts them.
+// The observations of `returns/` in which the simulator is known to differ. docs/fidelity.md lists their causes.
 
 export interface KnownDifference {
   readonly script: string;
