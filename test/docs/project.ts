@@ -27,7 +27,7 @@ export class Project {
     symlinkSync(join(root, 'sim-scenarios'), join(this.folder, 'sim-scenarios'), 'junction');
     for (const name of ['dockerode', 'fast-check', 'vitest', '.bin/vitest', '.bin/tsx'])
       symlinkSync(join(root, 'node_modules', name), join(installed, name), 'junction');
-    this.write('package.json', '{ "type": "module" }\n');
+    this.write('package.json', '{ "type": "module", "scripts": { "start": "swarmlab" } }\n');
   }
 
   /** Returns the file's path. */
