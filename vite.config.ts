@@ -44,7 +44,8 @@ export default defineConfig({
         'io/just-bash-program': 'src/tools/io/just-bash-program.ts',
         'serve/lab-client': 'src/apps/serve/lab-client.ts',
       },
-      output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },
+      // Editors take the documentation from the type declarations.
+      output: { entryFileNames: '[name].js', chunkFileNames: '[name].js', comments: { jsdoc: false } },
     },
   },
 });
