@@ -99,7 +99,7 @@ function remediesText(nodes: readonly NodeRow[], catalogue: Catalogue): string[]
   >();
   for (const { node, ifOnly } of nodes) {
     if (ifOnly === undefined) continue;
-    const changes = catalogue.list(ifOnly.changes, 3);
+    const changes = catalogue.changes(ifOnly.changes);
     const key = `${ifOnly.outcome}/${changes}`;
     const group = groups.get(key) ?? { isFirst: ifOnly.outcome === 'comes first', changes, names: [] };
     groups.set(key, group);

@@ -21,7 +21,7 @@ test.each(['en', 'zh'])('every term that a lesson in %s introduces in bold has a
 test('a term is defined in either language, unless something in the swarm has its name', () => {
   const stage = new CommandHarness(1, 0);
   expect(stage.lab('explain overlay').out).toMatch(/^Overlay network: .*VXLAN.*4789.*lesson 9\.\n$/);
-  expect(stage.lab('explain --lang zh 覆盖网络').out).toMatch(/^覆盖网络.*VXLAN.*第 9 课/);
+  expect(stage.lab('explain --lang zh 覆盖网络').out).toMatch(/^overlay 网络.*VXLAN.*第 9 课/);
   expect(stage.lab('explain terms').out).toContain('Routing mesh');
   stage.docker('network create -d overlay overlay');
   expect(stage.lab('explain overlay').out).not.toContain('VXLAN');

@@ -91,14 +91,12 @@ function rankingRemedy(
   }[] = [];
   const fewerFailures = failing ? [msg('fewerFailures', failuresThatDownRank)] : [];
   const fewerTasks =
-    targetTasks < rank.serviceTasks
-      ? [msg('tasksOfService', quantity(targetTasks, 'task'), serviceAnnotations.name)]
-      : [];
+    targetTasks < rank.serviceTasks ? [msg('tasksOfService', targetTasks, serviceAnnotations.name)] : [];
   candidates.push({ changes: [...fewerFailures, ...fewerTasks], match: fewer });
   for (const total of [chosenRank.totalTasks, chosenRank.totalTasks - 1]) {
     if (total < targetTasks || total >= fewer.info.active) continue;
     candidates.push({
-      changes: [...fewerFailures, ...fewerTasks, msg('tasksInTotal', quantity(total, 'task'))],
+      changes: [...fewerFailures, ...fewerTasks, msg('tasksInTotal', total)],
       match: { ...fewer, info: { ...fewer.info, active: total } },
     });
   }
@@ -150,5 +148,5 @@ export function compareVerdicts(a: NodeVerdict, b: NodeVerdict): number {
 
 /** Formats a remedy like `1.5 CPU more free and label zone=b`. */
 export function remedyText({ changes }: NodeRemedy): Message {
-  return list(changes, 3);
+  return msg('changes', changes);
 }

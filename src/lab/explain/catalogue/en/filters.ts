@@ -1,5 +1,7 @@
 // English messages for scheduler filters and the node table.
 
+import { count, listOf } from '../../../base/wording.ts';
+
 export const filters = {
   constraint: (expression: string) => `constraint ${expression}`,
   needsPlatform: (wanted: string, actual: string) => `needs ${wanted}, is ${actual}`,
@@ -35,8 +37,8 @@ export const filters = {
   withRole: (role: string) => `role ${role}`,
   withoutConstraint: (expression: string) => `no constraint ${expression}`,
   fewerFailures: (limit: number) => `fewer than ${limit} failures`,
-  tasksOfService: (tasks: string, service: string) => `${tasks} of ${service}`,
-  tasksInTotal: (tasks: string) => `${tasks} in total`,
+  tasksOfService: (tasks: number, service: string) => `${count(tasks, 'task')} of ${service}`,
+  tasksInTotal: (tasks: number) => `${count(tasks, 'task')} in total`,
   moreTasksOn: (tasks: string, node: string) => `${tasks} more on ${node}`,
   reservation: (task: string, amount: string, unit: string) => `${task}, ${amount} ${unit}`,
   taskOnNode: (task: string, node: string) => `${task} on ${node}`,
@@ -48,6 +50,7 @@ export const filters = {
   verdictRejected: (reasons: string) => `rejected: ${reasons}`,
   verdictChosen: () => 'chosen',
   verdictQualifies: () => 'qualifies',
+  changes: (all: readonly string[]) => listOf(all, 3),
   remedyRow: (nodes: string, isFirst: boolean, changes: string) =>
     `${nodes} would ${isFirst ? 'rank first' : 'qualify'} with ${changes}`,
 };

@@ -7,7 +7,7 @@ import { zh } from './spacing.ts';
 export const causes: typeof english = {
   injectedFault: (fault) => zh`${fault}，这是注入的故障。`,
   fault: (fault) => chineseFaultText(fault),
-  isolated: (host) => zh`${host} 被网络隔离`,
+  isolated: (host) => zh`${host} 被网络隔断`,
   networkSplit: (groups) => zh`网络分区：${groups.join(' | ')}`,
   programWrites: (host, key, volume) => zh`${host} 上的程序把 ${key} 写入 ${volume}。`,
   programHangs: (task) => zh`${task} 的程序卡住了。`,
@@ -25,7 +25,7 @@ export const causes: typeof english = {
   imageOutOfMemory: (task, after, image) =>
     zh`${task} 运行镜像 ${image} ${after}后内存耗尽：内核将其终止（OOM，退出码 137）。`,
   memoryLimitReached: (task, image) =>
-    zh`${task} 运行镜像 ${image}，需要的内存超过了限制：内核将其终止（OOM，退出码 137）。`,
+    zh`${task} 运行镜像 ${image}，需要的内存超过了上限：内核将其终止（OOM，退出码 137）。`,
   machineOutOfMemory: (task, image, host) =>
     zh`${task}（镜像 ${image}）被内核终止：${host} 内存耗尽（OOM，退出码 137）。`,
   imageExits: (task, image, code, after) =>
@@ -57,7 +57,7 @@ export const causes: typeof english = {
   serviceRemoved: (service) => zh`控制 API 移除服务 ${service}。`,
   serviceCreated: (service) => zh`控制 API 创建服务 ${service}。`,
   updateStatusWritten: (state, service, message) => zh`更新器为 ${service} 写入状态 ${state}：${message}。`,
-  serviceSpecWritten: (service) => zh`控制 API 写入 ${service} 的新配置。`,
+  serviceSpecWritten: (service) => zh`控制 API 写入 ${service} 的新定义。`,
   taskCreated: (task, image) => zh`编排器用镜像 ${image} 创建 ${task}。`,
   taskMayStart: (task) => zh`重启管理器让 ${task} 启动。`,
   taskStopRequested: (task, node) => zh`编排器要求 ${node} 上的 ${task} 停止。`,

@@ -28,7 +28,7 @@ const roots: Readonly<Record<Root, string>> = {
 const states: ReadonlyMap<string, string> = new Map(
   Object.entries({
     new: '新建',
-    pending: '等待调度',
+    pending: '等待中',
     assigned: '已分配',
     accepted: '已接受',
     preparing: '准备中',
@@ -93,7 +93,7 @@ export const common: typeof english = {
   withDetail: (subject, detail) => zh`${subject}（${detail}）`,
   about: (subject, predicate) => zh`${subject} ${predicate}`,
   list: (items, max) => listOf(items, max),
-  allOf: (items) => items.join('，且'),
+  allOf: (items) => items.reduce((all, item) => (all === '' ? item : zh`${all}，且${item}`), ''),
   commaSeparated: (items) => items.join('，'),
   semicolonSeparated: (items) => items.join('；'),
   quote: (text) => zh`“${text}”`,

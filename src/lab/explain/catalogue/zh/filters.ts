@@ -1,6 +1,7 @@
 // Chinese messages for scheduler filters and the node table.
 
 import type { filters as english } from '../en/filters.ts';
+import { common } from './common.ts';
 import { zh } from './spacing.ts';
 
 export const filters: typeof english = {
@@ -15,9 +16,9 @@ export const filters: typeof english = {
   maxReplicas: (limit, service, running) => zh`${service} 最多 ${limit} 个，已有 ${running} 个`,
   replicaLimitReached: (running, limit) => zh`已有 ${running} 个，上限 ${limit} 个`,
   fewerReplicas: (limit, service) => zh`${service} 的任务少于 ${limit} 个`,
-  readiness: (state, availability) => zh`状态为${state}，可用性为${availability}`,
+  readiness: (state, availability) => zh`状态为${state}，可用状态为${availability}`,
   statusReady: () => '状态就绪',
-  availabilityActive: () => '可用性为 active',
+  availabilityActive: () => '可用状态为 active',
   plugin: (type, name) => zh`${type} 插件 ${name}`,
   needs: (what) => zh`需要 ${what}`,
   needsButLacks: (what, missing) => zh`需要 ${what}，缺少 ${missing}`,
@@ -34,10 +35,10 @@ export const filters: typeof english = {
   withoutLabel: (label, value) => zh`没有标签 ${label}=${value}`,
   withRole: (role) => zh`角色为 ${role}`,
   withoutConstraint: (expression) => zh`没有约束 ${expression}`,
-  fewerFailures: (limit) => zh`失败少于 ${limit} 次`,
-  tasksOfService: (tasks, service) => zh`有 ${service} 的 ${tasks}`,
-  tasksInTotal: (tasks) => zh`共有 ${tasks}`,
-  moreTasksOn: (tasks, node) => zh`${node} 上多 ${tasks}`,
+  fewerFailures: (limit) => zh`失败次数少于 ${limit} 次`,
+  tasksOfService: (tasks, service) => zh`${service} 的任务减到 ${tasks} 个`,
+  tasksInTotal: (tasks) => zh`任务总数减到 ${tasks} 个`,
+  moreTasksOn: (tasks, node) => zh`${node} 上再多 ${tasks}`,
   reservation: (task, amount, unit) => zh`${task}（${amount} ${unit}）`,
   taskOnNode: (task, node) => zh`${node} 上的 ${task}`,
   nodeColumn: () => '节点',
@@ -48,5 +49,6 @@ export const filters: typeof english = {
   verdictRejected: (reasons) => zh`被排除：${reasons}`,
   verdictChosen: () => '选中',
   verdictQualifies: () => '符合条件',
-  remedyRow: (nodes, isFirst, changes) => zh`如果${changes}，${nodes} 就${isFirst ? '排在最前' : '符合条件'}`,
+  changes: (all) => common.allOf(all),
+  remedyRow: (nodes, isFirst, changes) => zh`${nodes} 只要${changes}，就${isFirst ? '排在最前' : '符合条件'}`,
 };

@@ -19,7 +19,7 @@ export const glossary: Readonly<Record<TermName, Definition>> = {
   log: ['Raft 日志', '集群变更的有序列表。超过半数的管理节点保存后，条目才生效。'],
   pending: ['等待中（pending）', '任务还没有被分配到节点时的状态。'],
   availability: [
-    '可用性（availability）',
+    '可用状态（availability）',
     '节点是否接受任务。pause：不接受新任务。drain：它的任务由其他节点上的新任务替换。',
   ],
   reservation: ['预留（reservation）', '为任务留出的 CPU 或内存。任务只会被放到剩余资源足够的节点上。'],
@@ -35,7 +35,7 @@ export const glossary: Readonly<Record<TermName, Definition>> = {
     '节点从中拉取镜像的服务器。@ 之后是摘要（digest）的开头，摘要标识一个版本。',
   ],
   network: [
-    '覆盖网络（overlay network）',
+    'overlay 网络（overlay network）',
     '通过 UDP 4789 端口上的 VXLAN 隧道连接不同机器上的容器。节点只在自己的容器需要时才建立它。',
   ],
   config: ['配置（config）', '由集群保存并挂载到任务中的文件。它的内容不能更改。'],

@@ -85,7 +85,7 @@ export const network: typeof english = {
   succeedsWithout: (times) => zh`去掉 ${times} 的操作后重放，请求会成功。`,
   requestCutOff: (reason) => zh`请求中断：${reason}。`,
   daemonSignals: (host, name) => zh`${host} 的 Docker 引擎向 ${name} 发送停止信号。`,
-  killedAfterGrace: (name, grace) => zh`${name} 在 ${grace}的宽限期过后被杀死`,
+  killedAfterGrace: (name, grace) => zh`${name} 在 ${grace}的宽限期过后被终止`,
   exitsAfterSignal: (name, time) => zh`${name} 在宽限期开始 ${time}后退出，还没有作出响应`,
   ruleGracePeriod: () => '容器先收到 SIGTERM，停止宽限期过后收到 SIGKILL。Docker 不会等待未完成的请求。',
 };

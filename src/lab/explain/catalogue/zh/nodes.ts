@@ -5,9 +5,9 @@ import { zh } from './spacing.ts';
 
 export const nodes: typeof english = {
   isFrozen: () => '已冻结',
-  isCutOff: () => '被网络隔离',
+  isCutOff: () => '被网络隔断',
   frozenFor: (elapsed) => zh`已冻结 ${elapsed}`,
-  cutOffFor: (elapsed) => zh`被网络隔离已有 ${elapsed}`,
+  cutOffFor: (elapsed) => zh`被网络隔断已有 ${elapsed}`,
   hasNoEngine: () => '没有运行 Docker 引擎',
   noEngineFor: (elapsed) => zh`已有 ${elapsed}没有运行 Docker 引擎`,
   isShutDown: () => '已关机',

@@ -70,7 +70,7 @@ export const raft: typeof english = {
   withoutQuorum: () => '容器和已发布的端口继续工作。自愈、扩缩容和加入节点都无法进行。',
   managersUnreachable: (hosts, causes) => zh`${hosts} 不可达：${causes}。`,
   staleRead: (host) => zh`${host} 用自己的副本回答了列表请求：它仍以为自己是领导者。`,
-  operatorExpiresTimeout: (host) => zh`操作员让 ${host} 的选举超时立即到期。`,
+  operatorExpiresTimeout: (host) => zh`你让 ${host} 的选举超时立即到期。`,
   voteIsSplit: (term, candidates) => zh`任期 ${term} 的选票被 ${candidates} 瓜分：无人当选。`,
   splitTheVote: (candidates, term, votes, needed) =>
     zh`${candidates} 以 ${votes} 瓜分了任期 ${term} 的选票。当选需要 ${needed} 票。`,
@@ -93,7 +93,7 @@ export const raft: typeof english = {
   ruleLease: () => '在 10 个 1 秒的时钟周期内收到过领导者消息的管理节点会忽略投票请求。',
   ruleOldTerm: () => '管理节点会忽略更早任期的投票请求。',
   appendsUncommitted: (host, index, term) =>
-    zh`${host} 追加条目 ${index}（任期 ${term}），但写入它的节点没有过半。`,
+    zh`${host} 追加条目 ${index}（任期 ${term}），但保存了它的管理节点没有超过半数。`,
   discardsEntry: (host, index, term, leader) =>
     zh`${host} 丢弃条目 ${index}（任期 ${term}）：领导者 ${leader} 的日志在这里不同。`,
   entryDiscarded: (host, index) => zh`${host} 丢弃了条目 ${index}：它从未被提交。`,
@@ -104,7 +104,7 @@ export const raft: typeof english = {
   entryNumber: (index) => zh`条目 ${index}`,
   committedUnknown: (entry, host) => zh`${entry} 已提交，但 ${host} 还不知道。`,
   canBeLost: (entry, host) => zh`${entry} 在 ${host} 的日志里，仍可能丢失。`,
-  ruleCommit: () => '领导者任期内的条目一旦由过半节点保存，领导者就提交它，之后才通知其他节点。',
+  ruleCommit: () => '领导者任期内的条目一旦由超过半数的管理节点保存，领导者就提交它，之后才通知其他节点。',
   learnsOfCommit: (host) => zh`只有持有这个条目的管理节点才能赢得选举。领导者确认之后，${host} 就会应用它。`,
   committedOrOverwritten: (host) => zh`持有这个条目的领导者可以提交它。没有它的领导者会在 ${host} 上覆盖它。`,
   commandRejected: (host, error) => zh`${host} 拒绝了一条命令：${error}。`,

@@ -20,12 +20,12 @@ export const services: typeof english = {
   joinedAfterJob: () => '它在作业检查之后才加入',
   notReconciledYet: () => '编排器还没有检查',
   nodeSkipped: (node, reason) => zh`编排器跳过 ${node}：${reason}。`,
-  ruleGlobalJob: () => 'global 作业只在创建、更新或某个任务结束时检查节点。',
-  ruleGlobalService: () => 'global 服务在每个在线、未被排空且满足约束的节点上有一个任务。',
+  ruleGlobalJob: () => '全局作业只在创建、更新或某个任务结束时检查节点。',
+  ruleGlobalService: () => '全局服务在每个在线、未被排空且满足约束的节点上有一个任务。',
   constraintsUnmet: () => '不满足约束',
   jobProgress: (complete, total) => zh`${total} 个任务中已完成 ${complete} 个`,
   jobDone: (job, progress) => zh`${job} 已完成：${progress}。`,
-  jobStalled: (job, progress) => zh`${job} 停滞不前：${progress}，没有正在进行的。`,
+  jobStalled: (job, progress) => zh`${job} 已停滞：${progress}，且没有任务在运行。`,
   jobRunning: (job, progress, active, maxConcurrent) =>
     zh`${job} 正在运行：${progress}，进行中 ${active} 个${maxConcurrent > 0 ? `，最多同时 ${maxConcurrent} 个` : ''}。`,
   ruleJobComplete: () => '作业中成功结束的任务不会重启。',
@@ -45,7 +45,7 @@ export const services: typeof english = {
       ? zh`${service} 应有 ${desired} 个任务，实际有 ${running} 个在运行`
       : zh`${service} 的 ${desired} 个任务中有 ${running} 个在运行`,
   oldContainerRuns: (task, node, isCutOff) =>
-    isCutOff ? zh`旧的 ${task} 仍在被隔离的 ${node} 上运行` : zh`${node} 上旧的 ${task} 还没有停止`,
+    isCutOff ? zh`旧的 ${task} 仍在被隔断的 ${node} 上运行` : zh`${node} 上旧的 ${task} 还没有停止`,
   taskNotReplaced: (summary, task) => zh`${summary}：${task} 没有被替换。`,
   tasksOnUnavailableNode: (_n, node, outage) => zh`在 ${node} 上，而该节点${outage}`,
   tasksEnded: () => '已结束',
@@ -65,7 +65,7 @@ export const services: typeof english = {
   serviceGone: (service, time) => zh`${service} 已不存在：它在 ${time} 被移除。`,
   containersStopped: () => '不会再有变化。它的容器会停止。',
   duplicateSlot: (service, tasks, slot, copies, isPaused) =>
-    zh`${service} 运行着 ${tasks}，因为 ${slot} 有 ${copies} 份${isPaused ? '：更新在停止旧任务之前暂停了' : '，而没有谁来删掉多余的'}。`,
+    zh`${service} 运行着 ${tasks}，因为 ${slot} 有 ${copies} 份${isPaused ? '：更新在停止旧任务之前暂停了' : '，而多余的任务不会被移除'}。`,
   oldContainerRevived: (task) => zh`旧的 ${task} 被重新启动，已不受集群控制`,
   ruleDuplicateSlot: () => '槽位中有多个应当运行的任务时，下一次更新会把它们减到一个。',
   lastTaskStopped: (node, task, service) =>
@@ -85,5 +85,5 @@ export const services: typeof english = {
   fileStored: (name) => zh`控制 API 把内容的副本保存为 ${name}。`,
   runsWithFile: (node, task, name, time) =>
     zh`${node} 的 agent 运行 ${task}，挂载的是 ${time} 保存的 ${name}。`,
-  contentNeverChanges: () => '不会再有变化：config 和 secret 的内容不能修改。',
+  contentNeverChanges: () => '不会再有变化：配置和密钥的内容不能修改。',
 };

@@ -27,9 +27,9 @@ export const tasks: typeof english = {
   attemptsCounted: (attempts, max) => zh`重启管理器已尝试 ${attempts} 次，上限是 ${max} 次，不再重试。`,
   attemptsInWindow: (window, max) =>
     zh`重启管理器不计早于重启窗口（${window}）的尝试，因此计数不到 ${max} 次。`,
-  jobTaskDone: () => '不会再有变化：它已完成自己在作业中的部分。',
+  jobTaskDone: () => '不会再有变化：作业的这个任务已经完成。',
   restartCondition: (condition) => zh`不会再有变化：重启条件是 ${condition}。`,
-  keptInHistory: () => '不会再有变化：这个任务已成为历史。',
+  keptInHistory: () => '不会再有变化：这个任务只保留在任务历史中。',
   restartsIn: (left) => zh`${left}后重启`,
   restartsAfterStop: () => '旧任务停止后重启',
   waitsForRestartDelay: (task, delay) => zh`${task} 在等待 ${delay}的重启延迟结束，或前一个任务停止。`,
@@ -38,11 +38,12 @@ export const tasks: typeof english = {
   ruleRestartDelay: () => '重启延迟结束、旧任务也已停止后，替代任务才启动。',
   runsTwice: (task, node, isCutOff) =>
     zh`${task} 运行了两份：${node} ${isCutOff ? '无法联系管理节点' : '还没有重新连接'}，保留着自己的容器。`,
-  staleAssignment: (node, task) => zh`${node} 的 agent 仍在运行 ${task}：这是它收到的最后一条指令。`,
+  staleAssignment: (node, task) =>
+    zh`${node} 的 agent 仍在运行 ${task}：它最后收到的任务列表里还有这个任务。`,
   ruleDuplicateContainers: () =>
-    '网络分区期间，一个槽位可能有两个容器：不能重复的工作要在数据存储中加以保护。',
+    '网络分区期间，一个槽位可能有两个容器：只能执行一次的工作，要靠数据存储来防止重复。',
   stopsOnReconnect: (node, task) =>
-    zh`重新听到管理节点后，${node} 的 agent 会收到不含 ${task} 的任务列表，并停止它。`,
+    zh`重新连上管理节点后，${node} 的 agent 会收到不含 ${task} 的任务列表，并停止它。`,
   historyLength: (slot, tasks, listed) => zh`${slot} 先后有过 ${tasks}，任务历史中还列着 ${listed} 个。`,
   historyTrimmed: (slot, left) => zh`任务清理器删除 ${slot} 的一个旧任务，剩下 ${left} 个。`,
   ruleHistory: () => '任务历史的上限默认是 5，按槽位计算，包括当前的任务。',

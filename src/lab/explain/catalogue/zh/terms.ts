@@ -33,7 +33,10 @@ const courseTerms: Readonly<Record<CourseTerm, Definition>> = {
     '每个节点都监听发布端口，并把每个连接转发给一个运行中的任务，无论它在哪台机器上。',
   ],
   hostMode: ['host 模式（host mode）', '只在运行任务的节点上发布端口，不经过路由网格。'],
-  vxlan: ['VXLAN', '覆盖网络使用的隧道。节点把容器的数据包封装进 UDP 数据包，发往另一个节点的 4789 端口。'],
+  vxlan: [
+    'VXLAN',
+    'overlay 网络使用的隧道。节点把容器的数据包封装进 UDP 数据包，发往另一个节点的 4789 端口。',
+  ],
   vip: [
     '虚拟 IP（virtual IP）',
     '服务在一个网络上的唯一地址。客户端所在的节点把发往它的每个连接转发给一个运行中的任务。',
@@ -45,7 +48,7 @@ const courseTerms: Readonly<Record<CourseTerm, Definition>> = {
     '健康检查（health check）',
     '在容器中定期运行的命令。通过后任务才接收请求，持续失败则被替换。启动期内的失败不计。',
   ],
-  rollback: ['回滚（rollback）', '把服务更新回上一份规格。可以由你发起，也可以由失败的更新触发。'],
+  rollback: ['回滚（rollback）', '把服务更新回上一份定义。可以由你发起，也可以由失败的更新触发。'],
   raft: ['Raft', '管理节点用来选举领导者并就同一份变更日志达成一致的协议。'],
   follower: ['跟随者（follower）', '复制领导者日志并把命令转发给领导者的管理节点。'],
   election: [

@@ -6,7 +6,7 @@ import { zh } from './spacing.ts';
 export const updates: typeof english = {
   updateBlocked: (service, task, error) => zh`${service} 的更新在等待 ${task}：${error}。`,
   updateBlockedByObsoleteTask: (service, task) =>
-    zh`${service} 的更新在等待 ${task}，但没有谁需要它，也没有节点接受它。`,
+    zh`${service} 的更新在等待 ${task}，但这个任务已不再需要，也没有节点接受它。`,
   updateBlockedByPendingTask: (service, task) => zh`${service} 的更新在等待 ${task}，而 ${task} 在等待节点。`,
   updaterWaits: (task) => zh`更新器一直等到 ${task} 运行或结束，没有时限。`,
   rulePendingUpdate: () => '等待中不算失败，更新器也没有时限：不会执行失败动作。',
@@ -25,26 +25,26 @@ export const updates: typeof english = {
     zh`${slots}中失败 ${failed} 个 = ${ratio}，${isGreater ? '大于' : '不大于'} ${limit}`,
   failuresIgnored: (crashes) => zh`失败动作是 continue，所以更新不计入崩溃（目前 ${crashes} 次）`,
   completedWithinRatio: (ratio, limit) => zh`更新已完成，因为 ${ratio} 不大于 ${limit}`,
-  crashesAfterMonitor: (crashes) => zh`${crashes} 次崩溃发生在更新的监控期之后`,
+  crashesAfterMonitor: (crashes) => zh`${crashes} 次崩溃发生在更新的观察期之后`,
   lastUpdateCompleted: (slots) => zh`上次更新已完成，共 ${slots}`,
   failuresInMonitor: (monitor, failed, slots) =>
-    zh`更新器统计 ${monitor}监控期内的失败：${slots} 个中有 ${failed} 个。`,
+    zh`更新器统计 ${monitor}观察期内的失败：${slots} 个中有 ${failed} 个。`,
   updaterCompletes: (comparison) => zh`更新器比较：${comparison}，更新完成。`,
-  ruleMonitor: () => '只有任务运行之前、或运行后监控期内的失败才计入。',
+  ruleMonitor: () => '只有任务运行之前、或运行后观察期内的失败才计入。',
   restartsAfterUpdate: () => '重启管理器会重启结束的任务。更新已经结束，不会再暂停或回滚。',
   updateOver: () => '不会再有变化：更新已经结束。',
   ifOnlyLongerMonitor: (seconds, pauses, time) =>
     zh`使用 --update-monitor ${seconds}s，更新器会在 ${time} ${pauses ? '暂停' : '回滚'}。`,
   failuresTolerated: (failed, tasks, ratio, limit) =>
     zh`${tasks} 个任务中有 ${failed} 个失败；更新器继续：${ratio} 不大于 ${limit}。`,
-  failureCounted: (monitor) => zh`更新器计入这次失败：它发生在 ${monitor}的监控期内。`,
+  failureCounted: (monitor) => zh`更新器计入这次失败：它发生在 ${monitor}的观察期内。`,
   updaterContinues: (comparison) => zh`更新器比较：${comparison}，继续更新。`,
   ruleRatioExceeded: () => '失败比例大于上限时才执行失败动作。',
   oneMoreFailure: (ratio, action) => zh`再计入一次失败，比例就是 ${ratio}${action && `，会触发 ${action}`}。`,
   updateProgress: (service, done, slots, active) =>
     zh`${service} 的更新器已处理 ${slots} 个槽位中的 ${done} 个，正在处理 ${active} 个。`,
   updaterProgress: (active, remaining) => zh`更新器正在处理 ${active} 个，还剩 ${remaining} 个。`,
-  ruleParallelism: () => '更新器每次最多替换 --update-parallelism 个槽位，并在监控期内观察它们。',
+  ruleParallelism: () => '更新器每次最多替换 --update-parallelism 个槽位，并在观察期内观察它们。',
   updateStopped: (action, failed, tasks, ratio, limit) =>
     zh`更新器${action}：${tasks} 个任务中有 ${failed} 个失败（${ratio}），超过上限 ${limit}。`,
   failureActionFires: (comparison, action) => zh`更新器比较：${comparison}，执行失败动作 ${action}。`,
@@ -52,5 +52,5 @@ export const updates: typeof english = {
   untilServiceChange: () => '在你更改服务之前不会有变化：已更新的任务保持原样。',
   rollbackOver: () => '不会再有变化：回滚已经结束。',
   replacedBeforeFailure: (replaced, slots) =>
-    zh`第一次失败之前，更新器已经更新到 ${slots} 个槽位中的 ${replaced} 个。`,
+    zh`第一次失败之前，更新器已经更新了 ${slots} 个槽位中的 ${replaced} 个。`,
 };

@@ -6,11 +6,11 @@ import { seconds } from './format.ts';
 
 export const compareTexts: typeof english = {
   theyParted: (at) => `它们在 ${moment(at, 3)} 分开。`,
-  beganDifferently: '它们的开始不同。',
+  beganDifferently: '它们的起点不同。',
   afterParting: (time) => `分开之后 ${seconds(time)}。`,
   tasksRun: (running, wanted) => `${wanted} 个任务中有 ${running} 个在运行。`,
-  bothWhole: '两边都全部运行中。',
-  oneWhole: (whole, other, missing) => `${whole} 已完整，${other} 还缺 ${missing} 个任务。`,
+  bothWhole: '两边的任务都在运行。',
+  oneWhole: (whole, other, missing) => `${whole} 的任务都在运行，${other} 还缺 ${missing} 个任务。`,
   neitherWhole: '两边都缺任务。',
   rows: {
     tasks: '运行中的任务',

@@ -38,7 +38,8 @@ export const storyTexts: typeof english = {
   election: (machine) => `${machine} 的选举超时已到期。`,
   startsElection: (machine) => say`${b(machine)} 发起选举。`,
   becomesLeader: (machine) => say`${b(machine)} 成为领导者。`,
-  electionMore: '管理节点在 10 到 19 秒内听不到领导者，就会请求其他节点投票。得票超过半数的节点成为领导者。',
+  electionMore:
+    '管理节点在 10 到 19 秒内收不到领导者的消息，就会请求其他节点投票。得票超过半数的节点成为领导者。',
   restoreQuorum: '如何恢复法定人数',
   restoreQuorumMore: '让管理节点恢复运行。如果它们无法恢复，就在剩下的管理节点上强制新建集群。',
 
@@ -110,7 +111,7 @@ export const storyTexts: typeof english = {
       case 'stack':
         return say`你${timelineEvent.change === 'created' ? '部署' : '移除'}了堆栈 ${b(timelineEvent.stack)} 的 ${timelineEvent.services} 个服务。`;
       case 'reconfigured':
-        return say`${b(timelineEvent.service)} 的配置已更改。`;
+        return say`${b(timelineEvent.service)} 的定义已更改。`;
       case 'pending':
         return say`${b(timelineEvent.service)} 的任务在等待：没有合适的节点。`;
       case 'tasks-lost':

@@ -17,7 +17,7 @@ export const timelineTexts: typeof english = {
   live: '实时',
   isPaused: '时间已暂停',
   past: (back) => `${seconds(back)}之前`,
-  replays: '播放过去',
+  replays: '回放',
   slowMotion: '慢动作',
   isBehind: '已是最快',
   inBoth: '两个分支',
@@ -55,7 +55,7 @@ export const timelineTexts: typeof english = {
       case 'cut-off':
         return `${timelineEvent.machine} 被隔断`;
       case 'mended':
-        return '隔断已修复';
+        return '网络已恢复';
       case 'fault':
         return chineseFaultText(timelineEvent.fault);
       default:

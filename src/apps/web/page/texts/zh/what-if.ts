@@ -5,8 +5,8 @@ import type { whatIfTexts as english } from '../en/what-if.ts';
 
 export const whatIfTexts: typeof english = {
   whatIf: '如果',
-  whatIfMore: '在旁边播放另一种未来',
-  computingWhatIf: '正在播放另一种未来……',
+  whatIfMore: '在旁边推演另一种可能',
+  computingWhatIf: '正在推演另一种可能……',
   cancelWhatIf: '停止',
   undone: (timelineEvent) => {
     switch (timelineEvent.what) {
@@ -18,7 +18,7 @@ export const whatIfTexts: typeof english = {
         return [`你没有更新 ${timelineEvent.service}？`, `${timelineEvent.service} 保持原样`];
       case 'scaled':
         return [
-          `你没有要求 ${timelineEvent.to} 个 ${timelineEvent.service} 任务？`,
+          `你没有把 ${timelineEvent.service} 调整为 ${timelineEvent.to} 个任务？`,
           `${timelineEvent.service} 保持 ${timelineEvent.from} 个`,
         ];
       case 'removed':
@@ -29,9 +29,9 @@ export const whatIfTexts: typeof english = {
         return undefined;
     }
   },
-  losesPower: (machine) => [`${machine} 现在失去电力？`, `${machine} 断电`],
+  losesPower: (machine) => [`${machine} 现在断电？`, `${machine} 断电`],
   comesBack: (machine) => [`${machine} 现在恢复供电？`, `${machine} 恢复供电`],
-  waitsBetween: (service) => ['每个任务之间等待 6 秒？', `${service} 更新时有间隔`],
+  waitsBetween: (service) => ['每更新一个任务就等待 6 秒？', `${service} 更新时有间隔`],
   goesBack: (service) => ['集群自动回滚？', `${service} 自动回滚`],
   moreManagers: (n) => [`有 ${n} 个管理节点？`, `${n} 个管理节点`],
 };

@@ -15,25 +15,25 @@ const refusals: ReadonlyMap<string, string> = new Map([
 ]);
 
 export const whyTexts: typeof english = {
-  nothingChosen: '点任务、消息或经过中的一行，就能看到它为什么是这样。',
+  nothingChosen: '点击一个任务、一条消息或“经过”中的一行，查看它的起因。',
   underWay: '正在途中',
   asOf: (at) => `${moment(at, 1)} 时`,
   localize: (explanation) => (explanation.diagnosis ? localize(explanation.diagnosis, chinese) : explanation),
   refusal: (reason) => refusals.get(reason) ?? reason,
-  cannotExplain: '此刻没有关于它的解释。',
+  cannotExplain: '此刻无法解释它。',
   thinking: '正在寻找原因……',
-  roots: { command: '你', fault: '故障', image: '镜像', timer: '定时器', draw: '偶然' },
+  roots: { command: '你', fault: '故障', image: '镜像', timer: '定时器', draw: '随机' },
   rule: '规则',
   ruleUnavailable: '无法加载这条规则。',
   faultsInForce: '仍在生效的故障',
   nextFact: '接下来',
-  ifOnly: '如果',
+  ifOnly: '假设',
   youCan: '你可以',
   whereElse: '为什么不在别的机器上？',
   chosenNode: '选中',
-  fits: '合适',
+  fits: '符合条件',
   would: {
-    qualifies: (changes) => zh`如果${changes.join('，并且')}，就合适`,
-    'comes first': (changes) => zh`如果${changes.join('，并且')}，就排在最前`,
+    qualifies: (changes) => zh`只要${chinese.changes(changes)}，就符合条件`,
+    'comes first': (changes) => zh`只要${chinese.changes(changes)}，就排在最前`,
   },
 };
