@@ -38,7 +38,7 @@ function wrappedLine(line: string, columns: number): string {
 function indentOf(line: string, columns: number): number {
   const limit = Math.min(maxIndent, columns / 2);
   const [beginning = ''] = /^.*\s{2,}(?=\S)/.exec(line.slice(0, limit + 1)) ?? /^\s*/.exec(line) ?? [];
-  return beginning.length;
+  return Math.max(beginning.length, Math.min(widthOf(beginning), Math.floor(limit)));
 }
 
 /** The width of text in terminal columns. A Chinese character takes two. */

@@ -3,6 +3,7 @@
 import { quoted } from '../../lab/base/shell-words.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { mappingsAt, stringAt } from '../../simulation/docker/compose/read.ts';
+import { inEnglish } from '../project/catalogue/message.ts';
 import { externalsOf } from '../project/cluster/externals.ts';
 import { folder, type OpenStack, openStack, sourcesOf } from '../project/load/stack-file.ts';
 import { type Project, stackFilesOf } from '../project/project.ts';
@@ -85,7 +86,7 @@ export function stackWorkload(files: Project['stacks'], properties: readonly str
   const variables = [...new Set(files.flatMap(({ env }) => env.map(([name]) => name)))];
   const unset = new Set(stacks.flatMap((stack) => stack.unset.map(({ name }) => name)));
   const paths = stacks.flatMap((stack) => stack.files).map(inProject);
-  const externals = externalsOf(stacks).made;
+  const externals = externalsOf(stacks).made.map(inEnglish);
   const labCalls = [['wait', 'all converged'], ...properties.map((text) => ['property', text])];
 
   const text = [

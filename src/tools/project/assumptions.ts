@@ -1,9 +1,9 @@
 // Lists what is assumed about a project because its files do not say it.
 
 import { quoted } from '../../lab/base/shell-words.ts';
-import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
+import { inEnglish, list, type Message, msg } from './catalogue/message.ts';
 import type { Settings } from './load/settings.ts';
 import type { UnsetVariable } from './load/variables.ts';
 import type { OpenProject } from './project.ts';
@@ -15,7 +15,7 @@ import { definesHealthCheck, localData, type StackService } from './services/ser
 import { configuredScope } from './services/storage.ts';
 
 /** Something that the stack file does not say. */
-export interface Assumption {
+export interface Assumption<Text = string> {
   /** The ID and the subject of its caveat. */
   readonly id: string;
   readonly subject?: string;
@@ -29,9 +29,14 @@ export interface Assumption {
     | 'route'
     | 'program'
     | 'swarm';
-  readonly text: string;
+  readonly text: Text;
   /** Whether a service that passes would fail if it were false. */
   readonly isCondition: boolean;
+}
+
+/** @internal */
+export function assumptionInEnglish(assumption: Assumption<Message>): Assumption {
+  return { ...assumption, text: inEnglish(assumption.text) };
 }
 
 /** The assumed startup time of an image that the user has not configured. */
@@ -46,11 +51,14 @@ export interface ImageAssumption {
   readonly setting: string;
 }
 
-/** Without the startup times, which `imageAssumptions` lists. */
+/**
+ * Without the startup times, which `imageAssumptions` lists.
+ * @internal
+ */
 export function assumptionsOf(
   { stacks, settings, setup, isReal }: OpenProject,
   services: readonly StackService[],
-): readonly Assumption[] {
+): readonly Assumption<Message>[] {
   const unset = new Map(
     stacks.flatMap((stack) => stack.unset.map((each) => [`${each.name}=${each.standIn}`, each])),
   );
@@ -64,58 +72,41 @@ export function assumptionsOf(
   ];
 }
 
-function memoryAssumptions(services: readonly StackService[], isSizeKnown: boolean): readonly Assumption[] {
+function namesOf(services: readonly StackService[]): Message {
+  return list(services.map(({ name }) => name));
+}
+
+function memoryAssumptions(
+  services: readonly StackService[],
+  isSizeKnown: boolean,
+): readonly Assumption<Message>[] {
   const counted = services.filter((service) => memoryOf(service) !== undefined);
   const guessed = counted.filter((service) => memoryOf(service)?.isGuessed);
-  const names = (some: readonly StackService[]): string =>
-    listOf(
-      some.map(({ name }) => name),
-      6,
-    );
-  const assumptions: Assumption[] = [];
+  const assumptions: Assumption<Message>[] = [];
   if (guessed.length > 0)
     assumptions.push({
       id: 'heap-in-use',
       about: 'program',
-      text: `the whole initial heap is in use in ${names(guessed)}`,
+      text: msg('heapInUse', namesOf(guessed)),
       isCondition: false,
     });
   if (counted.length > 0 && !isSizeKnown)
     assumptions.push({
       id: 'enough-memory',
       about: 'swarm',
-      text: `every machine has enough memory for ${names(counted)} (to test that, set memory: in swarmlab.yml)`,
+      text: msg('enoughMemory', namesOf(counted)),
       isCondition: true,
     });
   return assumptions;
 }
 
-function programAssumptions(services: readonly StackService[]): readonly Assumption[] {
-  const about = (id: string, some: readonly StackService[], text: string): readonly Assumption[] =>
-    some.length === 0
-      ? []
-      : [
-          {
-            id,
-            about: 'program',
-            text: `${text}: ${listOf(
-              some.map(({ name }) => name),
-              6,
-            )}`,
-            isCondition: false,
-          },
-        ];
+function programAssumptions(services: readonly StackService[]): readonly Assumption<Message>[] {
+  const about = (id: string, some: readonly StackService[], text: Message): readonly Assumption<Message>[] =>
+    some.length === 0 ? [] : [{ id, about: 'program', text, isCondition: false }];
+  const [checked, jobs] = [services.filter(definesHealthCheck), services.filter(ends)];
   return [
-    ...about(
-      'health-check-passes',
-      services.filter(definesHealthCheck),
-      'a health check that needs the real image passes once the program responds',
-    ),
-    ...about(
-      'job-succeeds',
-      services.filter(ends),
-      `a job that needs the real image succeeds after ${jobTime}`,
-    ),
+    ...about('health-check-passes', checked, msg('checkPasses', namesOf(checked))),
+    ...about('job-succeeds', jobs, msg('jobSucceeds', jobTime, namesOf(jobs))),
   ];
 }
 
@@ -124,7 +115,7 @@ function labelAssumptions(
   services: readonly StackService[],
   { nodes = {} }: ClusterRequest,
   settings: Settings,
-): readonly Assumption[] {
+): readonly Assumption<Message>[] {
   const labels = new Map<string, { machines: readonly string[]; pinned: string[] }>();
   for (const service of services) {
     for (const { field, label, operator, value } of usableConstraints(
@@ -147,37 +138,31 @@ function labelAssumptions(
     }
   }
   return [...labels].map(([label, { machines, pinned }]) => {
-    const have = machines.length === 1 ? 'one machine has' : `${machines.length} machines have`;
-    const text =
-      pinned.length === 0
-        ? `${have} the label ${label}`
-        : `exactly ${have} the label ${label}; with more, ${listOf(pinned)} can start without the data`;
+    const have = msg('labelled', machines.length, label);
+    const text = pinned.length === 0 ? have : msg('exactlyLabelled', have, list(pinned, 4));
     return { id: 'node-label', subject: label, about: 'label', text, isCondition: pinned.length > 0 };
   });
 }
 
-function variableAssumptions(unset: readonly UnsetVariable[]): readonly Assumption[] {
+function variableAssumptions(unset: readonly UnsetVariable[]): readonly Assumption<Message>[] {
   const forContainers = unset.filter(({ standIn }) => standIn === undefined).map(({ name }) => name);
   return [
-    ...unset.flatMap(({ name, standIn }) =>
-      standIn === undefined
-        ? []
-        : [`${name} is not set, so ${standIn === '' ? 'an empty string' : standIn} stands in for it`],
-    ),
-    ...(forContainers.length === 0
-      ? []
-      : [`not set, and read only by containers: ${forContainers.join(', ')}`]),
+    ...unset.flatMap(({ name, standIn }) => (standIn === undefined ? [] : [msg('standIn', name, standIn)])),
+    ...(forContainers.length === 0 ? [] : [msg('onlyForContainers', forContainers.join(', '))]),
   ].map((text) => ({ id: 'unset-variables', about: 'variable', text, isCondition: false }));
 }
 
-function serviceAssumptions(services: readonly StackService[], settings: Settings): readonly Assumption[] {
+function serviceAssumptions(
+  services: readonly StackService[],
+  settings: Settings,
+): readonly Assumption<Message>[] {
   const mounts = services.flatMap((service) =>
     service.storage
       .filter(
         ({ name, source }) =>
           !settings.storage.has(name) && configuredScope(source, settings.storage) === undefined,
       )
-      .flatMap(({ type, name, scope, target, holdsData, readOnly }): readonly Assumption[] => {
+      .flatMap(({ type, name, scope, target, holdsData, readOnly }): readonly Assumption<Message>[] => {
         const { driver = '' } =
           service.spec.task.container.mounts.find((each) => each.target === target) ?? {};
         if (scope === 'shared' && driver !== '' && driver !== 'local')
@@ -186,7 +171,7 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
               id: 'shared-volume-driver',
               subject: driver,
               about: 'volume',
-              text: `the volume driver ${driver} gives every machine the same files`,
+              text: msg('sharedDriver', driver),
               isCondition: true,
             },
           ];
@@ -196,7 +181,7 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
               id: 'shared-path',
               subject: name,
               about: 'path',
-              text: `every machine mounts the same file system at ${name}`,
+              text: msg('sharedPath', name),
               isCondition: true,
             },
           ];
@@ -206,7 +191,7 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
               id: 'path-on-each-machine',
               subject: name,
               about: 'path',
-              text: `every machine that runs ${service.name} has its own ${name}`,
+              text: msg('ownPath', service.name, name),
               isCondition: true,
             },
           ];
@@ -216,7 +201,7 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
               id: 'path-on-first-machines',
               subject: name,
               about: 'path',
-              text: `${name} exists only on the machines where it is first mounted`,
+              text: msg('pathOnFirstMachines', name),
               isCondition: false,
             },
           ];
@@ -228,7 +213,7 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
                 id: 'disposable-files',
                 subject: `${service.name}:${target}`,
                 about: 'volume',
-                text: `${service.name} can lose the files in ${target}`,
+                text: msg('disposableFiles', service.name, target),
                 isCondition: true,
               },
             ]
@@ -241,24 +226,24 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
   const proxied = services
     .filter(({ probe, routing }) => probe?.kind === 'proxy' && !routing?.link)
     .map(({ name }) => name);
-  const all: readonly Assumption[] = [
+  const all: readonly Assumption<Message>[] = [
     ...mounts,
     ...services.filter(forgetsData).map(
-      ({ name }): Assumption => ({
+      ({ name }): Assumption<Message> => ({
         id: 'starts-empty',
         subject: name,
         about: 'volume',
-        text: `${name} has no volume for its data, and is allowed to start empty`,
+        text: msg('mayStartEmpty', name),
         isCondition: true,
       }),
     ),
     ...services.flatMap(startConditions),
     ...withCheck.map(
-      ({ image }): Assumption => ({
+      ({ image }): Assumption<Message> => ({
         id: 'image-health-check',
         subject: image,
         about: 'health check',
-        text: `${image} has a HEALTHCHECK of its own`,
+        text: msg('ownCheck', image),
         isCondition: true,
       }),
     ),
@@ -268,12 +253,12 @@ function serviceAssumptions(services: readonly StackService[], settings: Setting
           {
             id: 'proxy-stand-in',
             about: 'proxy',
-            text: `the proxy reaches ${listOf(proxied, 6)} by service name, and does not retry`,
+            text: msg('proxyStandIn', list(proxied)),
             isCondition: false,
           } as const,
         ]),
   ];
-  return [...new Map(all.map((assumption) => [assumption.text, assumption])).values()];
+  return [...new Map(all.map((assumption) => [inEnglish(assumption.text), assumption])).values()];
 }
 
 function startConditions({
@@ -282,16 +267,16 @@ function startConditions({
   profile,
   storage,
   missingVariables: [variable],
-}: StackService): readonly Assumption[] {
+}: StackService): readonly Assumption<Message>[] {
   const { respondsWithin } = profile.stated;
   const volume = storage.find(({ holdsData }) => holdsData);
-  const conditions: Assumption[] = [];
+  const conditions: Assumption<Message>[] = [];
   if (variable !== undefined && volume !== undefined)
     conditions.push({
       id: 'existing-data',
       subject: name,
       about: 'variable',
-      text: `${volume.name} already has the data of ${name}: without ${variable}, ${image} exits instead of creating it`,
+      text: msg('existingData', volume.name, name, variable, image),
       isCondition: true,
     });
   const usual = rowOf(profile).respondsAfter;
@@ -300,7 +285,7 @@ function startConditions({
       id: 'responds-before-health-check',
       subject: name,
       about: 'health check',
-      text: `${image} responds within ${respondsWithin}, after which its health check kills it${usual === undefined ? '' : `; it can need ${usual}, so consider a longer start_period`}`,
+      text: msg('respondsWithin', image, respondsWithin, usual ?? ''),
       isCondition: true,
     });
   return conditions;
@@ -312,16 +297,18 @@ function forgetsData({ profile, storage, role }: StackService): boolean {
   return isServer && !profile.needsVolume && !storage.some(({ holdsData }) => holdsData);
 }
 
-/** The images whose startup time the user has not set. */
+/** One service for each image whose startup time the user has not set. */
+export function withAssumedStartup(services: readonly StackService[]): readonly StackService[] {
+  const byImage = new Map(services.map((service) => [service.image, service]));
+  return [...byImage.values()].filter(({ profile }) => profile.stated.respondsAfter === undefined);
+}
+
 export function imageAssumptions(services: readonly StackService[]): readonly ImageAssumption[] {
-  const profiles = new Map(services.map(({ image, profile }) => [image, profile]));
-  return [...profiles]
-    .filter(([, { stated }]) => stated.respondsAfter === undefined)
-    .map(([image, profile]) => ({
-      image,
-      services: services.filter((service) => service.image === image).map(({ name }) => name),
-      what: `responds after ${profile.respondsAfter}`,
-      entry: `${untagged(image)}: { responds_after: ${profile.respondsAfter} }`,
-      setting: `lab image ${quoted(image)} --listens-after ${profile.respondsAfter} --stop ${profile.stopsIn}`,
-    }));
+  return withAssumedStartup(services).map(({ image, profile }) => ({
+    image,
+    services: services.filter((service) => service.image === image).map(({ name }) => name),
+    what: `responds after ${profile.respondsAfter}`,
+    entry: `${untagged(image)}: { responds_after: ${profile.respondsAfter} }`,
+    setting: `lab image ${quoted(image)} --listens-after ${profile.respondsAfter} --stop ${profile.stopsIn}`,
+  }));
 }

@@ -1,11 +1,14 @@
 // The guesses that the answer of a run, a campaign or a search about a project rests on.
 
-import { count, listOf } from '../../lab/base/wording.ts';
 import { type Assumption, assumptionsOf } from './assumptions.ts';
+import { inEnglish, list, type Message, msg, type Text } from './catalogue/message.ts';
 import type { OpenProject } from './project.ts';
 import { isLongRunning, localData, type StackService } from './services/services.ts';
 
-export function guessesOf(project: OpenProject, services: readonly StackService[]): readonly Assumption[] {
+export function guessesOf(
+  project: OpenProject,
+  services: readonly StackService[],
+): readonly Assumption<Message>[] {
   const {
     isReal,
     settings,
@@ -14,24 +17,24 @@ export function guessesOf(project: OpenProject, services: readonly StackService[
   const guess = (
     id: string,
     about: Assumption['about'],
-    text: string,
-    items: readonly string[],
-  ): readonly Assumption[] =>
-    items.length === 0 ? [] : [{ id, about, text: `${text} ${listOf(items, 6)}`, isCondition: false }];
+    sentence: 'swarmSize' | 'startupTakes' | 'stopsWithZero' | 'filesAreData' | 'localVolumes' | 'standIns',
+    items: readonly Text[],
+  ): readonly Assumption<Message>[] =>
+    items.length === 0 ? [] : [{ id, about, text: msg(sentence, list(items)), isCondition: false }];
   const size = [
-    settings.managers === undefined ? count(cluster.managers, 'manager') : [],
-    settings.workers === undefined ? count(cluster.workers ?? 0, 'worker') : [],
+    settings.managers === undefined ? msg('nodes', cluster.managers, 'manager') : [],
+    settings.workers === undefined ? msg('nodes', cluster.workers ?? 0, 'worker') : [],
   ].flat();
   const running = services.filter(isLongRunning);
   const times = running
     .filter(({ profile }) => profile.stated.respondsAfter === undefined)
-    .map(({ image, profile }) => `${profile.respondsAfter} for ${image}`);
+    .map(({ image, profile }) => msg('timeFor', profile.respondsAfter, image));
   const kept = running
     .filter(({ profile }) => profile.data === undefined && !profile.isDatabase)
     .flatMap(({ name, storage }) =>
       storage
         .filter(({ holdsData, scope }) => holdsData && scope === 'local')
-        .map(({ target }) => `${target} of ${name}`),
+        .map(({ target }) => msg('pathOf', target, name)),
     );
   const external = running
     .flatMap(localData)
@@ -43,12 +46,14 @@ export function guessesOf(project: OpenProject, services: readonly StackService[
     .filter(({ profile }) => profile.stated.stopCode === undefined && profile.stopsIn !== 'ignores')
     .map(({ name }) => name);
   return [
-    ...guess('swarm-size', 'swarm', 'the swarm has', isReal ? [] : size),
-    ...guess('startup-time', 'program', 'the startup takes', [...new Set(times)]),
-    ...guess('exit-code-on-stop', 'program', 'the stop signal leads to exit code 0 in', final),
-    ...guess('files-are-data', 'volume', 'the files must be kept in', kept),
-    ...guess('local-external-volume', 'volume', 'each machine has its own', [...new Set(external)]),
-    ...guess('unset-variables', 'variable', 'stand-ins replace the unset variables', [...new Set(unset)]),
+    ...guess('swarm-size', 'swarm', 'swarmSize', isReal ? [] : size),
+    ...guess('startup-time', 'program', 'startupTakes', [
+      ...new Map(times.map((time) => [inEnglish(time), time])).values(),
+    ]),
+    ...guess('exit-code-on-stop', 'program', 'stopsWithZero', final),
+    ...guess('files-are-data', 'volume', 'filesAreData', kept),
+    ...guess('local-external-volume', 'volume', 'localVolumes', [...new Set(external)]),
+    ...guess('unset-variables', 'variable', 'standIns', [...new Set(unset)]),
     // Only the stack check sends requests in the place of a proxy.
     ...assumptionsOf(project, services).filter(
       ({ about, isCondition }) => isCondition || (about !== 'proxy' && about !== 'variable'),

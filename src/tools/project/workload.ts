@@ -4,7 +4,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Execution, Workload } from '../run/workload.ts';
-import type { Assumption } from './assumptions.ts';
+import { type Assumption, assumptionInEnglish } from './assumptions.ts';
 import { deploy, describeServices } from './deploy/deploy.ts';
 import type { SettledSwarm } from './deploy/settle.ts';
 import { guessesOf } from './guesses.ts';
@@ -88,7 +88,7 @@ export class Deployments {
   }
 
   async guesses(): Promise<readonly Assumption[]> {
-    return guessesOf(this.#project, (await this.#deploy('1')).services);
+    return guessesOf(this.#project, (await this.#deploy('1')).services).map(assumptionInEnglish);
   }
 
   async addresses(): Promise<readonly ProjectAddress[]> {

@@ -1,24 +1,34 @@
 // The caveats of a stack check: those of every command, with its own wording of startup times and variables.
 
 import { groupsOf } from '../../lab/base/groups.ts';
-import { listOf } from '../../lab/base/wording.ts';
-import type { Assumption } from '../project/assumptions.ts';
+import { type Assumption, assumptionInEnglish, withAssumedStartup } from '../project/assumptions.ts';
+import { list, type Message, msg } from '../project/catalogue/message.ts';
+import type { StackService } from '../project/services/services.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
-import { type Caveat, caveatsOf } from '../sweep/caveats.ts';
-import type { StackResult } from './result.ts';
+import { caveatOfGuess, caveatsOf } from '../sweep/caveats.ts';
+import type { StackCaveat } from './result.ts';
 
 /** @param guesses those of the project, as every command has them */
 export function stackCaveats(
-  { assumptions, assumed }: Pick<StackResult, 'assumptions' | 'assumed'>,
-  guesses: readonly Assumption[],
+  assumptions: readonly Assumption<Message>[],
+  services: readonly StackService[],
+  guesses: readonly Assumption<Message>[],
   trials: WithNotSimulated,
-): readonly Caveat[] {
-  const times = groupsOf(assumed, ({ what }) => what).map((alike): Assumption => {
-    const images = alike.map(({ image }) => image);
-    const text = `${alike[0].what}: ${listOf(images, 8)}`;
-    return { id: 'startup-time', about: 'program', text, isCondition: false };
-  });
+): readonly StackCaveat[] {
+  const times = groupsOf(withAssumedStartup(services), ({ profile }) => profile.respondsAfter).map(
+    (alike): Assumption<Message> => {
+      const images = alike.map(({ image }) => image);
+      const text = msg('startupTime', alike[0].profile.respondsAfter, list(images, 8));
+      return { id: 'startup-time', about: 'program', text, isCondition: false };
+    },
+  );
   const own = [...assumptions, ...times];
   const others = guesses.filter(({ id }) => own.every((each) => each.id !== id));
-  return caveatsOf({ outcomes: [trials], properties: [], notes: [] }, [...own, ...others]);
+  return [
+    ...[...own, ...others].map((each) => ({
+      ...caveatOfGuess(assumptionInEnglish(each)),
+      message: each.text,
+    })),
+    ...caveatsOf({ outcomes: [trials], properties: [], notes: [] }),
+  ];
 }

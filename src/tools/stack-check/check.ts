@@ -3,7 +3,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
-import { assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
+import { assumptionInEnglish, assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
 import { deploy, describeServices } from '../project/deploy/deploy.ts';
 import { guessesOf } from '../project/guesses.ts';
 import { findingNames } from '../project/load/finding-names.ts';
@@ -14,6 +14,7 @@ import { type OpenProject, openProject } from '../project/project.ts';
 import { serviceCalled, serviceNamesIn } from '../project/services/names.ts';
 import { review } from '../sweep/review.ts';
 import { withAcceptances } from './acceptance.ts';
+import { inEnglish, list, msg } from './catalogue/message.ts';
 import { byCause, type Locate } from './causes.ts';
 import { stackCaveats } from './caveats.ts';
 import type { Finding } from './finding.ts';
@@ -25,6 +26,7 @@ import {
   stackCandidates,
   swarmCandidates,
 } from './fixes/apply.ts';
+import { note } from './judge/facts.ts';
 import {
   blockingFindings,
   largerSwarm,
@@ -33,7 +35,7 @@ import {
   withRepaired,
   workingImages,
 } from './repairs.ts';
-import type { Fact, FailOn, StackResult } from './result.ts';
+import type { FailOn, StackResult } from './result.ts';
 import { runTrials, type TrialOptions, type Trials } from './trials/run-trials.ts';
 
 export interface CheckSettings extends Partial<Settings>, TrialOptions {
@@ -146,17 +148,19 @@ async function resultOf(
     ...locate(finding.service, finding.cause)?.place,
   }));
   const judged = withAcceptances({ cells, findings: located }, services, settings.accept);
-  const guesses = { assumptions: assumptionsOf(project, services), assumed: imageAssumptions(services) };
-  const caveats = stackCaveats(guesses, guessesOf(project, services), { notSimulated });
+  const assumptions = assumptionsOf(project, services);
+  const caveats = stackCaveats(assumptions, services, guessesOf(project, services), { notSimulated });
   return {
     failOn: settings.failOn,
     ...trials,
     services,
     ...judged,
     weaknesses: byCause(judged.weaknesses, services, locate),
-    ...guesses,
+    assumptions: assumptions.map(assumptionInEnglish),
+    assumed: imageAssumptions(services),
     caveats: review(caveats, { accept: settings.acceptedCaveats }, false).caveats,
-    made: setup.made,
+    made: setup.made.map(inEnglish),
+    madeMessages: setup.made,
   };
 }
 
@@ -179,17 +183,12 @@ async function withHiddenVerdicts(trials: Trials, repair: Repair): Promise<Trial
       before.flatMap(({ service, isBlocked }, i) => (isBlocked && !cells[i]?.isBlocked ? service : [])),
     ),
   ];
-  const causes = listOf([...new Set(blocking.map(({ name }) => name))]);
-  const note: Fact = {
-    name: 'repaired',
-    services: judged,
-    text: `${listOf(judged, 6)}: the trials that ${causes} prevents were judged as if it were repaired`,
-  };
+  const causes = list([...new Set(blocking.map(({ name }) => name))]);
   return {
     ...trials,
     tried: trials.tried || repaired.tried,
     cells,
     findings: findings.toSorted((a, b) => findingNames.indexOf(a.name) - findingNames.indexOf(b.name)),
-    facts: [...trials.facts, ...(judged.length === 0 ? [] : [note])],
+    facts: [...trials.facts, ...note('repaired', judged, msg('asIfRepaired', causes))],
   };
 }

@@ -1,14 +1,17 @@
 // What the stack check finds. Field names are keys of the `--json` output, and must not change.
+// Texts are English. Their messages are for `localize.ts`, and are left out of the JSON.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { FindingName, Severity } from '../project/load/finding-names.ts';
 import type { Place } from '../project/load/locate.ts';
+import type { Message, Text } from './catalogue/message.ts';
 import type { Change } from './fixes/change.ts';
 import type { RequestStats, StackProperty } from './result.ts';
 
 /** Something that a finding rests on although no file says it. */
 export interface Guess {
   readonly text: string;
+  readonly message: Message;
   /** The change to `swarmlab.yml` that says otherwise. */
   readonly correction: Change;
 }
@@ -23,7 +26,7 @@ export interface Finding extends Place {
   /** The symptom, such as `db starts without its data`. */
   readonly breaks: string;
   /** A second symptom of the same cause. */
-  readonly alsoBreaks?: string;
+  readonly alsoBreaks?: string | undefined;
   /** The smallest failure that shows it, such as `worker3 is drained`. */
   readonly when: string;
   /** The reason in one sentence, without a full stop. */
@@ -49,6 +52,15 @@ export interface Finding extends Place {
   readonly wasAcceptedAsWarning?: true;
   /** What else has this cause: other services that use the same anchor, volume or path. */
   readonly sameCause: readonly Finding[];
+  readonly messages: FindingMessages;
+}
+
+export interface FindingMessages {
+  readonly breaks: Message;
+  readonly alsoBreaks?: Message | undefined;
+  readonly when: Message;
+  readonly why: Text;
+  readonly also: readonly Message[];
 }
 
 /** Each finding, followed by those with the same cause. */

@@ -4,6 +4,7 @@
 import type { FindingName } from '../project/load/finding-names.ts';
 import type { Settings } from '../project/load/settings.ts';
 import type { StackService } from '../project/services/services.ts';
+import { msg } from './catalogue/message.ts';
 import type { Finding } from './finding.ts';
 import { cellOf } from './judge/cells.ts';
 import { isOnManagers, labelsOf, largeIngress } from './judge/guesses.ts';
@@ -72,7 +73,7 @@ export function withMissingCells(original: readonly Cell[], repaired: readonly C
   return repaired.map(
     ({ service, group }) =>
       original.find((cell) => cell.service === service && cell.group === group) ??
-      cellOf(service, group, [blocked('it never comes up')]),
+      cellOf(service, group, [blocked(msg('neverUp'))]),
   );
 }
 

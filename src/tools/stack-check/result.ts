@@ -10,6 +10,7 @@ import type { StackService } from '../project/services/services.ts';
 import type { Caveat } from '../sweep/caveats.ts';
 import type { Verdict } from '../sweep/judge.ts';
 import { openCaveats } from '../sweep/review.ts';
+import type { Message } from './catalogue/message.ts';
 import type { Finding } from './finding.ts';
 
 /**
@@ -62,6 +63,7 @@ export interface Fact {
   /** The services it concerns, by their names in the stack file. */
   readonly services: readonly string[];
   readonly text: string;
+  readonly message: Message;
 }
 
 /** The worst result of a service in one trial group. */
@@ -77,6 +79,7 @@ export interface Cell extends Measurements {
   readonly severity?: Severity;
   /** Why it was not tested, or does not apply. */
   readonly reason?: string;
+  readonly reasonMessage?: Message;
   /** A finding in another cell prevented the test. */
   readonly isBlocked?: true;
   /** The user accepts every finding that violates it, or that it was not tested. */
@@ -133,9 +136,15 @@ export interface StackResult {
   readonly assumptions: readonly Assumption[];
   readonly assumed: readonly ImageAssumption[];
   /** As every command has them. They include the two lists above. */
-  readonly caveats: readonly Caveat[];
+  readonly caveats: readonly StackCaveat[];
   /** Descriptions of what was created for the stack: machines, networks, secrets. */
   readonly made: readonly string[];
+  readonly madeMessages: readonly Message[];
+}
+
+export interface StackCaveat extends Caveat {
+  /** Absent for what was not simulated, which is translated by its ID. */
+  readonly message?: Message;
 }
 
 export function wasJudged({ verdict }: Cell): boolean {

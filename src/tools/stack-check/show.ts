@@ -8,6 +8,8 @@ import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { play } from '../run/plan.ts';
+import { type Catalogue, english } from './catalogue/english.ts';
+import { localizeFinding } from './localize.ts';
 import { printable } from './report/format.ts';
 import type { StackResult } from './result.ts';
 
@@ -20,6 +22,7 @@ export async function showFinding(
   number: number,
   paint: Paint,
   print: (line: string) => void,
+  t: Catalogue = english,
 ): Promise<void> {
   const finding = weaknesses[number - 1];
   if (finding === undefined) {
@@ -27,8 +30,8 @@ export async function showFinding(
       weaknesses.length === 0 ? 'the check has no findings' : `the last one is ${weaknesses.length}`;
     throw new ScenarioFailure(`--show ${number}: no finding has this number; ${hint}`);
   }
-  const { plan, breaks, when, why, service } = finding;
-  print(`${paint('bold', printable(breaks))}\nwhen ${when}\n`);
+  const { plan, breaks, when, why, service } = localizeFinding(finding, t);
+  print(`${paint('bold', printable(breaks))}\n${t.when([when], 0)}\n`);
   const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false });
   // Skip the events of the deployment.
   const deployed = plan.lines.findLastIndex(({ type }) => type.startsWith('docker stack deploy'));
@@ -43,5 +46,5 @@ export async function showFinding(
     if (line.at >= from && !isOther(line)) print(format(line));
   });
   await play(plan, session, new Terminals({ session, print: () => {} }));
-  print(`\n${printable(why)}.`);
+  print(`\n${t.sentence(printable(why))}`);
 }

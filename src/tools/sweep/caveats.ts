@@ -58,7 +58,7 @@ export function caveatsOf(
   ];
 }
 
-function caveatOfGuess({ id, subject, text, isCondition }: Assumption): Caveat {
+export function caveatOfGuess({ id, subject, text, isCondition }: Assumption): Caveat {
   return { id, kind: isCondition ? 'condition' : 'guess', ...(subject !== undefined && { subject }), text };
 }
 

@@ -15,9 +15,9 @@ export interface CaveatOptions {
   readonly accept?: readonly CaveatAcceptance[] | undefined;
 }
 
-export interface Review {
+export interface Review<C extends Caveat = Caveat> {
   /** Those that are accepted have their reason. */
-  readonly caveats: readonly Caveat[];
+  readonly caveats: readonly C[];
   /** Why a result that would pass does not. */
   readonly problems: readonly Gap[];
   /** One for each entry that accepts nothing. */
@@ -25,11 +25,11 @@ export interface Review {
 }
 
 /** @param hasPassed false if the result fails anyway. Its runs may have ended early, so its caveats are not all known */
-export function review(
-  given: readonly Caveat[],
+export function review<C extends Caveat>(
+  given: readonly C[],
   { failOn, accept = [] }: CaveatOptions,
   hasPassed: boolean,
-): Review {
+): Review<C> {
   const caveats = given.map((caveat) => {
     const entry = accept.find((each) => accepts(each, caveat));
     return entry === undefined ? caveat : { ...caveat, accepted: entry.reason };

@@ -8,7 +8,7 @@ import type { Explanation } from '../../../src/lab/explain/explanation.ts';
 import type { RunRecord } from '../../../src/lab/explain/record.ts';
 
 /** Common English words, which reveal a sentence that was left untranslated. */
-const englishWords =
+export const englishWords =
   /\b(the|of|is|are|was|has|have|had|and|or|to|in|on|it|its|for|with|not|no|than|that|which)\b/i;
 /** Service and machine names in tests that are also ordinary words in sentences. */
 const ordinary = new Set(['job', 'other', 'old', 'free', 'client', 'registry']);

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import { tolerance } from '../../../src/testing.ts';
+import { inEnglish } from '../../../src/tools/project/catalogue/message.ts';
 import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { resolveVariables } from '../../../src/tools/project/load/variables.ts';
@@ -39,7 +40,7 @@ async function inferred(text: string, settings = ''): Promise<readonly string[]>
     ...addressesOf(services).map(({ address, route }) =>
       [address, ...route.map(({ name }) => name)].join(' '),
     ),
-    ...routingAssumptions(services).map(({ text }) => text),
+    ...routingAssumptions(services).map(({ text }) => inEnglish(text)),
   ];
 }
 

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { openStack } from '../../../src/tools/project/load/stack-file.ts';
+import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
 import { fixesFor } from '../../../src/tools/stack-check/fixes/candidates.ts';
@@ -77,7 +78,7 @@ describe('data directories', () => {
   test('a server that has its volume but no fixed hostname is not told to mount one', async () => {
     const text = `\n  queue: { image: rabbitmq, volumes: ['rows:/var/lib/rabbitmq'] }`;
     const { weaknesses, services } = await check(text, ['new image']);
-    expect(weaknesses.map((each) => adviceFor(each, services))).toEqual([
+    expect(weaknesses.map((each) => inEnglish(adviceFor(each, services) ?? ''))).toEqual([
       'back up the data, and give queue a fixed hostname, pinned to the machine that has its files',
     ]);
   });
@@ -220,7 +221,7 @@ describe('a reason accounts for the size of the loss', () => {
   test('a late replacement is blamed on the restart delay', async () => {
     const text = `\n  api: { image: example/api, ports: ['80:80'], deploy: { restart_policy: { delay: 150s } } }`;
     const { weaknesses, services } = await check(text, ['machine lost'], 3);
-    expect(weaknesses.map((each) => adviceFor(each, services))).toEqual([
+    expect(weaknesses.map((each) => inEnglish(adviceFor(each, services) ?? ''))).toEqual([
       expect.stringContaining('restart_policy'),
     ]);
   });

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { readDockerfile } from '../../../src/tools/project/load/dockerfile.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { profileOf } from '../../../src/tools/project/services/images.ts';
+import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
 import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
@@ -143,7 +144,7 @@ describe('one standard for outages', () => {
       updates,
     );
     expect(graded(result)).toEqual(['error bad-image-spreads reckless', 'warning update-loses careful']);
-    expect(result.facts.filter(({ services }) => services.length > 0)).toEqual([
+    expect(result.facts.filter(({ services }) => services.length > 0)).toMatchObject([
       {
         name: 'one-copy',
         services: ['plain', 'worker', 'site'],
@@ -341,7 +342,7 @@ describe('a bind mount that machines lack', () => {
   test('is to be copied only if nothing writes to it', async () => {
     const adviceWith = async (mount: string) => {
       const { weaknesses, services } = await check(textOf('', mount), [], { workers: 1 });
-      return weaknesses.map((finding) => adviceFor(finding, services)).join();
+      return weaknesses.map((finding) => inEnglish(adviceFor(finding, services) ?? '')).join();
     };
     expect(await adviceWith('./themes:/app/themes:ro')).toContain('copy them to every machine');
     expect(await adviceWith('./uploads:/app/uploads')).toMatch(/^use shared storage, or pin/);

@@ -8,6 +8,7 @@ import { noColour } from '../../../src/lab/base/screen.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+import { chineseReport, englishLines } from './chinese.ts';
 
 const filesIn = (folder: string) => {
   const place = join(import.meta.dirname, folder);
@@ -29,6 +30,7 @@ test.each(filesIn('weak'))('%s has the expected findings, each with a fix or adv
   const [, expected = ''] = /^# (.*)/.exec(text) ?? [];
   const result = await checkAndFix({ stack: 'shop', text, env: new Map() }, {});
   expect(result.weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual(expected.split(', '));
+  expect(englishLines(chineseReport(result))).toEqual([]);
   for (const finding of result.weaknesses)
     expect(finding).toHaveProperty(adviceOnly.includes(file) ? 'advice' : 'mend');
   expect(reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour })).not.toMatch(

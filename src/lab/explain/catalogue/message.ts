@@ -3,38 +3,44 @@
 
 import type { Catalogue } from './english.ts';
 
-export interface Message {
-  readonly id: keyof Catalogue;
+/** `Id` is the IDs of its catalogue: by default, that of explanations. */
+export interface Message<Id extends string = keyof Catalogue> {
+  readonly id: Id;
   readonly args: readonly unknown[];
 }
 
 /** A message, or a string that is the same in every language, such as a name or an error from Docker. */
-export type Text = Message | string;
+export type Text<Id extends string = keyof Catalogue> = Message<Id> | string;
 
 /** Where a catalogue entry takes any string, the caller may pass a message, which is rendered first. */
-type Argument<Parameter> = string extends Parameter
-  ? Text
+type Argument<Parameter, Id extends string> = string extends Parameter
+  ? Text<Id>
   : readonly string[] extends Parameter
-    ? readonly Text[]
+    ? readonly Text<Id>[]
     : Parameter;
 
-type Arguments<List extends readonly unknown[]> = { [Index in keyof List]: Argument<List[Index]> };
+export type Arguments<List extends readonly unknown[], Id extends string> = {
+  [Index in keyof List]: Argument<List[Index], Id>;
+};
 
 /** Creates a message. The arguments are checked against the catalogue entry. */
 export function msg<Id extends keyof Catalogue>(
   id: Id,
-  ...args: Arguments<Parameters<Catalogue[Id]>>
+  ...args: Arguments<Parameters<Catalogue[Id]>, keyof Catalogue>
 ): Message {
   return { id, args };
 }
 
-export function render(text: Text, catalogue: Catalogue): string {
+export function render<Id extends string>(
+  text: Text<Id>,
+  catalogue: Readonly<Record<NoInfer<Id>, (...args: never) => string>>,
+): string {
   if (typeof text === 'string') return text;
   const resolve = (value: unknown): unknown =>
-    Array.isArray(value) ? value.map(resolve) : isMessage(value) ? render(value, catalogue) : value;
+    Array.isArray(value) ? value.map(resolve) : isMessage<Id>(value) ? render(value, catalogue) : value;
   return Reflect.apply(catalogue[text.id], undefined, text.args.map(resolve));
 }
 
-function isMessage(value: unknown): value is Message {
+function isMessage<Id extends string>(value: unknown): value is Message<Id> {
   return typeof value === 'object' && value !== null && 'id' in value && 'args' in value;
 }

@@ -1,7 +1,6 @@
 // Generates the swarm that a stack file needs: machines with its hostnames, labels, plugins and enough
 // resources, and its external objects. The report lists everything created here.
 
-import { listOf } from '../../../lab/base/wording.ts';
 import type { ClusterRequest, MachineRequest } from '../../../lab/setup/cluster.ts';
 import {
   mappingAt,
@@ -13,6 +12,7 @@ import {
 } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
+import { list, type Message, msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { profileOf, rowOf, settingsOfImage } from '../services/images.ts';
@@ -28,7 +28,7 @@ export interface ClusterSetup {
   /** Commands to run on the first manager before the stack is deployed. */
   readonly lines: readonly string[];
   /** Descriptions of what was created, for the report. */
-  readonly made: readonly string[];
+  readonly made: readonly Message[];
 }
 
 /** The setup for an existing swarm: its machines are unchanged, and only external objects are added. */
@@ -80,10 +80,10 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
     },
     lines: externals.lines,
     made: [
-      ...(own.length === 0 ? [] : [`${own.length === 1 ? 'a machine' : 'machines'} named ${listOf(own, 6)}`]),
-      ...[...new Set(platforms.values())].map((platform) => `${platform} machines`),
+      ...(own.length === 0 ? [] : [msg('namedMachines', own.length === 1, list(own))]),
+      ...[...new Set(platforms.values())].map((platform) => msg('platformMachines', platform)),
       ...resources.made,
-      ...(plugins.length === 0 ? [] : [`the plugins ${listOf(plugins, 6)}`]),
+      ...(plugins.length === 0 ? [] : [msg('plugins', list(plugins))]),
       ...externals.made,
     ],
   };

@@ -5,6 +5,7 @@ import type { SwarmContent } from '../../../lab/setup/cluster.ts';
 import { objectName } from '../../../simulation/docker/compose/convert/file-objects.ts';
 import { isExternal, isPredefined } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { convertNetworks } from '../../../simulation/docker/compose/convert/networks.ts';
+import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 
 export interface SwarmObject {
@@ -33,7 +34,7 @@ export function objectsOf({ stack, config }: OpenStack): {
 }
 
 export function objectText({ kind, name }: SwarmObject): string {
-  return `the ${kind} ${name}`;
+  return inEnglish(msg('object', kind, name));
 }
 
 /** An object that the first stack needs and the second creates. */
@@ -46,7 +47,7 @@ export function neededFrom(user: OpenStack, creator: OpenStack): SwarmObject | u
 export function externalsOf(
   stacks: readonly OpenStack[],
   { networks = [], secrets = [], configs = [] }: SwarmContent = {},
-): { readonly lines: readonly string[]; readonly made: readonly string[] } {
+): { readonly lines: readonly string[]; readonly made: readonly Message[] } {
   const existing = {
     network: new Set(networks.map(({ Name }) => Name)),
     secret: new Set(secrets),
@@ -63,6 +64,6 @@ export function externalsOf(
         ? `docker network create --driver overlay --attachable ${quoted(name)}`
         : `echo x | docker ${kind} create ${quoted(name)} -`,
     ),
-    made: missing.map(objectText),
+    made: missing.map(({ kind, name }) => msg('object', kind, name)),
   };
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { parseBytes } from '../../../simulation/model/encoding/size.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
 import { profileOf, settingsOfImage } from '../services/images.ts';
 import { memoryUse } from '../services/memory.ts';
@@ -27,7 +28,7 @@ export function resourcesFor(
   services: readonly Mapping[],
   machines: number,
   settings: Settings,
-): { readonly machine: MachineRequest; readonly made: readonly string[] } {
+): { readonly machine: MachineRequest; readonly made: readonly Message[] } {
   const requests = services.map((service) => {
     const deploy = mappingAt(service, 'deploy') ?? new Map();
     const reservations = mappingAt(mappingAt(deploy, 'resources') ?? new Map(), 'reservations') ?? new Map();
@@ -67,8 +68,8 @@ export function resourcesFor(
       ...(generic !== '' && { generic }),
     },
     made: [
-      ...(!isEnlarged ? [] : [`machines with ${cpus} CPUs and ${memory} GiB, to fit the reservations`]),
-      ...(generic === '' ? [] : [`machines with ${generic}`]),
+      ...(!isEnlarged ? [] : [msg('largeMachines', cpus, memory)]),
+      ...(generic === '' ? [] : [msg('machinesWith', generic)]),
     ],
   };
 }

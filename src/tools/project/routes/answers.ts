@@ -1,7 +1,7 @@
 // What a command has found out about an address, and the table in which every report shows it.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
-import { listOf } from '../../../lab/base/wording.ts';
+import { type Catalogue, english } from '../catalogue/english.ts';
 import { serviceCalled } from '../services/names.ts';
 import type { ProjectAddress } from './addresses.ts';
 
@@ -54,40 +54,57 @@ export function availabilityOf(
   };
 }
 
-export const oneMachineLost = 'any 1 machine lost';
+export const oneMachineLost: string = english.oneMachineLost();
 
-/** The headings, and a row for each address. @param faults the heading of that column */
+/**
+ * The headings, and a row for each address.
+ * @param faults the heading of that column
+ * @internal
+ */
 export function addressRows(
   answers: readonly AddressAnswer[],
   faults: string,
+  catalogue: Catalogue = english,
 ): readonly (readonly string[])[] {
   const hasDeploy = answers.some(({ deploy }) => deploy !== undefined);
   return [
-    ['address', faults, ...(hasDeploy ? ['deploy'] : []), 'data'],
+    [
+      catalogue.addressColumn('address'),
+      faults,
+      ...(hasDeploy ? [catalogue.addressColumn('deploy')] : []),
+      catalogue.addressColumn('data'),
+    ],
     ...answers.map(({ address, faults: underFaults, deploy, dataLost }) => [
       address,
-      availabilityText(underFaults, 'back within'),
-      ...(deploy ? [deploy.state === 'broken' ? '-' : availabilityText(deploy, 'fails for')] : []),
-      dataLost === undefined ? '-' : dataLost.length === 0 ? 'kept' : `lost (${listOf(dataLost)})`,
+      availabilityText(underFaults, false, catalogue),
+      ...(deploy ? [deploy.state === 'broken' ? '-' : availabilityText(deploy, true, catalogue)] : []),
+      dataLost === undefined
+        ? '-'
+        : dataLost.length === 0
+          ? catalogue.dataKept()
+          : catalogue.dataLost(catalogue.list(dataLost, 4)),
     ]),
   ];
 }
 
-function availabilityText(availability: Availability, verb: string): string {
+function availabilityText(availability: Availability, isDeploy: boolean, catalogue: Catalogue): string {
   switch (availability.state) {
     case 'not tested':
-      return 'not tested';
+      return catalogue.notTested();
     case 'up':
-      return availability.failsFor === 0 ? 'no outage' : `${verb} ${availability.failsFor} s`;
+      return catalogue.outage(availability.failsFor, isDeploy);
     case 'broken':
-      return `fails without a fault (${listOf(availability.at.map(({ hop }) => hop))})`;
+      return catalogue.brokenAt(
+        catalogue.list(
+          availability.at.map(({ hop }) => hop),
+          4,
+        ),
+      );
     case 'down': {
       const parts = availability.at.map(({ hop, with: all }) =>
-        all.length === 0
-          ? `(${hop})`
-          : `with ${all.slice(0, 3).join(', ')}${all.length > 3 ? ', ...' : ''} (${hop})`,
+        catalogue.downWith(`${all.slice(0, 3).join(', ')}${all.length > 3 ? ', ...' : ''}`, hop),
       );
-      return `down ${parts.join(' or ')}`;
+      return catalogue.downAt(parts);
     }
   }
 }

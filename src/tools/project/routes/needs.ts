@@ -1,8 +1,8 @@
 // Infers what each service needs in order to answer a request, or takes it from `needs:` in `swarmlab.yml`.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
-import { listOf } from '../../../lab/base/wording.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
+import { list, type Message, msg } from '../catalogue/message.ts';
 import type { NeedSetting } from '../load/route-settings.ts';
 import type { Dependency } from '../services/dependencies.ts';
 import { profileOf, rowOf, untagged } from '../services/images.ts';
@@ -108,9 +108,12 @@ export function needArgument({ kind, services }: NeedSetting, all: readonly Stac
   return `${majority(members.reduce((sum, { replicas }) => sum + replicas, 0))} of ${names}`;
 }
 
-/** Such as `a majority of etcd1, etcd2 and etcd3`. */
-export function needText({ kind, services }: NeedSetting): string {
-  const names = listOf(services, 6);
-  if (kind === 'any') return services.length === 1 ? names : `any of ${names}`;
-  return kind === 'optional' ? `${names} only optionally` : `a majority of ${names}`;
+/**
+ * Such as `a majority of etcd1, etcd2 and etcd3`.
+ * @internal
+ */
+export function needText({ kind, services }: NeedSetting): Message {
+  const names = list(services);
+  if (kind === 'any') return services.length === 1 ? names : msg('anyOf', names);
+  return msg(kind === 'optional' ? 'optionally' : 'majorityOf', names);
 }

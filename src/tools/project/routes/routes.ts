@@ -2,13 +2,13 @@
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { webAddress } from '../../../lab/base/validate.ts';
-import { listOf } from '../../../lab/base/wording.ts';
 import { distinctSites, type Site, tcpPortsOf } from '../../../lab/observe/addresses.ts';
 import type { ProgramScript } from '../../../lab/setup/program.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { formatWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import type { ProductName } from '../../../simulation/model/proxy/types.ts';
 import type { Assumption } from '../assumptions.ts';
+import { list, type Message, msg } from '../catalogue/message.ts';
 import { UnfitSetting } from '../load/settings.ts';
 import type { OpenProject } from '../project.ts';
 import { isLongRunning, type StackService, servicesOf } from '../services/services.ts';
@@ -108,32 +108,31 @@ export function routingScript({ routing }: StackService, all: readonly StackServ
   };
 }
 
-/** The needs that were inferred, and the routes that are simplified. */
-export function routingAssumptions(services: readonly StackService[]): readonly Assumption[] {
+/**
+ * The needs that were inferred, and the routes that are simplified.
+ * @internal
+ */
+export function routingAssumptions(services: readonly StackService[]): readonly Assumption<Message>[] {
   const byName = services.flatMap(({ name, routing }) =>
     routing?.link?.byName && routing.link.proxy !== name ? { name, ...routing.link } : [],
   );
   const needs = services.flatMap(({ name, routing }) => {
     const texts = (routing?.needs ?? []).flatMap((need) =>
-      need.inferredFrom === undefined ? [] : `${needText(need)} (${need.inferredFrom})`,
+      need.inferredFrom === undefined ? [] : msg('withDetail', needText(need), need.inferredFrom),
     );
-    return texts.length === 0 ? [] : `${name} needs ${texts.join(', ')}`;
+    return texts.length === 0 ? [] : msg('needs', name, msg('commaSeparated', texts));
   });
   const guess =
     (id: string) =>
-    (text: string): Assumption => ({ id, about: 'route', text, isCondition: false });
+    (text: Message): Assumption<Message> => ({ id, about: 'route', text, isCondition: false });
   return [
     ...groupsOf(byName, (each) => [each.proxy, each.byName])
-      .map(
-        (alike) =>
-          `${alike[0].proxy} reaches ${listOf(
-            alike.map(({ name }) => name),
-            6,
-          )} by service name: ${alike[0].byName}`,
+      .map((alike) =>
+        msg('proxyByName', alike[0].proxy, list(alike.map(({ name }) => name)), alike[0].byName ?? ''),
       )
       .map(guess('proxy-by-name')),
     ...groupsOf(needs, (text) => Math.floor(needs.indexOf(text) / needsInLine))
-      .map((some) => some.join('; '))
+      .map((some) => msg('semicolonSeparated', some))
       .map(guess('inferred-needs')),
   ];
 }

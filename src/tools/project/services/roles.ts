@@ -3,6 +3,7 @@
 
 import { second } from '../../../simulation/model/duration.ts';
 import type { ContainerSpec, ServiceSpec } from '../../../simulation/model/spec.ts';
+import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import { optionValue, settingsOf, withDataDirectory } from './data-directory.ts';
 import { columnOf, type ImageProfile, rowOf } from './images.ts';
 import { runsClientTool, runsOnce, startsServer } from './programs.ts';
@@ -29,6 +30,13 @@ export interface InferredRole {
   readonly role: Role;
   /** The evidence, such as `postgres image`. */
   readonly roleReason: string;
+  /** @internal */
+  readonly roleMessage: Message;
+}
+
+/** @internal */
+export function roleBy(role: Role, roleMessage: Message): InferredRole {
+  return { role, roleReason: inEnglish(roleMessage), roleMessage };
 }
 
 /** The profile of an image, corrected for what this service does with it. */
@@ -140,25 +148,24 @@ const jobLabels = columnOf('jobLabel');
 
 export function inferRole({ name, spec, profile, writesTo, members }: RoleEvidence): InferredRole {
   const { kind, writer, isClustered, isProxy } = profile;
-  const is = (role: Role, roleReason: string): InferredRole => ({ role, roleReason });
   const isServer = writer !== 'any' || isProxy || (spec.endpoint?.ports.length ?? 0) > 0;
-  if (spec.mode.kind.endsWith('-job')) return is('job', `mode ${spec.mode.kind}`);
-  if (spec.labels.some(([key]) => jobLabels.includes(key))) return is('job', 'has a cron schedule');
-  if (!isServer && spec.task.restart?.condition === 'none') return is('job', 'is never restarted');
+  if (spec.mode.kind.endsWith('-job')) return roleBy('job', msg('jobMode', spec.mode.kind));
+  if (spec.labels.some(([key]) => jobLabels.includes(key))) return roleBy('job', msg('hasSchedule'));
+  if (!isServer && spec.task.restart?.condition === 'none') return roleBy('job', msg('neverRestarted'));
   if (spec.task.restart?.condition === 'on-failure' && runsOnce(spec.task.container))
-    return is('job', 'its command ends, and is restarted only if it fails');
+    return roleBy('job', msg('commandEnds'));
   if (!isServer && spec.task.restart?.condition === 'on-failure' && oneOffName.test(name))
-    return is('job', 'by its name, and is restarted only if it fails');
+    return roleBy('job', msg('namedLikeJob'));
   if (!isServer && (spec.task.restart?.delay ?? 0) >= scheduleDelay)
-    return is('job', 'is scheduled by its restart delay');
-  if (isProxy) return is('proxy', `${kind} image`);
+    return roleBy('job', msg('scheduledByDelay'));
+  if (isProxy) return roleBy('proxy', msg('imageOf', String(kind)));
   if (isClustered && members > 1)
-    return is('quorum member', `${clusterIdentity(profile, spec).type} of ${members}`);
+    return roleBy('quorum member', msg('clusterOf', clusterIdentity(profile, spec).type, members));
   if (writer !== 'any')
-    return is(
+    return roleBy(
       'single writer',
-      kind === undefined ? `keeps data in ${writesTo ?? 'its container'}` : `${kind} image`,
+      kind === undefined ? msg('keepsDataIn', writesTo ?? '') : msg('imageOf', kind),
     );
-  if (writesTo !== undefined) return is('unknown', `writes to ${writesTo}`);
-  return is('stateless', 'no mount for data');
+  if (writesTo !== undefined) return roleBy('unknown', msg('writesTo', writesTo));
+  return roleBy('stateless', msg('noDataMount'));
 }

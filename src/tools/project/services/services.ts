@@ -10,6 +10,7 @@ import { missingVariables } from '../../../simulation/model/images/known-images.
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { ContainerSpec, PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
+import { msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { writtenSource } from '../load/written.ts';
@@ -19,7 +20,14 @@ import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder, stackOf } from './dependencies.ts';
 import { columnOf, type ImageProfile, rowOf, settingsOfImage } from './images.ts';
 import { type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
-import { clusterIdentity, type InferredRole, inferRole, serviceProfile, withoutServer } from './roles.ts';
+import {
+  clusterIdentity,
+  type InferredRole,
+  inferRole,
+  roleBy,
+  serviceProfile,
+  withoutServer,
+} from './roles.ts';
 import { type Storage, storageOf } from './storage.ts';
 
 export interface StackService extends InferredRole, ServiceNames {
@@ -128,7 +136,7 @@ export function servicesOf(
       ...service,
       ...(role === undefined
         ? inferRole({ name: service.key, spec, profile, writesTo, members })
-        : { role, roleReason: 'set in swarmlab.yml' }),
+        : roleBy(role, msg('roleInSettings'))),
       probe:
         port === undefined ? internalProbe(state, spec, needed.has(name)) : { kind: 'published port', port },
     };

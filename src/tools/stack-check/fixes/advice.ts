@@ -1,7 +1,6 @@
 // What the user can do about a finding without a verified fix. These remedies need knowledge or a decision
 // that only the operator has.
 
-import { listOf } from '../../../lab/base/wording.ts';
 import { rowOf } from '../../project/services/images.ts';
 import {
   canOverlap,
@@ -12,6 +11,8 @@ import {
 } from '../../project/services/services.ts';
 import { volumeSharers } from '../../project/services/sharing.ts';
 import { isSettingsFile } from '../../project/services/storage.ts';
+import type { Store } from '../catalogue/en/advice.ts';
+import { list, type Message, msg, type Text } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import { allStoppedFirst } from '../judge/update.ts';
 import { healthTest } from './health-tests.ts';
@@ -20,7 +21,7 @@ import { healthTest } from './health-tests.ts';
 export function adviceFor(
   { name, cause, service: serviceName }: Finding,
   all: readonly StackService[],
-): string | undefined {
+): Message | undefined {
   const service = all.find((each) => each.name === serviceName);
   if (service === undefined) return undefined;
   switch (name) {
@@ -28,113 +29,90 @@ export function adviceFor(
     case 'bad-image-spreads':
       return updateAdvice(service);
     case 'loss-silences':
-      return `shorten the delay in restart_policy${canOverlap(service) ? ', or run another replica' : ''}`;
+      return msg('shortenDelay', canOverlap(service));
     case 'never-comes-up':
-      if (cause.includes('test'))
-        return 'correct the test. It runs inside the container, so it needs the target port, not the published one';
-      return cause[0] === 'environment' ? `set one of ${listOf(service.missingVariables, 10)}` : undefined;
+      if (cause.includes('test')) return msg('correctTest');
+      return cause[0] === 'environment' ? msg('setVariable', list(service.missingVariables, 10)) : undefined;
     case 'update-stuck':
-      return cause.includes('order')
-        ? 'make room for one more task, or set order: stop-first, with which each replica is down while it is replaced'
-        : undefined;
+      return cause.includes('order') ? msg('makeRoom') : undefined;
     case 'replicas-diverge':
-      return 'run one replica, or set up replication and let the clients find the member that they need';
+      return msg('replicate');
     case 'data-swapped':
-      return 'run each replica as its own service, pinned to the machine that has its files, or take the identity from {{.Node.Hostname}}';
+      return msg('pinEachReplica');
     case 'machine-tied':
-      if (cause[0] !== 'volumes')
-        return 'remove the constraint if nothing needs that machine. Fixes never remove one';
+      if (cause[0] !== 'volumes') return msg('removeConstraint');
       return pathAdvice(service, cause[1] ?? '', all);
     case 'data-left-behind':
     case 'volume-split':
       return dataAdvice(service, 'volume');
     case 'data-not-in-volume': {
-      if (cause[0] === 'hostname')
-        return `back up the data, and ${service.replicas > 1 ? 'run each replica as its own service with' : `give ${service.name}`} a fixed hostname, pinned to the machine that has its files`;
-      const { data = ['the data directory'] } = service.profile;
-      const paths = listOf(rowOf(service.profile).needsAllData ? data : data.slice(0, 1));
-      if (service.replicas > 1 && service.profile.writer === 'own')
-        return `run each replica as its own service, with its own machine and its own volume at ${paths}`;
-      return `back up the data, ${service.replicas > 1 ? 'run one replica, ' : ''}and mount a volume at ${paths}, on a machine that ${service.name} is pinned to. Fixes never move a volume`;
+      if (cause[0] === 'hostname') return msg('fixHostname', service.name, service.replicas > 1);
+      const data: readonly Text[] = service.profile.data ?? [msg('theDataDirectory')];
+      const paths = list(rowOf(service.profile).needsAllData ? data : data.slice(0, 1));
+      if (service.replicas > 1 && service.profile.writer === 'own') return msg('ownVolumes', paths);
+      return msg('mountVolume', service.replicas > 1, paths, service.name);
     }
     case 'two-writers':
-      return service.role === 'quorum member'
-        ? 'give each member its own files: set max_replicas_per_node: 1 for local storage, or put {{.Task.Slot}} in the name of the volume'
-        : 'run one container per data directory. Fixes never lower replicas or move a volume';
+      return service.role === 'quorum member' ? msg('separateMembers') : msg('oneContainer');
     case 'never-back':
-      return cause.includes('condition')
-        ? `set condition: any. If ${service.name} is meant to run only once, give it the role job in swarmlab.yml`
-        : undefined;
+      return cause.includes('condition') ? msg('restartAlways', service.name) : undefined;
     case 'needs-manager':
-      return 'pin it to one manager, and move its local files to that machine first';
+      return msg('pinToManager');
     case 'network-full':
-      return cause[0] === 'ports'
-        ? 'publish fewer services, or recreate the ingress network with a larger subnet and set ingress in swarmlab.yml'
-        : 'give the network a larger subnet, or divide the services among several networks';
+      return cause[0] === 'ports' ? msg('largerIngress') : msg('largerNetwork');
     case 'proxy-ignores-labels':
-      return 'check that the proxy reads swarm services, and put its labels under deploy: correctly spelled, with the port of the container, and with one of the prefixes traefik.docker and traefik.swarm';
+      return msg('checkLabels');
     case 'proxy-cannot-reach':
     case 'proxy-wrong-network':
-      return 'attach it to a network of the proxy, and give the full name of that network in its labels';
+      return msg('joinProxyNetwork');
     case 'address-fails':
-      return 'check that the proxy runs on a manager, that no two services define a router of one name, and that each service shares a network with what it needs';
+      return msg('checkRoute');
     case 'stale-addresses':
-      return 'let the proxy use the virtual IP (lbswarm, without sticky sessions) or retry, or keep serving after the stop signal until its next poll';
+      return msg('useVirtualIp');
     case 'out-of-memory':
-      return cause.includes('limits')
-        ? 'raise the memory limit, or make the program use less, as with a smaller heap'
-        : 'set resources.reservations.memory of each service to what it uses, so that a task goes only where it fits';
+      return cause.includes('limits') ? msg('raiseLimit') : msg('reserveMemory');
     case 'no-room':
-      return 'add a machine, or lower the reservations or placement limits if they are higher than needed';
+      return msg('addMachine');
     case 'no-shared-network':
-      return 'attach both services to one network, if they are meant to reach each other';
+      return msg('shareNetwork');
     default:
       return undefined;
   }
 }
 
 /** Only files that no service writes can be copied: the copies of others would drift apart. */
-function pathAdvice(service: StackService, target: string, all: readonly StackService[]): string {
+function pathAdvice(service: StackService, target: string, all: readonly StackService[]): Message {
   const mount = service.storage.find((each) => each.target === target);
   if (mount !== undefined && (mount.holdsData || volumeSharers(service, mount, all).length > 0))
     return dataAdvice(service, 'directory');
-  if (isSettingsFile(target)) return 'deliver the file as a config or a secret, or copy it to every machine';
-  return mount?.readOnly
-    ? 'put the files into the image or on shared storage, or copy them to every machine'
-    : 'put the directory on shared storage. If nothing writes to it, it can also be part of the image';
+  if (isSettingsFile(target)) return msg('deliverFile');
+  return mount?.readOnly ? msg('copyFiles') : msg('shareDirectory');
 }
 
-function dataAdvice(service: StackService, what: 'volume' | 'directory'): string {
-  if (service.role === 'quorum member')
-    return `run each member as its own service, pinned to the machine that has its ${what}`;
+function dataAdvice(service: StackService, what: Store): Message {
+  if (service.role === 'quorum member') return msg('pinEachMember', what);
   const isExclusive = needsExclusiveAccess(service);
-  if (isExclusive && service.replicas > 1)
-    return 'run one replica, pinned to the machine that has the right data, or set up replication. These replicas must not share their files';
-  const order = isExclusive && startsFirst(service) ? '. Either needs order: stop-first' : '';
-  return `use shared storage, or pin every user of the ${what} to the machine that has the right data${order}`;
+  if (isExclusive && service.replicas > 1) return msg('pinOneReplica');
+  return msg('shareOrPin', what, isExclusive && startsFirst(service));
 }
 
 /** Everything that the service lacks for an update without an outage, or for the recovery from a bad one. */
-function updateAdvice(service: StackService): string | undefined {
+function updateAdvice(service: StackService): Message | undefined {
   const { name, image, role, replicas, spec } = service;
-  if (role === 'quorum member')
-    return 'update one member at a time, with a delay that is longer than a member needs to rejoin. A health check hides a member from DNS until it passes, which can keep the cluster from forming';
+  if (role === 'quorum member') return msg('oneMemberAtATime');
   const stopsAll = allStoppedFirst(service) !== undefined;
   if (stopsAll && replicas === 1 && service.needsZeroDowntime && !canOverlap(service))
-    return `set up replication, or take ${name} out of zero_downtime: two of its containers cannot use the same data or port`;
+    return msg('cannotAvoidDowntime', name);
   const keys = [
     stopsAll && replicas > 1 && 'parallelism: 1',
     stopsAll && replicas === 1 && canOverlap(service) && 'order: start-first',
     spec.update?.failureAction !== 'rollback' && !service.profile.releasesWork && 'failure_action: rollback',
   ].filter((key) => key !== false);
-  const unknown =
-    healthTest(service) === undefined
-      ? `. No test is proposed, because the programs of ${image} are not known`
-      : '';
+  const check = msg('addHealthCheck', name);
   const steps = [
-    keys.length > 0 && `set update_config: { ${keys.join(', ')} }`,
+    keys.length > 0 && msg('setUpdateConfig', keys.join(', ')),
     !hasHealthCheck(service) &&
-      `add a healthcheck that passes only when ${name} is ready (interval: 5s, start_period: 60s)${unknown}`,
+      (healthTest(service) === undefined ? msg('noTestKnown', check, image) : check),
   ].filter((step) => step !== false);
-  return steps.length === 0 ? undefined : steps.join(', and ');
+  return steps.length === 0 ? undefined : msg('steps', steps);
 }

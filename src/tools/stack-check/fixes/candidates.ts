@@ -20,9 +20,10 @@ import {
 import { volumeSharers } from '../../project/services/sharing.ts';
 import { isIn, isSettingsFile } from '../../project/services/storage.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import type { Content } from './change.ts';
-import { combined, type Fix } from './fixed-result.ts';
+import { combined, type Fix, priced } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';
 import { probeInterval } from './outages.ts';
 import { proxyFixes } from './proxy-fixes.ts';
@@ -81,7 +82,7 @@ function optionsFor(
     case 'never-back':
       return restartPolicies(service);
     case 'members-apart':
-      return [set(service, { 'healthcheck.test': ['NONE'] }, 'a replica that hangs is no longer replaced')];
+      return [set(service, { 'healthcheck.test': ['NONE'] }, msg('hangsUnnoticed'))];
     case 'network-full':
       return largerNetworks(context);
     default:
@@ -90,12 +91,16 @@ function optionsFor(
 }
 
 /** @param values by their dotted path below the service */
-function set({ name }: StackService, values: Readonly<Record<string, Content>>, price?: string): Fix {
+function set(
+  { name }: StackService,
+  values: Readonly<Record<string, Content>>,
+  ...price: readonly Message[]
+): Fix {
   const changes = Object.entries(values).map(([path, value]) => ({
     at: ['services', name, ...path.split('.')],
     value,
   }));
-  return { changes, commands: [], ...(price !== undefined && { price }) };
+  return { changes, commands: [], ...priced(...price) };
 }
 
 /** Those of the parts whose preconditions are met. */
@@ -117,12 +122,11 @@ function saferUpdates(context: FixContext, losesRequests: boolean): readonly Opt
   const { service } = context;
   const { spec, replicas } = service;
   const { parallelism = 1, delay = 0, monitor = 0, failureAction, order } = spec.update ?? {};
-  const update = (key: string, value: Content, price?: string): Fix =>
-    set(service, { [`deploy.update_config.${key}`]: value }, price);
+  const update = (key: string, value: Content, ...price: readonly Message[]): Fix =>
+    set(service, { [`deploy.update_config.${key}`]: value }, ...price);
   const pause = startupSeconds(service) + 10;
-  const oneByOne = replicas > 1 && parallelism !== 1 && update('parallelism', 1, 'an update takes longer');
-  const wait =
-    replicas > 1 && delay < pause * second && update('delay', `${pause}s`, 'an update takes longer');
+  const oneByOne = replicas > 1 && parallelism !== 1 && update('parallelism', 1, msg('slowerUpdate'));
+  const wait = replicas > 1 && delay < pause * second && update('delay', `${pause}s`, msg('slowerUpdate'));
   const check = healthCheck(context);
   const rollBack = failureAction !== 'rollback' && update('failure_action', 'rollback');
   const watch = monitor < 15 * second && update('monitor', '15s');
@@ -131,7 +135,7 @@ function saferUpdates(context: FixContext, losesRequests: boolean): readonly Opt
     supports(context, 4) &&
     canOverlap(service) &&
     (service.probe !== undefined || service.needsZeroDowntime) &&
-    update('order', 'start-first', 'the old and the new version run side by side during an update');
+    update('order', 'start-first', msg('sideBySide'));
   const isChecked = check !== false || hasHealthCheck(service);
   return [
     (!losesRequests || isReadyWhenRunning(service)) && oneByOne,
@@ -156,18 +160,9 @@ function restartPolicies(service: StackService): readonly Option[] {
   const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
   const always =
     condition === 'on-failure' &&
-    set(
-      service,
-      { 'deploy.restart_policy.condition': 'any' },
-      'a program that is meant to end is started again',
-    );
+    set(service, { 'deploy.restart_policy.condition': 'any' }, msg('alwaysRestarted'));
   const unlimited =
-    maxAttempts > 0 &&
-    set(
-      service,
-      { 'deploy.restart_policy.max_attempts': 0 },
-      'a task that can never run is restarted without limit',
-    );
+    maxAttempts > 0 && set(service, { 'deploy.restart_policy.max_attempts': 0 }, msg('restartedForever'));
   return [always, unlimited, together(always, unlimited)];
 }
 
@@ -177,10 +172,7 @@ function stopFirst(service: StackService): Option {
     ...(update?.order === 'start-first' && { 'deploy.update_config.order': 'stop-first' }),
     ...(rollback?.order === 'start-first' && { 'deploy.rollback_config.order': 'stop-first' }),
   };
-  return (
-    Object.keys(values).length > 0 &&
-    set(service, values, 'an update stops each old container before the new one starts')
-  );
+  return Object.keys(values).length > 0 && set(service, values, msg('stopsFirst'));
 }
 
 /** Cluster members get none: DNS hides them from each other until they are healthy. */
@@ -191,7 +183,7 @@ function healthCheck(context: FixContext): Option {
   if (test === undefined || spec.task.container.healthCheck !== undefined) return false;
   if (profile.hasHealthCheck === true || role === 'quorum member') return false;
   if (context.stack?.unset.some(({ standIn }) => standIn === String(service.port?.targetPort))) return false;
-  const price = `containers that fail the test are killed, so try it first: docker exec CONTAINER sh -c ${quoted(test)}`;
+  const price = msg('tryTheTest', `docker exec CONTAINER sh -c ${quoted(test)}`);
   return together(
     set(service, { 'healthcheck.test': test, 'healthcheck.interval': `${probeInterval}s` }, price),
     startPeriod(context),
@@ -205,7 +197,7 @@ function startPeriod(context: FixContext): Fix {
   if (supports(context, 4)) return set(service, { 'healthcheck.start_period': `${seconds}s` });
   const interval = (service.spec.task.container.healthCheck?.interval || 5 * second) / second;
   const retries = Math.ceil(seconds / interval);
-  return set(service, { 'healthcheck.retries': retries }, 'a container that hangs is replaced later');
+  return set(service, { 'healthcheck.retries': retries }, msg('replacedLater'));
 }
 
 /** Keeps the members of a cluster off each other's local files. */
@@ -220,7 +212,7 @@ function separateMembers(context: FixContext): Option {
     !startsFirst(service) &&
     storage.every(({ scope, holdsData }) => !holdsData || scope === 'local') &&
     supports(context, 8) &&
-    set(service, { 'deploy.placement.max_replicas_per_node': 1 }, 'each replica needs a machine of its own')
+    set(service, { 'deploy.placement.max_replicas_per_node': 1 }, msg('ownMachines'))
   );
 }
 
@@ -260,7 +252,7 @@ function pin(context: FixContext): Option {
       `docker node update --label-add ${fullName}=yes NODE`,
     ],
     label: { key: fullName, machine: hosts[0] ?? '' },
-    price: `${name} is down while that machine is`,
+    ...priced(msg('downWithPin', name)),
   };
   return together(fix, exclusiveAccess(service));
 }
@@ -268,18 +260,18 @@ function pin(context: FixContext): Option {
 /** On one machine, start-first runs two containers on the same files. Only a single writer must avoid that. */
 function exclusiveAccess(service: StackService): Option {
   if (needsExclusiveAccess(service)) return stopFirst(service);
-  const price = 'the old and the new container use the same files during an update';
-  return startsFirst(service) && { changes: [], commands: [], price };
+  return startsFirst(service) && { changes: [], commands: [], ...priced(msg('sameFilesInUpdate')) };
 }
 
 /** Mounts a new volume at the data directory. A server that names its data after its host also needs a fixed hostname. */
 function persistence(context: FixContext): Option {
   const { service, stack } = context;
   const { name, fullName, spec, profile } = service;
-  const price = `${name} starts empty once: back up its data before the change, and restore it afterwards`;
+  const price = msg('startsEmptyOnce', name);
   if (!hasOneReplica(context)) return false;
   const hostname = lacksNodeName(service) && set(service, { hostname: name.replace(/[_.]/g, '-') });
-  if (hostname && service.storage.some(({ holdsData }) => holdsData)) return { ...hostname, price };
+  if (hostname && service.storage.some(({ holdsData }) => holdsData))
+    return { ...hostname, ...priced(price) };
   const [path, ...others] = profile.data ?? [];
   if (path === undefined || others.length > 0) return false;
   // Such a mount is meant for the data, and would have to be moved.
@@ -290,11 +282,12 @@ function persistence(context: FixContext): Option {
     { at: ['volumes', volume], value: {} },
   ];
   const file = settingsFileOf(profile, spec.task.container);
-  const caveat =
-    file === undefined
-      ? ''
-      : `; if the settings file ${file} puts the data elsewhere, mount the volume there instead`;
-  return together({ changes, commands: [], price: price + caveat }, hostname, exclusiveAccess(service));
+  const caveats = file === undefined ? [] : [msg('mountElsewhere', file)];
+  return together(
+    { changes, commands: [], ...priced(price, ...caveats) },
+    hostname,
+    exclusiveAccess(service),
+  );
 }
 
 function unusedName(name: string, taken: ReadonlyMap<string, unknown> | undefined): string {
@@ -331,7 +324,7 @@ function configs(context: FixContext): Option {
   return {
     changes,
     commands: [],
-    price: 'configs are immutable: rename the config whenever its file changes',
+    ...priced(msg('immutableConfigs')),
   };
 }
 
@@ -350,7 +343,7 @@ function largerNetworks({ service, stack }: FixContext): readonly Option[] {
     return {
       changes: [{ at: ['networks', name, 'ipam', 'config'], value: [{ subnet }] }],
       commands: [],
-      price: `${subnet} must be unused in your network, and the stack must be removed first, because docker does not change an existing network`,
+      ...priced(msg('newSubnet', subnet)),
     };
   });
 }
@@ -374,6 +367,6 @@ function widened(subnet: string): string | undefined {
 export function moreManagers(managers: number, workers: readonly string[]): readonly Fix[] {
   const promotes = workers.slice(0, Math.max(0, 3 - managers));
   if (promotes.length === 0 || managers + promotes.length < 3) return [];
-  const price = 'each manager holds all secrets of the swarm, and two of the three must be up';
-  return [{ changes: [], commands: [`docker node promote ${promotes.join(' ')}`], promotes, price }];
+  const price = priced(msg('moreManagers'));
+  return [{ changes: [], commands: [`docker node promote ${promotes.join(' ')}`], promotes, ...price }];
 }

@@ -67,16 +67,16 @@ function regrouped({ weaknesses }: StackResult, fixed: readonly FindingWithFix[]
     const own = occurrences([finding]).flatMap((each) => fixed[all.indexOf(each)] ?? []);
     const [fix, ...others] = distinctFixes(own);
     const open = own.filter(({ mend }) => mend === undefined);
-    const { holds } = own.find((each) => each.holds !== undefined) ?? {};
-    const { advice } = open.find((each) => each.advice !== undefined) ?? {};
+    const { holds, holdsMessage } = own.find((each) => each.holds !== undefined) ?? {};
+    const { advice, adviceMessage } = open.find((each) => each.advice !== undefined) ?? {};
     return {
       ...finding,
       ...(fix && {
         mend: others.length === 0 ? fix : combined(fix, ...others),
         unfixed: [...new Set(open.map(({ service }) => service))],
       }),
-      ...(holds !== undefined && { holds }),
-      ...(advice !== undefined && { advice }),
+      ...(holds !== undefined && holdsMessage && { holds, holdsMessage }),
+      ...(advice !== undefined && adviceMessage && { advice, adviceMessage }),
     };
   });
 }

@@ -3,11 +3,12 @@
 // fixes are then confirmed together, in all trials.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { inEnglish, msg } from '../catalogue/message.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Cell, StackResult, TrialGroup } from '../result.ts';
 import { adviceFor } from './advice.ts';
 import { affectedGroups, isFixed, isSame, worseCells } from './compare.ts';
-import { combined, type FindingWithFix, type Fix } from './fixed-result.ts';
+import { combined, type FindingWithFix, type Fix, priced } from './fixed-result.ts';
 import { longerOutages, outagePrice, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
 import { brokenRule } from './rules.ts';
@@ -155,22 +156,18 @@ class Search {
         const { service } = step.finding;
         const notes = revealed
           .filter((found) => found.service === service || service === '')
-          .map(({ breaks }) => ({
-            changes: [],
-            commands: [],
-            price: `it reveals that ${breaks}, so check again`,
-          }));
+          .map(({ messages }) => msg('reveals', messages.breaks));
         // The outages of a service are the price of all of its fixes, so only the first states them.
         const isFirst = chosen.find(({ finding }) => finding.service === service) === step;
         const longer = isFirst ? longerOutages(service, this.#before, after) : [];
         const price = outagePrice(longer, this.#protectsData(service));
         return [
           step,
-          combined(
-            ...fixesOf([step]),
-            { changes: [], commands: [], ...(price !== undefined && { price }) },
-            ...notes,
-          ),
+          combined(...fixesOf([step]), {
+            changes: [],
+            commands: [],
+            ...priced(...(price ? [price] : []), ...notes),
+          }),
         ];
       }),
     );
@@ -180,9 +177,9 @@ class Search {
       const other = chosen.find((each) => each.finding.service === finding.service);
       const mend =
         fixes.get(step) ?? (other && isFixed(finding, this.#before, after) ? fixes.get(other) : undefined);
-      return mend === undefined
-        ? withAdvice(finding, this.#before)
-        : { ...finding, mend, holds: outcomeText(finding, mend, this.#before, after) };
+      if (mend === undefined) return withAdvice(finding, this.#before);
+      const holdsMessage = outcomeText(finding, mend, this.#before, after);
+      return { ...finding, mend, holds: inEnglish(holdsMessage), holdsMessage };
     });
   }
 
@@ -302,5 +299,5 @@ function fixesOf(steps: readonly Step[]): readonly Fix[] {
 
 function withAdvice(finding: Finding, { services }: StackResult): FindingWithFix {
   const advice = adviceFor(finding, services);
-  return advice === undefined ? finding : { ...finding, advice };
+  return advice === undefined ? finding : { ...finding, advice: inEnglish(advice), adviceMessage: advice };
 }

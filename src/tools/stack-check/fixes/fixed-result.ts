@@ -1,6 +1,7 @@
 // The final result of a stack check: findings with their verified fixes.
 // The field names are keys of the `--json` output.
 
+import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult } from '../result.ts';
 import type { Change } from './change.ts';
@@ -15,6 +16,8 @@ export interface Fix {
   readonly label?: { readonly key: string; readonly machine: string };
   /** The trade-off or precondition, as a sentence without a full stop. */
   readonly price?: string;
+  /** One for each part of the price. */
+  readonly priceMessages?: readonly Message[];
 }
 
 export interface FindingWithFix extends Finding {
@@ -22,8 +25,10 @@ export interface FindingWithFix extends Finding {
   readonly mend?: Fix;
   /** Describes the behaviour with the fix applied. */
   readonly holds?: string;
+  readonly holdsMessage?: Message;
   /** Without a fix: what the user can do. It is not verified. */
   readonly advice?: string;
+  readonly adviceMessage?: Message;
   /** The services of the finding for which its fix does nothing. Absent without a fix. */
   readonly unfixed?: readonly string[];
 }
@@ -36,9 +41,16 @@ export interface ResultWithFixes extends StackResult {
   readonly fixedOverrides?: readonly string[];
 }
 
+/** The price of a fix. A part that repeats is stated once. */
+export function priced(...parts: readonly Message[]): Pick<Fix, 'price' | 'priceMessages'> {
+  const priceMessages = [...new Map(parts.map((part) => [inEnglish(part), part])).values()];
+  return parts.length === 0
+    ? {}
+    : { price: inEnglish(msg('semicolonSeparated', priceMessages)), priceMessages };
+}
+
 /** One fix that does what all of these do. */
 export function combined(...fixes: readonly Fix[]): Fix {
-  const price = [...new Set(fixes.flatMap((fix) => fix.price?.split('; ') ?? []))].join('; ');
   const { promotes } = fixes.find((fix) => fix.promotes) ?? {};
   const { label } = fixes.find((fix) => fix.label) ?? {};
   return {
@@ -46,6 +58,6 @@ export function combined(...fixes: readonly Fix[]): Fix {
     commands: fixes.flatMap(({ commands }) => commands),
     ...(promotes && { promotes }),
     ...(label && { label }),
-    ...(price !== '' && { price }),
+    ...priced(...fixes.flatMap(({ priceMessages = [] }) => priceMessages)),
   };
 }

@@ -1,8 +1,7 @@
 // Compares the outages of a service with and without its fixes.
 
-import { listOf } from '../../../lab/base/wording.ts';
 import { hasHealthCheck, type StackService } from '../../project/services/services.ts';
-import { seconds } from '../report/format.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import { type Cell, type StackResult, type TrialGroup, wasJudged } from '../result.ts';
 
 export interface LongerOutage {
@@ -66,11 +65,8 @@ export function prohibitsFix(
 }
 
 /** A sentence without a full stop; undefined if no outage is longer. */
-export function outagePrice(outages: readonly LongerOutage[], protectsData: boolean): string | undefined {
+export function outagePrice(outages: readonly LongerOutage[], protectsData: boolean): Message | undefined {
   if (outages.length === 0) return undefined;
-  const texts = outages.map(
-    ({ group, before, after }) =>
-      `${group} (${after === Number.POSITIVE_INFINITY ? 'down throughout' : seconds(after)} instead of ${seconds(before)})`,
-  );
-  return `${protectsData ? 'as the price of protecting the data, ' : ''}the outage is longer in the ${texts.length === 1 ? 'trial' : 'trials'} ${listOf(texts, texts.length)}`;
+  const trials = outages.map(({ group, before, after }) => msg('longerIn', group, before, after));
+  return msg('longerOutages', protectsData, trials);
 }

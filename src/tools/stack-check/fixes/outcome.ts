@@ -1,8 +1,8 @@
 // Describes how a service behaves with its fix applied.
 
 import type { FindingName } from '../../project/load/finding-names.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
-import { seconds } from '../report/format.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import type { Fix } from './fixed-result.ts';
 
@@ -15,31 +15,21 @@ const groupOf: ReadonlyMap<FindingName, TrialGroup> = new Map([
   ['loss-silences', 'machine lost'],
 ]);
 
-const endings = {
-  completed: 'the update completes',
-  paused: 'the update is paused',
-  'rolled back': 'the update is rolled back',
-  'never ended': 'the update does not end',
-};
-
 export function outcomeText(
   finding: Finding,
   { commands }: Fix,
   before: StackResult,
   { cells, comesUp }: StackResult,
-): string {
+): Message {
   const { name, service, promise } = finding;
   if (name === 'never-comes-up' || name === 'network-full')
-    return 'after' in comesUp ? `it runs after ${Math.round(comesUp.after)} s` : 'it comes up';
-  if (name === 'two-writers') return 'only one container at a time uses the files';
-  if (name === 'needs-manager') return 'it runs only on managers';
-  if (name === 'members-apart') return 'each replica can be found as soon as it runs';
-  if (name === 'no-majority') return 'the managers keep their quorum while any one machine is down';
-  if (promise === 'data') return 'it finds its data again';
-  if (name === 'machine-tied')
-    return commands.length > 0
-      ? 'no machine without the directory is asked to run it'
-      : 'it can start on any machine';
+    return 'after' in comesUp ? msg('runsAfter', Math.round(comesUp.after)) : msg('comesUp');
+  if (name === 'two-writers') return msg('oneWriter');
+  if (name === 'needs-manager') return msg('onlyOnManagers');
+  if (name === 'members-apart') return msg('foundAtOnce');
+  if (name === 'no-majority') return msg('keepsQuorum');
+  if (promise === 'data') return msg('findsData');
+  if (name === 'machine-tied') return commands.length > 0 ? msg('staysWithDirectory') : msg('startsAnywhere');
   const group =
     name === 'never-back'
       ? before.cells.find((each) => each.service === service && each.findings.includes(name))?.group
@@ -47,10 +37,10 @@ export function outcomeText(
   const found = cells.find((each) => each.service === service && each.group === group);
   const { requests, update, backAfter } = found ?? {};
   const parts = [
-    promise === 'change' && update !== undefined && endings[update],
+    promise === 'change' && update !== undefined && msg('updateEnds', update),
     requests !== undefined &&
-      (requests.lost === 0 ? 'no request fails' : `requests fail for ${seconds(requests.lostSeconds)}`),
-    promise === 'back' && backAfter !== undefined && `it runs again after ${Math.round(backAfter)} s`,
+      (requests.lost === 0 ? msg('noRequestFails') : msg('requestsFail', requests.lostSeconds)),
+    promise === 'back' && backAfter !== undefined && msg('runsAgain', Math.round(backAfter)),
   ].filter((part) => part !== false);
-  return parts.length === 0 ? 'it holds' : parts.join(', ');
+  return parts.length === 0 ? msg('holds') : msg('commaSeparated', parts);
 }

@@ -6,9 +6,10 @@ import { isMapping, isSequence, type Value } from '../../../simulation/docker/co
 import type { OpenStack } from '../../project/load/stack-file.ts';
 import { definitionsOf } from '../../project/load/written.ts';
 import type { ProxyLink } from '../../project/routes/proxies.ts';
+import { msg } from '../catalogue/message.ts';
 import type { FixContext } from './candidates.ts';
 import type { Change } from './change.ts';
-import type { Fix } from './fixed-result.ts';
+import { type Fix, priced } from './fixed-result.ts';
 
 export function proxyFixes(
   finding: 'proxy-cannot-reach' | 'proxy-wrong-network' | 'proxy-ignores-labels' | 'stale-addresses',
@@ -22,7 +23,7 @@ export function proxyFixes(
   return (isShared ? link.sharedNetworks : link.proxyNetworks).map((network) => ({
     changes: [...(isShared ? [] : attach(context, network)), ...networkLabel(context, link, network)],
     commands: [],
-    ...(!isShared && { price: `every service on ${network} can reach ${context.service.name}` }),
+    ...(!isShared && priced(msg('reachableOn', network, context.service.name))),
   }));
 }
 
@@ -63,7 +64,7 @@ function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
     {
       changes,
       commands: [],
-      price: 'swarm balances connections instead of requests, so replicas may get uneven load',
+      ...priced(msg('unevenLoad')),
     },
   ];
 }

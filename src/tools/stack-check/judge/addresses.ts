@@ -1,6 +1,5 @@
 // What the trials of the stack check say about each address.
 
-import { hopText } from '../../../lab/observe/hops.ts';
 import {
   addressesOf,
   indispensable,
@@ -14,6 +13,7 @@ import {
   type Episode,
 } from '../../project/routes/answers.ts';
 import type { StackService } from '../../project/services/services.ts';
+import { msg } from '../catalogue/message.ts';
 import type { Cell } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import { acceptedGuess } from './guesses.ts';
@@ -121,17 +121,12 @@ export function failingAddress(
   return {
     name: 'address-fails',
     promise: 'answers',
-    breaks: `${failing.address} fails without a fault`,
+    breaks: msg('failsWithoutFault', failing.address),
     why:
       failing.lastHop === undefined
-        ? `${failing.entry} does not answer on port ${failing.port}`
-        : hopText(failing.lastHop),
+        ? msg('silentPort', failing.entry, failing.port)
+        : msg('brokenHop', failing.lastHop),
     cause: [],
-    guesses: acceptedGuess(
-      service,
-      'address-fails',
-      'the project shows the whole route',
-      'it is routed in another way',
-    ),
+    guesses: acceptedGuess(service, 'address-fails', msg('wholeRoute'), 'it is routed in another way'),
   };
 }

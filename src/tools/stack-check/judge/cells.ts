@@ -2,6 +2,7 @@
 
 import { type Harm, worstHarm } from '../../../lab/observe/harm.ts';
 import type { UpdateState } from '../../../simulation/model/state.ts';
+import { inEnglish } from '../catalogue/message.ts';
 import type { Cell, Measurements, TrialGroup } from '../result.ts';
 import { missingPath } from './paths.ts';
 import { waitsForMachine } from './recovery.ts';
@@ -26,15 +27,18 @@ export function cellOf(
   };
 }
 
-function withoutFinding(untested: readonly Untested[]): Pick<Cell, 'verdict' | 'reason' | 'isBlocked'> {
+function withoutFinding(
+  untested: readonly Untested[],
+): Pick<Cell, 'verdict' | 'reason' | 'reasonMessage' | 'isBlocked'> {
   const worst =
     untested.find(({ kind }) => kind === undefined) ??
     untested.find(({ kind }) => kind === 'blocked') ??
     untested[0];
   if (worst === undefined) return { verdict: 'held' };
-  const { reason, kind } = worst;
-  if (kind === 'not applicable') return { verdict: kind, reason };
-  return { verdict: 'not tested', reason, ...(kind === 'blocked' && { isBlocked: true }) };
+  const { kind } = worst;
+  const reason = { reason: inEnglish(worst.reason), reasonMessage: worst.reason };
+  if (kind === 'not applicable') return { verdict: kind, ...reason };
+  return { verdict: 'not tested', ...reason, ...(kind === 'blocked' && { isBlocked: true }) };
 }
 
 function measurementsOf(subjects: readonly Subject[], isLost: boolean): Measurements {

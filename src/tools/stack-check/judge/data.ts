@@ -1,6 +1,5 @@
 // Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
 
-import { listOf } from '../../../lab/base/wording.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
 import { rowOf } from '../../project/services/images.ts';
 import {
@@ -19,8 +18,8 @@ import {
 } from '../../project/services/services.ts';
 import { areRivals, volumeSharers } from '../../project/services/sharing.ts';
 import { isDataTarget, isIn, type Storage } from '../../project/services/storage.ts';
+import { list, type Message, msg, type Text } from '../catalogue/message.ts';
 import type { Guess } from '../finding.ts';
-import { seconds } from '../report/format.ts';
 import {
   acceptedGuess,
   dataGuess,
@@ -44,7 +43,7 @@ export function dataLost(subject: Subject): Violation | undefined {
   return {
     name: 'data-not-in-volume',
     promise: 'data',
-    breaks: `${service.name} loses its data`,
+    breaks: msg('losesData', service.name),
     ...unpersisted,
   };
 }
@@ -55,35 +54,35 @@ function whyNotPersisted(subject: Subject): Reason | undefined {
   const { profile, storage } = service;
   if (losesNodeName(service))
     return {
-      why: `${profile.kind} stores its data under its hostname, and without a fixed hostname each container gets a new one`,
+      why: msg('newHostname', profile.kind ?? ''),
       cause: ['hostname'],
     };
   const unkept = unkeptData(service);
   if (unkept === undefined) return undefined;
   const { path } = unkept;
   const { needsAllData, data: usual } = rowOf(profile);
+  const directory = path ?? msg('dataDirectory');
   const near = mountNear(service, path);
-  const doubts = dataDirectoryGuess(service, path ?? 'its data directory');
+  const doubts = dataDirectoryGuess(service, directory);
   // Correcting the guess would only exchange this finding for `data-left-behind`.
   const isLostEitherWay = doubts.length > 0 && profile.isDatabase && leavesEveryMountBehind(subject);
   const guesses = isLostEitherWay ? [] : doubts;
-  const otherwise = isLostEitherWay
-    ? '. If its data is in another mount, it stays behind on the old machine'
-    : '';
+  const eitherWay = (why: Message): Message => (isLostEitherWay ? msg('lostEitherWay', why) : why);
   if (path === undefined || near === undefined) {
     const stray = storage.find(({ target, holdsData }) => !holdsData && usual?.includes(target));
-    const result =
-      needsAllData && mountNear(service, undefined) ? 'lacks that part of its data' : 'starts empty';
+    const why = msg('notMounted', directory, Boolean(needsAllData && mountNear(service, undefined)));
     return {
-      why: `no named volume or host directory is mounted at ${path ?? 'its data directory'}, so each new container ${result}${stray ? `; ${stray.name} is at ${stray.target}, which this version does not use` : ''}${otherwise}`,
+      why: eitherWay(stray ? msg('strayMount', why, stray.name, stray.target) : why),
       guesses,
       cause: ['volumes'],
     };
   }
   return {
-    why: isIn(path, near.target)
-      ? `each container gets its own anonymous volume at ${hidingVolume(service, near.target, path)}, which hides ${near.name} at ${near.target}${otherwise}`
-      : `this version keeps its data in ${path}, and ${near.name} is mounted below that, at ${near.target}${otherwise}`,
+    why: eitherWay(
+      isIn(path, near.target)
+        ? msg('hiddenMount', hidingVolume(service, near.target, path) ?? path, near.name, near.target)
+        : msg('mountedBelow', path, near.name, near.target),
+    ),
     guesses,
     cause: ['volumes', near.target],
   };
@@ -102,7 +101,7 @@ function leavesEveryMountBehind(subject: Subject): boolean {
 }
 
 /** A database certainly writes to its data directory, unless something that the check does not read moves it. */
-function dataDirectoryGuess(service: StackService, path: string): readonly Guess[] {
+function dataDirectoryGuess(service: StackService, path: Text): readonly Guess[] {
   const { profile, spec, storage, hasEnvFile } = service;
   const file = settingsFileOf(profile, spec.task.container);
   const writable = storage.filter(
@@ -113,25 +112,13 @@ function dataDirectoryGuess(service: StackService, path: string): readonly Guess
       target !== file,
   );
   const elsewhere = writable.slice(0, 1).map(({ target }) => target);
-  if (file !== undefined)
-    return dataGuess(
-      service,
-      `the settings file ${file}, which is not read, leaves the data in ${path}`,
-      elsewhere,
-    );
-  if (!profile.isDatabase)
-    return dataGuess(service, 'its data must be kept, and is not stored elsewhere', elsewhere);
-  const mover = hasEnvFile
-    ? 'its env_file'
-    : profile.stated.base === undefined
-      ? undefined
-      : 'its Dockerfile';
+  if (file !== undefined) return dataGuess(service, msg('fileLeavesData', file, path), elsewhere);
+  if (!profile.isDatabase) return dataGuess(service, msg('dataMatters'), elsewhere);
+  const mover = hasEnvFile ? 'env_file' : profile.stated.base === undefined ? undefined : 'Dockerfile';
   if (mover !== undefined && elsewhere.length > 0)
-    return dataGuess(service, `${mover} leaves the data in ${path}`, elsewhere);
+    return dataGuess(service, msg('leavesData', mover, path), elsewhere);
   // Without a known directory, the image only has the name of a database.
-  return profile.data === undefined && profile.isRebuilt
-    ? dataGuess(service, 'this image runs a database whose data must be kept')
-    : [];
+  return profile.data === undefined && profile.isRebuilt ? dataGuess(service, msg('isDatabase')) : [];
 }
 
 /** One local volume that is used from two machines is two volumes. */
@@ -147,8 +134,16 @@ export function splitVolume(subject: Deployed): Violation | undefined {
     return {
       name: 'volume-split',
       promise: 'data',
-      breaks: `${name} and ${other.name} see different files in ${volume.name}`,
-      why: `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine: ${name} ${role === 'job' ? 'can run' : 'runs'} on ${machinesOf(service)}, and ${other.name} on ${machinesOf(other)}`,
+      breaks: msg('seeDifferentFiles', name, other.name, volume.name),
+      why: msg(
+        'sharersApart',
+        msg('separateStorage', volume.type === 'bind'),
+        name,
+        role === 'job',
+        machinesOf(service),
+        other.name,
+        machinesOf(other),
+      ),
       guesses: [
         ...severalMachinesGuesses(subject),
         ...scopeGuess(volume),
@@ -175,11 +170,11 @@ export function splitVolume(subject: Deployed): Violation | undefined {
   return {
     name: 'data-left-behind',
     promise: 'data',
-    breaks: `the replicas of ${name} see different files in ${volume.name}`,
+    breaks: msg('replicasSeeDifferentFiles', name, volume.name),
     ...localDataReason(
       subject,
       volume,
-      `a ${volume.type === 'bind' ? 'host directory' : 'local volume'} exists separately on each machine, and they run on ${machinesOf(service)}`,
+      msg('replicasApart', msg('separateStorage', volume.type === 'bind'), machinesOf(service)),
     ),
   };
 }
@@ -189,8 +184,8 @@ function placesOf({ role, hosts, allowedHosts }: StackService): readonly string[
   return role === 'job' ? allowedHosts : hosts;
 }
 
-function machinesOf(service: StackService): string {
-  return listOf([...new Set(placesOf(service))]);
+function machinesOf(service: StackService): Message {
+  return list([...new Set(placesOf(service))]);
 }
 
 function leftBehind(subject: Subject): Violation | undefined {
@@ -207,17 +202,17 @@ function leftBehind(subject: Subject): Violation | undefined {
   return {
     name: 'data-left-behind',
     promise: 'data',
-    breaks: `${service.name} starts without its data`,
+    breaks: msg('startsWithoutData', service.name),
     ...localDataReason(
       subject,
       volume,
-      `the ${volume.type === 'bind' ? 'directory' : 'volume'} ${volume.name} stays on ${from}, and ${service.name} starts on ${to} with an empty one`,
+      msg('staysBehind', volume.type === 'bind', volume.name, from, service.name, to),
     ),
   };
 }
 
 /** The reason for a finding about data that stays on a machine, with what it rests on. */
-function localDataReason(subject: Deployed, volume: Storage, why: string): Reason {
+function localDataReason(subject: Deployed, volume: Storage, why: Message): Reason {
   const { service } = subject;
   const cause = ['volumes', volume.target];
   const placement = [...severalMachinesGuesses(subject), ...scopeGuess(volume)];
@@ -231,7 +226,7 @@ function localDataReason(subject: Deployed, volume: Storage, why: string): Reaso
     !volume.source.includes('{{');
   if (!wouldShareFiles || placement.length === 0) return { why, cause, guesses: [...placement, ...kept] };
   return {
-    why: `${why}. On a single machine or on shared storage, two containers would write to the same files instead`,
+    why: msg('wouldShareFiles', why),
     cause,
     guesses: kept,
   };
@@ -244,12 +239,7 @@ function sharedFilesGuess({ service, all }: Deployed, volume: Storage): readonly
   );
   return mounts.some(({ readOnly, holdsData }) => readOnly || holdsData)
     ? []
-    : acceptedGuess(
-        service,
-        'volume-split',
-        "they read each other's files",
-        'each has files of its own there',
-      );
+    : acceptedGuess(service, 'volume-split', msg('readEachOther'), 'each has files of its own there');
 }
 
 /** Any overlap is a violation, because it can corrupt the files. */
@@ -263,19 +253,13 @@ export function twoWriters({ service, trial, seen: { overlap }, all }: Subject):
     ...(machines.length > 1 ? scopeGuess(storage) : []),
   ];
   const violation = { name: 'two-writers', promise: 'data', guesses } as const;
-  const breaks = `two containers of ${service.name} write to ${storage.name} at once`;
+  const breaks = msg('twoContainersWrite', service.name, storage.name);
   if (overlap.isReplacement) {
-    const beside = `the new container beside the old one for ${seconds(overlap.seconds)}, and both use the same files`;
-    return startsFirst(service)
-      ? {
-          ...violation,
-          breaks,
-          why: `start-first runs ${beside}`,
-          cause: ['deploy', 'update_config', 'order'],
-        }
-      : { ...violation, breaks, why: `swarm runs ${beside}`, cause: ['volumes', storage.target] };
+    const why = msg('containersOverlap', startsFirst(service), overlap.seconds);
+    const cause = startsFirst(service) ? ['deploy', 'update_config', 'order'] : ['volumes', storage.target];
+    return { ...violation, breaks, why, cause };
   }
-  const why = `its replicas on ${listOf(machines)} use the same files, and the program needs exclusive access`;
+  const why = msg('replicasShareFiles', list(machines));
   return {
     ...violation,
     breaks,
@@ -288,9 +272,7 @@ export function twoWriters({ service, trial, seen: { overlap }, all }: Subject):
 function exclusiveAccessGuess(service: StackService, { target }: Storage): readonly Guess[] {
   const { kind, data, isDatabase } = service.profile;
   const isCertain = kind !== undefined && (isDatabase || data !== undefined);
-  return isCertain
-    ? []
-    : singleWriterGuess(service, `only one process at a time may use the files in ${target}`, 'any');
+  return isCertain ? [] : singleWriterGuess(service, msg('oneProcess', target), 'any');
 }
 
 /** Finds another service that runs the same program on the same files. */
@@ -305,8 +287,8 @@ function secondWriter(service: StackService, all: readonly StackService[]): Viol
     return {
       name: 'two-writers',
       promise: 'data',
-      breaks: `${service.name} and ${other.name} write to ${name} at once`,
-      why: 'both use the same files, and the program needs exclusive access',
+      breaks: msg('twoServicesWrite', service.name, other.name, name),
+      why: msg('bothShareFiles'),
       guesses: exclusiveAccessGuess(service, volume),
       cause: ['volumes', target],
     };

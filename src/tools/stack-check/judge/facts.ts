@@ -1,8 +1,7 @@
 // Notes on deliberate choices, such as a single replica, and what they cost. They are not findings.
 
-import { listOf } from '../../../lab/base/wording.ts';
 import { canOverlap, hasHealthCheck, type StackService } from '../../project/services/services.ts';
-import { seconds } from '../report/format.ts';
+import { inEnglish, list, type Message, msg } from '../catalogue/message.ts';
 import type { Cell, Fact, TrialGroup } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import { asksForContinuity } from './outage.ts';
@@ -38,27 +37,33 @@ export function factsOf(
   return [
     ...singleReplica(single, cells, down),
     ...pinned(services.filter(({ name }) => waiting.has(name))),
-    ...note(
-      'waits-for-room',
-      passing.filter(isShort),
-      'fewer replicas while a machine is down, because the others have no room',
-    ),
+    ...note('waits-for-room', namesOf(passing.filter(isShort)), msg('waitsForRoom')),
     ...note(
       'one-machine',
-      services.filter(({ name, replicas }) => replicas > 1 && together.has(name) && !waiting.has(name)),
-      'all replicas can end up on one machine, because swarm does not rebalance tasks, and are then lost together (max_replicas_per_node: 1 prevents that)',
+      namesOf(
+        services.filter(({ name, replicas }) => replicas > 1 && together.has(name) && !waiting.has(name)),
+      ),
+      msg('togetherOnOne'),
     ),
     ...note(
       'bad-release',
-      services.filter((service) => down.has(service.name) && !single.includes(service)),
-      'down after a bad image until you roll back. For a well-known image or an agent, that is a finding only with releases_work: false in swarmlab.yml',
+      namesOf(services.filter((service) => down.has(service.name) && !single.includes(service))),
+      msg('badRelease'),
     ),
   ];
 }
 
-function note(name: Fact['name'], subjects: readonly StackService[], text: string): readonly Fact[] {
-  const services = subjects.map((service) => service.name);
-  return services.length === 0 ? [] : [{ name, services, text: `${listOf(services, 6)}: ${text}` }];
+function namesOf(services: readonly StackService[]): readonly string[] {
+  return services.map(({ name }) => name);
+}
+
+function fact(name: Fact['name'], services: readonly string[], message: Message): Fact {
+  return { name, services, text: inEnglish(message), message };
+}
+
+/** No fact without a service. */
+export function note(name: Fact['name'], services: readonly string[], text: Message): readonly Fact[] {
+  return services.length === 0 ? [] : [fact(name, services, msg('about', list(services, 6), text))];
 }
 
 /** @param down the services that stay down after a bad image */
@@ -67,56 +72,44 @@ function singleReplica(
   cells: readonly Cell[],
   down: ReadonlySet<string>,
 ): readonly Fact[] {
-  const outage = (group: TrialGroup, when: string): string | false => {
+  const outage = (group: TrialGroup): Message | false => {
     const times = cells
       .filter(
         (cell) =>
           cell.group === group && !cell.waitsForMachine && services.some(({ name }) => name === cell.service),
       )
       .flatMap(({ requests, downtime }) => requests?.silence ?? downtime ?? []);
-    return times.length > 0 && Math.max(...times) > 0 && `${seconds(Math.max(...times))} ${when}`;
+    return (
+      times.length > 0 && Math.max(...times) > 0 && msg('outageIn', Math.max(...times), group === 'new image')
+    );
   };
-  const outages = [
-    outage('new image', 'in each update'),
-    outage('machine lost', 'when its machine is lost'),
-  ].filter((text) => text !== false);
+  const outages = [outage('new image'), outage('machine lost')].filter((text) => text !== false);
   if (outages.length === 0) return [];
   const able = services.filter(canOverlap).map(({ name }) => name);
-  const whose = able.length === services.length ? 'updates' : `the updates of ${listOf(able, 6)}`;
-  const check = services.filter(canOverlap).every(hasHealthCheck) ? '' : 'a healthcheck and ';
+  const whose = able.length === services.length ? '' : list(able, 6);
+  const needsCheck = !services.filter(canOverlap).every(hasHealthCheck);
   const sentences = [
-    `one replica, so it is down for up to ${listOf(outages)}`,
-    services.some(({ name }) => down.has(name)) && 'After a bad image, it is down until you roll back',
-    able.length === 0
-      ? 'The order start-first avoids that only where two containers can share their data and ports'
-      : `To avoid that in ${whose}, add ${check}update_config: { order: start-first, failure_action: rollback }`,
-    'For findings instead, set zero_downtime in swarmlab.yml',
-  ];
-  return note('one-copy', services, sentences.filter((text) => text !== false).join('. '));
+    msg('oneReplica', outages),
+    services.some(({ name }) => down.has(name)) && msg('downAfterBadImage'),
+    able.length === 0 ? msg('cannotOverlap') : msg('startFirstHelps', whose, needsCheck),
+    msg('askForFindings'),
+  ].filter((text) => text !== false);
+  return note('one-copy', namesOf(services), msg('fullStopSeparated', sentences));
 }
 
 /** What the size of the swarm costs. */
 export function sizeFacts({ managers, workers, isReal }: Surroundings): readonly Fact[] {
   if (managers > 1) return [];
-  if (workers === 0)
-    return [
-      {
-        name: 'one-machine-swarm',
-        services: [],
-        text: 'everything runs on one machine, and is down while that machine is',
-      },
-    ];
-  const text =
-    'while the only manager is down, no task is replaced, so its loss is not judged. Three managers tolerate the loss of one';
-  return isReal ? [] : [{ name: 'one-manager', services: [], text }];
+  if (workers === 0) return [fact('one-machine-swarm', [], msg('oneMachineSwarm'))];
+  return isReal ? [] : [fact('one-manager', [], msg('oneManager'))];
 }
 
 function pinned(services: readonly StackService[]): readonly Fact[] {
   return [...new Set(services.map(({ hosts }) => hosts[0]))].flatMap((machine) =>
     note(
       'pinned',
-      services.filter(({ hosts }) => hosts[0] === machine),
-      `pinned to ${machine}, and down while that machine is down`,
+      namesOf(services.filter(({ hosts }) => hosts[0] === machine)),
+      msg('pinned', machine ?? ''),
     ),
   );
 }

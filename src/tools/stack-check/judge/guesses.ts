@@ -1,7 +1,6 @@
 // The guesses on which a finding can rest, each with the setting that corrects it. Every function returns no
 // guess where the user's files have the answer, and the finding is then an error.
 
-import { listOf } from '../../../lab/base/wording.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
 import { untagged } from '../../project/services/images.ts';
@@ -14,14 +13,20 @@ import {
   startsFirst,
 } from '../../project/services/services.ts';
 import type { Storage } from '../../project/services/storage.ts';
+import { inEnglish, list, type Message, msg } from '../catalogue/message.ts';
 import type { Guess } from '../finding.ts';
 import type { Content } from '../fixes/change.ts';
 import type { Deployed, Subject } from './violation.ts';
 
 type Placed = Pick<Subject, 'service' | 'swarm'>;
 
-function guess(isGuessed: boolean, text: string, at: readonly string[], value: Content): readonly Guess[] {
-  return isGuessed ? [{ text, correction: { at, value } }] : [];
+function guess(
+  isGuessed: boolean,
+  message: Message,
+  at: readonly string[],
+  value: Content,
+): readonly Guess[] {
+  return isGuessed ? [{ text: inEnglish(message), message, correction: { at, value } }] : [];
 }
 
 function imageKey({ image }: StackService, key: string): readonly string[] {
@@ -29,24 +34,24 @@ function imageKey({ image }: StackService, key: string): readonly string[] {
 }
 
 export function heapGuess(service: StackService): readonly Guess[] {
-  const text = `${service.name} uses its whole initial heap`;
+  const text = msg('usesWholeHeap', service.name);
   return guess(memoryOf(service)?.isGuessed === true, text, imageKey(service, 'memory'), '128m');
 }
 
 export function startupGuess(service: StackService): readonly Guess[] {
   const { respondsAfter, stated } = service.profile;
-  const text = `${service.image} responds after ${respondsAfter}`;
+  const text = msg('respondsAfter', service.image, respondsAfter);
   return guess(stated.respondsAfter === undefined, text, imageKey(service, 'responds_after'), '1s');
 }
 
 export function healthCheckGuess(service: StackService): readonly Guess[] {
   const isDisabled = service.spec.task.container.healthCheck?.test[0] === 'NONE';
   const isGuessed = service.profile.hasHealthCheck === undefined && !hasHealthCheck(service) && !isDisabled;
-  return guess(isGuessed, 'the image has no HEALTHCHECK of its own', imageKey(service, 'healthcheck'), true);
+  return guess(isGuessed, msg('noOwnCheck'), imageKey(service, 'healthcheck'), true);
 }
 
 export function badReleaseGuess(service: StackService): readonly Guess[] {
-  const text = `a release of ${untagged(service.image)} can fail to start`;
+  const text = msg('releaseCanFail', untagged(service.image));
   return guess(
     service.profile.stated.releasesWork === undefined,
     text,
@@ -57,20 +62,20 @@ export function badReleaseGuess(service: StackService): readonly Guess[] {
 
 /** The correction is the code of a program that the signal itself ends, as it does a JVM. */
 export function cleanExitGuess(service: StackService): readonly Guess[] {
-  const text = 'the program exits with 0 at its stop signal, as most servers do';
+  const text = msg('exitsWithZero');
   return guess(service.profile.stated.stopCode === undefined, text, imageKey(service, 'stop_code'), 143);
 }
 
 export function earlyExitGuess(service: StackService, store: string): readonly Guess[] {
   const isGuessed = service.profile.stated.retriesConnections === undefined;
-  const text = `it exits at startup while ${store} is unavailable`;
+  const text = msg('exitsWithout', store);
   return guess(isGuessed, text, imageKey(service, 'retries_connections'), true);
 }
 
 /** @param otherwise the data directories if the guess is wrong */
 export function dataGuess(
   service: StackService,
-  text: string,
+  text: Message,
   otherwise: readonly string[] = [],
 ): readonly Guess[] {
   return guess(service.profile.stated.data === undefined, text, imageKey(service, 'data'), otherwise);
@@ -79,29 +84,29 @@ export function dataGuess(
 /** That the files in a mount matter, unless the image is known to keep its data there. */
 export function keptFilesGuess(service: StackService, { target }: Storage): readonly Guess[] {
   const { data, isDatabase } = service.profile;
-  return data === undefined && !isDatabase ? dataGuess(service, `the files in ${target} must be kept`) : [];
+  return data === undefined && !isDatabase ? dataGuess(service, msg('filesMatter', target)) : [];
 }
 
 export function singleWriterGuess(
   service: StackService,
-  text: string,
+  text: Message,
   otherwise: 'own' | 'any',
 ): readonly Guess[] {
   return guess(service.profile.stated.writer === undefined, text, imageKey(service, 'writer'), otherwise);
 }
 
 export function noClusterGuess({ service: { name }, swarm }: Placed): readonly Guess[] {
-  const text = 'the image does not form a cluster by itself';
+  const text = msg('formsNoCluster');
   return guess(!swarm.settings.roles.has(name), text, ['roles', name], 'quorum member');
 }
 
-export function scopeGuess({ name, scope, isScopeGuessed }: Storage, text?: string): readonly Guess[] {
-  const [usual, otherwise] = scope === 'shared' ? ['is', 'local'] : ['is not', 'shared'];
+export function scopeGuess({ name, scope, isScopeGuessed }: Storage, text?: Message): readonly Guess[] {
+  const isShared = scope === 'shared';
   return guess(
     isScopeGuessed,
-    text ?? `${name} ${usual} on a shared file system`,
+    text ?? msg('onSharedStorage', name, isShared),
     ['storage', name],
-    otherwise,
+    isShared ? 'local' : 'shared',
   );
 }
 
@@ -139,13 +144,13 @@ export function severalMachinesGuesses({
     isOnManagers(service) && settings.managers === undefined && !spread.some(isOnManagers);
   return [
     ...labels.flatMap((label) => {
-      const risk = riskOfOneMachine(all.filter((each) => labelsOf(each).includes(label)));
-      const text = `several machines have the label ${label}${risk}`;
+      const labelled = all.filter((each) => labelsOf(each).includes(label));
+      const text = withRiskOfOneMachine(msg('severalLabelled', label), labelled);
       return guess(!settings.labels.has(label), text, ['labels', label], 1);
     }),
     ...guess(
       hasManagersGuess,
-      `the swarm has several managers${riskOfOneMachine(all.filter(isOnManagers))}`,
+      withRiskOfOneMachine(msg('severalManagers'), all.filter(isOnManagers)),
       ['managers'],
       1,
     ),
@@ -153,7 +158,7 @@ export function severalMachinesGuesses({
 }
 
 /** Announces the error that a correction to one machine would show. It is real on such a swarm, so it is not hidden. */
-function riskOfOneMachine(services: readonly StackService[]): string {
+function withRiskOfOneMachine(text: Message, services: readonly StackService[]): Message {
   const stuck = services.filter(
     (each) =>
       each.spec.mode.kind === 'replicated' &&
@@ -162,18 +167,18 @@ function riskOfOneMachine(services: readonly StackService[]): string {
         each.spec.task.placement.maxReplicas === each.replicas),
   );
   const names = stuck.map(({ name }) => name);
-  return names.length === 0 ? '' : ` (with one, the start-first update of ${listOf(names)} would hang)`;
+  return names.length === 0 ? text : msg('wouldHang', text, list(names));
 }
 
 export function workersGuess({ isReal, settings }: Subject['swarm']): readonly Guess[] {
-  return guess(!isReal && settings.workers === undefined, 'the swarm has workers', ['workers'], 0);
+  return guess(!isReal && settings.workers === undefined, msg('hasWorkers'), ['workers'], 0);
 }
 
 export const largeIngress = '10.11.0.0/16';
 
 export function ingressGuess({ isReal, settings }: Subject['swarm']): readonly Guess[] {
   const isGuessed = !isReal && settings.ingress === undefined;
-  return guess(isGuessed, 'your ingress network is no larger', ['ingress'], largeIngress);
+  return guess(isGuessed, msg('ingressNoLarger'), ['ingress'], largeIngress);
 }
 
 /**
@@ -183,12 +188,7 @@ export function ingressGuess({ isReal, settings }: Subject['swarm']): readonly G
 export function roomGuess({ service, swarm }: Placed, finding: FindingName, error: string): readonly Guess[] {
   if (swarm.isReal) return [];
   if (error.includes('insufficient resources'))
-    return acceptedGuess(
-      service,
-      finding,
-      'your machines are no larger than the simulated ones',
-      'our machines have room',
-    );
+    return acceptedGuess(service, finding, msg('machinesNoLarger'), 'our machines have room');
   // More machines do not help a task that belongs to one.
   if (
     service.spec.mode.kind === 'global' ||
@@ -199,13 +199,13 @@ export function roomGuess({ service, swarm }: Placed, finding: FindingName, erro
     return labelsOf(service).flatMap((label) =>
       guess(
         !swarm.settings.labels.has(label),
-        `no more machines have the label ${label}`,
+        msg('noMoreLabelled', label),
         ['labels', label],
         service.replicas + 1,
       ),
     );
   const role = isOnManagers(service) ? 'managers' : 'workers';
-  const text = `the swarm has no more than ${swarm[role]} ${role}`;
+  const text = msg('noMoreNodes', swarm[role], role);
   return guess(swarm.settings[role] === undefined, text, [role], swarm[role] + 2);
 }
 
@@ -213,9 +213,9 @@ export function roomGuess({ service, swarm }: Placed, finding: FindingName, erro
 export function acceptedGuess(
   { name }: StackService,
   finding: FindingName,
-  text: string,
+  message: Message,
   reason: string,
 ): readonly Guess[] {
   const value = { finding, service: name, severity: 'warning', reason };
-  return [{ text, correction: { at: ['accept'], value, adds: true } }];
+  return [{ text: inEnglish(message), message, correction: { at: ['accept'], value, adds: true } }];
 }

@@ -7,6 +7,7 @@ import { findingNames } from '../../project/load/finding-names.ts';
 import { memoryKillOf } from '../../project/services/memory.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
+import { inEnglish, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import type { Cell, TrialGroup } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
@@ -147,9 +148,8 @@ function judgeService(
   if (kill !== undefined) return only(outOfMemory(service, kill, services));
   const error = failed.get(service.name);
   if (error !== undefined)
-    return only(trial.group === 'deploy' ? neverUp(service, error, swarm) : blocked('it never comes up'));
-  if (starved.has(service.name))
-    return only(blocked('the ingress network is full, so no task can be replaced'));
+    return only(trial.group === 'deploy' ? neverUp(service, error, swarm) : blocked(msg('neverUp')));
+  if (starved.has(service.name)) return only(blocked(msg('ingressFull')));
   const seen = observed.services.get(service.name);
   if (seen === undefined) {
     const isJudged = trial.group === 'deploy' && service.role === 'job';
@@ -160,13 +160,9 @@ function judgeService(
     // A service on other machines is judged by the loss of those.
     const isElsewhere =
       trial.group === 'machine lost' && !service.hosts.some((host) => trial.touched.includes(host));
-    return only(
-      isElsewhere
-        ? undefined
-        : notApplicable('the only manager is lost, and nothing is replaced until it is back'),
-    );
+    return only(isElsewhere ? undefined : notApplicable(msg('onlyManagerLost')));
   }
-  if (lostQuorum(result)) return only(blocked('the managers lost their quorum'));
+  if (lostQuorum(result)) return only(blocked(msg('hadNoQuorum')));
   const subject = {
     service,
     trial,
@@ -180,11 +176,11 @@ function judgeService(
 }
 
 function whyNotObserved({ role, spec }: StackService): Untested {
-  if (role === 'job') return notApplicable('it is a job');
-  if (spec.mode.kind !== 'global') return notApplicable('it has no replicas');
+  if (role === 'job') return notApplicable(msg('isJob'));
+  if (spec.mode.kind !== 'global') return notApplicable(msg('noReplicas'));
   return spec.task.placement.constraints.some((each) => each.includes('node.platform.'))
-    ? notApplicable('no machine has its platform')
-    : { reason: 'no machine meets its constraints' };
+    ? notApplicable(msg('noPlatform'))
+    : { reason: msg('noMachine') };
 }
 
 function lostQuorum({ trial, observed: { leaderless } }: TrialResult): boolean {
@@ -221,7 +217,7 @@ function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgemen
           {
             name: 'promise-broken',
             promise: 'answers',
-            breaks: `the property "${each.property}" is violated`,
+            breaks: msg('propertyViolated', each.property),
             why: each.cause,
             cause: [],
           },
@@ -232,11 +228,8 @@ function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgemen
   const noMajority: Violation = {
     name: 'no-majority',
     promise: 'commands',
-    breaks: 'the managers lose their quorum, so no failed task is replaced',
-    why:
-      managers === 1
-        ? 'the swarm has only one manager'
-        : `${majority(managers)} of the ${managers} managers must be up`,
+    breaks: msg('quorumLost'),
+    why: msg('quorumSize', majority(managers), managers),
     cause: [],
   };
   return [...properties, noMajority];
@@ -248,15 +241,20 @@ function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly F
   const isCompound = ({ result: { trial } }: JudgedTrial): number => Number(/^bad|^leader/.test(trial.group));
   const findings = new Map<string, Finding>();
   for (const { result, judgements } of trials.toSorted((a, b) => isCompound(a) - isCompound(b))) {
-    const { name: trial } = result.trial;
     for (const violation of judgements.filter(isViolation)) {
       const key = keyOf(violation);
       const known = findings.get(key);
       const found = findingOf(violation, service, result);
       const isMoreCertain = known?.severity === 'warning' && found.severity === 'error';
       const best = known === undefined || isMoreCertain ? found : known;
-      const names = new Set([...(known ? [known.try, ...known.also] : []), trial]);
-      findings.set(key, { ...best, also: [...names].filter((name) => name !== best.try) });
+      const shownIn = [...(known ? [known.messages.when, ...known.messages.also] : []), result.trial.message];
+      const others = new Map(shownIn.map((message) => [inEnglish(message), message]));
+      others.delete(best.try);
+      findings.set(key, {
+        ...best,
+        also: [...others.keys()],
+        messages: { ...best.messages, also: [...others.values()] },
+      });
     }
   }
   return [...findings.values()];
@@ -264,7 +262,7 @@ function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly F
 
 /** Violations with one key are one finding. */
 function keyOf({ name, breaks, cause }: Violation): string {
-  if (name === 'promise-broken') return breaks;
+  if (name === 'promise-broken') return inEnglish(breaks);
   return name === 'never-back' && cause.includes('condition') ? `${name} by its condition` : name;
 }
 
@@ -273,8 +271,12 @@ function findingOf(
   service: string,
   { trial, observed: { plan } }: TrialResult,
 ): Finding {
+  const { breaks, alsoBreaks, why } = violation;
   return {
     ...violation,
+    breaks: inEnglish(breaks),
+    alsoBreaks: alsoBreaks && inEnglish(alsoBreaks),
+    why: inEnglish(why),
     severity: guesses.length === 0 ? 'error' : 'warning',
     guesses,
     ...(guesses.length > 0 && { assumes: guesses.map(({ text }) => text).join('; ') }),
@@ -284,5 +286,6 @@ function findingOf(
     plan,
     also: [],
     sameCause: [],
+    messages: { breaks, alsoBreaks, when: trial.message, why, also: [] },
   };
 }

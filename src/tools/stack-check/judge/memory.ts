@@ -3,6 +3,7 @@
 import type { MemoryKill } from '../../../lab/observe/memory.ts';
 import { memoryOf } from '../../project/services/memory.ts';
 import type { StackService } from '../../project/services/services.ts';
+import { msg } from '../catalogue/message.ts';
 import { heapGuess } from './guesses.ts';
 import type { Violation } from './violation.ts';
 
@@ -11,14 +12,14 @@ export function outOfMemory(
   { machine, isAtLimit }: MemoryKill,
   all: readonly StackService[],
 ): Violation {
-  const uses = `it uses ${mebibytes(memoryOf(service)?.bytes ?? 0)}`;
+  const uses = mebibytes(memoryOf(service)?.bytes ?? 0);
   return {
     name: 'out-of-memory',
     promise: 'back',
-    breaks: `${service.name} runs out of memory and is killed`,
+    breaks: msg('outOfMemory', service.name),
     why: isAtLimit
-      ? `${uses}, and its memory limit is ${mebibytes(service.spec.task.limits.memoryBytes)}`
-      : `${uses}, and ${machine} gets more tasks than fit, because the scheduler counts only reservations`,
+      ? msg('aboveLimit', uses, mebibytes(service.spec.task.limits.memoryBytes))
+      : msg('machineFull', uses, machine),
     cause: ['deploy', 'resources', isAtLimit ? 'limits' : 'reservations'],
     guesses: (isAtLimit ? [service] : all).flatMap(heapGuess),
   };

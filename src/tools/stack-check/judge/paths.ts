@@ -1,8 +1,8 @@
 // Violations that a bind mount causes: swarm neither creates nor copies its source.
 
-import { listOf } from '../../../lab/base/wording.ts';
 import { isPinned } from '../../project/services/services.ts';
 import { isSettingsFile, type Storage } from '../../project/services/storage.ts';
+import { list, type Message, msg } from '../catalogue/message.ts';
 import { scopeGuess, severalMachinesGuesses } from './guesses.ts';
 import type { Subject, Violation } from './violation.ts';
 
@@ -24,9 +24,9 @@ export function missingPath(subject: Subject): Violation | undefined {
   const mount = worstOf(lacking);
   if (mount === undefined || subject.trial.group === 'bad image') return undefined;
   const why = isSettingsFile(mount.target)
-    ? `other machines reject it without the file ${mount.name}; swarm copies configs and secrets to every machine, but not bind mounts`
-    : `${mount.name} is a directory or file on the host, and every machine without it rejects ${name}`;
-  return tiedBy(subject, mount, why, `${listOf([...new Set(hosts)])}, where ${name} first ran`);
+    ? msg('fileNotCopied', mount.name)
+    : msg('pathMissing', mount.name, name);
+  return tiedBy(subject, mount, why, msg('onlyWhereItRan', mount.name, list([...new Set(hosts)]), name));
 }
 
 /**
@@ -46,8 +46,8 @@ export function pathOnSeveralMachines(subject: Subject): Violation | undefined {
     storage.filter((each) => each.type === 'bind' && each.scope === 'local' && isFromOneMachine(each)),
   );
   if (mount === undefined) return undefined;
-  const why = `${name} runs on ${machines} machines, but swarm does not copy ${mount.name} to them, and every machine without it rejects ${name}`;
-  return tiedBy(subject, mount, why, 'the machine where you created it');
+  const why = msg('pathNotCopied', name, machines, mount.name);
+  return tiedBy(subject, mount, why, msg('onlyWhereCreated', mount.name));
 }
 
 /** A service has one finding for all of its bind mounts, and that should be about its data. */
@@ -55,22 +55,19 @@ function worstOf(mounts: readonly Storage[]): Storage | undefined {
   return mounts.find(({ holdsData }) => holdsData) ?? mounts[0];
 }
 
-/** @param holders the machines that have the path */
-function tiedBy(subject: Subject, mount: Storage, why: string, holders: string): Violation {
+/** @param holders says which machines have the path */
+function tiedBy(subject: Subject, mount: Storage, why: Message, holders: Message): Violation {
   const { name, hosts, profile } = subject.service;
   const isSplit = mount.holdsData && profile.writer !== 'own' && new Set(hosts).size > 1;
   return {
     name: 'machine-tied',
     promise: 'back',
-    breaks: `${name} cannot start on another machine`,
+    breaks: msg('cannotMove', name),
     ...(isSplit && {
-      alsoBreaks: `with a copy of ${mount.name} on each machine, the replicas of ${name} see different files`,
+      alsoBreaks: msg('copiesDiffer', mount.name, name),
     }),
     why,
-    guesses: [
-      ...scopeGuess(mount, `${mount.name} exists only on ${holders}`),
-      ...severalMachinesGuesses(subject),
-    ],
+    guesses: [...scopeGuess(mount, holders), ...severalMachinesGuesses(subject)],
     cause: ['volumes', mount.target],
   };
 }

@@ -1,10 +1,9 @@
 // Violations between a proxy and a service: labels that it does not read, networks that it is not on, stale addresses.
 
-import { listOf } from '../../../lab/base/wording.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Correction } from '../../../simulation/model/proxy/types.ts';
 import type { StackService } from '../../project/services/services.ts';
-import { seconds } from '../report/format.ts';
+import { list, type Message, msg } from '../catalogue/message.ts';
 import type { AddressObservation } from '../trials/address-observer.ts';
 import { acceptedGuess, workersGuess } from './guesses.ts';
 import { asksForContinuity, mayRestart } from './outage.ts';
@@ -14,12 +13,12 @@ import type { Subject, Violation } from './violation.ts';
 const serviceLabels = ['deploy', 'labels'];
 
 export function ignoredLabels({ service, trial, all, swarm }: Subject): Violation | undefined {
-  const { proxy, labels, isSeenLocally } = service.routing?.link ?? {};
+  const { proxy = '', labels, isSeenLocally } = service.routing?.link ?? {};
   if (trial.group !== 'deploy') return undefined;
   const ignored = {
     name: 'proxy-ignores-labels',
     promise: 'answers',
-    breaks: `${proxy} has no route to ${service.name}`,
+    breaks: msg('noRoute', proxy, service.name),
   } as const;
   if (isSeenLocally) {
     const { allowedHosts: own, spec } = service;
@@ -27,7 +26,7 @@ export function ignoredLabels({ service, trial, all, swarm }: Subject): Violatio
       own.includes(host) && (own.length === 1 || spec.mode.kind === 'global');
     if (proxy === service.name || all.find(({ name }) => name === proxy)?.allowedHosts.every(isLocal))
       return undefined;
-    const why = 'the labels are on its containers, which the proxy sees only on its own machine';
+    const why = msg('labelsSeenLocally');
     return { ...ignored, why, cause: ['labels'], guesses: workersGuess(swarm) };
   }
   if (labels === undefined) return undefined;
@@ -35,17 +34,17 @@ export function ignoredLabels({ service, trial, all, swarm }: Subject): Violatio
   if (isOnContainers)
     return {
       ...ignored,
-      why: 'the labels are on its containers, and in a swarm the proxy reads those under deploy',
+      why: msg('labelsOnContainers'),
       cause: ['labels'],
     };
   if (mistake === 'unknown label')
     return {
       ...ignored,
-      why: `Traefik skips a service with a label that it does not know: ${unknownLabel}`,
+      why: msg('unknownLabel', unknownLabel ?? ''),
       cause: serviceLabels,
-      guesses: acceptedGuess(service, ignored.name, 'no newer Traefik has that label', 'Traefik knows it'),
+      guesses: acceptedGuess(service, ignored.name, msg('noNewerTraefik'), 'Traefik knows it'),
     };
-  if (mistake !== undefined) return { ...ignored, why: mistakes[mistake], cause: serviceLabels };
+  if (mistake !== undefined) return { ...ignored, why: msg(mistakes[mistake]), cause: serviceLabels };
   const [correction] = corrections;
   return (
     correction && {
@@ -55,36 +54,29 @@ export function ignoredLabels({ service, trial, all, swarm }: Subject): Violatio
       guesses:
         correction.reason === 'list in a rule'
           ? []
-          : acceptedGuess(
-              service,
-              ignored.name,
-              `its labels are meant for ${proxy}`,
-              'another proxy serves it',
-            ),
+          : acceptedGuess(service, ignored.name, msg('labelsMeantFor', proxy), 'another proxy serves it'),
     }
   );
 }
 
-function lackText({ key, value, reason }: Correction): string {
+function lackText({ key, value, reason }: Correction): Message {
   switch (reason) {
     case 'not enabled':
-      return `exposedByDefault is off, so Traefik skips a service without the label ${key}=${value}`;
+      return msg('notEnabled', `${key}=${value}`);
     case 'constraint':
-      return `the constraints of Traefik skip a service without the label ${key}=${value}`;
+      return msg('proxyConstraint', `${key}=${value}`);
     case 'entry point':
-      return `${key} names no entry point that Traefik has`;
+      return msg('noEntryPoint', key);
     case 'list in a rule':
-      return `Traefik 3 rejects ${key}, which has several hosts or paths in one matcher`;
+      return msg('listInRule', key);
   }
 }
 
 const mistakes = {
-  'no port':
-    'in a swarm, Traefik skips a service without the label traefik.http.services.NAME.loadbalancer.server.port',
-  'both prefixes': 'Traefik skips a service that has both traefik.docker.* and traefik.swarm.* labels',
-  'no provider':
-    'Traefik reads the labels of services only with --providers.swarm, or in version 2 with --providers.docker.swarmMode',
-};
+  'no port': 'noPortLabel',
+  'both prefixes': 'bothPrefixes',
+  'no provider': 'noProvider',
+} as const;
 
 export function proxyNetwork({ service, trial }: Subject): Violation | undefined {
   const { name, routing } = service;
@@ -95,42 +87,41 @@ export function proxyNetwork({ service, trial }: Subject): Violation | undefined
   const unreachable = {
     name: 'proxy-cannot-reach',
     promise: 'answers',
-    breaks: `${proxy} cannot reach ${name}`,
+    breaks: msg('cannotReach', proxy, name),
   } as const;
   const guessed = (finding: Violation['name']) =>
     byName === undefined
       ? []
-      : acceptedGuess(
-          service,
-          finding,
-          `${proxy} sends its requests over a network of the swarm`,
-          'it is reached in another way',
-        );
+      : acceptedGuess(service, finding, msg('usesSwarmNetwork', proxy), 'it is reached in another way');
   if (sharedNetworks.length === 0)
     return {
       ...unreachable,
-      why: 'the two share no network',
+      why: msg('noSharedNetwork'),
       cause: ['networks'],
       guesses: guessed(unreachable.name),
     };
   if (labels === undefined || byName !== undefined) return undefined;
   const { candidates, exposure } = labels;
   const wrong = candidates.filter((each) => !sharedNetworks.includes(each));
-  const named = listOf(exposure.networks);
+  const named = list(exposure.networks);
   if (wrong.length === candidates.length)
     return {
       ...unreachable,
-      why: `it is told to use the network ${named}, which the two do not share`,
+      why: msg('toldOtherNetwork', named),
       cause: serviceLabels,
     };
   if (wrong.length === 0) return undefined;
-  const choice =
-    exposure.networks.length === 0 ? 'no label that it reads names one' : `none of them is called ${named}`;
   return {
     name: 'proxy-wrong-network',
     promise: 'answers',
-    breaks: `${proxy} may pick the wrong network for ${name}`,
-    why: `${name} is on ${listOf(candidates)}, and ${choice}. Each poll picks one at random, and requests over ${listOf(wrong)} time out`,
+    breaks: msg('wrongNetwork', proxy, name),
+    why: msg(
+      'randomNetwork',
+      name,
+      list(candidates),
+      exposure.networks.length === 0 ? '' : named,
+      list(wrong),
+    ),
     cause: serviceLabels,
   };
 }
@@ -141,7 +132,7 @@ export function staleAddresses(
   addresses: readonly AddressObservation[],
 ): Violation | undefined {
   const { name, routing, spec, profile } = service;
-  const { proxy, labels } = routing?.link ?? {};
+  const { proxy = '', labels } = routing?.link ?? {};
   const [worst] = addresses.filter((each) => each.service === name).sort((a, b) => b.staleFor - a.staleFor);
   if (labels === undefined || !worst?.staleFor) return undefined;
   if (!asksForContinuity(service) || mayRestart(service) || allStoppedFirst(service)) return undefined;
@@ -151,14 +142,14 @@ export function staleAddresses(
   return {
     name: 'stale-addresses',
     promise: 'change',
-    breaks: `${worst.address} fails requests for ${seconds(worst.staleFor)} during an update of ${name}`,
-    why: `${proxy} sends requests to the addresses of tasks, which it polls every ${seconds(labels.interval / second)}, so it still uses those of stopped tasks`,
+    breaks: msg('failsInUpdate', worst.address, worst.staleFor, name),
+    why: msg('staleAddresses', proxy, labels.interval / second),
     cause: serviceLabels,
     guesses: mayOutlastPoll
       ? acceptedGuess(
           service,
           'stale-addresses',
-          `${name} accepts no request after its stop signal`,
+          msg('stopsServing', name),
           'it keeps serving until the next poll',
         )
       : [],

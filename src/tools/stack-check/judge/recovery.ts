@@ -3,7 +3,7 @@
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
 import { isOutOfAddresses } from '../../project/deploy/task-error.ts';
-import { seconds } from '../report/format.ts';
+import { msg } from '../catalogue/message.ts';
 import type { TrialGroup } from '../result.ts';
 import { hasUpdateEnded } from '../trials/service-observer.ts';
 import { storesNeededBy } from '../trials/trials.ts';
@@ -68,14 +68,9 @@ function needlessPin({ service, all }: Subject): Violation | undefined {
   return {
     name: 'machine-tied',
     promise: 'back',
-    breaks: `${name} is down until its machine is back`,
-    why: `the constraint ${pin} allows no other machine, although ${name} has no files on that one`,
-    guesses: acceptedGuess(
-      service,
-      'machine-tied',
-      `${name} needs neither the address nor the hardware of that machine`,
-      'it needs that machine',
-    ),
+    breaks: msg('downWithMachine', name),
+    why: msg('needlessPin', pin, name),
+    guesses: acceptedGuess(service, 'machine-tied', msg('needsNoMachine', name), 'it needs that machine'),
     cause: ['deploy', 'placement', 'constraints', pin],
   };
 }
@@ -90,7 +85,7 @@ function notRecovered(subject: Subject): Judgement {
   if (pending > 0 && ready > 0) return undefined;
   const symptom = {
     promise: 'back',
-    breaks: ready > 0 ? `${name} does not get all of its replicas back` : `${name} does not come back`,
+    breaks: msg('notBack', name, ready > 0),
   } as const;
   if (isOutOfAddresses(pendingError)) return { ...symptom, ...networkFull(pendingError, subject.swarm) };
   if (lacksRoom.test(pendingError)) {
@@ -100,7 +95,7 @@ function notRecovered(subject: Subject): Judgement {
     return {
       ...symptom,
       name: 'no-room',
-      why: `no other machine has room for it: ${pendingError}`,
+      why: msg('noRoom', pendingError),
       cause,
       guesses: roomGuess(subject, 'no-room', pendingError),
     };
@@ -109,35 +104,35 @@ function notRecovered(subject: Subject): Judgement {
   const policy = ['deploy', 'restart_policy'];
   const neverBack = { ...symptom, name: 'never-back' } as const;
   if (condition === 'none')
-    return { ...neverBack, why: 'its restart condition is none', cause: [...policy, 'condition'] };
+    return { ...neverBack, why: msg('conditionNone'), cause: [...policy, 'condition'] };
   if (condition === 'on-failure' && trial.group === 'engine restart')
     return {
       ...neverBack,
-      why: 'the engine stops its container, which exits with 0, and the restart condition on-failure then starts no other',
+      why: msg('exitsCleanly'),
       guesses: cleanExitGuess(service),
       cause: [...policy, 'condition'],
     };
   if (delay > replacementTime * second)
     return {
       ...neverBack,
-      why: `its restart policy waits ${formatDuration(delay)} before it replaces a task`,
+      why: msg('restartWaits', formatDuration(delay)),
       cause: [...policy, 'delay'],
     };
   const [store] = trial.group === 'power cut' ? storesNeededBy(service, all) : [];
   if (maxAttempts > 0) {
     return {
       ...neverBack,
-      why: `its restart policy gives up after ${maxAttempts === 1 ? 'one attempt' : `${maxAttempts} attempts`}`,
+      why: msg('restartGivesUp', maxAttempts),
       guesses: store === undefined ? [] : earlyExitGuess(service, store),
       cause: [...policy, 'max_attempts'],
     };
   }
   // The cause is reported for the service that it needs.
   if (store !== undefined && storesNeededBy(service, all).some((each) => subject.others.get(each)?.shortfall))
-    return blocked('a service that it needs does not come back');
+    return blocked(msg('needNotBack'));
   return {
     ...neverBack,
-    why: pendingError || rejection || 'its tasks are not replaced in time',
+    why: pendingError || rejection || msg('notReplaced'),
     cause: policy,
   };
 }
@@ -154,8 +149,8 @@ function longOutage(subject: Subject): Violation | undefined {
   return {
     name: 'loss-silences',
     promise: 'answers',
-    breaks: `${service.name} loses ${seconds(lost)} of requests`,
-    why: 'its replicas are replaced too late',
+    breaks: msg('losesRequests', service.name, lost),
+    why: msg('replacedLate'),
     cause: ['deploy', 'restart_policy'],
     measured: requests,
   };

@@ -4,6 +4,7 @@ import { peerOptions } from '../../../simulation/model/images/known-images.ts';
 import { settingsFileOf, settingsOf } from '../../project/services/data-directory.ts';
 import { isReadReplica } from '../../project/services/roles.ts';
 import { clusterOf, hasOneAddress } from '../../project/services/services.ts';
+import { msg } from '../catalogue/message.ts';
 import type { Guess } from '../finding.ts';
 import {
   dataGuess,
@@ -26,8 +27,8 @@ export function divergingReplicas(subject: Subject): Violation | undefined {
   return {
     name: 'replicas-diverge',
     promise: 'data',
-    breaks: `each connection to ${name} may see different data`,
-    why: `${isGlobal ? 'it runs on every machine' : `it has ${replicas} replicas`}, nothing sets up replication, and swarm spreads the connections over all of them`,
+    breaks: msg('dataDiverges', name),
+    why: msg('noReplication', isGlobal, replicas),
     guesses: [...guesses, ...(isGlobal ? severalMachinesGuesses(subject) : [])],
     cause: ['deploy', isGlobal ? 'mode' : 'replicas'],
   };
@@ -56,7 +57,7 @@ function unrelatedGuesses(subject: Subject): readonly Guess[] | undefined {
   )
     return undefined;
   return hasUnreadSettings || profile.kind === undefined
-    ? singleWriterGuess(service, 'neither its image nor a file that is not read sets up replication', 'own')
+    ? singleWriterGuess(service, msg('nothingReplicates'), 'own')
     : [];
 }
 
@@ -73,17 +74,14 @@ export function swappedData(subject: Subject): Violation | undefined {
   const volume = storage.find(({ scope, holdsData }) => scope === 'local' && holdsData);
   const identity = slotTemplate.test(hostname) ? 'hostname' : variable;
   if (identity === undefined || volume === undefined) return undefined;
-  const found = volume.source.includes('.Task.') ? 'without its data' : 'on the data of another';
   return {
     name: 'data-swapped',
     promise: 'data',
-    breaks: `a replica of ${name} can start ${found}`,
-    why: `${identity} comes from the slot, but ${volume.name} stays on the machine, and swarm puts a slot on any machine`,
+    breaks: msg('dataSwapped', name, volume.source.includes('.Task.')),
+    why: msg('identityFromSlot', identity, volume.name),
     guesses: [
       ...scopeGuess(volume),
-      ...(profile.isClustered
-        ? []
-        : dataGuess(service, `the files in ${volume.target} belong to one identity`)),
+      ...(profile.isClustered ? [] : dataGuess(service, msg('oneIdentity', volume.target))),
     ],
     cause: ['volumes', volume.target],
   };

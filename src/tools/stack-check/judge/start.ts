@@ -8,13 +8,14 @@ import { settingsOf } from '../../project/services/data-directory.ts';
 import { rowOf } from '../../project/services/images.ts';
 import { definesHealthCheck, type StackService } from '../../project/services/services.ts';
 import { healthTimeout } from '../../project/services/timing.ts';
+import { msg } from '../catalogue/message.ts';
 import { acceptedGuess, ingressGuess, roomGuess, workersGuess } from './guesses.ts';
 import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
 
 /** @param error the last task error, or an empty string */
 export function neverUp(service: StackService, error: string, swarm: Surroundings): Violation {
   const { name, spec, profile } = service;
-  const symptom = { promise: 'back', breaks: `${name} never comes up` } as const;
+  const symptom = { promise: 'back', breaks: msg('neverComesUp', name) } as const;
   if (isOutOfAddresses(error)) return { ...networkFull(error, swarm), ...symptom };
   const isUnplaced = error.includes('no suitable node');
   const check = spec.task.container.healthCheck;
@@ -24,7 +25,7 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
     return {
       ...symptom,
       name: 'never-comes-up',
-      why: `its health check gives up after ${formatDuration(timeout)}, before the program responds, so every container is killed`,
+      why: msg('checkGivesUp', formatDuration(timeout)),
       cause: ['healthcheck'],
     };
   }
@@ -33,15 +34,15 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
     return {
       ...symptom,
       name: 'never-comes-up',
-      breaks: `${name} exits at startup`,
-      why: `${service.image} creates its data only if ${variable} or one of its alternatives is set`,
+      breaks: msg('exitsAtStartup', name),
+      why: msg('needsVariable', service.image, variable),
       cause: ['environment'],
     };
   if (error.includes('unhealthy container'))
     return {
       ...symptom,
       name: 'never-comes-up',
-      why: 'its health check fails although the program runs, so every container is killed',
+      why: msg('checkFails'),
       cause: ['healthcheck', 'test'],
     };
   const cause = /insufficient resources/.test(error)
@@ -52,26 +53,22 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
   return {
     ...symptom,
     name: 'never-comes-up',
-    why: error || 'its containers keep exiting',
+    why: error || msg('keepsExiting'),
     cause,
     guesses: [
       ...(isUnplaced ? roomGuess({ service, swarm }, 'never-comes-up', error) : []),
       ...(/no quota support/.test(error)
-        ? acceptedGuess(
-            service,
-            'never-comes-up',
-            'the file systems of the machines have no project quotas',
-            'our file systems have quotas',
-          )
+        ? acceptedGuess(service, 'never-comes-up', msg('noQuotas'), 'our file systems have quotas')
         : []),
     ],
   };
 }
 
 export function networkFull(error: string, swarm: Surroundings): Reason & Pick<Violation, 'name'> {
+  const why = msg('networkFull', error);
   return isIngressFull(error)
-    ? { name: 'network-full', why: error, cause: ['ports'], guesses: ingressGuess(swarm) }
-    : { name: 'network-full', why: error, cause: ['networks'] };
+    ? { name: 'network-full', why, cause: ['ports'], guesses: ingressGuess(swarm) }
+    : { name: 'network-full', why, cause: ['networks'] };
 }
 
 export function unreachableDependency({ service, trial, all }: Subject): Violation | undefined {
@@ -91,12 +88,12 @@ export function unreachableDependency({ service, trial, all }: Subject): Violati
   return {
     name: 'no-shared-network',
     promise: 'answers',
-    breaks: `${service.name} cannot reach ${other}`,
-    why: `${place} names ${other}, but the two share no network, so the name does not resolve`,
+    breaks: msg('cannotReach', service.name, other),
+    why: msg('doesNotResolve', place ?? '', other),
     guesses: acceptedGuess(
       service,
       'no-shared-network',
-      `${service.name} connects to ${other} by that name`,
+      msg('connectsByName', service.name, other),
       `it does not connect to ${other}`,
     ),
     cause,
@@ -115,8 +112,8 @@ export function needsManager({ service, trial, swarm }: Subject): Violation | un
   return {
     name: 'needs-manager',
     promise: 'answers',
-    breaks: `${name} cannot see the services of the swarm when it runs on a worker`,
-    why: 'it asks the Docker socket of its machine, only a manager can answer, and no constraint keeps it on one',
+    breaks: msg('blindOnWorker', name),
+    why: msg('asksSocket'),
     guesses: workersGuess(swarm),
     cause: ['volumes', socket.target],
   };
@@ -134,12 +131,12 @@ export function membersApart({ service, trial }: Subject): Violation | undefined
   return {
     name: 'members-apart',
     promise: 'back',
-    breaks: `the replicas of ${service.name} do not find each other`,
-    why: `they look up ${name}, which has no address until one of them passes the health check`,
+    breaks: msg('membersApart', service.name),
+    why: msg('noAddressUntilHealthy', name),
     guesses: acceptedGuess(
       service,
       'members-apart',
-      'a replica is healthy only after it has resolved that name',
+      msg('healthyAfterLookup'),
       'a replica is healthy on its own',
     ),
     cause: ['healthcheck'],

@@ -3,7 +3,7 @@
 import { isOutOfAddresses } from '../../project/deploy/task-error.ts';
 import { hasHealthCheck, type StackService, startsFirst } from '../../project/services/services.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
-import { seconds } from '../report/format.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import { hasUpdateEnded } from '../trials/service-observer.ts';
 import { badTag } from '../trials/trials.ts';
 import { badReleaseGuess, healthCheckGuess, roomGuess, startupGuess } from './guesses.ts';
@@ -23,14 +23,14 @@ const updateConfig = ['deploy', 'update_config'];
 export function goodUpdate(subject: Subject): Judgement {
   const { trial, seen, took } = subject;
   if (trial.group !== 'new image' && trial.group !== 'leader lost during an update') return undefined;
-  if (seen.update === undefined) return { reason: 'the update did not start' };
+  if (seen.update === undefined) return { reason: msg('updateNotStarted') };
   // What the service does without that machine is judged in the trials that only lose a machine.
   if (trial.group !== 'new image' && seen.shortfall !== undefined && seen.shortfall.pending > 0)
-    return notApplicable('no other machine can run its task, so the update waits for the lost one');
+    return notApplicable(msg('updateAwaitsMachine'));
   const violation = trial.group === 'new image' ? (incomplete(subject) ?? outage(subject)) : undefined;
   // Swarm stops an update whose new task is lost with its machine. `recovery` judges what runs afterwards.
   if (violation !== undefined || hasUpdateEnded(seen)) return violation;
-  return { reason: `the update was still in progress after ${seconds(took)}` };
+  return { reason: msg('updateInProgress', took) };
 }
 
 /** An update that is only slow has no task that waits for a machine. */
@@ -40,13 +40,12 @@ function incomplete(subject: Subject): Violation | undefined {
   const stuck = { name: 'update-stuck', promise: 'change' } as const;
   if (update === 'completed') return undefined;
   if (update !== 'updating') {
-    const ending = update === 'paused' ? 'pauses' : 'is rolled back';
-    const breaks = `the update of ${service.name} ${ending} although the image works`;
-    return { ...stuck, breaks, why: rejection || 'a new task fails', cause: updateConfig };
+    const breaks = msg('updateStops', service.name, update === 'paused');
+    return { ...stuck, breaks, why: rejection || msg('newTaskFails'), cause: updateConfig };
   }
   const error = shortfall?.pendingError ?? '';
   if (error === '') return undefined;
-  const breaks = `the update of ${service.name} never finishes`;
+  const breaks = msg('updateNeverEnds', service.name);
   if (isOutOfAddresses(error)) return { ...stuck, breaks, ...networkFull(error, subject.swarm) };
   const guesses = roomGuess(subject, stuck.name, error);
   return startsFirst(service)
@@ -54,14 +53,14 @@ function incomplete(subject: Subject): Violation | undefined {
         ...stuck,
         breaks,
         guesses,
-        why: `start-first needs room for a new task beside the old one: ${error}`,
+        why: msg('noRoomBeside', error),
         cause: [...updateConfig, 'order'],
       }
     : {
         ...stuck,
         breaks,
         guesses,
-        why: `the new task cannot be scheduled: ${error}`,
+        why: msg('notScheduled', error),
         cause: ['deploy', 'placement'],
       };
 }
@@ -73,14 +72,13 @@ function outage(subject: Subject): Violation | undefined {
   const lost = outageOf(subject) ?? (needsZeroDowntime ? downtime : 0);
   const reason = lost > 0 && asksForContinuity(service) ? whyLost(subject, lost) : undefined;
   if (reason === undefined) return undefined;
-  const lacks = service.role === 'quorum member' ? 'has no quorum' : 'is down';
   return {
     name: 'update-loses',
     promise: 'change',
     ...reason,
     ...(lost === requests?.lostSeconds
-      ? { breaks: `${name} loses ${seconds(lost)} of requests during an update`, measured: requests }
-      : { breaks: `${name} ${lacks} for ${seconds(lost)} during an update` }),
+      ? { breaks: msg('updateLosesRequests', name, lost), measured: requests }
+      : { breaks: msg('downInUpdate', name, service.role === 'quorum member', lost) }),
   };
 }
 
@@ -100,17 +98,13 @@ function whyLost(subject: Subject, lost: number): Reason | undefined {
   if (isReadyWhenRunning(service))
     return isTooLong && hasHealthCheck(service)
       ? {
-          why: 'old replicas stop before the new ones respond',
+          why: msg('stopBeforeResponse'),
           cause: updateConfig,
           guesses: startupGuess(service),
         }
       : undefined;
   if (isAssumed ? mayRestart(service) : !isTooLong) return undefined;
-  const responds = isAssumed ? 'is assumed to respond' : 'responds';
-  const reason = withoutHealthCheck(
-    service,
-    `a new container counts as ready at once, but ${responds} only after ${respondsAfter}`,
-  );
+  const reason = withoutHealthCheck(service, msg('readyTooEarly', isAssumed, respondsAfter));
   return reason && { ...reason, guesses: [...(reason.guesses ?? []), ...startupGuess(service)] };
 }
 
@@ -120,16 +114,16 @@ export function allStoppedFirst(service: StackService): Reason | undefined {
   const { parallelism = 1 } = spec.update ?? {};
   if (startsFirst(service) || (parallelism !== 0 && parallelism < replicas)) return undefined;
   return replicas === 1
-    ? { why: 'its only replica is stopped before the new one starts', cause: [...updateConfig, 'order'] }
-    : { why: 'all replicas are stopped at the same time', cause: [...updateConfig, 'parallelism'] };
+    ? { why: msg('onlyReplicaStops'), cause: [...updateConfig, 'order'] }
+    : { why: msg('allReplicasStop'), cause: [...updateConfig, 'parallelism'] };
 }
 
 /** Undefined if the service has a health check. */
-function withoutHealthCheck(service: StackService, consequence: string): Reason | undefined {
+function withoutHealthCheck(service: StackService, consequence: Message): Reason | undefined {
   if (hasHealthCheck(service)) return undefined;
   const isDisabled = service.spec.task.container.healthCheck?.test[0] === 'NONE';
   return {
-    why: `the stack file ${isDisabled ? 'disables the' : 'defines no'} health check, so ${consequence}`,
+    why: msg('noHealthCheck', isDisabled, consequence),
     guesses: healthCheckGuess(service),
     cause: ['healthcheck'],
   };
@@ -139,12 +133,12 @@ export function badUpdate(subject: Subject): Judgement {
   const { service, trial, seen } = subject;
   if (trial.group !== 'bad image') return undefined;
   const { requests, readyImages, update } = seen;
-  if (update === undefined) return { reason: 'the update did not start' };
+  if (update === undefined) return { reason: msg('updateNotStarted') };
   const isDown = readyImages.every((image) => image.includes(badTag));
   if (!isDown && update === 'updating')
     return (seen.shortfall?.pending ?? 0) > 0
-      ? blocked('the update waits for room')
-      : { reason: 'the update did not finish' };
+      ? blocked(msg('updateAwaitsRoom'))
+      : { reason: msg('updateNotFinished') };
   // The report notes how long such a service would be down.
   if (isBadReleaseTolerated(service)) return undefined;
   const isRolledBack = update.startsWith('rollback');
@@ -157,8 +151,10 @@ export function badUpdate(subject: Subject): Judgement {
     name: 'bad-image-spreads',
     promise: 'change',
     breaks: isDown
-      ? `a bad image takes ${service.name} down until you roll back`
-      : `${service.name} loses ${isRolledBack ? `${seconds(requests?.lostSeconds ?? 0)} of requests before a bad image is rolled back` : 'requests to a bad image until you roll back'}`,
+      ? msg('badImageTakesDown', service.name)
+      : isRolledBack
+        ? msg('losesUntilRolledBack', service.name, requests?.lostSeconds ?? 0)
+        : msg('losesToBadImage', service.name),
     ...whySpreads(service),
     ...(requests && { measured: requests }),
   };
@@ -174,12 +170,12 @@ function whySpreads(service: StackService): Reason {
   // The file itself says to go on with a release that fails.
   if (service.spec.update?.failureAction === 'continue')
     return {
-      why: 'the update continues although the new tasks fail',
+      why: msg('updateContinues'),
       cause: [...updateConfig, 'failure_action'],
     };
   const { guesses = [], ...reason } = allStoppedFirst(service) ??
-    withoutHealthCheck(service, 'each new container counts as healthy as soon as it starts') ?? {
-      why: 'old replicas stop before the new ones have proved to be healthy',
+    withoutHealthCheck(service, msg('healthyAtOnce')) ?? {
+      why: msg('stopBeforeHealthy'),
       cause: updateConfig,
     };
   return { ...reason, guesses: [...guesses, ...badReleaseGuess(service)] };

@@ -2,7 +2,8 @@
 
 import type { Settings } from '../../project/load/settings.ts';
 import type { StackService } from '../../project/services/services.ts';
-import type { Finding } from '../finding.ts';
+import type { Message } from '../catalogue/message.ts';
+import type { Finding, FindingMessages } from '../finding.ts';
 import type { ServiceObservation } from '../trials/service-observer.ts';
 import type { Trial } from '../trials/trials.ts';
 
@@ -35,26 +36,24 @@ export interface Subject {
 export type Deployed = Pick<Subject, 'service' | 'all' | 'swarm'>;
 
 /** The part of a finding that does not come from its trial. */
-export type Violation = Pick<
-  Finding,
-  'name' | 'promise' | 'breaks' | 'alsoBreaks' | 'why' | 'cause' | 'measured'
-> &
+export type Violation = Pick<Finding, 'name' | 'promise' | 'cause' | 'measured'> &
+  Pick<FindingMessages, 'breaks' | 'alsoBreaks' | 'why'> &
   Partial<Pick<Finding, 'guesses'>>;
 
 export type Reason = Pick<Violation, 'why' | 'cause' | 'guesses'>;
 
 /** A trial that allows no verdict on a service. */
 export interface Untested {
-  readonly reason: string;
+  readonly reason: Message;
   /** `not applicable`: there is nothing to test. `blocked`: another finding prevents the test. */
   readonly kind?: 'not applicable' | 'blocked';
 }
 
-export function notApplicable(reason: string): Untested {
+export function notApplicable(reason: Message): Untested {
   return { reason, kind: 'not applicable' };
 }
 
-export function blocked(reason: string): Untested {
+export function blocked(reason: Message): Untested {
   return { reason, kind: 'blocked' };
 }
 

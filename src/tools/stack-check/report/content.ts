@@ -1,22 +1,23 @@
-// The content of a report, which each format lays out in its own way.
+// The content of a report, which each format lays out in its own way. For another language than English,
+// pass its catalogue, and a result from `localizeResult`.
 
-import { count, listOf } from '../../../lab/base/wording.ts';
 import type { Acceptance } from '../../project/load/settings.ts';
 import type { StackService } from '../../project/services/services.ts';
-import { caveatCount, caveatHeadings, caveatTexts } from '../../sweep/caveat-text.ts';
+import { caveatTexts } from '../../sweep/caveat-text.ts';
+import type { Mark } from '../catalogue/en/report.ts';
+import { type Catalogue, english } from '../catalogue/english.ts';
 import { occurrences } from '../finding.ts';
 import {
   type Cell,
   missingCells,
   type StackResult,
-  type TrialGroup,
   verdictOf,
   verdictOfCells,
   wasJudged,
 } from '../result.ts';
 
 /** The verdict in one sentence, and what was simulated in another. */
-export function headline(result: StackResult): readonly [string, string] {
+export function headline(result: StackResult, t: Catalogue = english): readonly [string, string] {
   const { stack, managers, workers, tried, weaknesses, accepted, cells } = result;
   const number = (verdict: Cell['verdict']): number =>
     shownCells(result).filter((cell) => cell.verdict === verdict).length;
@@ -29,35 +30,37 @@ export function headline(result: StackResult): readonly [string, string] {
   const warnings = weaknesses.length - errors;
   const aboutData = weaknesses.filter(({ promise }) => promise === 'data').length;
   const limits = [
-    warnings > 0 &&
-      `with ${count(warnings, 'warning')}${aboutData === 0 ? '' : ` (${aboutData} about lost or split data)`}`,
-    accepted.length > 0 && count(accepted.length, 'accepted finding'),
-    caveatTexts(result.caveats, 'condition').length > 0 && 'on the conditions below',
-    excused > 0 && `${count(excused, 'check')} accepted as not tested`,
-    untested.length > 0 && `without ${listOf(untested.map(({ name }) => name))}`,
-    cells.every(({ requests }) => requests === undefined) &&
-      'by replica counts only: no service gets requests',
+    warnings > 0 && t.withWarnings(warnings, aboutData),
+    accepted.length > 0 && t.acceptedFindings(accepted.length),
+    caveatTexts(result.caveats, 'condition').length > 0 && t.onConditions(),
+    excused > 0 && t.excused(excused),
+    untested.length > 0 &&
+      t.without(
+        t.list(
+          untested.map(({ name }) => name),
+          4,
+        ),
+      ),
+    cells.every(({ requests }) => requests === undefined) && t.byReplicasOnly(),
   ].filter((limit) => limit !== false);
-  const caveats = caveatCount(result.caveats);
   const verdicts = {
-    violated: `failed with ${count(weaknesses.length, 'finding')}`,
-    held: ['passed', ...limits].join(', '),
+    violated: t.failed(weaknesses.length),
+    held: t.commaSeparated([t.passed(), ...limits]),
     'not tested':
       verdictOfCells(result) === 'held'
-        ? 'incomplete, because not every caveat is accepted'
+        ? t.openCaveats()
         : missing.length === 0
-          ? 'not tested, because no service keeps running'
-          : `incomplete, because ${count(missing.length, 'check')} could not be run`,
+          ? t.nothingRuns()
+          : t.incomplete(missing.length),
   };
   return [
-    `${stack}: ${verdicts[verdictOf(result)]}.`,
-    `Simulated ${count(tried, 'failure')} on ${count(managers, 'manager')} and ${count(workers, 'worker')}. ` +
-      `Checks: ${number('held')} held, ${number('violated')} violated, ${number('not tested')} not tested` +
-      `${number('not applicable') > 0 ? `, ${number('not applicable')} not applicable` : ''}.` +
-      (weaknesses.length === 0
-        ? ''
-        : ` Findings: ${count(errors, 'error')}, ${count(warnings, 'warning')}.`) +
-      (caveats === undefined ? '' : ` It has ${caveats}.`),
+    t.sentence(t.about(stack, verdicts[verdictOf(result)])),
+    t.sentences([
+      t.simulated(tried, managers, workers),
+      t.checkCounts(number('held'), number('violated'), number('not tested'), number('not applicable')),
+      ...(weaknesses.length === 0 ? [] : [t.findingCounts(errors, warnings)]),
+      ...(result.caveats.length === 0 ? [] : [t.caveatCounts(result.caveats)]),
+    ]),
   ];
 }
 
@@ -65,24 +68,6 @@ export function headline(result: StackResult): readonly [string, string] {
 export function shownCells({ cells }: StackResult): readonly Cell[] {
   const showsSwarm = cells.some(({ service, verdict }) => service === '' && verdict !== 'held');
   return showsSwarm ? cells : cells.filter(({ service }) => service !== '');
-}
-
-/** The column headings, in two lines each. */
-const columns: ReadonlyMap<TrialGroup, readonly [string, string]> = new Map([
-  ['deploy', ['', 'deploy']],
-  ['new image', ['new', 'image']],
-  ['bad image', ['bad', 'image']],
-  ['machine drained', ['machine', 'drained']],
-  ['machine lost', ['machine', 'lost']],
-  ['leader lost during an update', ['leader', 'lost']],
-  ['engine restart', ['engine', 'restart']],
-  ['power cut', ['power', 'cut']],
-  ['rebooted', ['after', 'reboots']],
-  ['asked for', ['your', 'failures']],
-]);
-
-export function columnName(group: TrialGroup): string {
-  return columns.get(group)?.join(' ').trim() ?? group;
 }
 
 export interface Table {
@@ -93,7 +78,7 @@ export interface Table {
   readonly legend: string;
 }
 
-export function resultTable(result: StackResult): Table {
+export function resultTable(result: StackResult, t: Catalogue = english): Table {
   const numbers = new Map(
     result.weaknesses
       .flatMap((finding, i) =>
@@ -103,43 +88,41 @@ export function resultTable(result: StackResult): Table {
   );
   const rows = new Map<string, string[]>();
   const cells = shownCells(result);
-  for (const cell of cells)
+  const marks = new Set<Mark>();
+  for (const cell of cells) {
+    const [mark, number = 0] = markOf(cell, numbers);
+    marks.add(mark);
     rows.set(cell.service, [
-      ...(rows.get(cell.service) ?? [cell.service || '(swarm)']),
-      cellText(cell, numbers),
+      ...(rows.get(cell.service) ?? [cell.service || t.wholeSwarm()]),
+      t.cell(mark, number),
     ]);
-  const texts = [...rows.values()].flatMap((row) => row.slice(1));
-  const legend = [
-    [/^ok \d/, 'ok 5s: held, with 5 s of failed requests or downtime'],
-    [/^waits/, 'waits: held, but down until its machine is back'],
-    [/^paused/, 'paused: the update stops, and good replicas remain'],
-    [/^down/, 'down: until you roll back; see the notes'],
-    [/^FAIL/, 'FAIL 1: an error; see finding 1'],
-    [/^WARN/, 'WARN 1: a warning; see finding 1'],
-    [/^-/, '-: not tested'],
-    [/^n\/a/, 'n/a: does not apply'],
-  ] as const;
+  }
+  const explained = ['slow', 'waits', 'paused', 'down', 'FAIL', 'WARN', '-', 'n/a'] as const;
   return {
-    headings: [...new Set(cells.map(({ group }) => group))].map((group) => columns.get(group) ?? ['', group]),
+    headings: [...new Set(cells.map(({ group }) => group))].map((group) => t.column(group)),
     rows: [...rows.values()],
-    legend: legend
-      .flatMap(([pattern, text]) => (texts.some((each) => pattern.test(each)) ? [`${text}.`] : []))
-      .join(' '),
+    legend: t.sentences(
+      explained.filter((mark) => marks.has(mark)).map((mark) => t.sentence(t.legend(mark))),
+    ),
   };
 }
 
-function cellText(cell: Cell, numbers: ReadonlyMap<string, number>): string {
+/** @returns the mark, with the number of its finding or its seconds */
+function markOf(cell: Cell, numbers: ReadonlyMap<string, number>): readonly [Mark, number?] {
   const { service, group, verdict, findings, requests, downtime = 0 } = cell;
-  if (verdict === 'not tested') return '-';
-  if (verdict === 'not applicable') return 'n/a';
-  if (cell.accepted) return 'accepted';
+  if (verdict === 'not tested') return ['-'];
+  if (verdict === 'not applicable') return ['n/a'];
+  if (cell.accepted) return ['accepted'];
   if (verdict === 'violated')
-    return `${cell.severity === 'warning' ? 'WARN' : 'FAIL'} ${Math.min(...findings.flatMap((name) => numbers.get(`${service} ${name}`) ?? []))}`;
-  if (cell.waitsForMachine) return 'waits';
-  if (group === 'bad image' && cell.staysSilent) return 'down';
-  if (cell.update === 'paused') return 'paused';
+    return [
+      cell.severity === 'warning' ? 'WARN' : 'FAIL',
+      Math.min(...findings.flatMap((name) => numbers.get(`${service} ${name}`) ?? [])),
+    ];
+  if (cell.waitsForMachine) return ['waits'];
+  if (group === 'bad image' && cell.staysSilent) return ['down'];
+  if (cell.update === 'paused') return ['paused'];
   const lost = Math.ceil(requests?.lostSeconds ?? downtime);
-  return lost === 0 || group === 'deploy' ? 'ok' : `ok ${lost}s`;
+  return lost === 0 || group === 'deploy' ? ['ok'] : ['slow', lost];
 }
 
 export interface Section {
@@ -150,45 +133,42 @@ export interface Section {
 }
 
 /** The sections after the table. Empty ones are left out. */
-export function sections(result: StackResult): readonly Section[] {
+export function sections(result: StackResult, t: Catalogue = english): readonly Section[] {
   const { services, facts, accepted, caveats, made } = result;
   const reasons = (verdict: Cell['verdict']): readonly string[] =>
-    unjudged(result.cells.filter((cell) => cell.verdict === verdict)).map(
-      ({ what, why }) => `${what}: ${why}`,
-    );
+    unjudged(
+      result.cells.filter((cell) => cell.verdict === verdict),
+      t,
+    ).map(({ what, why }) => t.about(what, why));
   const all: readonly Section[] = [
-    { title: caveatHeadings.condition, lines: caveatTexts(caveats, 'condition') },
-    { title: 'Not tested', lines: reasons('not tested') },
-    { title: 'Not applicable', lines: reasons('not applicable'), isBackground: true },
+    { title: t.section('condition'), lines: caveatTexts(caveats, 'condition') },
+    { title: t.section('not tested'), lines: reasons('not tested') },
+    { title: t.section('not applicable'), lines: reasons('not applicable'), isBackground: true },
     {
-      title: 'Accepted',
-      lines: accepted.map(({ weakness: { breaks, when }, reason }) => `${breaks} when ${when}: ${reason}`),
+      title: t.section('accepted'),
+      lines: accepted.map(({ weakness: { breaks, when }, reason }) => t.acceptedLine(breaks, when, reason)),
     },
-    { title: 'Notes', lines: facts.map(({ text }) => text) },
-    { title: 'Created for the simulation', lines: made, isBackground: true },
+    { title: t.section('notes'), lines: facts.map(({ text }) => text) },
+    { title: t.section('made'), lines: made, isBackground: true },
     {
-      title: 'Roles',
+      title: t.section('roles'),
       isBackground: true,
-      lines: grouped(services, roleText).map(
-        ([text, same]) => `${same.map(({ name }) => name).join(', ')}: ${text}`,
+      lines: grouped(services, (service) => roleText(service, t)).map(([text, same]) =>
+        t.about(t.commaSeparated(same.map(({ name }) => name)), text),
       ),
     },
-    { title: caveatHeadings['not simulated'], lines: caveatTexts(caveats, 'not simulated') },
-    { title: caveatHeadings.guess, lines: caveatTexts(caveats, 'guess') },
+    { title: t.section('not simulated'), lines: caveatTexts(caveats, 'not simulated') },
+    { title: t.section('guess'), lines: caveatTexts(caveats, 'guess') },
   ];
   return all.filter(({ lines }) => lines.length > 0);
 }
 
-function roleText({ role, roleReason, probe, routing }: StackService): string {
-  const observed = {
-    'published port': 'probed at its published port',
-    proxy: routing?.link
-      ? `probed by name and through ${routing.link.proxy}`
-      : 'probed by name, because no proxy here has an address for it',
-    dependency: 'probed by name',
-    none: 'replicas counted',
-  };
-  return `${role} (${roleReason})${role === 'job' ? '' : `, ${observed[probe?.kind ?? 'none']}`}`;
+function roleText({ role, roleReason, probe, routing }: StackService, t: Catalogue): string {
+  const observed =
+    probe?.kind === 'proxy' && routing?.link
+      ? t.probedThrough(routing.link.proxy)
+      : t.observedBy(probe?.kind ?? 'none');
+  return t.commaSeparated([t.withDetail(t.role(role), roleReason), ...(role === 'job' ? [] : [observed])]);
 }
 
 export function unusedAcceptanceText({ finding, service }: Acceptance): string {
@@ -196,13 +176,17 @@ export function unusedAcceptanceText({ finding, service }: Acceptance): string {
 }
 
 /** The cells without a verdict, with those of the same reason in one entry. */
-export function unjudged(cells: readonly Cell[]): readonly { readonly what: string; readonly why: string }[] {
+export function unjudged(
+  cells: readonly Cell[],
+  t: Catalogue = english,
+): readonly { readonly what: string; readonly why: string }[] {
   const untested = cells.filter((cell) => !wasJudged(cell));
   return grouped(untested, ({ reason = '' }) => reason).map(([why, same]) => {
-    const services = listOf([...new Set(same.map(({ service }) => service))], 8);
-    const groups = [...new Set(same.map(({ group }) => columnName(group)))];
+    const services = t.list([...new Set(same.map(({ service }) => service))], 8);
+    const groups = [...new Set(same.map(({ group }) => group))];
+    const names = t.commaSeparated(groups.map((group) => t.columnName(group)));
     return {
-      what: groups.length > 3 || groups[0] === 'deploy' ? services : `${services} (${groups.join(', ')})`,
+      what: groups.length > 3 || groups[0] === 'deploy' ? services : t.withDetail(services, names),
       why,
     };
   });

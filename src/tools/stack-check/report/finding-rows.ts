@@ -1,8 +1,9 @@
-// One finding with its fix as labelled rows, which each format lays out in its own way.
+// One finding with its fix as labelled rows, which each format lays out in its own way. For another language than
+// English, pass its catalogue, and a result from `localizeResult`.
 
-import { count, listOf } from '../../../lab/base/wording.ts';
 import { placeText } from '../../project/load/locate.ts';
 import { acceptChanges } from '../acceptance.ts';
+import { type Catalogue, english } from '../catalogue/english.ts';
 import { type Finding, occurrences, servicesIn } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
 import type { FindingWithFix, Fix, ResultWithFixes } from '../fixes/fixed-result.ts';
@@ -28,45 +29,57 @@ function yamlRow(label: string, text: string, changes: readonly Change[]): reado
 }
 
 /** @param file the path of the stack file, for a finding that has none */
-export function findingRows(finding: FindingWithFix, result: ResultWithFixes, file: string): readonly Row[] {
+export function findingRows(
+  finding: FindingWithFix,
+  result: ResultWithFixes,
+  file: string,
+  t: Catalogue = english,
+): readonly Row[] {
   return [
-    ...row('where', finding.line !== undefined && placeText({ file, ...finding })),
-    ...causeRows(finding),
-    ...fixRows(finding, result),
+    ...row(t.label('where'), finding.line !== undefined && placeText({ file, ...finding })),
+    ...causeRows(finding, t),
+    ...fixRows(finding, result, t),
   ];
 }
 
 /** The same in three rows at most. */
-export function briefRows(finding: FindingWithFix, result: ResultWithFixes, file: string): readonly Row[] {
+export function briefRows(
+  finding: FindingWithFix,
+  result: ResultWithFixes,
+  file: string,
+  t: Catalogue,
+): readonly Row[] {
   const { mend, advice, why, assumes } = finding;
   const others = servicesIn(finding).slice(1);
-  const same = others.length === 0 ? '' : `. The same for ${listOf(others, 6)}`;
+  const reason = others.length === 0 ? why : t.sameFor(why, t.list(others, 6));
   const isRepeated = mend && result.weaknesses.find((other) => other.mend === mend) !== finding;
   return [
-    ...row('why', `${finding.line === undefined ? '' : `${placeText({ file, ...finding })}: `}${why}${same}`),
-    ...row('assumes', assumes),
+    ...row(
+      t.label('why'),
+      finding.line === undefined ? reason : t.about(placeText({ file, ...finding }), reason),
+    ),
+    ...row(t.label('assumes'), assumes),
     ...(mend === undefined
-      ? row('advice', advice)
-      : row('fix', isRepeated ? 'included above' : fixSummary(mend))),
+      ? row(t.label('advice'), advice)
+      : row(t.label('fix'), isRepeated ? t.includedAbove() : fixSummary(mend, t))),
   ];
 }
 
 /** Names what a fix changes. It is not enough to apply it. */
-function fixSummary({ changes, commands }: Fix): string {
+function fixSummary({ changes, commands }: Fix, t: Catalogue): string {
   const keys = changes.flatMap(
     ({ at }) => (at[0] === 'services' ? at.slice(2).filter((key) => key !== 'deploy')[0] : at[0]) ?? [],
   );
   const steps = [
-    commands.length > 0 && 'run commands on a manager',
-    keys.length > 0 && `change ${listOf([...new Set(keys)], 5)}`,
+    commands.length > 0 && t.runCommands(),
+    keys.length > 0 && t.changeKeys(t.list([...new Set(keys)], 5)),
   ];
-  return `verified: ${steps.filter((step) => step !== false).join(', and ')}`;
+  return t.verified(t.steps(steps.filter((step) => step !== false)));
 }
 
 /** What happens and why, and what that rests on. */
-export function causeRows(finding: Finding): readonly Row[] {
+export function causeRows(finding: Finding, t: Catalogue = english): readonly Row[] {
   const { name, when, why, also, alsoBreaks, sameCause, severity } = finding;
-  const more = also.length > 2 ? `; and in ${count(also.length - 2, 'other trial')}` : '';
   const others = sameCause.filter((other) => other.name === name).map(({ service }) => service);
   const symptoms = [
     alsoBreaks ?? [],
@@ -75,47 +88,52 @@ export function causeRows(finding: Finding): readonly Row[] {
   const all = severity === 'error' ? [] : occurrences([finding]).flatMap(({ guesses }) => guesses);
   const guesses = [...new Map(all.map((guess) => [JSON.stringify(guess.correction), guess])).values()];
   return [
-    ...row('same for', others.length > 0 && `${listOf(others, others.length)}, with the same cause`),
+    ...row(t.label('same for'), others.length > 0 && t.sameCause(t.list(others, others.length))),
     ...row(
-      'new',
-      occurrences([finding]).some((each) => each.wasAcceptedAsWarning) &&
-        'it has become an error, and swarmlab.yml accepts only the warning',
+      t.label('new'),
+      occurrences([finding]).some((each) => each.wasAcceptedAsWarning) && t.becameError(),
     ),
-    ...row('when', when),
-    ...row('why', why),
-    ...row('also', also.length > 0 && `when ${also.slice(0, 2).join('; ')}${more}`),
-    ...row('and', symptoms.join('; ')),
-    ...row('assumes', [...new Set(guesses.map(({ text }) => text))].join('; ')),
+    ...row(t.label('when'), when),
+    ...row(t.label('why'), why),
+    ...row(t.label('also'), also.length > 0 && t.when(also.slice(0, 2), also.length - 2)),
+    ...row(t.label('and'), t.semicolonSeparated(symptoms)),
+    ...row(t.label('assumes'), t.semicolonSeparated([...new Set(guesses.map(({ text }) => text))])),
     ...yamlRow(
-      'if not',
-      'merge the lines that are true into swarmlab.yml, with your own values:',
+      t.label('if not'),
+      t.correctGuesses(),
       guesses.map(({ correction }) => correction),
     ),
   ];
 }
 
-export function fixRows(finding: FindingWithFix, result: ResultWithFixes): readonly Row[] {
+export function fixRows(
+  finding: FindingWithFix,
+  result: ResultWithFixes,
+  t: Catalogue = english,
+): readonly Row[] {
   const { mend, holds, advice, unfixed = [] } = finding;
-  if (mend === undefined) return [...row('fix', 'no verified fix'), ...row('advice', advice)];
+  if (mend === undefined) return [...row(t.label('fix'), t.noFix()), ...row(t.label('advice'), advice)];
   const first = result.weaknesses.findIndex((other) => other.mend === mend);
   const isRepeated = first < result.weaknesses.indexOf(finding);
-  const steps = isRepeated ? row('', `the same as for ${first + 1}`) : fixSteps(mend, result);
+  const steps = isRepeated ? row('', t.sameFixAs(first + 1)) : fixSteps(mend, result, t);
   return [
-    ...steps.map((step, i) => (i === 0 ? { ...step, label: 'fix' } : step)),
-    ...row('then', holds),
-    ...row('but', !isRepeated && mend.price),
-    ...row('not for', unfixed.length > 0 && listOf(unfixed, unfixed.length)),
-    ...row('advice', advice),
+    ...steps.map((step, i) => (i === 0 ? { ...step, label: t.label('fix') } : step)),
+    ...row(t.label('result'), holds),
+    ...row(t.label('but'), !isRepeated && mend.price),
+    ...row(t.label('not for'), unfixed.length > 0 && t.list(unfixed, unfixed.length)),
+    ...row(t.label('advice'), advice),
   ];
 }
 
 /** What the user has to do, step by step. */
-function fixSteps({ commands, changes, label }: Fix, { stack, isNameGuessed }: StackResult): readonly Row[] {
-  const naming =
-    isNameGuessed && label ? ` (if the stack is not deployed as ${stack}, check again with --name NAME)` : '';
+function fixSteps(
+  { commands, changes, label }: Fix,
+  { stack, isNameGuessed }: StackResult,
+  t: Catalogue,
+): readonly Row[] {
   const run: Row = {
     label: '',
-    text: `run on a manager${naming}:`,
+    text: t.runOnManager(isNameGuessed && label ? stack : ''),
     code: { language: 'sh', lines: commands },
   };
   const merges = changes.filter(({ removes }) => !removes);
@@ -124,22 +142,20 @@ function fixSteps({ commands, changes, label }: Fix, { stack, isNameGuessed }: S
     ...[...new Set(merges.map(({ file }) => file))].flatMap((file) =>
       mergeRow(
         merges.filter((change) => change.file === file),
-        file ?? 'the file',
+        file ?? t.theFile(),
+        t,
       ),
     ),
     ...changes
       .filter(({ removes }) => removes)
       .flatMap(({ at, value, file }) =>
-        row(
-          '',
-          `remove the ${at.at(-1) === 'labels' ? 'label' : 'bind mount at'} ${String(value)} from ${at[1]}${file ? ` in ${file}` : ''}`,
-        ),
+        row('', t.removeFrom(at.at(-1) === 'labels', String(value), at[1] ?? '', file ?? '')),
       ),
   ];
 }
 
 /** The same change to several services is shown once. */
-function mergeRow(changes: readonly Change[], file: string): readonly Row[] {
+function mergeRow(changes: readonly Change[], file: string, t: Catalogue): readonly Row[] {
   const services = [...new Set(changes.map(({ at }) => at[1] ?? ''))];
   const bodies = services.map((name) =>
     changes.filter(({ at }) => at[1] === name).map((change) => ({ ...change, at: change.at.slice(2) })),
@@ -149,16 +165,14 @@ function mergeRow(changes: readonly Change[], file: string): readonly Row[] {
     services.length > 1 &&
     changes.every(({ at }) => at[0] === 'services') &&
     new Set(bodies.map((each) => JSON.stringify(each))).size === 1;
-  const keep = 'keep its other keys and list items:';
   return areAlike
-    ? yamlRow('', `merge into each of ${listOf(services, services.length)} in ${file}, and ${keep}`, body)
-    : yamlRow('', `merge into ${file}, and ${keep}`, changes);
+    ? yamlRow('', t.mergeInto(file, t.list(services, services.length)), body)
+    : yamlRow('', t.mergeInto(file, ''), changes);
 }
 
 /** How to accept the findings. Undefined without any. */
-export function acceptRow({ weaknesses }: StackResult): Row | undefined {
-  const text = 'To accept a finding, merge its entry into the swarmlab.yml next to the stack file:';
-  return yamlRow('', text, acceptChanges(weaknesses, 'say why'))[0];
+export function acceptRow({ weaknesses }: StackResult, t: Catalogue = english): Row | undefined {
+  return yamlRow('', t.toAccept(), acceptChanges(weaknesses, 'say why'))[0];
 }
 
 /** Rows as lines of text, without colours or wrapping. */

@@ -1,7 +1,12 @@
 // Formatting that all reports of a stack check share.
 
 export function seconds(time: number): string {
-  return `${time < 10 ? Math.round(time * 10) / 10 : Math.round(time)} s`;
+  return `${rounded(time)} s`;
+}
+
+/** Seconds, with a tenth only below ten. */
+export function rounded(time: number): number {
+  return time < 10 ? Math.round(time * 10) / 10 : Math.round(time);
 }
 
 /**

@@ -4,9 +4,10 @@
 
 import { suiteText, type TestCase } from '../../io/junit.ts';
 import { placeText } from '../../project/load/locate.ts';
+import { english } from '../catalogue/english.ts';
 import { type Finding, servicesIn } from '../finding.ts';
 import { failsCheck, type StackResult, verdictOf, wasJudged } from '../result.ts';
-import { columnName, headline } from './content.ts';
+import { headline } from './content.ts';
 
 /** @param file the path of the stack file */
 export function reportJunit(result: StackResult, file: string): string {
@@ -33,7 +34,7 @@ export function reportJunit(result: StackResult, file: string): string {
         ? []
         : [{ name: `${stack}: ${name}` }]),
       ...untested.map(({ group, reason = '' }) => ({
-        name: `${stack}: ${name}: ${columnName(group)}`,
+        name: `${stack}: ${name}: ${english.columnName(group)}`,
         skipped: reason,
       })),
     ];

@@ -12,6 +12,7 @@ import { notSimulatedIn, type WithNotSimulated } from '../../run/not-simulated.t
 import { judge } from '../../sweep/judge.ts';
 import { isFailure, type PropertyOutcome } from '../../sweep/outcome.ts';
 import { Sweep } from '../../sweep/sweep.ts';
+import type { Message } from '../catalogue/message.ts';
 import { supplyPaths } from '../host-paths.ts';
 import { addressAnswers } from '../judge/addresses.ts';
 import { factsOf, sizeFacts } from '../judge/facts.ts';
@@ -26,8 +27,8 @@ import type { TrialBase } from './workload.ts';
 export interface TrialOptions {
   /** Runs only the trials of these groups, and the deployment. Default: all. */
   readonly groups?: ReadonlySet<TrialGroup>;
-  /** Called before each trial. `number` starts at 1. */
-  readonly onTrial?: (name: string, number: number, of: number) => void;
+  /** Called before each trial. `number` starts at 1. `message` is the name for any language. */
+  readonly onTrial?: (name: string, number: number, of: number, message: Message) => void;
 }
 
 /** The findings have no place yet, and none is accepted. */
@@ -76,7 +77,8 @@ export async function runTrials(
       topology,
       triesReboots: isWanted('rebooted'),
       onTrial: (trial) => {
-        if (trials.includes(trial)) settings.onTrial?.(trial.name, trials.indexOf(trial) + 1, trials.length);
+        if (trials.includes(trial))
+          settings.onTrial?.(trial.name, trials.indexOf(trial) + 1, trials.length, trial.message);
       },
     }),
   );

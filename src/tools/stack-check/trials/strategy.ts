@@ -10,7 +10,8 @@ import type { StackService } from '../../project/services/services.ts';
 import { checkSubject } from '../../run/check-test.ts';
 import { outcomeOf, type RunOutcome } from '../../sweep/outcome.ts';
 import type { Strategy } from '../../sweep/sweep.ts';
-import { engineRestarts, lostAfterwards, rebooted, type Topology, type Trial } from './trials.ts';
+import { msg } from '../catalogue/message.ts';
+import { engineRestarts, lostAfterwards, named, rebooted, type Topology, type Trial } from './trials.ts';
 import { type TrialBase, type TrialRecord, trialWorkload } from './workload.ts';
 
 export interface TrialResult extends RunOutcome {
@@ -100,7 +101,7 @@ export class EveryTrial implements Strategy<TrialResult> {
     for (const restart of engineRestarts({ ...topology, services })) {
       const next = {
         ...restart,
-        name: `${trial.name}, then that of ${restart.touched.join()}`,
+        ...named(msg('nextEngineRestarts', trial.message, restart.touched.join())),
         judges: services.map(({ name }) => name),
       };
       this.#bases.set(next, { session, services, addresses: [] });

@@ -6,7 +6,8 @@ import { countSets, setsOf } from '../../../lab/base/subsets.ts';
 import { listOf } from '../../../lab/base/wording.ts';
 import { groupsBy, type Layout, leadersOf, type Machine } from '../../../lab/setup/layout.ts';
 import { candidatesAmong, leadersFor } from '../../sweep/failure-sets.ts';
-import type { Trial } from './trials.ts';
+import { list, type Message, msg } from '../catalogue/message.ts';
+import { named, type Trial } from './trials.ts';
 
 /** More trials than this would take minutes, and are probably a mistake. */
 const maxTrials = 100;
@@ -18,7 +19,7 @@ export function survivalTrials(line: string, layout: Layout): readonly Trial[] {
     (managers.length > 1 ? leadersFor(trial.touched, managers) : [layout.leader]).map((leader) =>
       leader === undefined || leader === layout.leader
         ? trial
-        : { ...trial, name: `${trial.name} while ${leader} leads`, leader },
+        : { ...trial, ...named(msg('whileLeading', trial.message, leader)), leader },
     ),
   );
 }
@@ -32,15 +33,15 @@ function trialsIn(line: string, all: readonly Machine[]): readonly Trial[] {
     return words.slice(1).map((name) => cut(checkMachine(name, line, machines), machines));
   if (first === 'registry' && second === 'down')
     return machines.map((machine) =>
-      lost([machine], `${machine} is lost while the registry is down`, machines, ['lab registry down']),
+      lost([machine], msg('lostWithoutRegistry', machine), machines, ['lab registry down']),
     );
-  const named = words.filter((word) => word !== 'and').map((word) => word.replace(/,$/, ''));
-  if (named.every((name) => machines.includes(name)))
-    return [lost(named, `${listOf(named)} are lost`, machines)];
+  const listed = words.filter((word) => word !== 'and').map((word) => word.replace(/,$/, ''));
+  if (listed.every((name) => machines.includes(name)))
+    return [lost(listed, msg('lost', list(listed), false), machines)];
   const [label = '', value = second] = first.split('=');
   const labelled = (groupsBy(all, label).get(value) ?? []).map(({ name }) => name);
   if (labelled.length > 0 && labelled.length < machines.length)
-    return [lost(labelled, `all machines with ${label}=${value} are lost`, machines)];
+    return [lost(labelled, msg('labelledLost', `${label}=${value}`), machines)];
   throw new ScenarioFailure(
     `--survive ${JSON.stringify(line)}: no machine or label has this name; try 'any 2 workers', 'isolate ${machines.at(-1)}', 'registry down', a machine, or a label that some machines have, as in 'rack a'`,
   );
@@ -70,11 +71,7 @@ function anyOf(count: number, kind: string, line: string, all: readonly Machine[
     const touched = set.flatMap((unit) => unit.machines);
     if (touched.length === machines.length)
       throw new ScenarioFailure(`--survive ${JSON.stringify(line)} leaves no machine: lower the number`);
-    return lost(
-      touched,
-      `${listOf(set.map(({ name }) => name))} ${count === 1 ? 'is' : 'are'} lost`,
-      machines,
-    );
+    return lost(touched, msg('lost', list(set.map(({ name }) => name)), count === 1), machines);
   });
 }
 
@@ -103,19 +100,19 @@ function terminalFor(touched: readonly string[], machines: readonly string[]): {
 
 function lost(
   touched: readonly string[],
-  name: string,
+  message: Message,
   machines: readonly string[],
   before: readonly string[] = [],
 ): Trial {
   const lines = [...before, `lab crash ${touched.join(' ')}`];
   const on = terminalFor(touched, machines);
-  return { name, group: 'asked for', steps: [lines.map((type) => ({ ...on, type }))], touched };
+  return { ...named(message), group: 'asked for', steps: [lines.map((type) => ({ ...on, type }))], touched };
 }
 
 function cut(machine: string, machines: readonly string[]): Trial {
   const on = terminalFor([machine], machines);
   return {
-    name: `${machine} is cut off from the others, and comes back`,
+    ...named(msg('cutOff', machine)),
     group: 'asked for',
     steps: [[{ ...on, type: `lab isolate ${machine}` }], [{ ...on, type: 'lab heal' }]],
     touched: [machine],

@@ -9,11 +9,13 @@ import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import { programOf } from '../../project/services/behaviour.ts';
 import { type ImageProfile, tagOf, untagged } from '../../project/services/images.ts';
 import type { StackService } from '../../project/services/services.ts';
+import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { TrialGroup } from '../result.ts';
 
 export interface Trial {
   /** The description in the report, such as `worker3 is drained`. */
   readonly name: string;
+  readonly message: Message;
   readonly group: TrialGroup;
   /** Each step starts when the swarm has settled after the previous one. */
   readonly steps: readonly (readonly TrialCommand[])[];
@@ -42,9 +44,13 @@ export interface Topology {
   readonly services: readonly StackService[];
 }
 
+export function named(message: Message): Pick<Trial, 'name' | 'message'> {
+  return { name: inEnglish(message), message };
+}
+
 /** The deployed swarm without a failure. */
 export const deployTrial: Trial = {
-  name: 'the stack is deployed',
+  ...named(msg('deployed')),
   group: 'deploy',
   steps: [[]],
   touched: [],
@@ -98,7 +104,7 @@ function updateLines(services: readonly StackService[], tag: string): readonly T
 
 function newImage(topology: Topology): Trial {
   return {
-    name: 'it gets a new image',
+    ...named(msg('newImage')),
     group: 'new image',
     steps: [updateLines(topology.services, goodTag)],
     touched: [],
@@ -120,7 +126,7 @@ export function releases({ services }: Topology, addresses: readonly ProjectAddr
     Math.floor((routing?.link?.labels?.interval ?? 0) / 2 / second),
   );
   return [...new Set(answering.length === 0 ? [] : [0, ...halfway])].map((after) => ({
-    name: `the sites get new images${after === 0 ? '' : ' between two polls'}`,
+    ...named(msg('release', after !== 0)),
     group: 'new image',
     isRelease: true,
     steps: [updateLines(answering, goodTag).map((line) => ({ ...line, after }))],
@@ -130,7 +136,7 @@ export function releases({ services }: Topology, addresses: readonly ProjectAddr
 
 function badImage(topology: Topology): Trial {
   return {
-    name: `it gets a bad image that exits after ${badImageLifetime}`,
+    ...named(msg('badImage', badImageLifetime)),
     group: 'bad image',
     steps: [updateLines(topology.services, badTag)],
     touched: [],
@@ -145,7 +151,7 @@ function elsewhere(machine: string, { managers }: Topology): Pick<TrialCommand, 
 
 function drained(machine: string, topology: Topology): Trial {
   return {
-    name: `${machine} is drained`,
+    ...named(msg('drained', machine)),
     group: 'machine drained',
     steps: rebootOf(machine, topology),
     touched: [machine],
@@ -164,7 +170,7 @@ function rebootOf(machine: string, topology: Topology): Trial['steps'] {
 /** Rolling maintenance. Swarm does not move tasks back afterwards. */
 export function rebooted(topology: Topology): Trial {
   return {
-    name: 'every machine is rebooted in turn',
+    ...named(msg('rebooted')),
     isPreparation: true,
     group: 'rebooted',
     steps: topology.machines.flatMap((machine) => rebootOf(machine, topology)),
@@ -175,14 +181,14 @@ export function rebooted(topology: Topology): Trial {
 export function lostAfterwards(machine: string, topology: Topology): Trial {
   return {
     ...lost(machine, topology),
-    name: `every machine has been rebooted in turn, and ${machine} is lost`,
+    ...named(msg('lostAfterReboots', machine)),
     group: 'rebooted',
   };
 }
 
 function lost(machine: string, topology: Topology): Trial {
   return {
-    name: `${machine} is lost`,
+    ...named(msg('lost', machine, true)),
     group: 'machine lost',
     steps: [[{ ...elsewhere(machine, topology), type: `lab crash ${machine}` }]],
     touched: [machine],
@@ -195,7 +201,7 @@ export function engineRestarts(topology: Topology): readonly Trial[] {
   for (const { hosts } of topology.services.toSorted((a, b) => a.hosts.length - b.hosts.length))
     if (!hosts.some((host) => chosen.includes(host))) chosen.push(...hosts.slice(-1));
   return chosen.map((machine) => ({
-    name: `the engine of ${machine} restarts`,
+    ...named(msg('engineRestarts', machine)),
     group: 'engine restart',
     steps: [[{ ...elsewhere(machine, topology), type: `lab daemon-restart ${machine}` }]],
     touched: [machine],
@@ -206,7 +212,7 @@ function leaderLost(topology: Topology): Trial {
   const { leader } = topology;
   const on = elsewhere(leader, topology);
   return {
-    name: 'the leader is lost 5 s into an update',
+    ...named(msg('leaderLost')),
     group: 'leader lost during an update',
     steps: [
       [
@@ -244,7 +250,7 @@ function powerCut({ machines, services }: Topology): Trial {
   });
   const gap = (boots.last - boots.first) / Math.max(1, machines.length - 1);
   return {
-    name: `all machines lose power and boot within ${boots.last} s`,
+    ...named(msg('powerCut', boots.last)),
     group: 'power cut',
     steps: [
       [

@@ -1,0 +1,73 @@
+// English messages for findings about starts, updates and recovery.
+
+import { seconds } from '../../report/format.ts';
+
+export const outages = {
+  neverComesUp: (name: string) => `${name} never comes up`,
+  checkGivesUp: (timeout: string) =>
+    `its health check gives up after ${timeout}, before the program responds, so every container is killed`,
+  exitsAtStartup: (name: string) => `${name} exits at startup`,
+  needsVariable: (image: string, variable: string) =>
+    `${image} creates its data only if ${variable} or one of its alternatives is set`,
+  checkFails: () => 'its health check fails although the program runs, so every container is killed',
+  keepsExiting: () => 'its containers keep exiting',
+  networkFull: (error: string) => error,
+  cannotReach: (name: string, other: string) => `${name} cannot reach ${other}`,
+  doesNotResolve: (place: string, other: string) =>
+    `${place} names ${other}, but the two share no network, so the name does not resolve`,
+  blindOnWorker: (name: string) => `${name} cannot see the services of the swarm when it runs on a worker`,
+  asksSocket: () =>
+    'it asks the Docker socket of its machine, only a manager can answer, and no constraint keeps it on one',
+  membersApart: (name: string) => `the replicas of ${name} do not find each other`,
+  noAddressUntilHealthy: (name: string) =>
+    `they look up ${name}, which has no address until one of them passes the health check`,
+  outOfMemory: (name: string) => `${name} runs out of memory and is killed`,
+  aboveLimit: (used: string, limit: string) => `it uses ${used}, and its memory limit is ${limit}`,
+  machineFull: (used: string, machine: string) =>
+    `it uses ${used}, and ${machine} gets more tasks than fit, because the scheduler counts only reservations`,
+
+  updateStops: (name: string, isPaused: boolean) =>
+    `the update of ${name} ${isPaused ? 'pauses' : 'is rolled back'} although the image works`,
+  newTaskFails: () => 'a new task fails',
+  updateNeverEnds: (name: string) => `the update of ${name} never finishes`,
+  noRoomBeside: (error: string) => `start-first needs room for a new task beside the old one: ${error}`,
+  notScheduled: (error: string) => `the new task cannot be scheduled: ${error}`,
+  updateLosesRequests: (name: string, time: number) =>
+    `${name} loses ${seconds(time)} of requests during an update`,
+  downInUpdate: (name: string, isCluster: boolean, time: number) =>
+    `${name} ${isCluster ? 'has no quorum' : 'is down'} for ${seconds(time)} during an update`,
+  stopBeforeResponse: () => 'old replicas stop before the new ones respond',
+  stopBeforeHealthy: () => 'old replicas stop before the new ones have proved to be healthy',
+  onlyReplicaStops: () => 'its only replica is stopped before the new one starts',
+  allReplicasStop: () => 'all replicas are stopped at the same time',
+  noHealthCheck: (isDisabled: boolean, consequence: string) =>
+    `the stack file ${isDisabled ? 'disables the' : 'defines no'} health check, so ${consequence}`,
+  readyTooEarly: (isAssumed: boolean, time: string) =>
+    `a new container counts as ready at once, but ${isAssumed ? 'is assumed to respond' : 'responds'} only after ${time}`,
+  healthyAtOnce: () => 'each new container counts as healthy as soon as it starts',
+  badImageTakesDown: (name: string) => `a bad image takes ${name} down until you roll back`,
+  losesUntilRolledBack: (name: string, time: number) =>
+    `${name} loses ${seconds(time)} of requests before a bad image is rolled back`,
+  losesToBadImage: (name: string) => `${name} loses requests to a bad image until you roll back`,
+  updateContinues: () => 'the update continues although the new tasks fail',
+
+  downWithMachine: (name: string) => `${name} is down until its machine is back`,
+  needlessPin: (constraint: string, name: string) =>
+    `the constraint ${constraint} allows no other machine, although ${name} has no files on that one`,
+  notBack: (name: string, isPartly: boolean) =>
+    `${name} does not ${isPartly ? 'get all of its replicas' : 'come'} back`,
+  noRoom: (error: string) => `no other machine has room for it: ${error}`,
+  conditionNone: () => 'its restart condition is none',
+  exitsCleanly: () =>
+    'the engine stops its container, which exits with 0, and the restart condition on-failure then starts no other',
+  restartWaits: (delay: string) => `its restart policy waits ${delay} before it replaces a task`,
+  restartGivesUp: (attempts: number) =>
+    `its restart policy gives up after ${attempts === 1 ? 'one attempt' : `${attempts} attempts`}`,
+  notReplaced: () => 'its tasks are not replaced in time',
+  losesRequests: (name: string, time: number) => `${name} loses ${seconds(time)} of requests`,
+  replacedLate: () => 'its replicas are replaced too late',
+  propertyViolated: (property: string) => `the property "${property}" is violated`,
+  quorumLost: () => 'the managers lose their quorum, so no failed task is replaced',
+  quorumSize: (needed: number, managers: number) =>
+    managers === 1 ? 'the swarm has only one manager' : `${needed} of the ${managers} managers must be up`,
+};

@@ -1,0 +1,36 @@
+// English messages for findings about proxies and addresses.
+
+import { hopText } from '../../../../lab/observe/hops.ts';
+import type { Hop } from '../../../../simulation/model/networking/traffic.ts';
+import { seconds } from '../../report/format.ts';
+
+export const proxies = {
+  noRoute: (proxy: string, name: string) => `${proxy} has no route to ${name}`,
+  labelsSeenLocally: () => 'the labels are on its containers, which the proxy sees only on its own machine',
+  labelsOnContainers: () =>
+    'the labels are on its containers, and in a swarm the proxy reads those under deploy',
+  unknownLabel: (label: string) => `Traefik skips a service with a label that it does not know: ${label}`,
+  notEnabled: (label: string) =>
+    `exposedByDefault is off, so Traefik skips a service without the label ${label}`,
+  proxyConstraint: (label: string) => `the constraints of Traefik skip a service without the label ${label}`,
+  noEntryPoint: (key: string) => `${key} names no entry point that Traefik has`,
+  listInRule: (key: string) => `Traefik 3 rejects ${key}, which has several hosts or paths in one matcher`,
+  noPortLabel: () =>
+    'in a swarm, Traefik skips a service without the label traefik.http.services.NAME.loadbalancer.server.port',
+  bothPrefixes: () => 'Traefik skips a service that has both traefik.docker.* and traefik.swarm.* labels',
+  noProvider: () =>
+    'Traefik reads the labels of services only with --providers.swarm, or in version 2 with --providers.docker.swarmMode',
+  noSharedNetwork: () => 'the two share no network',
+  toldOtherNetwork: (networks: string) =>
+    `it is told to use the network ${networks}, which the two do not share`,
+  wrongNetwork: (proxy: string, name: string) => `${proxy} may pick the wrong network for ${name}`,
+  randomNetwork: (name: string, networks: string, named: string, wrong: string) =>
+    `${name} is on ${networks}, and ${named === '' ? 'no label that it reads names one' : `none of them is called ${named}`}. Each poll picks one at random, and requests over ${wrong} time out`,
+  failsInUpdate: (address: string, time: number, name: string) =>
+    `${address} fails requests for ${seconds(time)} during an update of ${name}`,
+  staleAddresses: (proxy: string, interval: number) =>
+    `${proxy} sends requests to the addresses of tasks, which it polls every ${seconds(interval)}, so it still uses those of stopped tasks`,
+  failsWithoutFault: (address: string) => `${address} fails without a fault`,
+  silentPort: (entry: string, port: number) => `${entry} does not answer on port ${port}`,
+  brokenHop: (hop: Hop) => hopText(hop),
+};

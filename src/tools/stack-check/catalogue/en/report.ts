@@ -1,0 +1,142 @@
+// English messages for the headline, the table and the labels of a report.
+
+import { count } from '../../../../lab/base/wording.ts';
+import type { Severity } from '../../../project/load/finding-names.ts';
+import type { Role } from '../../../project/services/roles.ts';
+import { caveatCount, caveatHeadings } from '../../../sweep/caveat-text.ts';
+import type { Caveat } from '../../../sweep/caveats.ts';
+import type { TrialGroup } from '../../result.ts';
+
+/** The column headings, in two lines each. */
+const columns: Readonly<Record<TrialGroup, readonly [string, string]>> = {
+  deploy: ['', 'deploy'],
+  'new image': ['new', 'image'],
+  'bad image': ['bad', 'image'],
+  'machine drained': ['machine', 'drained'],
+  'machine lost': ['machine', 'lost'],
+  'leader lost during an update': ['leader', 'lost'],
+  'engine restart': ['engine', 'restart'],
+  'power cut': ['power', 'cut'],
+  rebooted: ['after', 'reboots'],
+  'asked for': ['your', 'failures'],
+};
+
+const legend = {
+  slow: 'ok 5s: held, with 5 s of failed requests or downtime',
+  waits: 'waits: held, but down until its machine is back',
+  paused: 'paused: the update stops, and good replicas remain',
+  down: 'down: until you roll back; see the notes',
+  FAIL: 'FAIL 1: an error; see finding 1',
+  WARN: 'WARN 1: a warning; see finding 1',
+  '-': '-: not tested',
+  'n/a': 'n/a: does not apply',
+};
+
+/** The kind of a cell in the table. */
+export type Mark = keyof typeof legend | 'ok' | 'accepted';
+
+const sections = {
+  ...caveatHeadings,
+  'not applicable': 'Not applicable',
+  accepted: 'Accepted',
+  notes: 'Notes',
+  made: 'Created for the simulation',
+  roles: 'Roles',
+};
+
+const probes = {
+  'published port': 'probed at its published port',
+  proxy: 'probed by name, because no proxy here has an address for it',
+  dependency: 'probed by name',
+  none: 'replicas counted',
+};
+
+/** Of a row of a finding. */
+export type Label =
+  | 'where'
+  | 'same for'
+  | 'new'
+  | 'when'
+  | 'why'
+  | 'also'
+  | 'and'
+  | 'assumes'
+  | 'if not'
+  | 'fix'
+  | 'result'
+  | 'but'
+  | 'not for'
+  | 'advice';
+
+export const report = {
+  text: (text: string) => text,
+  about: (subject: string, text: string) => `${subject}: ${text}`,
+  sentence: (clause: string) => `${clause}.`,
+  sentences: (all: readonly string[]) => all.join(' '),
+  fullStopSeparated: (clauses: readonly string[]) => clauses.join('. '),
+  steps: (steps: readonly string[]) => steps.join(', and '),
+  heading: (title: string) => `${title}:`,
+  andMore: (n: number) => `and ${n} more`,
+
+  failed: (findings: number) => `failed with ${count(findings, 'finding')}`,
+  passed: () => 'passed',
+  withWarnings: (warnings: number, aboutData: number) =>
+    `with ${count(warnings, 'warning')}${aboutData === 0 ? '' : ` (${aboutData} about lost or split data)`}`,
+  acceptedFindings: (n: number) => count(n, 'accepted finding'),
+  onConditions: () => 'on the conditions below',
+  excused: (checks: number) => `${count(checks, 'check')} accepted as not tested`,
+  without: (names: string) => `without ${names}`,
+  byReplicasOnly: () => 'by replica counts only: no service gets requests',
+  openCaveats: () => 'incomplete, because not every caveat is accepted',
+  nothingRuns: () => 'not tested, because no service keeps running',
+  incomplete: (checks: number) => `incomplete, because ${count(checks, 'check')} could not be run`,
+  simulated: (failures: number, managers: number, workers: number) =>
+    `Simulated ${count(failures, 'failure')} on ${count(managers, 'manager')} and ${count(workers, 'worker')}.`,
+  checkCounts: (held: number, violated: number, untested: number, others: number) =>
+    `Checks: ${held} held, ${violated} violated, ${untested} not tested${others > 0 ? `, ${others} not applicable` : ''}.`,
+  findingCounts: (errors: number, warnings: number) =>
+    `Findings: ${count(errors, 'error')}, ${count(warnings, 'warning')}.`,
+  caveatCounts: (caveats: readonly Caveat[]) => `It has ${caveatCount(caveats)}.`,
+
+  column: (group: TrialGroup) => columns[group],
+  columnName: (group: TrialGroup) => columns[group].join(' ').trim(),
+  wholeSwarm: () => '(swarm)',
+  cell: (mark: Mark, n: number): string =>
+    mark === 'slow' ? `ok ${n}s` : mark === 'FAIL' || mark === 'WARN' ? `${mark} ${n}` : mark,
+  legend: (mark: keyof typeof legend) => legend[mark],
+  section: (name: keyof typeof sections) => sections[name],
+  /** The translation of something that is not simulated, with its remedy. Empty if the caveat's own text applies. */
+  notSimulated: (_id: string): string => '',
+  acceptedLine: (breaks: string, when: string, reason: string) => `${breaks} when ${when}: ${reason}`,
+  role: (role: Role): string => role,
+  observedBy: (probe: keyof typeof probes) => probes[probe],
+  probedThrough: (proxy: string) => `probed by name and through ${proxy}`,
+
+  severity: (severity: Severity) => `${severity}:`,
+  label: (label: Label): string => (label === 'result' ? 'then' : label),
+  sameFor: (why: string, names: string) => `${why}. The same for ${names}`,
+  sameCause: (names: string) => `${names}, with the same cause`,
+  becameError: () => 'it has become an error, and swarmlab.yml accepts only the warning',
+  when: (trials: readonly string[], others: number) =>
+    `when ${trials.join('; ')}${others > 0 ? `; and in ${count(others, 'other trial')}` : ''}`,
+  correctGuesses: () => 'merge the lines that are true into swarmlab.yml, with your own values:',
+  noFix: () => 'no verified fix',
+  includedAbove: () => 'included above',
+  sameFixAs: (finding: number) => `the same as for ${finding}`,
+  verified: (steps: string) => `verified: ${steps}`,
+  runCommands: () => 'run commands on a manager',
+  changeKeys: (keys: string) => `change ${keys}`,
+  runOnManager: (guessedName: string) =>
+    `run on a manager${guessedName && ` (if the stack is not deployed as ${guessedName}, check again with --name NAME)`}:`,
+  theFile: () => 'the file',
+  mergeInto: (file: string, services: string) =>
+    `merge into ${services && `each of ${services} in `}${file}, and keep its other keys and list items:`,
+  removeFrom: (isLabel: boolean, value: string, service: string, file: string) =>
+    `remove the ${isLabel ? 'label' : 'bind mount at'} ${value} from ${service}${file && ` in ${file}`}`,
+  toAccept: () => 'To accept a finding, merge its entry into the swarmlab.yml next to the stack file:',
+  toReplay: (command: string) => `To replay a finding: ${command}`,
+  shortened: (command: string) => `This report is shortened. For all of it: ${command}`,
+  moreFlags: () =>
+    'Add --diff for the fixes, --show 1 to replay a finding, or --write-baseline to accept them all.',
+  checking: (file: string) => `Checking ${file} ...`,
+};

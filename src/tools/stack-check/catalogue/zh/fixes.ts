@@ -1,0 +1,55 @@
+// Chinese messages for the price and the outcome of a fix.
+
+import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
+import type { fixes as english } from '../en/fixes.ts';
+import { report } from './report.ts';
+import { seconds } from './seconds.ts';
+
+const endings = {
+  completed: '更新完成',
+  paused: '更新暂停',
+  'rolled back': '更新被回滚',
+  'never ended': '更新不会结束',
+};
+
+export const fixes: typeof english = {
+  hangsUnnoticed: () => '卡住的副本不再被替换',
+  slowerUpdate: () => '更新需要更长时间',
+  sideBySide: () => '更新期间新旧版本会同时运行',
+  alwaysRestarted: () => '本该结束的程序也会被重新启动',
+  restartedForever: () => '永远无法运行的任务会被无限重启',
+  stopsFirst: () => '更新时先停止旧容器，再启动新容器',
+  tryTheTest: (command) => zh`通不过检查的容器会被终止，所以请先试运行：${command}`,
+  replacedLater: () => '卡住的容器要更晚才被替换',
+  ownMachines: () => '每个副本都需要单独的一台机器',
+  downWithPin: (name) => zh`那台机器下线时，${name} 会中断`,
+  sameFilesInUpdate: () => '更新期间新旧容器使用同一批文件',
+  startsEmptyOnce: (name) => zh`${name} 会有一次以空数据启动：请在更改前备份数据，更改后恢复`,
+  mountElsewhere: (file) => zh`如果设置文件 ${file} 把数据放在别处，请把卷挂载到那里`,
+  immutableConfigs: () => '配置的内容不能修改：每次改动文件，都要给配置换一个名称',
+  newSubnet: (subnet) =>
+    zh`${subnet} 在你的网络中必须未被使用；而且要先移除堆栈，因为 Docker 不会更改已有的网络`,
+  moreManagers: () => '每个管理节点都保存着集群的全部密钥，而且三个中必须有两个在线',
+  reachableOn: (network, name) => zh`${network} 上的所有服务都能访问 ${name}`,
+  unevenLoad: () => '集群按连接而不是按请求做负载均衡，所以各副本的负载可能不均',
+  reveals: (breaks) => zh`修复后会暴露另一个问题（${breaks}），请再检查一次`,
+  longerIn: (group, before, after) =>
+    zh`“${report.columnName(group)}”（原为 ${seconds(before)}，现为${after === Number.POSITIVE_INFINITY ? '一直中断' : seconds(after)}）`,
+  longerOutages: (protectsData, trials) =>
+    zh`${protectsData ? '为了保护数据，' : ''}以下试验中的中断会变长：${trials.join('、')}`,
+
+  runsAfter: (time) => zh`它在 ${time} 秒后运行`,
+  comesUp: () => '它能启动',
+  oneWriter: () => '同一时间只有一个容器使用这些文件',
+  onlyOnManagers: () => '它只在管理节点上运行',
+  foundAtOnce: () => '每个副本一运行就能被找到',
+  keepsQuorum: () => '任何一台机器下线时，管理节点仍达到法定人数',
+  findsData: () => '它能找回自己的数据',
+  staysWithDirectory: () => '它不会被放到没有这个目录的机器上',
+  startsAnywhere: () => '它能在任何机器上启动',
+  updateEnds: (how) => endings[how],
+  noRequestFails: () => '没有请求失败',
+  requestsFail: (time) => zh`请求失败 ${seconds(time)}`,
+  runsAgain: (time) => zh`它在 ${time} 秒后恢复运行`,
+  holds: () => '检查通过',
+};

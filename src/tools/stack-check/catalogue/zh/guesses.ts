@@ -1,0 +1,43 @@
+// Chinese messages for what a finding rests on.
+
+import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
+import type { guesses as english } from '../en/guesses.ts';
+
+export const guesses: typeof english = {
+  usesWholeHeap: (name) => zh`${name} 会用满它的初始堆`,
+  respondsAfter: (image, time) => zh`${image} 启动 ${time} 后响应`,
+  noOwnCheck: () => '镜像没有自带 HEALTHCHECK',
+  releaseCanFail: (image) => zh`${image} 的新版本可能无法启动`,
+  exitsWithZero: () => '程序和大多数服务器一样，收到停止信号后以退出码 0 退出',
+  exitsWithout: (store) => zh`${store} 不可用时，它一启动就退出`,
+  filesMatter: (target) => zh`${target} 中的文件必须保留`,
+  dataMatters: () => '它的数据必须保留，而且没有存放在别处',
+  isDatabase: () => '这个镜像运行的是数据库，数据必须保留',
+  fileLeavesData: (file, path) => zh`设置文件 ${file}（检查不读取它）没有把数据移出 ${path}`,
+  leavesData: (file, path) => zh`它的 ${file} 没有把数据移出 ${path}`,
+  readEachOther: () => '它们会读取彼此的文件',
+  oneProcess: (target) => zh`${target} 中的文件同一时间只能由一个进程使用`,
+  nothingReplicates: () => '它的镜像和未读取的文件都没有配置数据复制',
+  oneIdentity: (target) => zh`${target} 中的文件只属于一个成员`,
+  formsNoCluster: () => '镜像不会自行组成集群',
+  onSharedStorage: (name, isShared) => zh`${name} ${isShared ? '在' : '不在'}共享文件系统上`,
+  onlyWhereItRan: (path, hosts, name) => zh`${path} 只存在于 ${name} 最初运行的 ${hosts} 上`,
+  onlyWhereCreated: (path) => zh`${path} 只存在于你创建它的那台机器上`,
+  severalLabelled: (label) => zh`有多台机器带有标签 ${label}`,
+  severalManagers: () => '集群有多个管理节点',
+  wouldHang: (guess, names) => zh`${guess}（否则 ${names} 的 start-first 更新会卡住）`,
+  hasWorkers: () => '集群有工作节点',
+  ingressNoLarger: () => '你的 ingress 网络不比模拟的大',
+  machinesNoLarger: () => '你的机器不比模拟的大',
+  noMoreLabelled: (label) => zh`没有更多的机器带有标签 ${label}`,
+  noMoreNodes: (n, role) => zh`集群的${role === 'managers' ? '管理' : '工作'}节点不超过 ${n} 个`,
+  noQuotas: () => '机器的文件系统没有启用项目配额',
+  connectsByName: (name, other) => zh`${name} 用这个名称连接 ${other}`,
+  healthyAfterLookup: () => '副本要解析出这个名称之后才会健康',
+  needsNoMachine: (name) => zh`${name} 既不需要那台机器的地址，也不需要它的硬件`,
+  noNewerTraefik: () => '较新的 Traefik 也不支持这个标签',
+  labelsMeantFor: (proxy) => zh`它的标签是写给 ${proxy} 的`,
+  usesSwarmNetwork: (proxy) => zh`${proxy} 通过集群的网络发送请求`,
+  stopsServing: (name) => zh`${name} 收到停止信号后不再接受请求`,
+  wholeRoute: () => '项目文件包含了完整的路由',
+};

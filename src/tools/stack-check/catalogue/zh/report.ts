@@ -1,0 +1,160 @@
+// Chinese messages for the headline, the table and the labels of a report.
+
+import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
+import type { report as english } from '../en/report.ts';
+
+const columns = {
+  deploy: ['', '部署'],
+  'new image': ['', '新镜像'],
+  'bad image': ['', '坏镜像'],
+  'machine drained': ['机器', '排空'],
+  'machine lost': ['机器', '断电'],
+  'leader lost during an update': ['领导者', '断电'],
+  'engine restart': ['引擎', '重启'],
+  'power cut': ['全部', '断电'],
+  rebooted: ['依次', '重启后'],
+  'asked for': ['指定的', '故障'],
+} as const;
+
+const marks = {
+  ok: '通过',
+  waits: '等待',
+  paused: '暂停',
+  down: '中断',
+  FAIL: '错误',
+  WARN: '警告',
+  accepted: '已接受',
+  '-': '-',
+  'n/a': '不适用',
+};
+
+const legend = {
+  slow: '通过 5s：通过，但请求失败或服务中断了 5 秒',
+  waits: '等待：通过，但在机器恢复之前一直中断',
+  paused: '暂停：更新停止，正常的副本仍在',
+  down: '中断：直到你回滚，见备注',
+  FAIL: '错误 1：见问题 1',
+  WARN: '警告 1：见问题 1',
+  '-': '-：未测试',
+  'n/a': '不适用：这类试验对它没有要求',
+};
+
+const sections = {
+  condition: '这个结果的前提',
+  guess: '假设（可以在 swarmlab.yml 中或用 --env-file 更正）',
+  'not simulated': '未模拟',
+  'not tested': '未测试',
+  'not applicable': '不适用',
+  accepted: '已接受',
+  notes: '备注',
+  made: '为模拟而创建',
+  roles: '角色',
+};
+
+const roles = {
+  stateless: '无状态',
+  'single writer': '单一写入者',
+  'quorum member': '法定人数成员',
+  job: '作业',
+  proxy: '代理',
+  unknown: '未知',
+};
+
+const probes = {
+  'published port': '通过发布端口探测',
+  proxy: '按名称探测，因为这里没有代理为它提供地址',
+  dependency: '按名称探测',
+  none: '只统计副本数',
+};
+
+const labels = {
+  where: '位置',
+  'same for': '同样有',
+  new: '变化',
+  when: '何时',
+  why: '原因',
+  also: '也见于',
+  and: '另外',
+  assumes: '假设',
+  'if not': '若不符',
+  fix: '修复',
+  result: '修复后',
+  but: '代价',
+  'not for': '未修复',
+  advice: '建议',
+};
+
+export const report: typeof english = {
+  text: (text) => text,
+  about: (subject, text) => zh`${subject}：${text}`,
+  sentence: (clause) => zh`${clause}。`,
+  sentences: (all) => all.join(''),
+  fullStopSeparated: (clauses) => clauses.join('。'),
+  steps: (steps) => steps.join('，并'),
+  heading: (title) => zh`${title}：`,
+  andMore: (n) => zh`另外 ${n} 项`,
+
+  failed: (findings) => zh`未通过，发现 ${findings} 个问题`,
+  passed: () => '通过',
+  withWarnings: (warnings, aboutData) =>
+    zh`有 ${warnings} 个警告${aboutData === 0 ? '' : `（其中 ${aboutData} 个涉及数据丢失或不一致）`}`,
+  acceptedFindings: (n) => zh`${n} 个问题已接受`,
+  onConditions: () => '前提见下文',
+  excused: (checks) => zh`${checks} 项未测试的检查已接受`,
+  without: (names) => zh`不包括 ${names}`,
+  byReplicasOnly: () => '仅依据副本数：没有服务收到请求',
+  openCaveats: () => '不完整，因为还有保留事项没有被接受',
+  nothingRuns: () => '未测试，因为没有持续运行的服务',
+  incomplete: (checks) => zh`不完整，因为有 ${checks} 项检查无法进行`,
+  simulated: (failures, managers, workers) =>
+    zh`在 ${managers} 个管理节点和 ${workers} 个工作节点上模拟了 ${failures} 次故障。`,
+  checkCounts: (held, violated, untested, others) =>
+    zh`检查：${held} 项通过，${violated} 项未通过，${untested} 项未测试${others > 0 ? `，${others} 项不适用` : ''}。`,
+  findingCounts: (errors, warnings) => zh`问题：${errors} 个错误，${warnings} 个警告。`,
+  caveatCounts: (caveats) => {
+    const accepted = caveats.filter((each) => each.accepted !== undefined).length;
+    return `保留事项：${caveats.length} 条${accepted === 0 ? '' : `，其中 ${accepted} 条已接受`}。`;
+  },
+
+  column: (group) => columns[group],
+  columnName: (group) => columns[group].join(''),
+  wholeSwarm: () => '（集群）',
+  cell: (mark, n) =>
+    mark === 'slow' ? `通过 ${n}s` : mark === 'FAIL' || mark === 'WARN' ? `${marks[mark]} ${n}` : marks[mark],
+  legend: (mark) => legend[mark],
+  section: (name) => sections[name],
+  notSimulated: (id) =>
+    id === 'leftover-vxlan'
+      ? '模拟的 Docker 引擎约 2 秒就正常停止，而真实的引擎可能遗留 VXLAN 设备，此后拒绝该 overlay 网络的任务，直到执行 `ip link del` 或重启机器；可以用 `lab leave-vxlan` 测试'
+      : '',
+  acceptedLine: (breaks, when, reason) => zh`${breaks}（${when}）：${reason}`,
+  role: (role) => roles[role],
+  observedBy: (probe) => probes[probe],
+  probedThrough: (proxy) => zh`按名称以及经由 ${proxy} 探测`,
+
+  severity: (severity) => (severity === 'error' ? '错误：' : '警告：'),
+  label: (label) => labels[label],
+  sameFor: (why, names) => zh`${why}。${names} 也是如此`,
+  sameCause: (names) => zh`${names}，原因相同`,
+  becameError: () => '它已变成错误，而 swarmlab.yml 只接受了警告',
+  when: (trials, others) => zh`${trials.join('；')}${others > 0 ? `；以及另外 ${others} 次试验` : ''}`,
+  correctGuesses: () => '把符合实际的行合并到 swarmlab.yml，并填上你自己的值：',
+  noFix: () => '没有经过验证的修复',
+  includedAbove: () => '已包含在上文中',
+  sameFixAs: (finding) => zh`与问题 ${finding} 相同`,
+  verified: (steps) => zh`已验证：${steps}`,
+  runCommands: () => '在管理节点上运行命令',
+  changeKeys: (keys) => zh`更改 ${keys}`,
+  runOnManager: (guessedName) =>
+    zh`在管理节点上运行${guessedName && `（如果堆栈不是以 ${guessedName} 为名部署的，请用 --name NAME 重新检查）`}：`,
+  theFile: () => '文件',
+  mergeInto: (file, services) =>
+    zh`合并到 ${file} ${services && zh`中的 ${services} 每个服务`}，并保留其余的键和列表项：`,
+  removeFrom: (isLabel, value, service, file) =>
+    zh`从${file && zh`${file} 的`} ${service} 中移除${isLabel ? '标签' : '绑定挂载'} ${value}`,
+  toAccept: () => '要接受某个问题，请把它的条目合并到堆栈文件旁的 swarmlab.yml：',
+  toReplay: (command) => zh`重放某个问题：${command}`,
+  shortened: (command) => zh`这份报告有删节。完整的报告：${command}`,
+  moreFlags: () => '加上 --diff 查看修复，--show 1 重放某个问题，--write-baseline 接受全部问题。',
+  checking: (file) => zh`正在检查 ${file}……`,
+};

@@ -1,0 +1,56 @@
+// Chinese messages for trials, why one allows no verdict, and the notes on them.
+
+import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
+import type { trials as english } from '../en/trials.ts';
+import { seconds } from './seconds.ts';
+
+export const trials: typeof english = {
+  deployed: () => '部署堆栈',
+  newImage: () => '更新到新镜像',
+  release: (isBetweenPolls) => zh`网站${isBetweenPolls ? '在两次轮询之间' : ''}更新到新镜像`,
+  badImage: (lifetime) => zh`更新到一个运行 ${lifetime} 就退出的坏镜像`,
+  drained: (machine) => zh`${machine} 被排空`,
+  lost: (machines) => zh`${machines} 断电`,
+  rebooted: () => '所有机器依次重启',
+  lostAfterReboots: (machine) => zh`所有机器依次重启之后，${machine} 断电`,
+  engineRestarts: (machine) => zh`${machine} 的 Docker 引擎重启`,
+  nextEngineRestarts: (before, machine) => zh`${before}，接着 ${machine} 的也重启`,
+  leaderLost: () => '更新开始 5 秒后，领导者断电',
+  powerCut: (time) => zh`所有机器断电，并在 ${time} 秒内陆续启动`,
+  whileLeading: (trial, leader) => zh`${leader} 担任领导者时，${trial}`,
+  lostWithoutRegistry: (machine) => zh`镜像仓库不可用时，${machine} 断电`,
+  labelledLost: (label) => zh`带有 ${label} 的机器全部断电`,
+  cutOff: (machine) => zh`${machine} 被网络隔断，随后恢复`,
+
+  neverUp: () => '它始终无法启动',
+  ingressFull: () => 'ingress 网络已满，任务无法被替换',
+  onlyManagerLost: () => '唯一的管理节点断电，在它恢复之前任务不会被替换',
+  hadNoQuorum: () => '管理节点失去了法定人数',
+  isJob: () => '它是作业',
+  noReplicas: () => '它没有副本',
+  noPlatform: () => '没有机器符合它的平台',
+  noMachine: () => '没有机器满足它的约束',
+  updateNotStarted: () => '更新没有开始',
+  updateNotFinished: () => '更新没有完成',
+  updateAwaitsMachine: () => '其他机器都不能运行它的任务，所以更新在等待断电的那台',
+  updateAwaitsRoom: () => '更新在等待能放下新任务的机器',
+  updateInProgress: (time) => zh`${seconds(time)}后更新仍在进行`,
+  needNotBack: () => '它依赖的服务没有恢复',
+
+  asIfRepaired: (findings) => zh`${findings} 使部分试验无法进行，这些试验按它已修复来评判`,
+  waitsForRoom: () => '有机器下线时副本会减少，因为其他机器放不下',
+  togetherOnOne: () =>
+    '集群不会重新均衡任务，所以副本可能全部集中到一台机器上，随它一起丢失（max_replicas_per_node: 1 可以避免）',
+  badRelease: () =>
+    '更新到坏镜像后会中断，直到你回滚。对于常见镜像或 agent，只有在 swarmlab.yml 中设置 releases_work: false 才算问题',
+  outageIn: (time, isUpdate) => zh`${isUpdate ? '每次更新' : '所在机器断电时'}最多中断 ${seconds(time)}`,
+  oneReplica: (outages) => zh`只有一个副本，所以${outages.join('，')}`,
+  downAfterBadImage: () => '更新到坏镜像后，它会中断，直到你回滚',
+  cannotOverlap: () => '只有两个容器能共用数据和端口时，start-first 才能避免中断',
+  startFirstHelps: (names, needsCheck) =>
+    zh`要避免${names}更新时中断，请添加 ${needsCheck ? 'healthcheck 和 ' : ''}update_config: { order: start-first, failure_action: rollback }`,
+  askForFindings: () => '要把它算作问题，请在 swarmlab.yml 中设置 zero_downtime',
+  oneMachineSwarm: () => '所有服务都在一台机器上，这台机器下线时全部中断',
+  oneManager: () => '唯一的管理节点下线时任务不会被替换，所以不评判这种故障。三个管理节点可以容忍失去一个',
+  pinned: (machine) => zh`固定在 ${machine} 上，这台机器下线时会中断`,
+};

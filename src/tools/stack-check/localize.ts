@@ -1,0 +1,63 @@
+// Renders the texts of a stack check in a language. Names, commands, YAML and Docker's errors stay as they are.
+
+import { render } from '../../lab/explain/catalogue/message.ts';
+import type { Catalogue } from './catalogue/english.ts';
+import type { FindingWithFix, Fix } from './fixes/fixed-result.ts';
+import type { Cell, StackCaveat, StackResult } from './result.ts';
+
+/** The same finding, with or without a fix, in the language of `catalogue`. `try` identifies its trial, and stays. */
+export function localizeFinding(finding: FindingWithFix, catalogue: Catalogue): FindingWithFix {
+  const { messages, mend, holdsMessage, adviceMessage, sameCause } = finding;
+  const guesses = finding.guesses.map((guess) => ({ ...guess, text: render(guess.message, catalogue) }));
+  return {
+    ...finding,
+    breaks: render(messages.breaks, catalogue),
+    alsoBreaks: messages.alsoBreaks && render(messages.alsoBreaks, catalogue),
+    when: render(messages.when, catalogue),
+    why: render(messages.why, catalogue),
+    also: messages.also.map((trial) => render(trial, catalogue)),
+    guesses,
+    ...(guesses.length > 0 && { assumes: catalogue.semicolonSeparated(guesses.map(({ text }) => text)) }),
+    sameCause: sameCause.map((other) => localizeFinding(other, catalogue)),
+    ...(mend && { mend: localizeFix(mend, catalogue) }),
+    ...(holdsMessage && { holds: render(holdsMessage, catalogue) }),
+    ...(adviceMessage && { advice: render(adviceMessage, catalogue) }),
+  };
+}
+
+function localizeFix(fix: Fix, catalogue: Catalogue): Fix {
+  const parts = fix.priceMessages?.map((part) => render(part, catalogue));
+  return parts ? { ...fix, price: catalogue.semicolonSeparated(parts) } : fix;
+}
+
+function localizeCell(cell: Cell, catalogue: Catalogue): Cell {
+  return cell.reasonMessage ? { ...cell, reason: render(cell.reasonMessage, catalogue) } : cell;
+}
+
+function localizeCaveat(caveat: StackCaveat, catalogue: Catalogue): StackCaveat {
+  if (caveat.message) return { ...caveat, text: render(caveat.message, catalogue) };
+  const { remedy: _, ...rest } = caveat;
+  const text = catalogue.notSimulated(caveat.id);
+  return text === '' ? caveat : { ...rest, text };
+}
+
+/** The same result, with or without fixes, with all that a report shows in the language of `catalogue`. */
+export function localizeResult<Result extends StackResult>(result: Result, catalogue: Catalogue): Result {
+  const weaknesses: readonly FindingWithFix[] = result.weaknesses;
+  const { accepted, cells, facts, caveats, services, madeMessages } = result;
+  // Findings that share a fix keep sharing it.
+  const fixes = new Map(weaknesses.map(({ mend }) => [mend, mend && localizeFix(mend, catalogue)]));
+  return {
+    ...result,
+    weaknesses: weaknesses.map((finding) => {
+      const mend = fixes.get(finding.mend);
+      return { ...localizeFinding(finding, catalogue), ...(mend && { mend }) };
+    }),
+    accepted: accepted.map((each) => ({ ...each, weakness: localizeFinding(each.weakness, catalogue) })),
+    cells: cells.map((cell) => localizeCell(cell, catalogue)),
+    facts: facts.map((fact) => ({ ...fact, text: render(fact.message, catalogue) })),
+    caveats: caveats.map((caveat) => localizeCaveat(caveat, catalogue)),
+    services: services.map((service) => ({ ...service, roleReason: render(service.roleMessage, catalogue) })),
+    made: madeMessages.map((message) => render(message, catalogue)),
+  };
+}
