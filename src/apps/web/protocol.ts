@@ -1,5 +1,6 @@
 // The messages between the page and its worker. The worker runs the world; the page draws it.
 
+import type { Language } from '../../lab/base/language.ts';
 import type { Diagnosis } from '../../lab/explain/diagnosis.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
 import type { ContainerChange } from '../../lab/observe/plain-containers.ts';
@@ -46,6 +47,8 @@ export type ToWorker =
   | { readonly kind: 'beside'; readonly branch: number | undefined }
   /** Whether elections are shown in slow motion. */
   | { readonly kind: 'slow-elections'; readonly on: boolean }
+  /** The language in which commands print help, explanations and findings. */
+  | { readonly kind: 'language'; readonly language: Language }
   /** Cancels the what-if branch that is being computed. */
   | { readonly kind: 'cancel-what-if' }
   | LessonMessage
@@ -199,6 +202,7 @@ export const checkerName = 'checker';
 
 export interface CheckRequest extends UserFile {
   readonly stack: string;
+  readonly language: Language;
 }
 
 export type CheckProgress =

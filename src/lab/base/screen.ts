@@ -1,5 +1,7 @@
 // The size and colours of the user's terminal, which is either a system terminal or one in the web page.
 
+import type { Translated } from './translation.ts';
+
 /** Escape codes by colour. */
 export const colourCodes = {
   bold: 1,
@@ -22,7 +24,7 @@ export const noColour: Paint = (_colour, text) => text;
 /** The prompt for the next line of an incomplete command. */
 export const continuationPrompt = '> ';
 
-export interface Screen {
+export interface Screen extends Translated {
   /** Functions, because the user can resize the window. */
   readonly columns: () => number;
   readonly rows: () => number;

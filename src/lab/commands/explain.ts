@@ -2,6 +2,7 @@
 
 import { atLeast, between } from '../../simulation/docker/command-line/command.ts';
 import { bool, type Flag } from '../../simulation/docker/command-line/flag.ts';
+import { translationFor } from '../base/translation.ts';
 import { chinese } from '../explain/catalogue/chinese.ts';
 import { type Catalogue, english } from '../explain/catalogue/english.ts';
 import { explainIn } from '../explain/explain.ts';
@@ -68,8 +69,9 @@ function printExplanation(call: LabCall, subject: string): void {
   terminal.out(`${output}\n`);
 }
 
-/** The language of `--lang`, or else of the shell's locale. */
-function catalogueOf({ flags: given, terminal: { env } }: LabCall): Catalogue {
-  const language = given.text('lang') || env.get('LC_ALL') || env.get('LANG') || '';
+/** The language of `--lang`, or else of the shell's locale, or else of the page. JSON does not follow the page. */
+function catalogueOf({ flags: given, terminal: { env, screen } }: LabCall): Catalogue {
+  const ofPage = given.on('json') ? undefined : translationFor(screen, env)?.language;
+  const language = given.text('lang') || env.get('LC_ALL') || env.get('LANG') || ofPage || '';
   return language.startsWith('zh') ? chinese : english;
 }

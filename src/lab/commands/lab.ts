@@ -8,6 +8,7 @@ import type { DockerHost } from '../../simulation/docker/process.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
+import { type Translation, translationFor } from '../base/translation.ts';
 import { openCheck } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
@@ -71,14 +72,14 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     if (word === 'help' && more.length > 0)
       return yield* lab([...words.slice(0, -rest.length), ...more, '--help'], session, terminal);
     const wantsHelp = word === '' || word === '--help' || word === 'help' || word === '-h';
-    if (wantsHelp) terminal.out(labHelp(path, command));
+    if (wantsHelp) terminal.out(labHelp(path, command, translationFor(terminal.screen, terminal.env)));
     else terminal.err(`lab: unknown command: ${path} ${word}; run '${path} --help' for a list\n`);
     return wantsHelp ? 0 : usageError;
   }
   const flags = command.flags ?? [];
   const parsed = parseWithAliases(rest, flags, dockerHost(session, terminal));
   if (parsed.help) {
-    terminal.out(labHelp(path, command));
+    terminal.out(labHelp(path, command, translationFor(terminal.screen, terminal.env)));
     return 0;
   }
   const usageProblem = parsed.failure ?? arityFailure(command, parsed.args.length);
@@ -158,11 +159,12 @@ const usageError = 2;
 const interrupted = 130;
 
 /** The help text of a command or group, or of `lab` itself if `command` is undefined. */
-export function labHelp(path: string, command: LabCommand | undefined): string {
+export function labHelp(path: string, command: LabCommand | undefined, translation?: Translation): string {
   const shown: Command =
     command === undefined
       ? { name: 'lab', short: summary, commands: labCommands.map(asHelp) }
       : asHelp(command);
+  if (translation !== undefined) return translation.labHelp(path, shown);
   // `helpText` would print docker's own name and footer for the root command.
   return command === undefined
     ? `Usage:  lab COMMAND\n\n${summary}\n\nCommands:\n${commandList(labCommands)}\nRun 'lab COMMAND --help' for more information on a command.\n`

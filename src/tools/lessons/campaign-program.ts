@@ -18,6 +18,7 @@ import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
 import { summaryOf } from '../campaign/summary.ts';
 import { scriptWorkload } from '../run/script-workload.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
+import { type Catalogue, english } from '../stack-check/catalogue/english.ts';
 import { hasFailed } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
 
@@ -51,7 +52,11 @@ interface Report {
 const reports = new Map<string, Report>();
 const maxReports = 20;
 
-export const campaignProgram: AsyncProgram = async function* ({ args, shell, output, errors }) {
+/** @param catalogue the language of the stack check */
+export async function* campaignProgram(
+  { args, shell, output, errors }: Parameters<AsyncProgram>[0],
+  catalogue: Catalogue = english,
+): ReturnType<AsyncProgram> {
   try {
     const { show, ...flags } = parseArguments(args);
     const path = shell.path(flags.file);
@@ -63,9 +68,15 @@ export const campaignProgram: AsyncProgram = async function* ({ args, shell, out
     };
     const request = { ...flags, script: shell.files.read(path) };
     if (stackFile.test(flags.file)) {
-      onProgress(`Checking ${flags.file} ...`);
+      onProgress(catalogue.checking(flags.file));
       yield;
-      return await checkStackFile(flags.file, request.script, show, (line) => output.print(`${line}\n`));
+      return await checkStackFile(
+        flags.file,
+        request.script,
+        show,
+        (line) => output.print(`${line}\n`),
+        catalogue,
+      );
     }
     const key = JSON.stringify(request);
     const report = reports.get(key) ?? (yield* runCampaign(request, folder, onProgress));
@@ -80,7 +91,7 @@ export const campaignProgram: AsyncProgram = async function* ({ args, shell, out
     errors.print(`swarmlab: ${error.message}\n`);
     return 2;
   }
-};
+}
 
 function parseArguments([command, ...args]: readonly string[]): Omit<Request, 'script'> & {
   readonly show?: number;
@@ -170,6 +181,7 @@ async function checkStackFile(
   text: string,
   show: number | undefined,
   print: (line: string) => void,
+  catalogue: Catalogue,
 ): Promise<number> {
   const [{ checkStack }, { fixStack }, { reportText }, { verdictOf }, { showFinding }] = await Promise.all([
     import('../stack-check/check.ts'),
@@ -181,9 +193,11 @@ async function checkStackFile(
   const stack = { stack: stackName(file.slice(file.lastIndexOf('/') + 1)), path: file, text, env: new Map() };
   const result = await checkStack(stack);
   if (show !== undefined) {
-    await showFinding(result, show, noColour, print);
+    await showFinding(result, show, noColour, print, catalogue);
     return 0;
   }
-  print(reportText(await fixStack(stack, result, {}), { file, args: quoted(file), paint: noColour }));
+  print(
+    reportText(await fixStack(stack, result, {}), { file, args: quoted(file), paint: noColour, catalogue }),
+  );
   return verdictOf(result) === 'held' ? 0 : 1;
 }

@@ -16,10 +16,10 @@ import { keepDraft } from './state/editor.ts';
 import { openDropped, openPasted } from './state/files.ts';
 import { lessonView } from './state/lesson.ts';
 import { notify } from './state/notices.ts';
-import { followChoices, terminal } from './state/preferences.ts';
+import { followChoices, language, terminal } from './state/preferences.ts';
 import { followSeeks } from './state/seek.ts';
 import { takeOutput, takePrompt } from './state/terminals.ts';
-import { answered, connect, type WorkerPort } from './state/worker-link.ts';
+import { answered, connect, tell, type WorkerPort } from './state/worker-link.ts';
 import { branches, files, shown, takeFrame } from './state/world.ts';
 import { loadTexts, texts } from './texts/texts.ts';
 
@@ -36,6 +36,7 @@ export function start(root: HTMLElement, worker: WorkerPort): void {
   // Load the user's language before the first render.
   void loadTexts().then(() => render(<Page />, root));
   effect(() => void loadTexts());
+  effect(() => tell({ kind: 'language', language: language.value }));
   effect(() => {
     document.documentElement.lang = texts.value.language;
   });

@@ -109,6 +109,7 @@ export class LessonRun {
     this.#controls = controls;
     const run = new Run({ kind: 'cluster', beginning: lessonWorld(lesson, seed) });
     this.run = run;
+    run.isEnglish = lesson.language === 'en';
     this.#player = new LessonPlayer(lesson, {
       session: run.session,
       terminals: run.terminals,
@@ -164,6 +165,7 @@ export class LessonRun {
   translate(name: string, lesson: Lesson): void {
     if (name !== this.#choice.name || lesson.language === this.#choice.lesson.language) return;
     this.#choice = { ...this.#choice, lesson };
+    this.run.isEnglish = lesson.language === 'en';
     const command = lesson.language === 'zh' ? 'export LANG=zh_CN.UTF-8' : 'unset LANG';
     this.run.type(firstMachine(this.run.session), command, true);
     this.sendView();
@@ -172,6 +174,7 @@ export class LessonRun {
   /** The branch becomes an ordinary one. */
   close(): void {
     this.run.session.explanations.refusal = undefined;
+    this.run.isEnglish = false;
   }
 
   act(action: LessonAction): void {

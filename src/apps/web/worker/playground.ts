@@ -21,7 +21,7 @@ import { linksOf } from './links.ts';
 import { Pace } from './pace.ts';
 import { query } from './query.ts';
 import { Questions } from './questions.ts';
-import { Run } from './run.ts';
+import { printIn, Run } from './run.ts';
 import { SentState } from './sent-state.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
@@ -94,6 +94,10 @@ export class Playground {
     if (message.kind === 'begin') {
       if (message.world.kind === 'live') this.#follow(message.world.address);
       else await this.#begin(message.world);
+      return;
+    }
+    if (message.kind === 'language') {
+      await printIn(message.language);
       return;
     }
     // The speed may be set before there is a world.

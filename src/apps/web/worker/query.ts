@@ -15,7 +15,7 @@ import { Session } from '../../../lab/session/session.ts';
 import { Interrupt } from '../../../lab/shell/program-context.ts';
 import { LabSystem, loginEnvironment, promptAt } from '../../../lab/shell/system.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import { type Run, screen } from './run.ts';
+import type { Run } from './run.ts';
 
 /** Commands that leave the shell unchanged. Changes to the swarm or to files are detected while they run. */
 const readers = new Set(
@@ -60,7 +60,7 @@ export function query(run: Run, machine: string, line: string): string | undefin
   };
   const printer = new Printer((text) => {
     output += text;
-  }, screen);
+  }, run.screen);
   const command = lab.processes.start((proc) => {
     const shell =
       original?.copy(proc, new Descriptors(), system) ??

@@ -1,8 +1,10 @@
 // One branch: a session, its terminals, the lines typed there, and its past.
 
+import type { Language } from '../../../lab/base/language.ts';
 import type { Screen } from '../../../lab/base/screen.ts';
 import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
+import { type Translation, translationFor } from '../../../lab/base/translation.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
 import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
@@ -40,13 +42,22 @@ const runsScript = /^\s*(?:(?:bash|sh|source|\.)\s+\S|\.\/)/;
 /** Captures the rest of the line. */
 const loadsWorld = /\blab\s+load-world\s+\S+\s*(?:;|&&)(.*)$/s;
 
-/** Independent of the page's width, so that a run has the same output everywhere. */
-export const screen: Screen = { columns: () => 120, rows: () => 24, paint: (_colour, text) => text };
+/** That of the page, which all runs of a worker share. Undefined for English. */
+let translation: Translation | undefined;
+
+/** Sets the language of what commands print from now on. If its texts cannot be downloaded, that is English. */
+export async function printIn(language: Language): Promise<void> {
+  const loaded =
+    language === 'zh' ? await import('./chinese/translation.ts').catch(() => undefined) : undefined;
+  translation = loaded?.chinese;
+}
 
 /** `swarmlab check`, which lessons use. Every run has it, so that their branches and links replay. */
 const swarmlab: AsyncProgram = async function* (call) {
   const { campaignProgram } = await import('../../../tools/lessons/campaign-program.ts');
-  return yield* campaignProgram(call);
+  if (translationFor(call.output.screen, call.env) === undefined) return yield* campaignProgram(call);
+  const { chinese } = await import('../../../tools/stack-check/catalogue/chinese.ts');
+  return yield* campaignProgram(call, chinese);
 };
 
 export class Run {
@@ -55,6 +66,15 @@ export class Run {
   /** By machine. */
   readonly transcripts = new Map<string, Transcript>();
   readonly flights = new Flights();
+  /** Independent of the page's width, so that a run has the same output everywhere. */
+  readonly screen: Screen = {
+    columns: () => 120,
+    rows: () => 24,
+    paint: (_colour, text) => text,
+    translation: () => (this.isEnglish ? undefined : translation),
+  };
+  /** An English lesson expects English output, also on the Chinese page. */
+  isEnglish = false;
   base: Base;
   lines: TypedLine[] = [];
   /** Set if this run only mirrors the run of a server. */
@@ -85,7 +105,7 @@ export class Run {
         if (!isTyped) this.onOutput?.(text);
       },
       onFailure: (_machine, failure) => this.onFailure?.(failure),
-      screen,
+      screen: this.screen,
       programs: { swarmlab },
     });
     [this.timeline, this.updates, this.requests, this.tally, this.past] = this.#observe();

@@ -3,7 +3,8 @@
 
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { noColour } from '../../base/screen.ts';
-import { wrapped } from '../../base/wrap.ts';
+import { translationFor } from '../../base/translation.ts';
+import { widthOf, wrapped } from '../../base/wrap.ts';
 import { interact } from '../../bash/interact.ts';
 import { runShellToExit } from '../../bash/lifecycle.ts';
 import { createShell } from '../../bash/programs.ts';
@@ -13,7 +14,7 @@ import { shellProgram } from '../../bash/tools/launchers.ts';
 import type { Typing } from '../program-context.ts';
 
 /** Common tasks, each with an example command. The commands work as written, in this order. */
-export const helpExamples: readonly (readonly [task: string, line: string])[] = [
+export const helpExamples = [
   ['list the nodes', 'docker node ls'],
   ['run a service', 'docker service create --name web -p 80:80 nginx'],
   ['list its tasks', 'docker service ps web'],
@@ -34,18 +35,22 @@ export const helpExamples: readonly (readonly [task: string, line: string])[] = 
   ['watch for changes', 'watch docker service ls'],
   ['save this world', 'lab save mine.json'],
   ['load it again', 'lab load-world mine.json'],
-];
+] as const;
 
 const footer =
   'This is bash, with pipes and loops. See `docker --help` and `lab --help` for all commands, or `help docker service` for one. `pause` stops time at the prompt, and `resume` lets it run. Ctrl-C stops a command, `exit` quits.';
 
 /** `help`, or `help docker service` for the help of a command. */
-const help: Program = function* ({ args, output, shell }) {
+const help: Program = function* ({ args, output, shell, env }) {
   if (args.length > 0) return yield* runWords(shell, [...args, '--help'], true);
   const { paint = noColour, columns = () => Number.POSITIVE_INFINITY } = output.screen ?? {};
-  const width = Math.max(...helpExamples.map(([task]) => task.length));
-  const lines = helpExamples.map(([task, line]) => `${task.padEnd(width)}  ${paint('cyan', line)}`);
-  yield* output.write(`${wrapped([...lines, footer].join('\n'), columns())}\n`);
+  const { helpTasks, helpFooter = footer } = translationFor(output.screen, env) ?? {};
+  const rows = helpExamples.map(([task, line]) => [helpTasks?.[line] ?? task, line] as const);
+  const width = Math.max(...rows.map(([task]) => widthOf(task)));
+  const lines = rows.map(
+    ([task, line]) => `${task}${' '.repeat(width - widthOf(task))}  ${paint('cyan', line)}`,
+  );
+  yield* output.write(`${wrapped([...lines, helpFooter].join('\n'), columns())}\n`);
   return 0;
 };
 

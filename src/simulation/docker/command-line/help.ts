@@ -128,7 +128,7 @@ function flagUsages(flags: readonly Flag[], given: GivenFlags): string {
     .trimEnd();
 }
 
-function flagHead({ name, shorthand, kind }: Flag): string {
+export function flagHead({ name, shorthand, kind }: Flag): string {
   const names = shorthand === undefined ? `      --${name}` : `  -${shorthand}, --${name}`;
   const bare =
     kind.noOptDefault === undefined || kind.name === ''

@@ -8,7 +8,9 @@ test('reports progress, then the findings and the fixed file', async () => {
   const text =
     'services:\n  db:\n    image: postgres:16\n    volumes: [data:/var/lib/postgresql/data]\nvolumes:\n  data:\n';
   const received: CheckProgress[] = [];
-  await check({ name: 'shop.yml', stack: 'shop', text }, (progress) => received.push(progress));
+  await check({ name: 'shop.yml', stack: 'shop', text, language: 'en' }, (progress) =>
+    received.push(progress),
+  );
   expect(received[0]?.kind).toBe('trial');
   const last = received.at(-1);
   assert(last?.kind === 'report');

@@ -6,6 +6,7 @@ import { useEffect } from 'preact/hooks';
 import { stackName } from '../../../../lab/base/stack-name.ts';
 import { type CheckProgress, type CheckRequest, checkerName, type UserFile } from '../../protocol.ts';
 import { draft } from '../state/editor.ts';
+import { language } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
 
 export function CheckReport({ file }: { readonly file: UserFile }): JSX.Element {
@@ -25,9 +26,13 @@ export function CheckReport({ file }: { readonly file: UserFile }): JSX.Element 
     worker.addEventListener('error', () => {
       progress.value = { kind: 'failed', reason: t.checkNotLoaded };
     });
-    worker.postMessage({ ...file, stack: stackName(file.name) } satisfies CheckRequest);
+    worker.postMessage({
+      ...file,
+      stack: stackName(file.name),
+      language: language.value,
+    } satisfies CheckRequest);
     return () => worker.terminate();
-  }, [file]);
+  }, [file, language.value]);
   const state = progress.value;
   const isCurrent = draft.value?.text === file.text;
   const status = {
@@ -53,7 +58,7 @@ export function CheckReport({ file }: { readonly file: UserFile }): JSX.Element 
       </div>
       {state.kind === 'trial' && <progress aria-label={t.checking} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard. */}
-      <pre lang="en" tabIndex={0}>
+      <pre lang={state.kind === 'failed' ? 'en' : undefined} tabIndex={0}>
         {state.kind === 'trial' ? (
           state.trial
         ) : state.kind === 'report' ? (

@@ -14,7 +14,7 @@ export const editorTexts: typeof english = {
   runScript: '运行',
   check: '故障检查',
   checking: '正在另一个集群中测试这个文件……',
-  checkDone: '报告（英文）',
+  checkDone: '报告',
   checkOutdated: '这是文件修改之前的报告',
   checkFailed: '未能检查这个文件。',
   checkNotLoaded: '无法加载检查功能。请检查网络连接后重试。',
