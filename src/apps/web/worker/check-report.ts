@@ -4,6 +4,7 @@ import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { sourcesOf } from '../../../tools/project/load/stack-file.ts';
 import { type Project, stackFilesOf } from '../../../tools/project/project.ts';
 import { withEntries } from '../../../tools/stack-check/acceptance.ts';
+import type { Catalogue } from '../../../tools/stack-check/catalogue/english.ts';
 import type { Finding } from '../../../tools/stack-check/finding.ts';
 import { fixedFiles, promoted } from '../../../tools/stack-check/fixes/apply.ts';
 import type { Fix, ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
@@ -15,15 +16,15 @@ import { type StackResult, verdictOf } from '../../../tools/stack-check/result.t
 import type { CheckReport, FileFix, ReportedFinding } from '../check-protocol.ts';
 
 /** Before the search for fixes. */
-export function reportOf(result: StackResult, builder: GridBuilder): CheckReport {
+export function reportOf(result: StackResult, builder: GridBuilder, t: Catalogue): CheckReport {
   return {
     verdict: verdictOf(result),
-    headline: headline(result),
+    headline: headline(result, t),
     findings: result.weaknesses.map((finding) => ({
       ...reported(finding, builder),
-      rows: causeRows(finding),
+      rows: causeRows(finding, t),
     })),
-    sections: sections(result),
+    sections: sections(result, t),
   };
 }
 
@@ -31,16 +32,17 @@ export function reportWithFixes(
   result: ResultWithFixes,
   builder: GridBuilder,
   project: Project,
+  t: Catalogue,
 ): CheckReport {
   const offered = (fixes: readonly Fix[]): { readonly fix?: FileFix } => {
     const fix = fileFix(fixes, result, project);
     return fix === undefined ? {} : { fix };
   };
   return {
-    ...reportOf(result, builder),
+    ...reportOf(result, builder, t),
     findings: result.weaknesses.map((finding) => ({
       ...reported(finding, builder),
-      rows: findingRows(finding, result, project.stacks[0]?.path ?? ''),
+      rows: findingRows(finding, result, project.stacks[0]?.path ?? '', t),
       ...offered(finding.mend ? [finding.mend] : []),
     })),
     ...offered([...new Set(result.weaknesses.flatMap(({ mend }) => mend ?? []))]),

@@ -1,8 +1,10 @@
 // One branch: a session, its terminals, the lines typed there, and its past.
 
+import type { Language } from '../../../lab/base/language.ts';
 import type { Screen } from '../../../lab/base/screen.ts';
 import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
+import type { Translation } from '../../../lab/base/translation.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
 import { RequestTraces } from '../../../lab/observe/view-model/network/request-traces.ts';
 import { UpdateHistory } from '../../../lab/observe/view-model/update-history.ts';
@@ -43,14 +45,24 @@ const runsScript = /^\s*(?:(?:bash|sh|source|\.)\s+\S|\.\/)/;
 /** Captures the rest of the line. */
 const loadsWorld = /\blab\s+load-world\s+\S+\s*(?:;|&&)(.*)$/s;
 
-/** Independent of the page's width, so that a run has the same output everywhere. */
-export const screen: Screen = { columns: () => 120, rows: () => 24, paint: (_colour, text) => text };
+/** That of the page, which all runs of a worker share. Undefined for English. */
+let translation: Translation | undefined;
+
+/** Sets the language of what commands print from now on. If its texts cannot be downloaded, that is English. */
+export async function printIn(language: Language): Promise<void> {
+  const loaded =
+    language === 'zh' ? await import('./chinese/translation.ts').catch(() => undefined) : undefined;
+  translation = loaded?.chinese;
+}
 
 /** Every run has the `swarmlab` command, so that the branches and links of lessons replay. */
 function swarmlab(onReplay: (replay: Replay) => void): AsyncProgram {
   return async function* (call) {
-    const { pageProgram } = await import('../../../tools/lessons/campaign-program.ts');
-    return yield* pageProgram(call, onReplay);
+    const [{ pageProgram }, { catalogueOf }] = await Promise.all([
+      import('../../../tools/lessons/campaign-program.ts'),
+      import('./catalogue.ts'),
+    ]);
+    return yield* pageProgram(call, onReplay, catalogueOf);
   };
 }
 
@@ -63,6 +75,15 @@ export class Run {
   readonly properties: PropertyHistory;
   /** What `swarmlab run` has just made here. Showing it is up to the caller. */
   replay: Replay | undefined;
+  /** Independent of the page's width, so that a run has the same output everywhere. */
+  readonly screen: Screen = {
+    columns: () => 120,
+    rows: () => 24,
+    paint: (_colour, text) => text,
+    translation: () => (this.isEnglish ? undefined : translation),
+  };
+  /** An English lesson expects English output, also on the Chinese page. */
+  isEnglish = false;
   base: Base;
   lines: TypedLine[] = [];
   /** Set if this run only mirrors the run of a server. */
@@ -94,7 +115,7 @@ export class Run {
         if (!isTyped) this.onOutput?.(text);
       },
       onFailure: (_machine, failure) => this.onFailure?.(failure),
-      screen,
+      screen: this.screen,
       programs: {
         swarmlab: swarmlab((replay) => {
           this.replay = replay;

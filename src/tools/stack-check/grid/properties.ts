@@ -1,14 +1,11 @@
 // The properties that a replay states, so that it shows what a cell says. They name services as the swarm does.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
-import { serviceOf } from '../../../lab/properties/conditions/condition.ts';
-import { parseProperty } from '../../../lab/properties/conditions/parse.ts';
 import { isWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
-import { quorumProperty, runningProperty } from '../../project/properties.ts';
+import { fullText, quorumProperty, runningProperty, userProperties } from '../../project/properties.ts';
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
-import { serviceCalled } from '../../project/services/names.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
 import type { Cell } from '../result.ts';
@@ -80,17 +77,6 @@ export function swarmProperties(
   { properties }: TrialResult,
   all: readonly StackService[],
 ): readonly string[] {
-  const violated = properties.filter(isFailure).map(({ property }) => withFullNames(property, all));
-  return violated.length > 0 ? violated : [quorumProperty];
-}
-
-function withFullNames(text: string, all: readonly StackService[]): string {
-  const { condition } = parseProperty(text);
-  const names = [serviceOf(condition), 'from' in condition ? condition.from : undefined];
-  return text.replace(/\S+/g, (word) => {
-    const name = names.find(
-      (each) => each !== undefined && `${word.replace(':', '.')}.`.startsWith(`${each}.`),
-    );
-    return name === undefined ? word : (serviceCalled(name, all)?.fullName ?? name) + word.slice(name.length);
-  });
+  const violated = properties.filter(isFailure).map(({ property }) => property);
+  return violated.length > 0 ? userProperties(violated, all).map(fullText) : [quorumProperty];
 }
