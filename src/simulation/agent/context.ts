@@ -55,6 +55,8 @@ export type NetworkTimer =
   | { readonly what: 'given-up'; readonly host: string }
   /** No peer has replied to this node's join sync. */
   | { readonly what: 'join' }
+  /** No manager has replied to the initial gossip sync. */
+  | { readonly what: 'recall' }
   /** Requests have waited too long for the initial gossip sync. */
   | { readonly what: 'introduction' }
   /** A container has finished processing a request. */
@@ -166,6 +168,8 @@ export interface AgentContext {
   send(host: string, message: GossipMessage | TrafficMessage): void;
   /** The machine that has an address; undefined if there is none. */
   hostAt(address: string): string | undefined;
+  /** All hosts, also those that are not in this swarm. */
+  hosts(): readonly string[];
   /** This host's position among all hosts, from 0. It never changes. */
   hostIndex(): number;
   /** Reports a note to watchers. Has no other effect. */

@@ -129,6 +129,10 @@ export class HostAgentContext implements AgentContext {
     this.#context.send(host, message);
   }
 
+  hosts(): readonly string[] {
+    return this.#context.hosts();
+  }
+
   hostIndex(): number {
     return this.#context.hostIndex();
   }

@@ -17,6 +17,7 @@ export function mutedContext(
       if (!isDropped(to, body)) context.send(to, body);
     },
     hostAt: (address) => context.hostAt(address),
+    hosts: () => context.hosts(),
     hostIndex: () => context.hostIndex(),
     hasDevice: (name) => context.hasDevice(name),
     now: () => context.now(),

@@ -26,6 +26,8 @@ export interface Context<T extends WorldTypes> {
   readonly from: string;
   /** The host that has an address; undefined if there is none. */
   hostAt(address: string): string | undefined;
+  /** The names of all hosts, in their order. */
+  hosts(): readonly string[];
   /** This host's position among all hosts, from 0. It never changes. */
   hostIndex(): number;
   /** Whether a network device of this name was left behind on the machine. */
@@ -108,6 +110,7 @@ export interface Program<T extends WorldTypes> {
 export interface WorldOperations<T extends WorldTypes> {
   readonly shared: SharedStorage;
   hostAt(address: string): string | undefined;
+  hosts(): readonly string[];
   indexOf(host: string): number;
   send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void;
   later(host: Host<T>, delay: number, cause: number, body: T['body']): number;
@@ -168,6 +171,10 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
 
   hostAt(address: string): string | undefined {
     return this.#world.hostAt(address);
+  }
+
+  hosts(): readonly string[] {
+    return this.#world.hosts();
   }
 
   hostIndex(): number {

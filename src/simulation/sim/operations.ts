@@ -88,6 +88,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     random,
     hostAt: (address) =>
       [...hosts.values()].find(({ config }) => program.addressOf?.(config) === address)?.name,
+    hosts: () => [...hosts.keys()],
     indexOf: (host) => [...hosts.keys()].indexOf(host),
     cancel: (timerId) => pendingEvents.cancel(timerId),
     exit: (host, { powerOff, ...rest }) =>

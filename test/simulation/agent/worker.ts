@@ -169,6 +169,7 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     nodeId,
     addr: '10.0.0.7',
     hostAt: () => undefined,
+    hosts: () => [],
     serviceVersions: () => 0,
     hostIndex: () => 0,
     hasProfile: () => false,

@@ -164,6 +164,13 @@ export function handleGossip(
       context.send(from, { kind: 'gossip.synced', records: recordsOf(state.network) });
       for (const record of message.records) merge(context, state, record);
       return;
+    case 'gossip.recall': {
+      const records = recordsOf(state.network);
+      const isSameSwarm = message.managers.some((manager) => state.remotes.has(manager));
+      if (isSameSwarm && records.some(({ endpoints }) => endpoints.length > 0))
+        context.send(from, { kind: 'gossip.synced', records });
+      return;
+    }
     case 'gossip.synced':
       stopJoinRetries(context, state);
       for (const record of message.records) merge(context, state, record);

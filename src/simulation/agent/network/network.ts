@@ -16,7 +16,7 @@ import { endpointsAreCurrent, hasNetworkedContainer, localEndpoints, withoutPref
 import { forwardAnswer, handleOverlayRequest, serveOnHostPort } from './forward.ts';
 import { announce, gossipRound, join, syncIfUnprobed } from './gossip.ts';
 import { declareFailed, handleGossip, probe, probeIndirectly, startProbing } from './members.ts';
-import { endInitialSync, sendToService } from './outgoing.ts';
+import { endInitialSync, recallPeers, sendToService } from './outgoing.ts';
 import { sendQuery, takeQuery } from './queries.ts';
 import { closeRequestsOfExited, finishServing, sendConnected } from './serve.ts';
 import { recordOf } from './state.ts';
@@ -136,6 +136,9 @@ export function handleNetworkTimer(context: AgentContext, state: AgentState, mom
       return;
     case 'join':
       join(context, state);
+      return;
+    case 'recall':
+      recallPeers(context, state);
       return;
     case 'introduction':
       endInitialSync(context, state);

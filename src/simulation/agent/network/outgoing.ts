@@ -1,6 +1,6 @@
 // Outgoing requests to a service, from a published port of the node or from a local container.
 
-import { second } from '../../model/duration.ts';
+import { millisecond, second } from '../../model/duration.ts';
 import { parseIpv4 } from '../../model/networking/ip.ts';
 import type { PortRequest } from '../../model/networking/traffic.ts';
 import { isStandalone } from '../container.ts';
@@ -11,11 +11,13 @@ import { withoutPrefix } from './endpoints.ts';
 import { balance, sendToContainer } from './forward.ts';
 import { announce } from './gossip.ts';
 import { networkOfAddress, resolveName } from './names.ts';
-import { peersOf } from './peers.ts';
-import type { Waiting } from './state.ts';
+import { peersOf, sampleHosts } from './peers.ts';
+import { largeSwarm, type Waiting } from './state.ts';
 
 /** How long requests wait for the initial gossip sync of a node that has not joined yet. */
 const initialSyncTimeout = second;
+/** How long of that it waits for the managers alone. */
+const managersTimeout = 100 * millisecond;
 
 /**
  * Sends a request to a service. A node that knows no peer's endpoints joins the gossip first and waits for
@@ -34,8 +36,26 @@ export function beginInitialSync(context: AgentContext, state: AgentState): void
   const alone = network.members.size === 0 && peersOf(context, state).length > 0;
   announce(context, state, []);
   if (!alone) return;
-  const timer = context.later(initialSyncTimeout, { kind: 'agent.network', what: 'introduction' });
+  const timer = context.later(managersTimeout, { kind: 'agent.network', what: 'recall' });
   network.introduction = { timer, waiting: [] };
+}
+
+/**
+ * Asks the other machines what the managers have not told. A real node has known them since its first session, and
+ * routes requests without any manager (R-N1).
+ */
+export function recallPeers(context: AgentContext, state: AgentState): void {
+  const { network, remotes, sessionId } = state;
+  if (network.introduction === undefined) return;
+  const timer = context.later(initialSyncTimeout - managersTimeout, {
+    kind: 'agent.network',
+    what: 'introduction',
+  });
+  network.introduction = { ...network.introduction, timer };
+  if (sessionId === '') return;
+  const others = context.hosts().filter((host) => host !== context.host && !remotes.has(host));
+  for (const host of sampleHosts(context, others, largeSwarm))
+    context.send(host, { kind: 'gossip.recall', managers: [...remotes.keys()] });
 }
 
 export function endInitialSync(context: AgentContext, state: AgentState): void {
