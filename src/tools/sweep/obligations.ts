@@ -66,8 +66,8 @@ function lossGap(alike: readonly Open[]): Gap {
 function restartGap(alike: readonly Open[]): Gap {
   return {
     id: 'engine-never-restarted',
-    subject: machinesText(alike),
-    message: `${restartsNeeded} faults of the kind daemon-restart or reboot under ${obligationText(alike)}: the restart condition on-failure can leave a task stopped after one`,
+    subject: servicesOf(alike).join(','),
+    message: `${restartsNeeded} restarts of the engine under ${obligationText(alike)} (the faults daemon-restart and reboot): with the restart condition on-failure, one can leave a task stopped`,
   };
 }
 
@@ -84,9 +84,13 @@ const maxZones = 12;
 
 /** Such as `web and db on worker1 or worker2`. */
 export function obligationText(obligations: readonly Obligation[]): string {
-  const services = [...new Set(obligations.flatMap(({ service }) => service ?? []))];
+  const services = servicesOf(obligations);
   const machines = machinesText(obligations);
   return services.length === 0 ? machines : `${listOf(services, 3)} on ${machines}`;
+}
+
+function servicesOf(obligations: readonly Obligation[]): readonly string[] {
+  return [...new Set(obligations.flatMap(({ service }) => service ?? []))];
 }
 
 function machinesText(obligations: readonly Obligation[]): string {

@@ -68,7 +68,15 @@ describe('a campaign', () => {
     const flags = { seeds: ['1'], property: ['web.running >= 1 within 2m'] };
     expect(await campaign(onFailure, flags)).toMatchObject(saying(1, /lab daemon-restart worker/));
     expect(await campaign(onFailure, { ...flags, faultKinds: ['crash'] })).toMatchObject(
-      saying(0, /4 faults of the kind daemon-restart or reboot under web on worker1 or worker2/),
+      saying(0, /4 restarts of the engine under web on worker1 or worker2/),
+    );
+  });
+
+  test('says that some runs never stated a property', async () => {
+    const lines = [small, web, "lab property 'web.running >= 1 within 3m'", 'if ((RANDOM % 2)); then'];
+    const flags = { seeds: ['1', '2', '3', '4', '5', '6'], failOn: 'caveat' } as const;
+    expect(await campaign([...lines, "lab property 'web.running >= 1 within 2m'; fi"], flags)).toMatchObject(
+      saying(1, /never stated it.*caveat: not-stated/s),
     );
   });
 
