@@ -166,7 +166,7 @@ test('the Chinese page has Chinese findings, caveats and reasons', async () => {
   const texts = [
     report.headline[1],
     report.findings[0]?.breaks,
-    report.findings[0]?.rows[0]?.text,
+    report.findings[0]?.rows[2]?.text,
     report.sections[0]?.lines[0],
     cellsOf(grid.byMachine, 'web', 'machine lost')[0]?.reason,
   ];
