@@ -2,11 +2,10 @@
 // simulated file system, or the check of a stack file. The playground also has `swarmlab run`.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import type { Language } from '../../lab/base/language.ts';
+import { type Language, languageOf } from '../../lab/base/language.ts';
 import { noColour } from '../../lab/base/screen.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { stackName } from '../../lab/base/stack-name.ts';
-import { translationFor } from '../../lab/base/translation.ts';
 import { count } from '../../lab/base/wording.ts';
 import { FileSystemError, type Folder } from '../../lab/bash/files.ts';
 import type { Call } from '../../lab/bash/shell.ts';
@@ -235,7 +234,8 @@ export async function* pageProgram(
   catalogueOf: (language: Language) => Promise<Catalogue>,
 ): ReturnType<AsyncProgram> {
   const [command = '', ...args] = call.args.flatMap((arg) => /^(--[\w-]+)=(.*)$/s.exec(arg)?.slice(1) ?? arg);
-  const language = translationFor(call.output.screen, call.env)?.language ?? 'en';
+  const language =
+    languageOf((name) => call.env.get(name)) ?? call.output.screen?.translation?.()?.language ?? 'en';
   const t = replayTexts[language];
   const playsFinding = command === 'check' && args.includes('--play');
   if (!playsFinding && !['run', 'play', 'tolerance'].includes(command)) {

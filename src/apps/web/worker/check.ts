@@ -10,8 +10,8 @@ import { fixStack } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
 import { GridBuilder } from '../../../tools/stack-check/grid/grid.ts';
 import { localizeResult } from '../../../tools/stack-check/localize.ts';
 import type { CheckOrder, CheckProgress } from '../check-protocol.ts';
-import { catalogueOf } from './catalogue.ts';
 import { reportOf, reportWithFixes } from './check-report.ts';
+import { catalogueOf } from './run.ts';
 
 export async function check(
   { folder, files, path, language }: CheckOrder,

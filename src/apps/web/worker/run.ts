@@ -15,6 +15,7 @@ import type { AsyncProgram } from '../../../lab/shell/async-programs.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Replay } from '../../../tools/lessons/campaign-program.ts';
+import type { Catalogue } from '../../../tools/stack-check/catalogue/english.ts';
 import { clickMark, maxFileLength, type UserFile } from '../protocol.ts';
 import { Flights } from './messages.ts';
 import { Past } from './past.ts';
@@ -55,13 +56,17 @@ export async function printIn(language: Language): Promise<void> {
   translation = loaded?.chinese;
 }
 
+/** The texts of the stack check, which are downloaded on first use. */
+export async function catalogueOf(language: Language): Promise<Catalogue> {
+  return language === 'zh'
+    ? (await import('../../../tools/stack-check/catalogue/chinese.ts')).chinese
+    : (await import('../../../tools/stack-check/catalogue/english.ts')).english;
+}
+
 /** Every run has the `swarmlab` command, so that the branches and links of lessons replay. */
 function swarmlab(onReplay: (replay: Replay) => void): AsyncProgram {
   return async function* (call) {
-    const [{ pageProgram }, { catalogueOf }] = await Promise.all([
-      import('../../../tools/lessons/campaign-program.ts'),
-      import('./catalogue.ts'),
-    ]);
+    const { pageProgram } = await import('../../../tools/lessons/campaign-program.ts');
     return yield* pageProgram(call, onReplay, catalogueOf);
   };
 }

@@ -68,7 +68,7 @@ describePage('properties', 'vite.web.config.ts', (open) => {
     const lines = [{ at: '0s', type: `echo '${stack}' > shop.yml` }];
     const page = await open('/');
     await drop(page, 'out.json', JSON.stringify({ swarmlab: 'plan', cluster: { managers: 1 }, lines }));
-    await page.locator('.screen').getByText('> shop.yml').waitFor();
+    await page.locator('.screen').getByText('> shop.yml').first().waitFor();
     await page.getByRole('textbox', { name: 'Terminal input' }).focus();
     await page.keyboard.type(`swarmlab ${command}\n`);
     await page.getByRole('heading', { level: 1, name: `“${violated}” is violated.` }).waitFor();

@@ -71,7 +71,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       await visitor.dragTo(page, before);
       await headline(whole);
       await visitor.press(machine(victim).getByRole('button', { name: victim }));
-      await visitor.press(page.getByRole('menuitem', { name: t.actions.crash }));
+      await visitor.press(page.getByRole('menuitem', { name: `${t.actions.crash} $` }));
       await machine(victim).getByText(t.noPower).waitFor();
       await choose(t.branch, t.compareWith('main'));
       await headline(t.oneWhole('B', 'A', 1));
