@@ -92,7 +92,7 @@ const allTours = course()
 describePage('fitted views', 'vite.web.config.ts', (open) => {
   const laptop = { viewport: sizes.laptop, reducedMotion: 'reduce' } as const;
 
-  test.each(isFullRun ? [...allTours, ...[13, 15, 22, 23].map((n): Tour => [n, 'zh', 'all'])] : someTours)(
+  test.each(isFullRun ? [...allTours, ...[9, 13, 15, 22, 23, 24].map((n): Tour => [n, 'zh', 'all'])] : someTours)(
     'lesson %i (%s) has in sight what its steps point at',
     async (number, language, steps) => {
       const w = { en, zh }[language];
