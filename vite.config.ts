@@ -44,7 +44,7 @@ export default defineConfig({
         'io/just-bash-program': 'src/tools/io/just-bash-program.ts',
         'serve/lab-client': 'src/apps/serve/lab-client.ts',
       },
-      // Editors read the comments from the declarations. In the code they would add 0.8 MB to the package.
+      // Editors take the documentation from the type declarations.
       output: { entryFileNames: '[name].js', chunkFileNames: '[name].js', comments: { jsdoc: false } },
     },
   },

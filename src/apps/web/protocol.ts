@@ -1,5 +1,6 @@
 // The messages between the page and its worker. The worker runs the world; the page draws it.
 
+import type { Language } from '../../lab/base/language.ts';
 import type { Diagnosis } from '../../lab/explain/diagnosis.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
 import type { ContainerChange } from '../../lab/observe/plain-containers.ts';
@@ -51,6 +52,8 @@ export type ToWorker =
   | { readonly kind: 'slow-elections'; readonly on: boolean }
   /** Whether frames have `network`. */
   | { readonly kind: 'watch-network'; readonly on: boolean }
+  /** The language in which commands print help, explanations and findings. */
+  | { readonly kind: 'language'; readonly language: Language }
   /** Cancels the what-if branch that is being computed. */
   | { readonly kind: 'cancel-what-if' }
   /** Shows the start of a trial of the stack check, on a branch that replaces that of an earlier trial. */

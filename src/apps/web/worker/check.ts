@@ -8,18 +8,21 @@ import { stackFilesOf } from '../../../tools/project/project.ts';
 import { checkStack } from '../../../tools/stack-check/check.ts';
 import { fixStack } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
 import { GridBuilder } from '../../../tools/stack-check/grid/grid.ts';
-import type { CheckProgress, CheckRequest } from '../check-protocol.ts';
+import { localizeResult } from '../../../tools/stack-check/localize.ts';
+import type { CheckOrder, CheckProgress } from '../check-protocol.ts';
 import { reportOf, reportWithFixes } from './check-report.ts';
+import { catalogueOf } from './run.ts';
 
 export async function check(
-  { folder, files, path }: CheckRequest,
+  { folder, files, path, language }: CheckOrder,
   post: (progress: CheckProgress) => void,
 ): Promise<void> {
+  const catalogue = await catalogueOf(language);
   try {
     const tree = memoryTree(new Map(files.map(({ name, text }) => [name, text])), folder);
     const project = loadProject(tree, [path], {}, { onChoice: (lines) => post({ kind: 'choice', lines }) });
     const [stacks, settings] = [stackFilesOf(project), readSettings(...project.settings)];
-    const builder = new GridBuilder();
+    const builder = new GridBuilder(catalogue);
     const result = await checkStack(stacks, {
       ...settings,
       onResult: (trial, setting) => {
@@ -27,11 +30,10 @@ export async function check(
         post({ kind: 'trials', grid: builder.grid(), part: builder.progress });
       },
     });
-    post({ kind: 'findings', grid: builder.grid(result), report: reportOf(result, builder) });
-    post({
-      kind: 'done',
-      report: reportWithFixes(await fixStack(stacks, result, settings), builder, project),
-    });
+    const shown = localizeResult(result, catalogue);
+    post({ kind: 'findings', grid: builder.grid(shown), report: reportOf(shown, builder, catalogue) });
+    const fixed = localizeResult(await fixStack(stacks, result, settings), catalogue);
+    post({ kind: 'done', report: reportWithFixes(fixed, builder, project, catalogue) });
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     post({ kind: 'failed', reason: error.message });

@@ -18,11 +18,12 @@ import { captured } from '../../cli/captured.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-async function inPage(files: Files) {
+async function inPage(files: Files, language: 'en' | 'zh' = 'en') {
   const received: CheckProgress[] = [];
   const request = {
     folder: 'site',
     path: '.',
+    language,
     files: Object.entries(files).map(([name, text]) => ({ name, text })),
   };
   await check(request, (progress) => received.push(structuredClone(progress)));
@@ -153,3 +154,21 @@ test.runIf(isFullRun).each(readdirSync(weak))(
       expect(await violatedBy(finding), finding.name).toMatch(/^violated/);
   },
 );
+
+test('the Chinese page has Chinese findings, caveats and reasons', async () => {
+  const { grid, report } = await inPage(
+    {
+      'swarmlab.yml': 'managers: 2\nworkers: 1\n',
+      'stack.yml': `services: { web: { image: nginx, ${onWorkers} } }\n`,
+    },
+    'zh',
+  );
+  const texts = [
+    report.headline[1],
+    report.findings[0]?.breaks,
+    report.findings[0]?.rows[2]?.text,
+    report.sections[0]?.lines[0],
+    cellsOf(grid.byMachine, 'web', 'machine lost')[0]?.reason,
+  ];
+  expect(texts.filter((text) => !/\p{Script=Han}/u.test(text ?? ''))).toEqual([]);
+});
