@@ -26,11 +26,20 @@ const essentials: Readonly<Record<ViewName, readonly string[]>> = {
   raft: ['.ring .face', '.ring .who', '.in-flight .button'],
   log: ['.log .owner', '.log .in-focus', '.legend', '.log-note'],
   update: ['.states', '.lane'],
-  network: ['.net-turn', '.net-step'],
+  // Until the first request it has no steps, and on a phone those may push the map out of sight.
+  network: [],
+};
+
+const onLaptop: Readonly<Record<ViewName, readonly string[]>> = {
+  machines: [],
+  raft: ['.log .owner'],
+  log: ['.ring .face'],
+  update: ['.node'],
+  network: ['.net-map'],
 };
 
 /** What a lesson's text names, and what the picture marks. */
-const pointedAt = ['.is-named', '.log .conflict', '.verdict.counted'];
+const pointedAt = ['.is-named', '.log .conflict', '.verdict.counted', '.net-turn', '.net-step'];
 
 /** The elements that are missing, or that the window or a scrolling box cuts off. */
 function outOfSight(page: Page, required: readonly string[]): Promise<string[]> {
@@ -67,16 +76,13 @@ async function problemsOf(page: Page, name: string, view: ViewName): Promise<str
   for (const [device, size] of Object.entries(sizes)) {
     await page.setViewportSize(size);
     await page.locator(device === 'laptop' ? '.page' : '.phone').waitFor();
-    const besides = device !== 'laptop' || view === 'machines' ? [] : view === 'update' ? ['.node'] : both;
+    const besides = device === 'laptop' ? onLaptop[view] : [];
     const found = await outOfSight(page, [...essentials[view], ...besides]);
     problems.push(...found.map((problem) => `${name}, ${device}: ${problem}`));
     if (shots !== undefined) await page.screenshot({ path: join(shots, `fit ${name} ${device}.png`) });
   }
   return problems;
 }
-
-/** A laptop has room for the ring and the logs. */
-const both = ['.ring .face', '.log .owner'];
 
 type Tour = readonly [lesson: number, language: Language, steps: readonly number[] | 'all'];
 
@@ -92,7 +98,9 @@ const allTours = course()
 describePage('fitted views', 'vite.web.config.ts', (open) => {
   const laptop = { viewport: sizes.laptop, reducedMotion: 'reduce' } as const;
 
-  test.each(isFullRun ? [...allTours, ...[9, 13, 15, 22, 23, 24].map((n): Tour => [n, 'zh', 'all'])] : someTours)(
+  test.each(
+    isFullRun ? [...allTours, ...[9, 13, 15, 22, 23, 24].map((n): Tour => [n, 'zh', 'all'])] : someTours,
+  )(
     'lesson %i (%s) has in sight what its steps point at',
     async (number, language, steps) => {
       const w = { en, zh }[language];
