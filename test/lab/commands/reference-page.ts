@@ -2,14 +2,13 @@
 
 import type { LabCommand } from '../../../src/lab/commands/command.ts';
 import { labCommands, labHelp } from '../../../src/lab/commands/lab.ts';
+import { conditionHelp } from '../../../src/lab/properties/conditions/parse.ts';
 
 const head = `# The lab command
 
-\`lab\` sets up the simulated machines, injects faults, advances time and inspects the results. It is available in
-scripts (\`swarmlab run FILE.sh\`), in the shell (\`swarmlab shell\`), as \`POST /lab/command\` of \`swarmlab serve\`, and as
-a separate \`lab\` executable that connects to that server. Use \`docker\` for everything else; see \`docker --help\`.
-
-This page is generated from the command definitions by \`npm run docs\`.
+\`lab\` sets up the simulated machines, injects faults, advances time and inspects the results. It works in
+[scripts](../guides/scripts.md), the [shell](../guides/shell.md), the playground and the [server](../guides/server.md).
+\`npm run docs\` generates this page from \`lab COMMAND --help\`.
 `;
 
 /** The content of docs/reference/commands.md. */
@@ -21,5 +20,18 @@ function sections(path: string, command: LabCommand): string[] {
   const own = `${path} ${command.name}`;
   const inner = (command.commands ?? []).flatMap((each) => sections(own, each));
   if (command.run === undefined) return inner;
-  return [`## ${own}\n\n\`\`\`text\n${labHelp(own, command).trimEnd()}\n\`\`\`\n`, ...inner];
+  const usage = command.usage === '' ? '' : `\`${own} ${command.usage}\`: `;
+  const details = command.long?.replace(conditionHelp, 'See the [conditions](properties.md#conditions).');
+  const [, options] = labHelp(own, command).trimEnd().split('\nOptions:\n');
+  const parts = [
+    `## ${own}`,
+    `${usage}${command.short}.`,
+    ...(details?.split('\n\n') ?? []).map((text) => (/^ /m.test(text) ? preformatted(text) : text)),
+    ...(options === undefined ? [] : [preformatted(options)]),
+  ];
+  return [`${parts.join('\n\n')}\n`, ...inner];
+}
+
+function preformatted(text: string): string {
+  return `\`\`\`text\n${text}\n\`\`\``;
 }
