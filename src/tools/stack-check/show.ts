@@ -10,8 +10,10 @@ import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { planToVerdict, play } from '../run/plan.ts';
+import { type Catalogue, english } from './catalogue/english.ts';
 import type { Finding } from './finding.ts';
 import { findingProperties } from './finding-properties.ts';
+import { localizeFinding } from './localize.ts';
 import { printable } from './report/format.ts';
 import type { StackResult } from './result.ts';
 
@@ -32,10 +34,11 @@ export async function showFinding(
   number: number,
   paint: Paint,
   print: (line: string) => void,
+  t: Catalogue = english,
 ): Promise<void> {
   const { stack } = result;
-  const { plan, breaks, when, why, service } = numberedFinding(result, '--show', number);
-  print(`${paint('bold', printable(breaks))}\nwhen ${when}\n`);
+  const { plan, breaks, when, why, service } = localizeFinding(numberedFinding(result, '--show', number), t);
+  print(`${paint('bold', printable(breaks))}\n${t.when([when], 0)}\n`);
   const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false });
   // Skip the events of the deployment.
   const deployed = plan.lines.findLastIndex(({ type }) => type.startsWith('docker stack deploy'));
@@ -50,7 +53,7 @@ export async function showFinding(
     if (line.at >= from && !isOther(line)) print(format(line));
   });
   await play(plan, session, new Terminals({ session, print: () => {} }));
-  print(`\n${printable(why)}.`);
+  print(`\n${t.sentence(printable(why))}`);
 }
 
 /** Its plan, with the first property that its trial violates. Some findings have none, such as two writers of one volume. */

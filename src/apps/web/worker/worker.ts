@@ -1,6 +1,6 @@
 // The worker's entry point. It handles the page's messages and advances virtual time by the wall clock.
 
-import { type CheckProgress, type CheckRequest, checkerName } from '../check-protocol.ts';
+import { type CheckOrder, type CheckProgress, checkerName } from '../check-protocol.ts';
 import type { ToPage, ToWorker } from '../protocol.ts';
 import { bugText } from './bug-text.ts';
 import type { Playground } from './playground.ts';
@@ -42,7 +42,7 @@ async function explain(): Promise<void> {
   questions.forEach(answer);
 }
 
-async function runCheck({ data }: MessageEvent<CheckRequest>): Promise<void> {
+async function runCheck({ data }: MessageEvent<CheckOrder>): Promise<void> {
   const report = (progress: CheckProgress): void => self.postMessage(progress);
   try {
     const { check } = await import('./check.ts');

@@ -6,7 +6,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Section } from '../../../../tools/stack-check/report/content.ts';
 import { Modal } from '../panels/dialogs.tsx';
 import { checkDialog } from '../state/check.ts';
-import { pace, phone } from '../state/preferences.ts';
+import { language, pace, phone } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -21,6 +21,10 @@ export function CheckDialog(): JSX.Element | null {
   // The swarm behind the dialog would take processor time from the check.
   const [speedBefore] = useState(speed.peek());
   useEffect(() => tell({ kind: 'speed', speed: 0 }), []);
+  // The language can change only while the dialog is closed.
+  useEffect(() => {
+    if (check !== undefined && check.language !== language.value) checkAgain(check);
+  }, []);
   const close = () => {
     checkDialog.value = 'closed';
     tell({ kind: 'speed', speed: speedBefore > 0 ? pace.value : 0 });
@@ -71,7 +75,7 @@ function Status({ check }: { readonly check: Check }): JSX.Element {
     <div class="check-status">
       <div role="status">
         {report && (
-          <p lang="en">
+          <p>
             <b class={report.verdict === 'held' ? '' : 'alarm'}>{report.headline[0]}</b> {report.headline[1]}
           </p>
         )}
@@ -93,7 +97,7 @@ function Status({ check }: { readonly check: Check }): JSX.Element {
 
 function Caveats({ section: { title, lines, isBackground } }: { readonly section: Section }): JSX.Element {
   return (
-    <details lang="en" open={!isBackground}>
+    <details open={!isBackground}>
       <summary>{title}</summary>
       <ul>
         {lines.map((line) => (

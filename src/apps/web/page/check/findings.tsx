@@ -36,7 +36,7 @@ function Finding({ check, finding, number }: FindingProps): JSX.Element {
   return (
     <article class="finding stack tight" aria-label={label}>
       <h4>
-        <span class="alarm">{label}</span> <span lang="en">{breaks}</span>
+        <span class="alarm">{label}</span> {breaks}
       </h4>
       <div class="row">
         {replay && (
@@ -78,7 +78,7 @@ function FixButton({ check, fix, label }: FixProps): JSX.Element | null {
 
 function Rows({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
   return (
-    <dl lang="en">
+    <dl>
       {rows.flatMap(({ label, text, code }, i) => [
         label !== '' && <dt key={`label ${i}`}>{label}</dt>,
         <dd key={i}>
