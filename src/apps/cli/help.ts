@@ -20,7 +20,7 @@ const uses: Readonly<Record<string, readonly Entry[]>> = {
   ],
   'Learn how a swarm behaves:': [
     { command: 'learn', summary: 'take a lesson or a troubleshooting exercise', example: '6' },
-    { command: 'play', summary: 'watch and break a swarm in a web page', example: 'sim-scenarios/shop' },
+    { command: 'play', summary: 'watch and break a swarm in a web page', example: '' },
     { command: 'shell', summary: 'type docker commands and inject faults', example: '--managers 5' },
   ],
   'Test failure tolerance:': [
@@ -76,7 +76,7 @@ export function arrangeHelp(program: Command): void {
   for (const command of program.commands) {
     const entry = entries[rank(command)];
     if (entry === undefined) throw new Error(`the help has no entry for ${command.name()}`);
-    const example = `$ swarmlab ${entry.command} ${entry.example}`;
+    const example = `$ swarmlab ${entry.command} ${entry.example}`.trimEnd();
     command
       .helpGroup(entry.use)
       .summary(`${entry.summary}\n${example}`)

@@ -17,7 +17,7 @@ const flagsIn = (help: string): string[] => help.match(/(?<=^ {2}(?:-\w, )?)--[\
 
 test('the commands are grouped by use, each with one line and an example, in 80 columns', () => {
   const help = helpOf();
-  const groups = [...help.matchAll(/^(\S.*:)\n((?: {2}([a-z-]+) +\S.*\n +\$ swarmlab \3 .*\n)+)\n/gm)];
+  const groups = [...help.matchAll(/^(\S.*:)\n((?: {2}([a-z-]+) +\S.*\n +\$ swarmlab \3.*\n)+)\n/gm)];
   expect(groups.map(([, use, entries = '']) => [use, entries.match(/(?<=^ {2})\S+/gm)])).toEqual([
     ['Run a scenario:', ['run']],
     ['Learn how a swarm behaves:', ['learn', 'play', 'shell']],
