@@ -7,7 +7,7 @@ import { resourceVariables } from '../model/generic-resources.ts';
 import type { NetworkAttachment, NodeDescription, Task } from '../model/objects.ts';
 import type { HealthCheck, Labels, LogDriver, Mount, PortConfig, Settings } from '../model/spec.ts';
 import { fullTaskName } from '../model/task-name.ts';
-import { expandContainerSpec } from '../model/template/template.ts';
+import { expandContainerSpec } from '../model/template/expand.ts';
 import type { LocalNetwork } from './network/local-network.ts';
 
 /** A port of the machine that leads to a port of a container. */

@@ -7,7 +7,9 @@ import { ParseFailure } from '../model/failure.ts';
 import type { AssignedFile } from '../model/messages.ts';
 import type { NodeDescription, Task } from '../model/objects.ts';
 import type { FileReference } from '../model/spec.ts';
-import { expandContent, type TemplateFunctions } from '../model/template/template.ts';
+import { define, FunctionFailure, type TemplateFunctions } from '../model/template/builtins.ts';
+import { expandContent } from '../model/template/expand.ts';
+import { string, textOf } from '../model/template/value.ts';
 import type { ContainerFile } from './container.ts';
 import type { AgentState } from './state.ts';
 
@@ -106,15 +108,17 @@ function functionsOf(sources: readonly FileSource[], task: Task): TemplateFuncti
       return at < 0 ? [entry, ''] : [entry.slice(0, at), entry.slice(at + 1)];
     }),
   );
+  const lookup = (read: (name: string) => string) =>
+    define(['string'], ([name]) => string(read(textOf(name))));
   return new Map([
-    ['env', (name: string) => variables.get(name) ?? ''],
+    ['env', lookup((name) => variables.get(name) ?? '')],
     ...sources.map(({ kind, references, available }) => {
       const read = (target: string): string => {
         const file = available.get(references.find((reference) => reference.target === target)?.id ?? '');
-        if (file === undefined) throw new ParseFailure(`${kind} target ${target} not found`);
+        if (file === undefined) throw new FunctionFailure(`${kind} target ${target} not found`);
         return decodeBase64(file.spec.data);
       };
-      return [kind, read] as const;
+      return [kind, lookup(read)] as const;
     }),
   ]);
 }

@@ -6,7 +6,7 @@ import { equalAssignments } from '../model/equal.ts';
 import { ParseFailure } from '../model/failure.ts';
 import type { Task, TaskStatus } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
-import { expandContainerSpec } from '../model/template/template.ts';
+import { expandContainerSpec } from '../model/template/expand.ts';
 import { assert } from '../sim/assert.ts';
 import { withStatus } from '../store/complete.ts';
 import { applyAttachment, attachedContainer, detach } from './attachments.ts';

@@ -2,8 +2,8 @@
 
 import type { Fiber } from '../engine/fiber.ts';
 import { ParseFailure } from '../model/failure.ts';
+import { TemplateError } from '../model/template/parse.ts';
 import { FileError } from './process.ts';
-import { TemplateError } from './template/parse.ts';
 
 /** Ends the command with this exit code, and prints the message to stderr unless it is empty. */
 export class CommandFailure extends Error {

@@ -26,7 +26,7 @@ import type {
   TaskSpec,
   UpdateConfig,
 } from './spec.ts';
-import { expandContainerSpec } from './template/template.ts';
+import { expandContainerSpec } from './template/expand.ts';
 
 const minNanoCpus = 1_000_000;
 const minMemory = 4 * 1024 * 1024;

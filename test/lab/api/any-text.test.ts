@@ -6,10 +6,11 @@ import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { parseBash, ShellSyntaxError } from '../../../src/lab/bash/syntax.ts';
 import { openSession } from '../../../src/lab/session/saved-session.ts';
 import { Session } from '../../../src/lab/session/session.ts';
-import { parseTemplate, TemplateError } from '../../../src/simulation/docker/template/parse.ts';
+import { dockerFunctions } from '../../../src/simulation/docker/template/functions.ts';
 import { ConstraintError, parseConstraints } from '../../../src/simulation/model/constraint.ts';
 import { parseDuration } from '../../../src/simulation/model/duration.ts';
 import { ParseFailure } from '../../../src/simulation/model/failure.ts';
+import { parseTemplate, TemplateError } from '../../../src/simulation/model/template/parse.ts';
 import { ArithmeticError, evaluate } from '../../../src/simulation/text/arithmetic.ts';
 import { runDocker } from '../../simulation/docker/compose/process.ts';
 
@@ -42,7 +43,7 @@ test.each<readonly [name: string, pieces: string, reader: (text: string) => unkn
     [
       'templates',
       '{{ }} {{- . .Name | " ` ( ) if else end range with define template $x := , json 1 -1 0x /* */',
-      (text) => parseTemplate(text, (name) => name === 'json'),
+      (text) => parseTemplate(text, dockerFunctions),
       TemplateError,
     ],
     ['durations', '1 0 . - + h m s ms us ns µs 99999999999999999999 e', parseDuration, ParseFailure],

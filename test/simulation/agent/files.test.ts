@@ -86,7 +86,7 @@ describe('container creation', () => {
     const failed = `${TaskState.Failed} starting: starting container failed: unable to get config from config store: `;
     const expansion = `${failed}failed to expand templated config id-c2: template: expansion:1:`;
     expect(filledIn('{{.Nope}}')).toBe(
-      `${expansion}2: executing "expansion" at <.Nope>: can't evaluate field Nope in type *template.Context`,
+      `${expansion}2: executing "expansion" at <.Nope>: can't evaluate field Nope in type *template.PayloadContext`,
     );
     expect(filledIn('{{ secret "nope" }}')).toBe(
       `${expansion}3: executing "expansion" at <secret "nope">: error calling secret: secret target nope not found`,

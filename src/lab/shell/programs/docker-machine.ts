@@ -3,11 +3,11 @@
 
 import { engineVersionOf } from '../../../simulation/cluster/shape.ts';
 import { alignColumns } from '../../../simulation/docker/output/table.ts';
-import { execute } from '../../../simulation/docker/template/evaluate.ts';
-import { isFunction } from '../../../simulation/docker/template/functions.ts';
-import { parseTemplate, TemplateError } from '../../../simulation/docker/template/parse.ts';
-import { fromJson } from '../../../simulation/docker/template/value.ts';
+import { dockerFunctions } from '../../../simulation/docker/template/functions.ts';
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
+import { execute } from '../../../simulation/model/template/evaluate.ts';
+import { parseTemplate, TemplateError } from '../../../simulation/model/template/parse.ts';
+import { fromJson } from '../../../simulation/model/template/value.ts';
 import { Matcher } from '../../../simulation/text/matcher/matcher.ts';
 import { runProgram, runScript } from '../../bash/programs.ts';
 import type { Call, Program } from '../../bash/shell.ts';
@@ -379,7 +379,7 @@ function notFoundText(name: string): string {
 
 /** @throws TemplateError */
 function render(template: string, data: unknown): string {
-  return execute(parseTemplate(template, isFunction), fromJson(data));
+  return execute(parseTemplate(template, dockerFunctions), fromJson(data));
 }
 
 function regExpOf(pattern: string): Matcher {

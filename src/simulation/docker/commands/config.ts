@@ -9,7 +9,7 @@ import { CommandFailure, failureText } from '../failure.ts';
 import { capitalise } from '../output/format.ts';
 import type { DockerHost } from '../process.ts';
 import { createFile, creationFlags, fileCommand, labelLines, type SwarmFile } from '../swarm/files.ts';
-import { printTime } from '../template/print.ts';
+import { printTime } from '../template/time.ts';
 
 export const config = fileCommand({
   noun: 'config',

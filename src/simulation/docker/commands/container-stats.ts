@@ -4,13 +4,13 @@ import type { ContainerStats } from '../../engine/api/stats.ts';
 import type { ContainerSummary } from '../../engine/api.ts';
 import { allFibers, type Fiber } from '../../engine/fiber.ts';
 import { millisecond } from '../../model/duration.ts';
+import { formatFixed } from '../../model/encoding/decimal.ts';
 import { type ApiClient, fetchJson, fetchList } from '../client.ts';
 import type { Command, Invocation } from '../command-line/command.ts';
 import { listFormatFlag } from '../command-line/common-flags.ts';
 import { bool } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
 import { objectPath } from '../object-path.ts';
-import { formatFixed } from '../output/decimal.ts';
 import { binarySize, decimalSize, shortId } from '../output/format.ts';
 import { type Listing, printRows } from '../output/listing.ts';
 

@@ -7,6 +7,8 @@ import type { Event } from '../../engine/api.ts';
 import { formatInstantPadded } from '../../engine/encoding/time.ts';
 import { readTimestamp } from '../../engine/encoding/timestamp.ts';
 import type { Fiber } from '../../engine/fiber.ts';
+import { execute } from '../../model/template/evaluate.ts';
+import { parseTemplate, type Template, TemplateError } from '../../model/template/parse.ts';
 import { call, parseResponse } from '../client.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { eventFormatFlag, filterFlag } from '../command-line/common-flags.ts';
@@ -16,9 +18,7 @@ import { CommandFailure } from '../failure.ts';
 import { eachLine } from '../lines.ts';
 import { entriesOf } from '../maps.ts';
 import { badTemplateExitCode } from '../output/inspect.ts';
-import { execute } from '../template/evaluate.ts';
-import { isFunction } from '../template/functions.ts';
-import { parseTemplate, type Template, TemplateError } from '../template/parse.ts';
+import { dockerFunctions } from '../template/functions.ts';
 import { typed } from '../template/typed.ts';
 
 export const events: Command = {
@@ -59,7 +59,7 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
 function readTemplate(format: string, apiVersion: string): Template | undefined {
   if (format === '') return undefined;
   try {
-    const template = parseTemplate(format === 'json' ? '{{json .}}' : format, isFunction);
+    const template = parseTemplate(format === 'json' ? '{{json .}}' : format, dockerFunctions);
     execute(template, typed(pointer(typeAsOf(event, apiVersion)), {}));
     return template;
   } catch (error) {

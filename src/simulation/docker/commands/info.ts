@@ -3,6 +3,9 @@
 import type { Info, Nanoseconds, SwarmInfo } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
+import { execute } from '../../model/template/evaluate.ts';
+import { parseTemplate, TemplateError } from '../../model/template/parse.ts';
+import type { GoValue } from '../../model/template/value.ts';
 import { currentContext } from '../address.ts';
 import { type ApiClient, fetchJson } from '../client.ts';
 import { clientVersion } from '../client-version.ts';
@@ -12,12 +15,9 @@ import { CommandFailure, failureText } from '../failure.ts';
 import { binarySize, compareText } from '../output/format.ts';
 import { badTemplateExitCode, parseFormat } from '../output/inspect.ts';
 import type { DockerHost } from '../process.ts';
-import { execute } from '../template/evaluate.ts';
-import { isFunction } from '../template/functions.ts';
+import { dockerFunctions } from '../template/functions.ts';
 import { encodeJson } from '../template/json.ts';
-import { parseTemplate, TemplateError } from '../template/parse.ts';
 import { typed } from '../template/typed.ts';
-import type { GoValue } from '../template/value.ts';
 import { clientOnlyInfo, dockerInfo } from '../types/info.ts';
 
 /** docker system info */
@@ -81,7 +81,7 @@ function* fetchInfo(
 function needsEngine(format: string, ClientInfo: object): boolean {
   if (!/\.[a-zA-Z]/.test(format)) return true;
   try {
-    execute(parseTemplate(format, isFunction), typed(clientOnlyInfo, { ClientInfo }));
+    execute(parseTemplate(format, dockerFunctions), typed(clientOnlyInfo, { ClientInfo }));
     return false;
   } catch (error) {
     if (error instanceof TemplateError) return true;

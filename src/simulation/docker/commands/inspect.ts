@@ -12,6 +12,7 @@ import { typeAsOf } from '../../engine/api/versions.ts';
 import { volume } from '../../engine/api/volume.ts';
 import type { Info } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
+import { fromJson } from '../../model/template/value.ts';
 import { type ApiClient, fetchJson, fetchText, parseResponse, type Query } from '../client.ts';
 import { atLeast, type Command, type Invocation } from '../command-line/command.ts';
 import { inspectFormatFlag } from '../command-line/common-flags.ts';
@@ -19,7 +20,6 @@ import { bool, string } from '../command-line/flag.ts';
 import { CommandFailure, NotFoundError } from '../failure.ts';
 import { badTemplateExitCode, type InspectResult, inspectAll } from '../output/inspect.ts';
 import { typed } from '../template/typed.ts';
-import { fromJson } from '../template/value.ts';
 
 export const inspect: Command = {
   name: 'inspect',

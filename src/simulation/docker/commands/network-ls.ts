@@ -8,7 +8,7 @@ import { encodeFilters, readFilters } from '../command-line/filters.ts';
 import { bool, filter } from '../command-line/flag.ts';
 import { compareNatural, shortId } from '../output/format.ts';
 import { type Listing, labelOf, labelText, listFormat, printRows } from '../output/listing.ts';
-import { printTime } from '../template/print.ts';
+import { printTime } from '../template/time.ts';
 
 interface Row {
   readonly network: Network;

@@ -11,7 +11,7 @@ import { objectPath } from '../object-path.ts';
 import { binarySize, capitalise, compareText } from '../output/format.ts';
 import { inspectAll, prettyAll } from '../output/inspect.ts';
 import { nodeReference } from '../swarm/nodes.ts';
-import { printTime } from '../template/print.ts';
+import { printTime } from '../template/time.ts';
 import { typed } from '../template/typed.ts';
 
 export const nodeInspect: Command = {

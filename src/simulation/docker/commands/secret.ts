@@ -16,7 +16,7 @@ import {
   labelLines,
   type SwarmFile,
 } from '../swarm/files.ts';
-import { printTime } from '../template/print.ts';
+import { printTime } from '../template/time.ts';
 
 export const secret = fileCommand({
   noun: 'secret',

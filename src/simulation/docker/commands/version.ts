@@ -2,6 +2,8 @@
 
 import type { VersionComponent, VersionResponse } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
+import { execute } from '../../model/template/evaluate.ts';
+import { TemplateError } from '../../model/template/parse.ts';
 import { currentContext } from '../address.ts';
 import { fetchDaemonFeatures, fetchJson } from '../client.ts';
 import { type ClientVersion, clientVersion } from '../client-version.ts';
@@ -12,9 +14,7 @@ import { entriesOf } from '../maps.ts';
 import { badTemplateExitCode, parseFormat } from '../output/inspect.ts';
 import { alignColumns } from '../output/table.ts';
 import { buildTime } from '../output/time-format.ts';
-import { execute } from '../template/evaluate.ts';
 import { encodeJson } from '../template/json.ts';
-import { TemplateError } from '../template/parse.ts';
 import { typed } from '../template/typed.ts';
 import { versionInfo } from '../types/info.ts';
 

@@ -1,6 +1,6 @@
 // Human-readable formatting: sizes, truncated IDs and strings, and natural sort order.
 
-import { formatFixed } from './decimal.ts';
+import { formatFixed } from '../../model/encoding/decimal.ts';
 
 /** A size in decimal units with three digits, as `docker images` shows it: `187MB`. */
 export function decimalSize(bytes: number): string {

@@ -2,15 +2,15 @@
 
 import type { Fiber } from '../../engine/fiber.ts';
 import { attempt } from '../../model/failure.ts';
+import { execute } from '../../model/template/evaluate.ts';
+import { parseTemplate, type Template, TemplateError } from '../../model/template/parse.ts';
+import type { GoValue } from '../../model/template/value.ts';
 import { CommandFailure, failureText } from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
 import type { DockerHost } from '../process.ts';
-import { execute } from '../template/evaluate.ts';
-import { isFunction } from '../template/functions.ts';
+import { dockerFunctions } from '../template/functions.ts';
 import { encodeJson } from '../template/json.ts';
-import { parseTemplate, type Template, TemplateError } from '../template/parse.ts';
 import { readRawJson } from '../template/raw-json.ts';
-import type { GoValue } from '../template/value.ts';
 import { compactJson, indentJson } from './indent.ts';
 
 /** The exit code of some commands for an unparsable template; the others exit with 1 (D-E69). */
@@ -51,7 +51,7 @@ export function* inspectAll(
 /** @throws CommandFailure */
 export function parseFormat(format: string, exitCode: number, name = ''): Template {
   try {
-    return parseTemplate(format, isFunction, name);
+    return parseTemplate(format, dockerFunctions, name);
   } catch (error) {
     throw new CommandFailure(failureText(error), exitCode);
   }

@@ -1,14 +1,22 @@
 // Output of the list commands: a table, or each row through a template (R-D2).
 
 import type { StringMap } from '../../engine/api.ts';
+import { execute } from '../../model/template/evaluate.ts';
+import { parseTemplate, type Template, TemplateError } from '../../model/template/parse.ts';
+import {
+  bool,
+  type GoMethod,
+  type GoValue,
+  getter,
+  map,
+  rowValue,
+  string,
+} from '../../model/template/value.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { CommandFailure } from '../failure.ts';
 import { entriesOf } from '../maps.ts';
 import type { DockerHost } from '../process.ts';
-import { execute } from '../template/evaluate.ts';
-import { headerFunctions, isFunction } from '../template/functions.ts';
-import { parseTemplate, type Template, TemplateError } from '../template/parse.ts';
-import { bool, type GoMethod, type GoValue, getter, map, rowValue, string } from '../template/value.ts';
+import { dockerFunctions, headerFunctions } from '../template/functions.ts';
 import { alignColumns, listStyle } from './table.ts';
 
 /** The fields and default templates of one kind of list. */
@@ -57,7 +65,7 @@ export function printRows<Row>(listing: Listing<Row>, format: Format, rows: read
   const written = finalFormat(listing, format);
   const isTable = written.startsWith('table');
   const source = isTable ? written.slice('table'.length) : written === 'json' ? '{{json .}}' : written;
-  const template = parseTemplate(expandEscapes(source.replace(/^ +| +$/g, '')), isFunction);
+  const template = parseTemplate(expandEscapes(source.replace(/^ +| +$/g, '')), dockerFunctions);
   const lines = rows.map((row) => `${execute(template, rowOf(listing, row))}\n`);
   if (!isTable) return lines.join('');
   const titles = new Map(listing.fields.map(([name, title]) => [name, string(title)]));
@@ -79,7 +87,7 @@ export function validateFormat<Row>(listing: Listing<Row>, format: string, row: 
       : error;
   let template: Template;
   try {
-    template = parseTemplate(format, isFunction);
+    template = parseTemplate(format, dockerFunctions);
   } catch (error) {
     throw wrapError('parse', error);
   }

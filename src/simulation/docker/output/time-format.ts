@@ -2,7 +2,7 @@
 
 import { formatInstant, parseInstant } from '../../engine/encoding/time.ts';
 import { humanDuration } from '../../model/duration.ts';
-import { printTime } from '../template/print.ts';
+import { printTime } from '../template/time.ts';
 
 /**
  * A relative time such as `5 minutes ago`.

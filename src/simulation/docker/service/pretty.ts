@@ -12,9 +12,9 @@ import type {
 import { parseInstant } from '../../engine/encoding/time.ts';
 import { formatNanoseconds, humanDuration } from '../../model/duration.ts';
 import type { Integer } from '../../model/encoding/integer.ts';
+import { formatFloat } from '../../model/template/print.ts';
 import { entriesOf } from '../maps.ts';
 import { binarySize } from '../output/format.ts';
-import { formatFloat } from '../template/print.ts';
 
 /**
  * @param networks the names of the service's networks, in its order

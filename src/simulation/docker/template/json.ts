@@ -1,6 +1,6 @@
 // JSON encoder that follows Go's encoding/json: fields in declaration order, `omitempty`, sorted map keys.
 
-import type { GoField, GoStruct, GoValue } from './value.ts';
+import type { GoField, GoStruct, GoValue } from '../../model/template/value.ts';
 
 /**
  * Encodes a value on one line.

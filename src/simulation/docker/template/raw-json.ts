@@ -1,7 +1,7 @@
 // Decodes JSON as Go does into `interface {}` with `UseNumber`: numbers keep their original digits.
 
+import { bool, type GoValue, map, slice, string } from '../../model/template/value.ts';
 import { tokensOf } from '../output/indent.ts';
-import { bool, type GoValue, map, slice, string } from './value.ts';
 
 /** @param json valid JSON */
 export function readRawJson(json: string): GoValue {

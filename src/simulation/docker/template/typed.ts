@@ -5,8 +5,8 @@ import type { NamedField, Schema } from '../../engine/api/schema.ts';
 import { zeroInstant } from '../../engine/encoding/time.ts';
 import { decodeBase64 } from '../../model/encoding/base64.ts';
 import { bytesOfText } from '../../model/encoding/bytes.ts';
-import { trimTrailingZeros } from './print.ts';
-import { fromJson, type GoField, type GoValue } from './value.ts';
+import { fromJson, type GoField, type GoValue } from '../../model/template/value.ts';
+import { timeValue } from './time.ts';
 
 /** @param json the result of `parseResponse`; undefined for a missing field */
 export function typed({ type, structure }: Schema<unknown>, json: unknown): GoValue {
@@ -24,7 +24,7 @@ export function typed({ type, structure }: Schema<unknown>, json: unknown): GoVa
     case 'float':
       return { kind: 'float', type, value: typeof json === 'number' ? json : 0 };
     case 'instant':
-      return { kind: 'time', type: 'time.Time', text: trimTrailingZeros(textOf(json) || zeroInstant) };
+      return timeValue(textOf(json) || zeroInstant);
     case 'bytes': {
       const base64 = textOf(json);
       const data = bytesOfText(decodeBase64(base64));

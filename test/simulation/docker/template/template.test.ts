@@ -2,10 +2,10 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { execute } from '../../../../src/simulation/docker/template/evaluate.ts';
-import { isFunction } from '../../../../src/simulation/docker/template/functions.ts';
-import { parseTemplate, TemplateError } from '../../../../src/simulation/docker/template/parse.ts';
-import { fromJson } from '../../../../src/simulation/docker/template/value.ts';
+import { dockerFunctions } from '../../../../src/simulation/docker/template/functions.ts';
+import { execute } from '../../../../src/simulation/model/template/evaluate.ts';
+import { parseTemplate, TemplateError } from '../../../../src/simulation/model/template/parse.ts';
+import { fromJson } from '../../../../src/simulation/model/template/value.ts';
 
 const data = {
   Name: 'web',
@@ -20,7 +20,7 @@ const data = {
 };
 
 function show(text: string, strict = false): string {
-  return execute(parseTemplate(text, isFunction), fromJson(data), { strict });
+  return execute(parseTemplate(text, dockerFunctions), fromJson(data), { strict });
 }
 
 function failure(text: string): string {

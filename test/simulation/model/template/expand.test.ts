@@ -1,10 +1,9 @@
+// The expected texts are those of SwarmKit's template package under Go 1.24.
+
 import { describe, expect, it } from 'vitest';
 import { containerSpec } from '../../../../src/simulation/model/defaults.ts';
 import { ParseFailure } from '../../../../src/simulation/model/failure.ts';
-import {
-  expandContainerSpec,
-  type TemplateTask,
-} from '../../../../src/simulation/model/template/template.ts';
+import { expandContainerSpec, type TemplateTask } from '../../../../src/simulation/model/template/expand.ts';
 
 const task: TemplateTask = {
   id: 'task7',
@@ -51,7 +50,16 @@ describe('placeholders', () => {
     ['{{.Task.ID}} {{.Task.Name}} {{.Task.Slot}}', 'task7 web.3.task7 3'],
     ['a {{- .Task.Slot -}} b {{.Task.Slot}}', 'a3b 3'],
     ['{{.Service.Labels}} {{.Node}}', 'map[a:1 zone:north] {node5 worker1 {x86_64 linux}}'],
-    ['{{.}}', '&{{service1 web map[a:1 zone:north]} {node5 worker1 {x86_64 linux}} {task7 web.3.task7 3}}'],
+    ['{{.}}', '{{service1 web map[a:1 zone:north]} {node5 worker1 {x86_64 linux}} {task7 web.3.task7 3}}'],
+    // Stack files escape braces in this way.
+    ['a{{"{{x}}"}}b', 'a{{x}}b'],
+    ['{{"a\\tb"}}{{/* comment */}}', 'a\tb'],
+    ['{{join "-" .Service.Name .Task.Slot}}', 'web-3'],
+    ['{{range $k, $v := .Service.Labels}}{{$k}}={{$v}};{{end}}', 'a=1;zone=north;'],
+    ['{{or (index .Service.Labels "none") "south" | printf "%s!"}}', 'south!'],
+    // The slot is a string.
+    ['{{printf "%02s %02d" .Task.Slot .Task.Slot}}', '03 %!d(string=03)'],
+    ['{{printf "%c %.0f" -1 1e21}}', '\ufffd 1000000000000000000000'],
   ])('%s', (text, expected) => {
     expect(hostname(text)).toBe(expected);
   });
@@ -106,15 +114,28 @@ describe('placeholders', () => {
     ['{{index .Service.Labels "a}}', ':1: unterminated quoted string'],
     ['{{nosuch}}{{.Task}', ':1: function "nosuch" not defined'],
     [
-      '{{printf "x"}}',
-      ':1: only fields, if, eq, ne and index .Service.Labels are simulated, not {{printf "x"}}',
+      '{{eq .Task.Slot 1}}',
+      ':1:2: executing "expansion" at <eq .Task.Slot 1>: error calling eq: incompatible types for comparison',
     ],
+    [
+      '{{join}}',
+      ':1:2: executing "expansion" at <join>: error calling join: runtime error: slice bounds out of range [1:0]',
+    ],
+    ['{{"\\ud800"}}', ':1: invalid syntax'],
+    ['{{1e999}}', ':1: illegal number syntax: "1e999"'],
     ['{{upper .Service.Name}}', ':1: function "upper" not defined'],
     ['{{if .Task.ID}}a', ':1: unexpected EOF'],
     ['a{{end}}', ':1: unexpected {{end}}'],
   ])('fail as in Go: %s', (text, expected) => {
     expect(failureOf(() => hostname(text))).toBe(`expanding hostname failed: template: expansion${expected}`);
   });
+
+  it.each(['{{range 2000000000}}{{end}}', '{{printf "%9999999999d" 1}}', '{{printf "%.200e" 1.5}}'])(
+    'are refused if they are too large: %s',
+    (text) => {
+      expect(failureOf(() => hostname(text))).toMatch(/ is not simulated$/);
+    },
+  );
 
   it('report the location of an error', () => {
     const cause =

@@ -1,8 +1,6 @@
-// Reflection on Go values: pointers, fields, methods and iteration.
+// Reflection on Go values: pointers, fields and iteration.
 
-import { parseInstant } from '../../engine/encoding/time.ts';
-import { printValue } from './print.ts';
-import { type GoField, type GoMethod, type GoStruct, type GoValue, integer, string } from './value.ts';
+import { type GoField, type GoStruct, type GoValue, integer, string } from './value.ts';
 
 /** Dereferences pointers. A nil pointer is returned unchanged. */
 export function indirect(value: GoValue): GoValue {
@@ -18,25 +16,6 @@ export function findField({ fields }: GoStruct, name: string): GoField | undefin
     if (inner !== undefined) return inner;
   }
   return undefined;
-}
-
-/** A method by its name. */
-export function methodOf(value: GoValue, name: string): GoMethod | undefined {
-  if (value.kind === 'struct' || value.kind === 'map') return value.methods?.get(name);
-  if (value.kind !== 'time') return undefined;
-  return timeMethods(value.text).get(name);
-}
-
-function timeMethods(text: string): ReadonlyMap<string, GoMethod> {
-  const itself: GoMethod = { parameters: [], call: () => ({ kind: 'time', type: 'time.Time', text }) };
-  return new Map([
-    ['UTC', itself],
-    ['String', { parameters: [], call: () => string(printValue({ kind: 'time', type: 'time.Time', text })) }],
-    [
-      'Unix',
-      { parameters: [], call: () => integer(Math.floor((parseInstant(text) ?? 0) / 1_000_000), 'int64') },
-    ],
-  ]);
 }
 
 /** The keys and values that `range` yields; undefined if the value is not iterable. */

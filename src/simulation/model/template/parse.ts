@@ -1,8 +1,9 @@
 // Template parser that follows Go's text/template, with the same error messages.
 
-import { type Integer, integerOf } from '../../model/encoding/integer.ts';
-import { quote } from '../../model/encoding/quote.ts';
-import { describeToken, lex, type Token, type TokenKind } from '../../model/template/lexer.ts';
+import { type Integer, integerOf } from '../encoding/integer.ts';
+import { quote } from '../encoding/quote.ts';
+import { builtins, type TemplateFunctions } from './builtins.ts';
+import { describeToken, lex, type Token, type TokenKind } from './lexer.ts';
 import {
   type Body,
   describe,
@@ -32,6 +33,8 @@ export interface Template {
   readonly body: Body;
   /** The templates declared with `define` and `block`. */
   readonly named: ReadonlyMap<string, Body>;
+  /** What it may call besides Go's own functions. */
+  readonly functions: TemplateFunctions;
 }
 
 /** What ended a list of statements. */
@@ -40,10 +43,10 @@ type ListEnd = Stop | { readonly kind: 'end of file' };
 type Stop = { readonly kind: 'end' } | { readonly kind: 'else' };
 
 /**
- * @param isFunction whether a name is a defined function
+ * @param functions what the template may call besides Go's own functions
  * @throws TemplateError
  */
-export function parseTemplate(text: string, isFunction: (name: string) => boolean, name = ''): Template {
+export function parseTemplate(text: string, functions: TemplateFunctions, name = ''): Template {
   const tokens = lex(text);
   const named = new Map<string, Body>();
   let variables: string[] = ['$'];
@@ -173,7 +176,8 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
     const { at } = found;
     switch (found.kind) {
       case 'identifier':
-        if (!isFunction(found.text)) throw fail(`function ${quote(found.text)} not defined`);
+        if (!functions.has(found.text) && !builtins.has(found.text))
+          throw fail(`function ${quote(found.text)} not defined`);
         return { kind: 'function', at, name: found.text };
       case 'dot':
       case 'nil':
@@ -193,7 +197,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
       case 'number': {
         const float = /^[^xX]*[.eE]/.test(found.text);
         const value = float ? Number(found.text.replaceAll('_', '')) : parseInteger(found.text);
-        if (value === undefined || Number.isNaN(value)) {
+        if (value === undefined || (float && !Number.isFinite(value))) {
           throw fail(`illegal number syntax: ${quote(found.text)}`);
         }
         if (!float && (value >= 2n ** 64n || value < -(2n ** 63n))) {
@@ -338,7 +342,7 @@ export function parseTemplate(text: string, isFunction: (name: string) => boolea
 
   const { body, ending } = parseList(true);
   if (ending.kind !== 'end of file') throw fail(`unexpected {{${ending.kind}}}`);
-  return { name, text, body, named };
+  return { name, text, body, named, functions };
 }
 
 /** The tokens that can start a command. */

@@ -1,6 +1,6 @@
 // Executes a parsed template on a value like Go's text/template, with the same error messages.
 
-import { FunctionFailure, functions, type TemplateFunction } from './functions.ts';
+import { builtins, FunctionFailure, type TemplateFunctions } from './builtins.ts';
 import {
   type Body,
   describe,
@@ -12,7 +12,7 @@ import {
 } from './node.ts';
 import { type Template, TemplateError } from './parse.ts';
 import { printValue } from './print.ts';
-import { findField, indirect, itemsOf, methodOf } from './reflect.ts';
+import { findField, indirect, itemsOf } from './reflect.ts';
 import {
   bool,
   float,
@@ -28,6 +28,9 @@ import {
 /** The maximum nesting depth of `{{template}}` calls. */
 const maxDepth = 1000;
 
+/** The largest integer that `range` counts to. Go has no limit, and takes as long as it needs. */
+const maxCount = 1_000_000;
+
 type TemplateCall = Extract<Statement, { readonly kind: 'template' }>;
 
 type LoopControl = 'break' | 'continue' | undefined;
@@ -38,8 +41,8 @@ interface Variable {
 }
 
 export interface Options {
-  /** Functions that extend or override the built-in ones. */
-  readonly functions?: ReadonlyMap<string, TemplateFunction>;
+  /** Replace the template's functions of the same name. */
+  readonly functions?: TemplateFunctions;
   /** A missing key of a map is an error. */
   readonly strict?: boolean;
 }
@@ -53,7 +56,6 @@ export function execute(
   data: GoValue,
   { functions: overrides, strict = false }: Options = {},
 ): string {
-  const known = overrides === undefined ? functions : new Map([...functions, ...overrides]);
   let printed = '';
   let templateName = template.name;
   let depth = 0;
@@ -115,10 +117,13 @@ export function execute(
     const scopeStart = variables.length;
     const over = indirect(evaluatePipe(dot, pipe));
     const inner = variables.length;
-    const items = itemsOf(over);
     if (over.kind === 'integer' && pipe.declared.length > 1) {
       throw fail(`can't use ${over.value} to iterate over more than one variable`);
     }
+    if (over.kind === 'integer' && over.value > maxCount) {
+      throw fail(`a range over more than ${maxCount} is not simulated`);
+    }
+    const items = itemsOf(over);
     if (items === undefined) {
       throw fail(`range can't iterate over ${printValue(over)}`);
     }
@@ -276,7 +281,7 @@ export function execute(
     if (receiver.kind === 'interface') throw fail(`nil pointer evaluating ${type}.${name}`);
     const target = indirect(receiver);
     if (target.kind === 'struct' || target.kind === 'map' || target.kind === 'time') {
-      const method = methodOf(target, name);
+      const method = target.methods?.get(name);
       if (method !== undefined) return callMethod(dot, name, method, args, final);
     }
     if (target.kind === 'struct') {
@@ -317,7 +322,7 @@ export function execute(
     final: GoValue | undefined,
   ): GoValue => {
     const words = call.words.slice(1);
-    const callee = known.get(name);
+    const callee = overrides?.get(name) ?? template.functions.get(name) ?? builtins.get(name);
     if (callee === undefined) throw fail(`${JSON.stringify(name)} is not a defined function`);
     const { parameters, variadic } = callee;
     const count = words.length + (final === undefined ? 0 : 1);

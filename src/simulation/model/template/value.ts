@@ -1,7 +1,7 @@
 // Go values as templates see them: plain data tagged with Go type names, which error messages and JSON
 // encoding need.
 
-import type { Integer } from '../../model/encoding/integer.ts';
+import type { Integer } from '../encoding/integer.ts';
 
 export type GoValue =
   | Invalid
@@ -45,11 +45,14 @@ export interface GoFloat {
   readonly value: number;
 }
 
-/** `time.Time`, as RFC 3339 in UTC without trailing zeros. */
 export interface GoTime {
   readonly kind: 'time';
   readonly type: 'time.Time';
+  /** RFC 3339 in UTC, without trailing zeros. */
   readonly text: string;
+  /** The result of its `String` method. */
+  readonly printed: string;
+  readonly methods: ReadonlyMap<string, GoMethod>;
 }
 
 export interface GoSlice {
@@ -150,6 +153,11 @@ export function fromJson(json: unknown): GoValue {
   if (Array.isArray(json)) return slice('[]interface {}', json.map(fromJson));
   const entries = typeof json === 'object' ? Object.entries(json) : [];
   return map('map[string]interface {}', new Map(entries.map(([key, value]) => [key, fromJson(value)])));
+}
+
+/** The text of an argument that is known to be a string. */
+export function textOf(value: GoValue | undefined): string {
+  return value?.kind === 'string' ? value.text : '';
 }
 
 /** Go's name of a value's type. */

@@ -5,8 +5,11 @@ const maxPrecision = 100;
 
 /** Formats `value` with `decimals` digits after the point. */
 export function formatFixed(value: number, decimals: number): string {
-  const [whole = '', fraction = ''] = Math.abs(value).toFixed(maxPrecision).split('.');
-  const digits = whole + fraction.slice(0, decimals);
+  const size = Math.abs(value);
+  // From 1e21 on, `toFixed` gives an exponent.
+  const exact = size >= 1e21 ? String(BigInt(size)) : size.toFixed(maxPrecision);
+  const [whole = '', fraction = ''] = exact.split('.');
+  const digits = whole + fraction.slice(0, decimals).padEnd(decimals, '0');
   const rest = fraction.slice(decimals);
   const half = `5${'0'.repeat(Math.max(0, rest.length - 1))}`;
   const isOdd = Number(digits.at(-1)) % 2 === 1;

@@ -1,6 +1,6 @@
 // The syntax tree of a parsed template.
 
-import type { Integer } from '../../model/encoding/integer.ts';
+import type { Integer } from '../encoding/integer.ts';
 
 export type Statement =
   | { readonly kind: 'text'; readonly text: string }

@@ -1,11 +1,11 @@
 // Value formatting that follows Go's fmt package: the output of `{{.}}` and the printf verbs.
 
-import { zeroInstant } from '../../engine/encoding/time.ts';
-import { formatNanoseconds } from '../../model/duration.ts';
-import { decodeBase64 } from '../../model/encoding/base64.ts';
-import type { Integer } from '../../model/encoding/integer.ts';
-import { quote } from '../../model/encoding/quote.ts';
-import { formatFixed } from '../output/decimal.ts';
+import { formatNanoseconds } from '../duration.ts';
+import { decodeBase64 } from '../encoding/base64.ts';
+import { formatFixed } from '../encoding/decimal.ts';
+import type { Integer } from '../encoding/integer.ts';
+import { quote } from '../encoding/quote.ts';
+import { isRune } from './unquote.ts';
 import { type GoInteger, type GoStruct, type GoValue, typeOf } from './value.ts';
 
 /** What an action prints. */
@@ -30,7 +30,7 @@ export function formatValue(value: GoValue, named = false): string {
     case 'float':
       return formatFloat(value.value);
     case 'time':
-      return printTime(value.text);
+      return value.printed;
     case 'slice':
       return `[${(value.items ?? []).map((item) => nested(item, named)).join(' ')}]`;
     case 'map': {
@@ -69,18 +69,6 @@ function structText({ type, fields }: GoStruct, named: boolean): string {
   if (type === 'swarm.Version') return fields.map(({ value }) => formatValue(value)).join('');
   const texts = fields.map(({ name, value }) => (named ? `${name}:` : '') + nested(value, named));
   return `{${texts.join(' ')}}`;
-}
-
-/** `2026-11-23 08:53:51.102 +0000 UTC`. @param text RFC 3339 in UTC */
-export function printTime(text: string = zeroInstant): string {
-  return `${trimTrailingZeros(text).replace('T', ' ').replace(/Z$/, '')} +0000 UTC`;
-}
-
-/** Trims trailing zeros from a timestamp's fractional seconds, as Go does. */
-export function trimTrailingZeros(instant: string): string {
-  return instant.replace(/\.([0-9]*?)0+(Z|[+-])/, (_whole, digits: string, zone: string) =>
-    digits === '' ? zone : `.${digits}${zone}`,
-  );
 }
 
 /** A float as Go's `%v`. */
@@ -142,9 +130,9 @@ export function printf(format: string, values: readonly GoValue[]): string {
       if (verb === '%') return '%';
       const directive = { flags, width: takeNumber(width), precision: takeNumber(precision), verb };
       const value = values[used++];
-      return value === undefined
-        ? `%!${verb}(MISSING)`
-        : pad(directive, formatVerb(directive, value) ?? badVerb(directive, value), value);
+      if (value === undefined) return `%!${verb}(MISSING)`;
+      const formatted = formatVerb(directive, value);
+      return formatted === undefined ? badVerb(directive, value) : pad(directive, formatted, value);
     },
   );
   const extra = values.slice(used);
@@ -153,15 +141,15 @@ export function printf(format: string, values: readonly GoValue[]): string {
 }
 
 /** What Go prints where a verb does not fit a value. */
-function badVerb({ verb }: Directive, value: GoValue): string {
-  return `%!${verb}(${typeOf(value)}=${formatValue(value)})`;
+function badVerb(directive: Directive, value: GoValue): string {
+  return `%!${directive.verb}(${typeOf(value)}=${pad(directive, formatValue(value), value)})`;
 }
 
 function pad({ flags, width }: Directive, text: string, value: GoValue): string {
   if (width === undefined || text.length >= width) return text;
   if (flags.includes('-')) return text.padEnd(width);
-  const zeros = flags.includes('0') && (value.kind === 'integer' || value.kind === 'float');
-  if (!zeros) return text.padStart(width);
+  if (!flags.includes('0')) return text.padStart(width);
+  if (value.kind !== 'integer' && value.kind !== 'float') return text.padStart(width, '0');
   const [, sign = '', digits = text] = /^([+-]?)(.*)$/s.exec(text) ?? [];
   return sign + digits.padStart(width - sign.length, '0');
 }
@@ -225,14 +213,18 @@ function formatInteger({ verb, flags }: Directive, value: Integer): string | und
     case 'b':
       return value.toString(2);
     case 'c':
-      return String.fromCodePoint(Number(value));
+      return runeText(Number(value));
     case 'q':
-      return `'${String.fromCodePoint(Number(value))}'`;
+      return `'${runeText(Number(value))}'`;
     case 'U':
       return `U+${value.toString(16).toUpperCase().padStart(4, '0')}`;
     default:
       return undefined;
   }
+}
+
+function runeText(code: number): string {
+  return isRune(code) ? String.fromCodePoint(code) : '\ufffd';
 }
 
 function formatDecimal(verb: string, precision: number | undefined, value: number): string | undefined {

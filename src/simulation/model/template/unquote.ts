@@ -29,7 +29,9 @@ export function unquote(quoted: string): string | undefined {
     const [whole, digits] =
       /^\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/.exec(rest)?.filter(Boolean) ?? [];
     if (whole !== undefined && digits !== undefined) {
-      text += String.fromCodePoint(Number.parseInt(digits, 16));
+      const code = Number.parseInt(digits, 16);
+      if (!isRune(code)) return undefined;
+      text += String.fromCodePoint(code);
       rest = rest.slice(whole.length);
       continue;
     }
@@ -45,4 +47,9 @@ export function unquote(quoted: string): string | undefined {
     rest = rest.slice(2);
   }
   return text;
+}
+
+/** Go's `utf8.ValidRune`: a code point that is no surrogate. */
+export function isRune(code: number): boolean {
+  return code >= 0 && code <= 0x10ffff && (code < 0xd800 || code > 0xdfff);
 }
