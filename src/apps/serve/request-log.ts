@@ -1,8 +1,8 @@
 // The requests of a server's clients, for tests and reports. A test's faults may be placed at them.
 
-import { isRecord } from '../../lab/base/validate.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Endpoint, Response } from '../../simulation/engine/http.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import type { ClientRequest } from '../../tools/run/client.ts';
 
 const maxRequests = 10_000;

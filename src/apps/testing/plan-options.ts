@@ -3,9 +3,10 @@
 import type { Lab } from '../../lab/api/lab.ts';
 import type { Scenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { boolean, callback, isRecord, list, options, text } from '../../lab/base/validate.ts';
+import { boolean, callback, list, options, text } from '../../lab/base/validate.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import {
   checkFaultOptions,
   choices,

@@ -6,7 +6,6 @@ import {
   boolean,
   checkedLater,
   seed as checkSeed,
-  isRecord,
   list,
   options,
   text,
@@ -14,6 +13,7 @@ import {
 } from '../../lab/base/validate.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { wholeNumber } from '../../tools/campaign/fault-options.ts';
 
 /** A run whose faults came beside its workload. */

@@ -4,18 +4,10 @@ import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
 import type { Scenario } from '../../lab/api/scenario.ts';
 import { inFile, ScenarioFailure } from '../../lab/base/failure.ts';
-import {
-  boolean,
-  type Check,
-  checkedLater,
-  isRecord,
-  list,
-  options,
-  seed,
-  text,
-} from '../../lab/base/validate.ts';
+import { boolean, type Check, checkedLater, list, options, seed, text } from '../../lab/base/validate.ts';
 import { parseFaultKind, timeText } from '../../lab/session/faults/schedule.ts';
 import { checkEngine } from '../../lab/setup/cluster.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { eventSections } from '../../tools/campaign/report-text.ts';
 import { printError } from '../../tools/io/output.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';

@@ -8,7 +8,8 @@ import type { Probe } from '../../lab/properties/conditions/probe.ts';
 import type { PropertyHost } from '../../lab/properties/host.ts';
 import { InvalidCondition } from '../../lab/properties/monitor.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
-import { callback, discardIfPromise, isRecord, options } from '../base/validate.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
+import { callback, discardIfPromise, options } from '../base/validate.ts';
 
 /** A property written in TypeScript. */
 export interface LabProperty {

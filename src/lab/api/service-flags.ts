@@ -5,13 +5,13 @@ import { parsePublish } from '../../simulation/docker/service/publish.ts';
 import { parseFileRequest } from '../../simulation/docker/service/references.ts';
 import { containerSpec, taskSpec } from '../../simulation/model/defaults.ts';
 import { parseBytes } from '../../simulation/model/encoding/size.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { noLabels } from '../../simulation/model/labels.ts';
 import type { FileReference, GenericResource, PortConfig, ServiceSpec } from '../../simulation/model/spec.ts';
 import { quoted } from '../base/shell-words.ts';
 import {
   boolean,
   type Check,
-  isRecord,
   list,
   mapOf,
   number,

@@ -1,6 +1,6 @@
 // Plain data as TypeScript, for code that a report offers to paste.
 
-import { isRecord } from './validate.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 
 /** On one line. Members that are undefined are left out. */
 export function literalOf(value: unknown): string {

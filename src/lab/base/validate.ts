@@ -3,6 +3,7 @@
 
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
 import { ScenarioFailure } from './failure.ts';
 
@@ -121,10 +122,6 @@ export function parsed<R>(what: string, value: string, parse: (text: string) => 
     if (!(error instanceof ParseFailure)) throw error;
     throw new ScenarioFailure(`${what}: ${error.message}`);
   }
-}
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function invalid(

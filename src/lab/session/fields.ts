@@ -1,16 +1,14 @@
 // Typed accessors for untrusted data. Each throws `MissingField` if the field is absent or has the wrong type.
 
-export type Fields = Record<string, unknown>;
+import { isRecord } from '../../simulation/model/is-record.ts';
 
-export function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
+export type Fields = Record<string, unknown>;
 
 export class MissingField extends Error {}
 
 export function fieldsOf(fields: Fields, key: string): Fields {
   const value = fields[key];
-  return isFields(value) ? value : missing(key);
+  return isRecord(value) ? value : missing(key);
 }
 
 export function listOf(fields: Fields, key: string): readonly unknown[] {
@@ -21,7 +19,7 @@ export function listOf(fields: Fields, key: string): readonly unknown[] {
 /** A list of objects. */
 export function rowsOf(fields: Fields, key: string): readonly Fields[] {
   const list = listOf(fields, key);
-  return list.every(isFields) ? list : missing(key);
+  return list.every(isRecord) ? list : missing(key);
 }
 
 export function mapOf(fields: Fields, key: string): ReadonlyMap<unknown, unknown> {

@@ -1,17 +1,8 @@
 // Migrations of saved sessions (docs/dev/determinism.md). Each takes a session in the previous format, with its
 // world as plain data, and modifies it in place. A released migration must never change.
 
-import {
-  booleanOf,
-  type Fields,
-  fieldsOf,
-  isFields,
-  listOf,
-  mapOf,
-  numberOf,
-  rowsOf,
-  textOf,
-} from './fields.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
+import { booleanOf, type Fields, fieldsOf, listOf, mapOf, numberOf, rowsOf, textOf } from './fields.ts';
 
 export type Migration = (session: Fields) => void;
 
@@ -106,7 +97,7 @@ function durableHost(host: Fields): Fields {
 function survivingNodeState(memory: Fields): Fields | undefined {
   if (memory.role !== 'node') return undefined;
   const agent = memory.agent === undefined ? undefined : fieldsOf(memory, 'agent');
-  const containers = agent === undefined ? [] : [...mapOf(agent, 'containers').values()].filter(isFields);
+  const containers = agent === undefined ? [] : [...mapOf(agent, 'containers').values()].filter(isRecord);
   const manager = memory.manager === undefined ? undefined : fieldsOf(memory, 'manager');
   return {
     unlocked: memory.locked === undefined,
@@ -137,17 +128,17 @@ function groupSettings(session: Fields): void {
     const { dns, privileges, sysctls, ulimits } = spec;
     const settings = withoutEmpty({
       Groups: spec.groups,
-      Privileges: isFields(privileges) ? privilegesOf(privileges) : undefined,
+      Privileges: isRecord(privileges) ? privilegesOf(privileges) : undefined,
       Init: spec.init,
       OpenStdin: spec.openStdin,
       ReadOnly: spec.readOnly,
       Hosts: spec.hosts,
-      DNSConfig: isFields(dns) ? withoutEmpty(capitalizeKeys(dns)) : undefined,
+      DNSConfig: isRecord(dns) ? withoutEmpty(capitalizeKeys(dns)) : undefined,
       Isolation: spec.isolation,
       Sysctls: Array.isArray(sysctls) ? Object.fromEntries(sysctls) : undefined,
       CapabilityAdd: spec.capabilityAdd,
       CapabilityDrop: spec.capabilityDrop,
-      Ulimits: Array.isArray(ulimits) ? ulimits.filter(isFields).map(capitalizeKeys) : undefined,
+      Ulimits: Array.isArray(ulimits) ? ulimits.filter(isRecord).map(capitalizeKeys) : undefined,
       OomScoreAdj: spec.oomScoreAdj,
     });
     for (const key of looseSettings) Reflect.deleteProperty(spec, key);
@@ -161,14 +152,14 @@ const looseSettings = [
 ];
 
 function privilegesOf({ credentialSpec, seLinux, seccomp, appArmor, noNewPrivileges }: Fields): Fields {
-  const source = isFields(credentialSpec)
+  const source = isRecord(credentialSpec)
     ? capitalizeKeys({ [textOf(credentialSpec, 'kind')]: credentialSpec.source })
     : undefined;
   return {
     CredentialSpec: source === undefined ? null : { Config: '', File: '', Registry: '', ...source },
-    SELinuxContext: isFields(seLinux) ? capitalizeKeys(seLinux) : null,
-    ...(isFields(seccomp) && { Seccomp: withoutEmpty(capitalizeKeys(seccomp)) }),
-    ...(isFields(appArmor) && { AppArmor: withoutEmpty(capitalizeKeys(appArmor)) }),
+    SELinuxContext: isRecord(seLinux) ? capitalizeKeys(seLinux) : null,
+    ...(isRecord(seccomp) && { Seccomp: withoutEmpty(capitalizeKeys(seccomp)) }),
+    ...(isRecord(appArmor) && { AppArmor: withoutEmpty(capitalizeKeys(appArmor)) }),
     NoNewPrivileges: noNewPrivileges,
   };
 }
@@ -189,12 +180,12 @@ function withoutEmpty(fields: Fields): Fields {
 /** Format 2 stores each image in a file of its own, named by its digest and listing all its references. */
 function moveImages(session: Fields): void {
   const { lasting } = fieldsOf(fieldsOf(session, 'swarm'), 'world');
-  for (const host of isFields(lasting) ? rowsOf(lasting, 'hosts') : []) {
+  for (const host of isRecord(lasting) ? rowsOf(lasting, 'hosts') : []) {
     const disk = fieldsOf(host, 'disk');
     const images = new Map<string, Fields>();
     const files = new Map<unknown, unknown>();
     for (const [file, content] of mapOf(disk, 'synced')) {
-      const moved = isFields(content) ? movedImage(images, rowsOf(content, 'records')) : undefined;
+      const moved = isRecord(content) ? movedImage(images, rowsOf(content, 'records')) : undefined;
       if (moved === undefined) files.set(file, content);
       else files.set(moved.file, { records: moved.records, torn: false });
     }
@@ -229,6 +220,6 @@ function* objectsIn(root: unknown): Generator<Fields> {
     const inside =
       value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : Object.values(value);
     for (const item of inside) seen.add(item);
-    if (isFields(value)) yield value;
+    if (isRecord(value)) yield value;
   }
 }

@@ -3,13 +3,14 @@
 import { type SavedSwarm, Swarm } from '../../simulation/cluster/swarm.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { sha256 } from '../../simulation/model/encoding/sha256.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../../simulation/sim/codec.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { release } from '../base/release.ts';
 import type { StoryLine } from '../observe/story/story.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
-import { type Fields, fieldsOf, isFields, MissingField } from './fields.ts';
+import { type Fields, fieldsOf, MissingField } from './fields.ts';
 import { migrations } from './migrations.ts';
 import type { PlanLine } from './plan/plan.ts';
 
@@ -41,7 +42,7 @@ export interface OpenSession extends Omit<SessionContent, 'swarm'> {
 /** @throws ScenarioFailure if the text is not a session, is damaged or has a newer format */
 export function openSession(text: string): OpenSession {
   const file = parse(text);
-  if (!isFields(file) || file.swarmlab !== 'session' || typeof file.version !== 'number') throw notSession();
+  if (!isRecord(file) || file.swarmlab !== 'session' || typeof file.version !== 'number') throw notSession();
   const { version } = file;
   if (version > formatVersion) {
     throw new ScenarioFailure(
@@ -107,23 +108,23 @@ function migrated(content: unknown, version: number): unknown {
 }
 
 function isGraph(value: unknown): value is EncodedGraph<Fields> {
-  return isFields(value) && Array.isArray(value.root) && Array.isArray(value.containers);
+  return isRecord(value) && Array.isArray(value.root) && Array.isArray(value.containers);
 }
 
 /** A shallow check: the checksum or the migrations have validated the rest. */
 function isContent(value: unknown): value is SessionContent {
   return (
-    isFields(value) && isBeginning(value.beginning) && Array.isArray(value.story) && isFields(value.swarm)
+    isRecord(value) && isBeginning(value.beginning) && Array.isArray(value.story) && isRecord(value.swarm)
   );
 }
 
 /** Checks the fields that `lab seed` needs to recreate the world. */
 function isBeginning(value: unknown): value is WorldSetup {
   return (
-    isFields(value) &&
+    isRecord(value) &&
     typeof value.seed === 'string' &&
     typeof value.fresh === 'boolean' &&
-    isFields(value.cluster) &&
+    isRecord(value.cluster) &&
     typeof value.cluster.managers === 'number'
   );
 }

@@ -9,13 +9,13 @@ import {
 import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import { fullVersion, parseEngine } from '../../simulation/model/engine-versions.ts';
 import { parseGenericResources } from '../../simulation/model/generic-resources.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { makeLabels } from '../../simulation/model/labels.ts';
 import { sizeLimits } from '../../simulation/model/limits.ts';
 import type { Availability, NodeRole } from '../../simulation/model/state.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import {
   boolean,
-  isRecord,
   list,
   mapOf,
   nonNegativeDuration,

@@ -1,16 +1,15 @@
 // Compares plain data by value. It never compares references, because a world that was saved and loaded
 // shares no objects with the original.
 
+import { isObject } from './is-record.ts';
 import type { Task } from './objects.ts';
-
-type Plain = Readonly<Record<string, unknown>>;
 
 /**
  * Whether two values of plain data (no Maps or Sets) are equal. A member that is undefined counts as absent
  * (R-O18).
  */
 export function equalData(a: unknown, b: unknown): boolean {
-  if (!isPlain(a) || !isPlain(b)) return Object.is(a, b);
+  if (!isObject(a) || !isObject(b)) return Object.is(a, b);
   if (a === b) return true;
   if (Array.isArray(a)) {
     return Array.isArray(b) && a.length === b.length && a.every((item, index) => equalData(item, b[index]));
@@ -25,10 +24,6 @@ export function equalData(a: unknown, b: unknown): boolean {
   }
   for (const key in b) if (b[key] !== undefined) members -= 1;
   return members === 0;
-}
-
-function isPlain(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null;
 }
 
 /**

@@ -4,6 +4,7 @@
 import { formatDuration } from '../model/duration.ts';
 import { formatBytes } from '../model/encoding/size.ts';
 import { equalData } from '../model/equal.ts';
+import { isObject } from '../model/is-record.ts';
 import type { Kind, Records } from '../model/objects.ts';
 import { TaskState, taskStateName } from '../model/state.ts';
 import { taskName } from '../model/task-name.ts';
@@ -78,10 +79,6 @@ function describeChange(key: string, before: unknown, after: unknown): string[] 
     return changes.length <= maxListedFields ? changes : [`${key} ${isObject(after) ? 'added' : 'removed'}`];
   }
   return [`${key} ${describeValue(key, before)} -> ${describeValue(key, after)}`];
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
 }
 
 function describeValue(key: string, value: unknown): string {

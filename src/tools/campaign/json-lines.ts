@@ -2,9 +2,9 @@
 // `swarmlab campaign merge` reads it.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { isRecord } from '../../lab/base/validate.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkPlan } from '../../lab/session/plan/read.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { damagedText, type Output, type ShardFormat, type SummaryLine } from '../sweep/merge.ts';
 import type { Observation, RunVerdict } from '../sweep/outcome.ts';
 import { type SeedOutcome, verdictOfFailure } from './outcome.ts';

@@ -1,6 +1,6 @@
 // The keys of a campaign's summary line from which `merge` makes its report.
 
-import { isRecord } from '../../lab/base/validate.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import type { ProjectAddress } from '../project/routes/addresses.ts';

@@ -5,6 +5,7 @@ import { createRequire, Module } from 'node:module';
 import { resolve } from 'node:path';
 import type { Scenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { isObject } from '../../simulation/model/is-record.ts';
 import { locationIn } from './source-location.ts';
 
 /** @throws ScenarioFailure if the file is missing, fails to load, or exports no scenario */
@@ -96,7 +97,7 @@ function loadFailure(file: string, path: string, error: unknown): string {
 }
 
 function defaultOf(value: unknown): unknown {
-  return typeof value === 'object' && value !== null && 'default' in value ? value.default : undefined;
+  return isObject(value) ? value.default : undefined;
 }
 
 function isScenarios(value: unknown): value is readonly Scenario[] {
@@ -105,14 +106,9 @@ function isScenarios(value: unknown): value is readonly Scenario[] {
 
 function isScenario(value: unknown): value is Scenario {
   return (
-    typeof value === 'object' &&
-    value !== null &&
-    'title' in value &&
+    isObject(value) &&
     typeof value.title === 'string' &&
-    'cluster' in value &&
-    typeof value.cluster === 'object' &&
-    value.cluster !== null &&
-    'script' in value &&
+    isObject(value.cluster) &&
     typeof value.script === 'function'
   );
 }

@@ -1,5 +1,6 @@
 // A learner's progress, and the JSON in which the terminal and the page store and export it.
 
+import { isObject } from '../../simulation/model/is-record.ts';
 import { type FinalTest, nextItem, scoreOf, type TestItem } from './final-test.ts';
 import { isExercise, type Lesson } from './lesson.ts';
 import type { PlayerState } from './player.ts';
@@ -124,7 +125,7 @@ function parseFields(text: string): Readonly<Record<string, unknown>> {
 }
 
 function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? { ...value } : {};
+  return isObject(value) ? { ...value } : {};
 }
 
 function listOf(value: unknown): readonly unknown[] {

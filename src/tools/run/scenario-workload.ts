@@ -9,7 +9,6 @@ import { formatTime } from '../../lab/base/time.ts';
 import {
   discardIfPromise,
   duration,
-  isRecord,
   number,
   options,
   rejectMisspelt,
@@ -20,6 +19,7 @@ import type { Session } from '../../lab/session/session.ts';
 import { isSimulatorError } from '../../lab/session/simulator-error.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { WorldError } from '../../simulation/sim/history.ts';
 import { readScenarioFile } from '../io/scenario-files.ts';
 import type { SourcePlace } from '../io/source-location.ts';

@@ -1,9 +1,9 @@
 // What one run has shown, as plain data. Times are in microseconds of virtual time.
 
-import { isRecord } from '../../lab/base/validate.ts';
 import type { Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Exposure, Obligation, Outage, PropertyResult } from '../../lab/properties/result.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import type { Cause } from '../run/cause.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';

@@ -1,6 +1,6 @@
 // Seeds, and the shards into which a sweep is split.
 
-import { isRecord } from '../../lab/base/validate.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 
 /** The third of sixteen parts of the seeds is `{ number: 3, of: 16 }`. */
 export interface Shard {

@@ -1,7 +1,7 @@
 // The key `shard` of a search's JSON: what a shard writes, and what `swarmlab tolerance merge` reads.
 
 import { release } from '../../lab/base/release.ts';
-import { isRecord } from '../../lab/base/validate.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { hashOf, sourceHash } from '../campaign/setup.ts';
 import type { ShardFormat, ShardOutcome, SummaryLine } from '../sweep/merge.ts';
 import { held, isFailure, type Observation, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';

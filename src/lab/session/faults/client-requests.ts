@@ -8,7 +8,7 @@ import {
   type Request,
   type Response,
 } from '../../../simulation/engine/http.ts';
-import { isRecord } from '../../base/validate.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import type { Session } from '../session.ts';
 import {
   isVersioned,

@@ -2,9 +2,10 @@
 
 import { parseDocument } from 'yaml';
 import { formatDuration, minute, parseDuration } from '../../../simulation/model/duration.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
-import { boolean, duration, isRecord, list, options, type Shape, text, time } from '../../base/validate.ts';
+import { boolean, duration, list, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';

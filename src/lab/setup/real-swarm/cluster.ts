@@ -3,8 +3,8 @@
 import { describeMachine } from '../../../simulation/cluster/shape.ts';
 import type * as api from '../../../simulation/engine/api.ts';
 import { defaultEngine, isOlder, newestEngine } from '../../../simulation/model/engine-versions.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
-import { isRecord } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape, type MachineRequest, reservedNames } from '../cluster.ts';
 import { contentOf } from './content.ts';

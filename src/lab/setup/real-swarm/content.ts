@@ -3,7 +3,7 @@
 import { serviceSpec } from '../../../simulation/engine/api/service.ts';
 import type * as api from '../../../simulation/engine/api.ts';
 import { encodeAs } from '../../../simulation/engine/encoding/json.ts';
-import { isRecord } from '../../base/validate.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { listOf } from '../../base/wording.ts';
 import type { ApiObject, SwarmContent } from '../cluster.ts';
 import { networksOf } from './networks.ts';

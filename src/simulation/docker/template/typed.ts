@@ -5,6 +5,7 @@ import type { NamedField, Schema } from '../../engine/api/schema.ts';
 import { zeroInstant } from '../../engine/encoding/time.ts';
 import { decodeBase64 } from '../../model/encoding/base64.ts';
 import { bytesOfText } from '../../model/encoding/bytes.ts';
+import { isRecord } from '../../model/is-record.ts';
 import { fromJson, type GoField, type GoValue } from '../../model/template/value.ts';
 import { timeValue } from './time.ts';
 
@@ -46,13 +47,13 @@ export function typed({ type, structure }: Schema<unknown>, json: unknown): GoVa
         items: Array.isArray(json) ? json.map((item) => typed(structure.element, item)) : undefined,
       };
     case 'map': {
-      const entries = isObject(json)
+      const entries = isRecord(json)
         ? new Map(Object.entries(json).map(([key, item]) => [key, typed(structure.element, item)]))
         : undefined;
       return { kind: 'map', type, entries };
     }
     case 'struct': {
-      const members = new Map<string, unknown>(isObject(json) ? Object.entries(json) : []);
+      const members = new Map<string, unknown>(isRecord(json) ? Object.entries(json) : []);
       const fieldOf = ({ name, json: key, presence, schema }: NamedField): GoField => {
         const embedded = presence === 'embedded';
         const value = typed(schema, embedded ? json : members.get(key));
@@ -65,8 +66,4 @@ export function typed({ type, structure }: Schema<unknown>, json: unknown): GoVa
 
 function textOf(json: unknown): string {
   return typeof json === 'string' ? json : '';
-}
-
-function isObject(json: unknown): json is object {
-  return typeof json === 'object' && json !== null && !Array.isArray(json);
 }

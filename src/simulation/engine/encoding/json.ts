@@ -1,6 +1,7 @@
 // Encodes JSON as Go does: fields in the given order, undefined fields omitted, map keys sorted.
 
 import { integerOf } from '../../model/encoding/integer.ts';
+import { isObject } from '../../model/is-record.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Schema } from '../api/schema.ts';
 import { type Parsed, parseJson } from './parse.ts';
@@ -65,10 +66,6 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
     default:
       return encodeJson(value);
   }
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }
 
 /**

@@ -3,6 +3,7 @@
 // unchanged.
 
 import { type Integer, integerOf } from '../../model/encoding/integer.ts';
+import { isObject } from '../../model/is-record.ts';
 import type { ExactValues } from '../../model/spec.ts';
 import type { Schema } from '../api/schema.ts';
 import type * as api from '../api.ts';
@@ -91,8 +92,4 @@ export function withExact<T extends object>(converted: T, exact: ExactValues = [
     if (isObject(holder)) Reflect.set(holder, last, integerOf(BigInt(digits)));
   }
   return converted;
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
 }

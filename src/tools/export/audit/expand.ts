@@ -1,7 +1,7 @@
 // Expands words to the values that they may have, and checks the commands inside them.
 
-import { isRecord } from '../../../lab/base/validate.ts';
 import { type Part, type PartOf, parseExpandableText, type WordNode } from '../../../lab/bash/syntax.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { assign } from './builtins.ts';
 import type { Context } from './context.ts';
 import { includeNamed } from './files.ts';

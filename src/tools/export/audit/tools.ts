@@ -1,8 +1,8 @@
 // The rules for the text and file tools. A program without a rule is refused.
 
-import { isRecord } from '../../../lab/base/validate.ts';
 import { parseProgram } from '../../../lab/bash/tools/awk/parse.ts';
 import { parseScript } from '../../../lab/bash/tools/sed/parse.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { type Context, type Rule, safeOptions, Unsafe, understood, words } from './context.ts';
 import { checkWrite, includeWhole, pathsOf, requireInScratch } from './files.ts';
 import { anyName, isKnown } from './values.ts';

@@ -2,8 +2,8 @@
 // compose file beside the stack file.
 
 import { parseDocument } from 'yaml';
-import { isRecord } from '../../../lab/base/validate.ts';
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { untagged } from '../services/images.ts';
 import { expanded } from './env-file.ts';
 import type { OpenStack } from './stack-file.ts';

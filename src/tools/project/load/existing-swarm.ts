@@ -1,8 +1,8 @@
 // Prepares the check of a stack file on an existing swarm: the file replaces the deployed services of its
 // stack.
 
-import { isRecord } from '../../../lab/base/validate.ts';
 import type { ApiObject, ClusterRequest } from '../../../lab/setup/cluster.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { openStack, type StackFile } from './stack-file.ts';
 
 const stackLabel = 'com.docker.stack.namespace';

@@ -5,7 +5,7 @@ import { join, posix } from 'node:path';
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { compareNames } from '../../../lab/base/name-order.ts';
-import { isRecord } from '../../../lab/base/validate.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { readText } from './files.ts';
 
 export interface FoundFile {

@@ -1,7 +1,8 @@
 // The keys `needs:` and `addresses:` of `swarmlab.yml`.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { type Check, isRecord, webAddress } from '../../../lab/base/validate.ts';
+import { type Check, webAddress } from '../../../lab/base/validate.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 
 const needKinds = ['any', 'majority', 'optional'] as const;
 

@@ -6,7 +6,6 @@ import { optionOrAlias } from '../../../lab/base/option-alias.ts';
 import {
   boolean,
   type Check,
-  isRecord,
   list,
   mapOf,
   number,
@@ -18,6 +17,7 @@ import {
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { checkEngine } from '../../../lab/setup/cluster.ts';
 import { exitCode } from '../../../lab/setup/program.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import type { PathScope, StorageSettings } from '../services/storage.ts';
