@@ -1,6 +1,7 @@
 // docker info
 
 import type { Info, Nanoseconds, SwarmInfo } from '../../engine/api.ts';
+import { encodeJson } from '../../engine/encoding/json.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
 import { execute } from '../../model/template/evaluate.ts';
@@ -16,7 +17,7 @@ import { binarySize, compareText } from '../output/format.ts';
 import { badTemplateExitCode, parseFormat } from '../output/inspect.ts';
 import type { DockerHost } from '../process.ts';
 import { dockerFunctions } from '../template/functions.ts';
-import { encodeJson } from '../template/json.ts';
+import { toJson } from '../template/json.ts';
 import { typed } from '../template/typed.ts';
 import { clientOnlyInfo, dockerInfo } from '../types/info.ts';
 
@@ -91,7 +92,7 @@ function needsEngine(format: string, ClientInfo: object): boolean {
 
 function show(format: string, value: GoValue, host: DockerHost): void {
   if (format === 'json') {
-    host.out(`${encodeJson(value)}\n`);
+    host.out(`${encodeJson(toJson(value))}\n`);
     return;
   }
   const template = parseFormat(format, badTemplateExitCode);

@@ -1,6 +1,7 @@
 // docker version
 
 import type { VersionComponent, VersionResponse } from '../../engine/api.ts';
+import { encodeJson } from '../../engine/encoding/json.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { execute } from '../../model/template/evaluate.ts';
 import { TemplateError } from '../../model/template/parse.ts';
@@ -14,7 +15,7 @@ import { entriesOf } from '../maps.ts';
 import { badTemplateExitCode, parseFormat } from '../output/inspect.ts';
 import { alignColumns } from '../output/table.ts';
 import { buildTime } from '../output/time-format.ts';
-import { encodeJson } from '../template/json.ts';
+import { toJson } from '../template/json.ts';
 import { typed } from '../template/typed.ts';
 import { versionInfo } from '../types/info.ts';
 
@@ -53,7 +54,7 @@ function* run({ flags, client, host, context }: Invocation): Fiber<number> {
   if (format === '') host.out(clientText(clientInfo) + (server === undefined ? '' : serverText(server)));
   else {
     const value = typed(versionInfo, { Client: clientInfo, Server: server });
-    if (template === undefined) host.out(`${encodeJson(value)}\n`);
+    if (template === undefined) host.out(`${encodeJson(toJson(value))}\n`);
     else {
       try {
         host.out(`${execute(template, value)}\n`);

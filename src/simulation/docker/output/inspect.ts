@@ -1,5 +1,6 @@
 // Output of the inspect commands: each object through a template, or all objects as one JSON array (R-D3).
 
+import { encodeJsonEscapingHtml } from '../../engine/encoding/json.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { attempt } from '../../model/failure.ts';
 import { execute } from '../../model/template/evaluate.ts';
@@ -9,7 +10,7 @@ import { CommandFailure, failureText } from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
 import type { DockerHost } from '../process.ts';
 import { dockerFunctions } from '../template/functions.ts';
-import { encodeJson } from '../template/json.ts';
+import { toJson } from '../template/json.ts';
 import { readRawJson } from '../template/raw-json.ts';
 import { compactJson, indentJson } from './indent.ts';
 
@@ -69,7 +70,7 @@ function show(template: Template, { value, raw }: InspectResult): string {
 function showAll(found: readonly InspectResult[], compact: boolean): string {
   if (found.length === 0) return '[]\n';
   const raws = found.flatMap(({ raw }) => (raw === undefined ? [] : [raw.trim()]));
-  const parts = raws.length > 0 ? raws : found.map(({ value }) => encodeJson(value, true));
+  const parts = raws.length > 0 ? raws : found.map(({ value }) => encodeJsonEscapingHtml(toJson(value)));
   const array = `[${parts.join(',')}]`;
   return `${compact ? compactJson(array) : indentJson(array)}\n`;
 }

@@ -1,11 +1,12 @@
 // The functions that docker adds to templates (docker/cli: templates/templates.go).
 
+import { encodeJson } from '../../engine/encoding/json.ts';
 import { define, type TemplateFunctions } from '../../model/template/builtins.ts';
 import { type GoValue, invalid, slice, string, textOf } from '../../model/template/value.ts';
-import { encodeJson } from './json.ts';
+import { toJson } from './json.ts';
 
 export const dockerFunctions: TemplateFunctions = new Map([
-  ['json', define(['any'], ([value = invalid]) => string(encodeJson(value)))],
+  ['json', define(['any'], ([value = invalid]) => string(encodeJson(toJson(value))))],
   ['split', define(['string', 'string'], ([text, by]) => strings(textOf(text).split(textOf(by))))],
   ['join', define(['[]string', 'string'], ([items, by]) => string(textsOf(items).join(textOf(by))))],
   ['title', define(['string'], ([text]) => string(title(textOf(text))))],

@@ -1,107 +1,56 @@
-// JSON encoder that follows Go's encoding/json: fields in declaration order, `omitempty`, sorted map keys.
+// What Go's encoding/json makes of a value: fields in declaration order, `omitempty`, sorted map keys.
 
-import type { GoField, GoStruct, GoValue } from '../../model/template/value.ts';
+import { encodeJsonEscapingHtml, RawJson } from '../../engine/encoding/json.ts';
+import { type GoStruct, type GoValue, isTrue } from '../../model/template/value.ts';
 
-/**
- * Encodes a value on one line.
- * @param html escape `<`, `>` and `&`
- */
-export function encodeJson(value: GoValue, html = false): string {
+type Member = readonly [key: string, value: GoValue];
+
+/** The value as plain data for `encodeJson`. */
+export function toJson(value: GoValue): unknown {
   switch (value.kind) {
     case 'invalid':
     case 'interface':
-      return 'null';
+      return null;
     case 'string':
-      return value.type === 'json.Number' ? value.text : encodeText(value.text, html);
-    case 'bool':
-      return String(value.on);
-    case 'integer':
-      return String(value.value);
-    case 'float':
-      return encodeFloat(value.value);
     case 'time':
-      return encodeText(value.text, html);
-    case 'slice':
-      if (value.base64 !== undefined) return encodeText(value.base64, html);
-      return value.items === undefined
-        ? 'null'
-        : `[${value.items.map((item) => encodeJson(item, html)).join(',')}]`;
-    case 'map': {
-      if (value.entries === undefined) return 'null';
-      const entries = [...value.entries].sort(([a], [b]) => (a < b ? -1 : 1));
-      return encodeObject(entries, html);
-    }
-    case 'struct':
-      // A list row has its own MarshalJSON, whose output always has HTML escapes (0.5).
-      return value.methods.size > 0 ? encodeMethods(value) : encodeObject(members(value), html);
-    case 'pointer':
-      return value.to === undefined ? 'null' : encodeJson(value.to, html);
-  }
-}
-
-function encodeObject(entries: ReadonlyArray<readonly [key: string, value: GoValue]>, html: boolean): string {
-  return `{${entries.map(([key, value]) => `${encodeText(key, html)}:${encodeJson(value, html)}`).join(',')}}`;
-}
-
-/** Encodes the results of all methods without parameters, sorted by name. */
-function encodeMethods({ methods }: GoStruct): string {
-  const entries = [...methods]
-    .filter(([, { parameters }]) => parameters.length === 0)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, { call }]) => [name, call([])] as const);
-  return encodeObject(entries, true);
-}
-
-function members({ fields }: GoStruct): ReadonlyArray<readonly [key: string, value: GoValue]> {
-  return fields.flatMap((field) => {
-    if (field.embedded && field.value.kind === 'struct') return members(field.value);
-    if (field.json === undefined || (field.omitEmpty && isEmpty(field))) return [];
-    return [[field.json, field.value] as const];
-  });
-}
-
-/** Whether `omitempty` omits the field. Structs and times are never empty. */
-function isEmpty({ value }: GoField): boolean {
-  switch (value.kind) {
-    case 'string':
-      return value.text === '';
+      return value.type === 'json.Number' ? new RawJson(value.text) : value.text;
     case 'bool':
-      return !value.on;
+      return value.on;
     case 'integer':
     case 'float':
-      return value.value === 0;
+      return value.value;
     case 'slice':
-      return (value.items ?? []).length === 0;
+      return value.base64 ?? value.items?.map(toJson) ?? null;
     case 'map':
-      return (value.entries?.size ?? 0) === 0;
-    case 'pointer':
-      return value.to === undefined;
-    case 'interface':
-    case 'invalid':
-      return true;
+      return value.entries === undefined ? null : toObject([...value.entries].sort(byKey));
     case 'struct':
-    case 'time':
-      return false;
+      if (value.methods.size === 0) return toObject(members(value));
+      // A list row has its own MarshalJSON, whose output always has HTML escapes (0.5).
+      return new RawJson(encodeJsonEscapingHtml(toObject(results(value).sort(byKey))));
+    case 'pointer':
+      return value.to === undefined ? null : toJson(value.to);
   }
 }
 
-function encodeFloat(value: number): string {
-  const size = Math.abs(value);
-  if (size === 0 || (size >= 1e-6 && size < 1e21)) return plainNumber(value);
-  return value.toExponential().replace(/e-0([0-9])$/, 'e-$1');
+function toObject(entries: readonly Member[]): object {
+  return Object.fromEntries(entries.map(([key, value]) => [key, toJson(value)]));
 }
 
-function plainNumber(value: number): string {
-  const text = String(value);
-  return text.includes('e') ? value.toFixed(20).replace(/\.?0+$/, '') : text;
+function byKey([a]: Member, [b]: Member): number {
+  return a < b ? -1 : 1;
 }
 
-/** Quotes a string as Go's JSON encoder does. */
-export function encodeText(text: string, html = false): string {
-  const json = JSON.stringify(text).replace(/[\u2028\u2029]/g, unicode);
-  return html ? json.replace(/[<>&]/g, unicode) : json;
+/** The results of all methods without parameters. */
+function results({ methods }: GoStruct): Member[] {
+  return [...methods]
+    .filter(([, { parameters }]) => parameters.length === 0)
+    .map(([name, { call }]) => [name, call([])]);
 }
 
-function unicode(character: string): string {
-  return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+/** `omitempty` omits exactly the values that `if` takes for false. */
+function members({ fields }: GoStruct): Member[] {
+  return fields.flatMap(({ json, omitEmpty, embedded, value }): Member[] => {
+    if (embedded && value.kind === 'struct') return members(value);
+    return json === undefined || (omitEmpty && !isTrue(value)) ? [] : [[json, value]];
+  });
 }

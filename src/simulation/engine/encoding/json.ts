@@ -12,6 +12,15 @@ import { type Parsed, parseJson } from './parse.ts';
  */
 const indexKey = /^(?:0|[1-9][0-9]*)$/;
 
+/** Text that is JSON already, like Go's `json.RawMessage`. */
+export class RawJson {
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
 /**
  * Encodes plain data as one line, without a newline. A bigint is an integer too large for a number, such as
  * nanoseconds since 1970. HTML characters are not escaped: the daemon turns that off in Go's encoder.
@@ -26,6 +35,7 @@ export function encodeJson(value: unknown): string {
       return String(value);
     case 'object':
       if (value === null) return 'null';
+      if (value instanceof RawJson) return value.text;
       return Array.isArray(value) ? `[${value.map(encodeJson).join(',')}]` : encodeMembers(value);
     default:
       assert(false, 'a response is plain data');
@@ -78,9 +88,7 @@ function isEmpty({ structure }: Schema<unknown>, value: unknown): boolean {
   return value === '' || value === 0 || value === false;
 }
 
-/**
- * Like `encodeJson`, but escapes HTML characters, which is Go's default. Only events are encoded this way.
- */
+/** Like `encodeJson`, but escapes HTML characters, which is Go's default. */
 export function encodeJsonEscapingHtml(value: unknown): string {
   return encodeJson(value).replace(/[<>&]/g, unicodeEscape);
 }
