@@ -8,6 +8,7 @@ import { isLessonLink, withLessons } from './state/lesson.ts';
 import { notify } from './state/notices.ts';
 import { pace, slowElections } from './state/preferences.ts';
 import { keepWorlds, lastWorld } from './state/storage.ts';
+import { openNamedView } from './state/views.ts';
 import { tell } from './state/worker-link.ts';
 import { speed, swarm } from './state/world.ts';
 
@@ -58,11 +59,12 @@ async function play(root: HTMLElement): Promise<void> {
   const linked = worldOfAddress();
   const world = linked ?? (await firstOf(root.dataset));
   if (world === firstWorld && !isLessonLink(location.hash)) take({ kind: 'frame', frame: FIRST_FRAME });
-  begin(world);
   tell({ kind: 'slow-elections', on: slowElections.value });
   // A link opens paused, at exactly the moment that was shared.
   if (linked !== undefined) before = pace.value;
-  tell({ kind: 'speed', speed: linked === undefined ? pace.value : 0 });
+  // The speed comes first, because a world with a violation pauses.
+  tell({ kind: 'speed', speed: linked === undefined && !('paused' in root.dataset) ? pace.value : 0 });
+  begin(world);
   keepWorlds();
   followLessonLink();
   addEventListener('hashchange', () => {
@@ -70,6 +72,7 @@ async function play(root: HTMLElement): Promise<void> {
     const world = worldOfAddress();
     if (world === undefined) return;
     before = speed.value;
+    openNamedView();
     begin(world);
     tell({ kind: 'speed', speed: 0 });
   });

@@ -4,6 +4,8 @@
 import { formatTime } from '../../../lab/base/time.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
+import { type Replay, replayPlan } from '../../../tools/stack-check/grid/replay.ts';
+import { violationsIn } from '../property-view.ts';
 import {
   clickMark,
   type Frame,
@@ -18,6 +20,7 @@ import { bugText } from './bug-text.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
 import { linksOf } from './links.ts';
+import { NetworkFeed } from './network-feed.ts';
 import { Pace } from './pace.ts';
 import { query } from './query.ts';
 import { Questions } from './questions.ts';
@@ -26,7 +29,7 @@ import { SentState } from './sent-state.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { type Why, whyHere } from './why.ts';
-import { openWorld, type PageBranch } from './worlds.ts';
+import { openWorld, type PageBranch, runOf } from './worlds.ts';
 
 export { Explainer, whyThere } from './why.ts';
 
@@ -34,6 +37,9 @@ export { Explainer, whyThere } from './why.ts';
 const minFrameGap = 12;
 /** Below this speed, a read-only command is answered without waiting for virtual time. */
 const querySpeed = 0.1;
+
+/** For how long the swarm is shown before a trial starts, in microseconds. */
+const trialLeadIn = 5_000_000;
 
 /** An estimate of how many machines and tasks fit into the memory of a tab. Browsers do not report the limit. */
 const defaultMaxObjects = 60_000;
@@ -58,6 +64,7 @@ export class Playground {
   #viewBuilder = new ViewModelBuilder();
   readonly #sent = new SentState();
   readonly #terminals: TerminalFeed;
+  readonly #network = new NetworkFeed();
 
   constructor(
     post: (message: ToPage) => void,
@@ -99,6 +106,7 @@ export class Playground {
     // The speed may be set before there is a world.
     if (message.kind === 'speed') this.#pace.speed = message.speed;
     if (message.kind === 'slow-elections') this.#pace.slowsElections = message.on;
+    if (message.kind === 'watch-network') this.#network.watch(message.on);
     if (this.#branches.all.length === 0) return;
     if (message.kind === 'speed' || message.kind === 'step') this.#lesson?.releaseClock();
     switch (message.kind) {
@@ -114,6 +122,7 @@ export class Playground {
         if (message.speed === 0 && this.#branches.run.served !== undefined) this.#branches.freeze();
         break;
       case 'slow-elections':
+      case 'watch-network':
         break;
       case 'seek':
         this.#seek(message.to);
@@ -138,6 +147,9 @@ export class Playground {
         this.#sent.forget();
         break;
       }
+      case 'show-trial':
+        await this.#showTrial(message.name, message.replay);
+        break;
       case 'cancel-what-if':
         this.#questions.cancelWhatIf();
         break;
@@ -174,13 +186,14 @@ export class Playground {
       this.#behind = this.#pace.speed > 0;
     } else if (this.#pace.speed > 0) {
       const due = this.#pace.takeDue(elapsed, this.#actualSpeed);
-      if (this.#branches.past !== undefined) this.#branches.playPast(this.#branches.now + due);
+      if (this.#branches.past !== undefined) this.#playPast(this.#branches.now + due);
       else {
         const showsRaft = this.#shownLesson?.showsElections ?? true;
         const isDone = await player.advance(
           this.#branches.run.now + due,
           () =>
             this.#clock() - started < budget &&
+            !this.#pace.detectViolation(this.#branches.run) &&
             !this.#pace.detectElection(this.#branches.run.timeline, showsRaft),
         );
         // Time that did not fit into this turn is dropped.
@@ -188,9 +201,38 @@ export class Playground {
       }
     } else if (this.#branches.past === undefined)
       await player.advance(this.#branches.run.now, () => this.#clock() - started < budget);
+    await this.#showReplay();
     await this.#followBeside(budget);
     await this.#questions.advanceWhatIf(budget);
     if (this.#clock() >= this.#nextFrame) this.#frame();
+  }
+
+  /** Pauses at a violation on the way. */
+  #playPast(to: number): void {
+    const { now, run } = this.#branches;
+    const violation = violationsIn(run.timeline.marks.properties).find(({ at }) => at > now && at <= to);
+    if (violation !== undefined) this.#pace.speed = 0;
+    this.#branches.playPast(violation?.at ?? to);
+  }
+
+  #pauseAtFirstViolation(): void {
+    const [first] = violationsIn(this.#branches.run.timeline.marks.properties);
+    if (first === undefined) return;
+    this.#pace.speed = 0;
+    this.#seek(first.at);
+  }
+
+  /** Shows the run that `swarmlab run` has made, on a new branch. */
+  async #showReplay(): Promise<void> {
+    const { run } = this.#branches;
+    const { replay } = run;
+    if (replay === undefined) return;
+    run.replay = undefined;
+    this.#branches.all.push({ name: replay.name, run: await runOf(replay.plan, run.files) });
+    this.#beside = undefined;
+    this.#pace.speed = 0;
+    this.#show(this.#branches.all.length - 1);
+    this.#pauseAtFirstViolation();
   }
 
   /** Follows the live run of a server. */
@@ -207,11 +249,12 @@ export class Playground {
   }
 
   async #begin(source: Exclude<WorldSource, { kind: 'live' }>): Promise<void> {
-    const { notice, branches, shown = 0 } = await openWorld(source);
+    const { notice, branches, shown = 0, isRestored } = await openWorld(source);
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
     // If nothing could be opened, the current world is kept.
     if (branches === undefined) return;
     this.#replace(branches, shown);
+    if (!isRestored) this.#pauseAtFirstViolation();
     this.#frame();
   }
 
@@ -281,6 +324,21 @@ export class Playground {
     lesson.sendView();
   }
 
+  async #showTrial(name: string, replay: Replay): Promise<void> {
+    const { notice, branches: [opened] = [] } = await openWorld({ kind: 'plan', plan: replayPlan(replay) });
+    if (notice !== undefined) this.#post({ kind: 'notice', notice });
+    if (opened === undefined) return;
+    const found = this.#branches.all.findIndex(({ isTrial }) => isTrial);
+    const index = found < 0 ? this.#branches.all.length : found;
+    this.#questions.cancelWhatIf();
+    this.#branches.all[index] = { name, run: opened.run, isTrial: true };
+    this.#beside = undefined;
+    this.#show(index);
+    this.#seek(replay.from - trialLeadIn);
+    // Opening the plan has taken wall-clock time, which must not count as watched.
+    this.#last = this.#clock();
+  }
+
   #closeLesson(): void {
     if (this.#lesson === undefined) return;
     this.#lesson.close();
@@ -328,7 +386,9 @@ export class Playground {
   #show(branch: number): void {
     if (this.#branches.all[branch] === undefined) return;
     this.#branches.show(branch);
-    this.#pace.switchTo(this.#branches.run.timeline);
+    this.#pace.switchTo(this.#branches.run);
+    // Its commands may have been typed again to restore it.
+    this.#branches.run.replay = undefined;
     this.#viewBuilder = new ViewModelBuilder();
     this.#sent.forget();
   }
@@ -362,6 +422,7 @@ export class Playground {
     const started = this.#clock();
     const run = this.#branches.run;
     const swarm = this.#branches.swarm;
+    this.#pace.detectViolation(run);
     if (nameAfterFirstChange(this.#branches.branch)) this.#branches.send();
     this.#terminals.update(run, this.#showsProof ? run.now : this.#branches.now);
     const { machines, ...picture } = this.#viewBuilder.take(swarm);
@@ -391,6 +452,7 @@ export class Playground {
       machineCount: machines.length,
       flights: flights.take(),
       ...(legs.length > 0 && { requests: legs }),
+      ...this.#network.news(run, swarm),
       ...(this.#beside && { beside: this.#beside.frameAt(this.#branches.now) }),
     };
     if (this.#sent.isNew(frame)) this.#post({ kind: 'frame', frame });
