@@ -88,11 +88,28 @@ function trace(record: RunRecord, change: Change): Cause {
   let event = record.eventOf(triggerOf(record, change));
   while (!isTrigger(event)) {
     const relevant = mostRelevant(change, record.changesIn(event.seq));
-    if (relevant !== undefined && record.isBefore(relevant.seq, change.seq)) return { change: relevant };
+    if (relevant !== undefined && record.isBefore(relevant.seq, change.seq)) {
+      return { change: ownNodeChange(record, change, relevant) ?? relevant };
+    }
     assert(event.cause > 0, 'a chain of causes ends in a command or a fault at the latest');
     event = record.eventOf(event.cause);
   }
   return { root: event };
+}
+
+/**
+ * One job of the orchestrator handles all nodes that have changed since it was requested, and `trigger` may be the
+ * change of any of them. This is the change of the task's own node, or of the node of the task that it replaces.
+ */
+function ownNodeChange(record: RunRecord, change: Change, trigger: Change): Change | undefined {
+  const task = taskOf(change);
+  if (task === undefined || trigger.event.kind !== 'node') return undefined;
+  const placed = [change, ...record.changesIn(change.seq)]
+    .map(taskOf)
+    .find((other) => other !== undefined && other.nodeId !== '' && isSameSlot(task, other));
+  if (placed === undefined || placed.nodeId === trigger.event.id) return undefined;
+  const own = record.lastChange(change, ({ event, seq }) => event.id === placed.nodeId && seq !== change.seq);
+  return own === undefined || record.isBefore(own.seq, trigger.seq) ? undefined : own;
 }
 
 /**
