@@ -1,5 +1,6 @@
 // The messages between the page and the worker that runs one stack check.
 
+import type { Language } from '../../lab/base/language.ts';
 import type { Severity } from '../../tools/project/load/finding-names.ts';
 import type { Grid } from '../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
@@ -8,7 +9,7 @@ import type { Row } from '../../tools/stack-check/report/finding-rows.ts';
 import type { Verdict } from '../../tools/sweep/judge.ts';
 import type { UserFile } from './protocol.ts';
 
-/** The name of that worker. It receives a `CheckRequest` and sends `CheckProgress`. */
+/** The name of that worker. It receives a `CheckOrder` and sends `CheckProgress`. */
 export const checkerName = 'checker';
 
 /** What `swarmlab check PATH` gets in a folder. */
@@ -19,6 +20,11 @@ export interface CheckRequest {
   readonly files: readonly UserFile[];
   /** A stack file, `swarmlab.yml`, or `.`. */
   readonly path: string;
+}
+
+export interface CheckOrder extends CheckRequest {
+  /** That of the findings. */
+  readonly language: Language;
 }
 
 export type CheckProgress =

@@ -2,10 +2,11 @@
 // simulated file system, or the check of a stack file. The playground also has `swarmlab run`.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { languageOf } from '../../lab/base/language.ts';
+import type { Language } from '../../lab/base/language.ts';
 import { noColour } from '../../lab/base/screen.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { stackName } from '../../lab/base/stack-name.ts';
+import { translationFor } from '../../lab/base/translation.ts';
 import { count } from '../../lab/base/wording.ts';
 import { FileSystemError, type Folder } from '../../lab/bash/files.ts';
 import type { Call } from '../../lab/bash/shell.ts';
@@ -28,6 +29,7 @@ import { scriptWorkload } from '../run/script-workload.ts';
 import { problemLines, scriptOutcome } from '../run/session-run.ts';
 import type { Test } from '../run/test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
+import { type Catalogue, english } from '../stack-check/catalogue/english.ts';
 import { hasFailed } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
 import { type ReplayRequest, readRequest, runUsage, stackOf, testOf } from './replay-request.ts';
@@ -63,7 +65,11 @@ interface Report {
 const reports = new Map<string, Report>();
 const maxReports = 20;
 
-export const campaignProgram: AsyncProgram = async function* ({ args, shell, output, errors }) {
+/** @param catalogue the language of the stack check */
+export async function* campaignProgram(
+  { args, shell, output, errors }: Parameters<AsyncProgram>[0],
+  catalogue: Catalogue = english,
+): ReturnType<AsyncProgram> {
   try {
     const { show, ...flags } = parseArguments(args);
     const path = shell.path(flags.file);
@@ -75,9 +81,15 @@ export const campaignProgram: AsyncProgram = async function* ({ args, shell, out
     };
     const request = { ...flags, script: shell.files.read(path) };
     if (stackFile.test(flags.file)) {
-      onProgress(`Checking ${flags.file} ...`);
+      onProgress(catalogue.checking(flags.file));
       yield;
-      return await checkStackFile(flags.file, request.script, show, (line) => output.print(`${line}\n`));
+      return await checkStackFile(
+        flags.file,
+        request.script,
+        show,
+        (line) => output.print(`${line}\n`),
+        catalogue,
+      );
     }
     const key = JSON.stringify(request);
     const report = reports.get(key) ?? (yield* runCampaign(request, folder, onProgress));
@@ -92,7 +104,7 @@ export const campaignProgram: AsyncProgram = async function* ({ args, shell, out
     errors.print(`swarmlab: ${error.message}\n`);
     return 2;
   }
-};
+}
 
 function parseArguments([command, ...args]: readonly string[]): Omit<Request, 'script'> & {
   readonly show?: number;
@@ -189,6 +201,7 @@ async function checkStackFile(
   text: string,
   show: number | undefined,
   print: (line: string) => void,
+  catalogue: Catalogue,
 ): Promise<number> {
   const [{ checkStack }, { fixStack }, { reportText }, { verdictOf }, { showFinding }] = await Promise.all([
     import('../stack-check/check.ts'),
@@ -200,10 +213,12 @@ async function checkStackFile(
   const stack = { stack: stackName(file.slice(file.lastIndexOf('/') + 1)), path: file, text, env: new Map() };
   const result = await checkStack(stack);
   if (show !== undefined) {
-    await showFinding(result, show, noColour, print);
+    await showFinding(result, show, noColour, print, catalogue);
     return 0;
   }
-  print(reportText(await fixStack(stack, result, {}), { file, args: quoted(file), paint: noColour }));
+  print(
+    reportText(await fixStack(stack, result, {}), { file, args: quoted(file), paint: noColour, catalogue }),
+  );
   return verdictOf(result) === 'held' ? 0 : 1;
 }
 
@@ -214,12 +229,17 @@ export interface Replay {
 }
 
 /** The command in the playground, which also repeats runs. */
-export async function* pageProgram(call: Call, onReplay: (replay: Replay) => void): ReturnType<AsyncProgram> {
+export async function* pageProgram(
+  call: Call,
+  onReplay: (replay: Replay) => void,
+  catalogueOf: (language: Language) => Promise<Catalogue>,
+): ReturnType<AsyncProgram> {
   const [command = '', ...args] = call.args.flatMap((arg) => /^(--[\w-]+)=(.*)$/s.exec(arg)?.slice(1) ?? arg);
-  const t = replayTexts[languageOf((name) => call.env.get(name)) ?? 'en'];
+  const language = translationFor(call.output.screen, call.env)?.language ?? 'en';
+  const t = replayTexts[language];
   const playsFinding = command === 'check' && args.includes('--play');
   if (!playsFinding && !['run', 'play', 'tolerance'].includes(command)) {
-    const status = yield* campaignProgram(call);
+    const status = yield* campaignProgram(call, await catalogueOf(language));
     if (command !== 'campaign' && command !== 'check') call.errors.print(`  ${runUsage}\n`);
     return status;
   }

@@ -1,6 +1,7 @@
 // The addresses and services of a stack check against its failures. It grows with each trial that ends.
 
 import { addressesOf } from '../../project/routes/addresses.ts';
+import type { Catalogue } from '../catalogue/english.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
@@ -45,6 +46,13 @@ export class GridBuilder {
   readonly #trials: JudgedTrial[] = [];
   readonly #repaired: JudgedTrial[] = [];
 
+  readonly #catalogue: Catalogue;
+
+  /** @param catalogue the language of the cells' reasons */
+  constructor(catalogue: Catalogue) {
+    this.#catalogue = catalogue;
+  }
+
   get #setting(): TrialSetting | undefined {
     const [first] = this.#deployments.keys();
     return first;
@@ -54,7 +62,9 @@ export class GridBuilder {
   add(result: TrialResult, setting: TrialSetting): void {
     const deployment = this.#deployments.get(setting) ?? result;
     this.#deployments.set(setting, deployment);
-    (setting === this.#setting ? this.#trials : this.#repaired).push(judgeTrial(result, deployment, setting));
+    (setting === this.#setting ? this.#trials : this.#repaired).push(
+      judgeTrial(result, deployment, setting, this.#catalogue),
+    );
   }
 
   /** The share of the planned trials that have ended, from 0 to 1. */

@@ -3,8 +3,10 @@
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { withAcceptances } from '../acceptance.ts';
+import type { Catalogue } from '../catalogue/english.ts';
 import { addressAnswers } from '../judge/addresses.ts';
 import { evaluate } from '../judge/judge.ts';
+import { localizeCell } from '../localize.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import type { Trial } from '../trials/trials.ts';
@@ -25,6 +27,7 @@ export function judgeTrial(
   result: TrialResult,
   deployment: TrialResult,
   { settled, swarm, without }: TrialSetting,
+  catalogue: Catalogue,
 ): JudgedTrial {
   const { trial, observed } = result;
   const all = settled.services;
@@ -41,7 +44,7 @@ export function judgeTrial(
     cells.map((cell) => {
       const service = all.find(({ name }) => name === cell.service);
       const properties = service ? serviceProperties(cell, service, all) : swarmProperties(result, all);
-      const shown = gridCellOf(cell);
+      const shown = gridCellOf(localizeCell(cell, catalogue));
       return [cell.service, { ...shown, replay: replayOf(shown, properties) }];
     }),
   );

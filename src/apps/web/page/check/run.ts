@@ -1,9 +1,11 @@
 // The stack check of the page: its files, its worker, and what that has found so far.
 
 import { signal } from '@preact/signals';
+import type { Language } from '../../../../lab/base/language.ts';
 import type { Grid } from '../../../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../../../tools/stack-check/grid/replay.ts';
 import {
+  type CheckOrder,
   type CheckProgress,
   type CheckReport,
   type CheckRequest,
@@ -13,13 +15,15 @@ import {
 import type { UserFile } from '../../protocol.ts';
 import { checkDialog } from '../state/check.ts';
 import { forget } from '../state/explanation.ts';
-import { part, prefersReducedMotion, tab } from '../state/preferences.ts';
+import { language, part, prefersReducedMotion, tab } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { texts } from '../texts/texts.ts';
 import { choosePace } from '../timeline/controls.tsx';
 
 export interface Check {
   readonly request: CheckRequest;
+  /** That of its findings. */
+  readonly language: Language;
   /** The fixes that have led to its files, each with the request before it. */
   readonly applied: readonly { readonly fix: FileFix; readonly before: CheckRequest }[];
   /** The files that the user has changed since. */
@@ -40,7 +44,7 @@ let worker: Worker | undefined;
 
 export function startCheck(request: CheckRequest, applied: Check['applied'] = []): void {
   worker?.terminate();
-  check.value = { request, applied, edited: [], phase: 'trials' };
+  check.value = { request, language: language.value, applied, edited: [], phase: 'trials' };
   checkDialog.value = 'open';
   const own = new Worker(new URL('../../worker/worker.ts', import.meta.url), {
     type: 'module',
@@ -54,7 +58,7 @@ export function startCheck(request: CheckRequest, applied: Check['applied'] = []
   };
   own.addEventListener('message', ({ data }: MessageEvent<CheckProgress>) => take(data));
   own.addEventListener('error', () => take({ kind: 'failed', reason: texts.value.check.notLoaded }));
-  own.postMessage(request);
+  own.postMessage({ ...request, language: language.value } satisfies CheckOrder);
 }
 
 function update(news: Partial<Check>): void {
