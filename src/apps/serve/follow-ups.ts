@@ -13,7 +13,7 @@ import { majority } from '../../simulation/raft/quorum.ts';
 const longestPause = second;
 
 /** Waits until the leader has committed the writes that it has queued, and those that they cause at once. */
-export function* awaitFollowUps(swarm: Swarm): Fiber<void> {
+function* awaitFollowUps(swarm: Swarm): Fiber<void> {
   yield { until: () => !isWriting(swarm), deadline: swarm.world.now + longestPause };
 }
 

@@ -55,7 +55,7 @@ function lineOf(statement: StatementNode | undefined): number {
   return statement?.pipelines[0]?.commands[0]?.line ?? 0;
 }
 
-export function* runStatements(shell: Shell, statements: readonly StatementNode[]): Fiber<number> {
+function* runStatements(shell: Shell, statements: readonly StatementNode[]): Fiber<number> {
   let status = 0;
   for (const statement of statements) status = yield* runStatement(shell, statement);
   return status;
@@ -91,7 +91,7 @@ function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<
 }
 
 /** Runs a command as a condition: its failure does not trigger `set -e` or the ERR trap. */
-export function* runAsCondition(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
+function* runAsCondition(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
   shell.conditionDepth += 1;
   if (isHandled) shell.handledDepth += 1;
   const { mark } = shell.proc.causes;

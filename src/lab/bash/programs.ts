@@ -66,7 +66,7 @@ export function* runProgram(shell: Shell, name: string, args: readonly string[])
   );
 }
 
-export function callOf(shell: Shell, args: readonly string[], env = shell.variables.exported): Call {
+function callOf(shell: Shell, args: readonly string[], env = shell.variables.exported): Call {
   const input = shell.descriptors.get(0);
   const output = (descriptor: number): Output => {
     const stream = shell.descriptors.get(descriptor);

@@ -18,7 +18,7 @@ export function splitSubscript(name: string): readonly [name: string, subscript:
 }
 
 /** The value of a special variable; undefined for any other name. */
-export function specialValue(shell: Shell, name: string): string | ShellArray | undefined {
+function specialValue(shell: Shell, name: string): string | ShellArray | undefined {
   const { system, frames } = shell;
   switch (name) {
     case 'RANDOM':

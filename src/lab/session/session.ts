@@ -447,6 +447,6 @@ const maxListed = 20;
 const maxStoryLines = 100_000;
 
 /** The address of a machine's engine, for docker clients both inside and outside the simulation. */
-export function engineAddress(machine: string, port = 2375): string {
+function engineAddress(machine: string, port = 2375): string {
   return `tcp://127.0.0.1:${port}/${machine}`;
 }

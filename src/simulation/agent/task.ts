@@ -36,7 +36,7 @@ import { hasVolumes } from './volumes.ts';
 const retryDelay = second;
 /** The poll interval and the timeout of the wait for the node's network attachments. */
 const attachmentPollInterval = 100 * millisecond;
-export const attachmentTimeout = 30 * second;
+const attachmentTimeout = 30 * second;
 
 /**
  * The result of one step:

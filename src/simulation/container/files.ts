@@ -65,7 +65,7 @@ export class FileError extends Error {
 }
 
 export const noSuchFile = 'No such file or directory';
-export const isAFolder = 'Is a directory';
+const isAFolder = 'Is a directory';
 export const permissionDenied = 'Permission denied';
 /** The limit for a file, a pipe and a variable, in characters. */
 export const maxTextLength = 16 * 1024 * 1024;

@@ -5,7 +5,7 @@ import { RequestFailure } from './failure.ts';
 /** Whether a record's name matches the key that the user gave. */
 export type NameMatcher = (name: string, key: string) => boolean;
 
-export const caseSensitive: NameMatcher = (name, key) => name === key;
+const caseSensitive: NameMatcher = (name, key) => name === key;
 
 /**
  * For configs and secrets. For other objects, SwarmKit's case-insensitive results are compared with the

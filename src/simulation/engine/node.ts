@@ -108,7 +108,7 @@ export function requireManager(engine: Engine): void {
  * Calls the control API through this node's manager.
  * @throws RequestFailure with the manager's error
  */
-export function* callControlApi(engine: Engine, call: WithoutId<ControlCall>): Fiber<ControlResult> {
+function* callControlApi(engine: Engine, call: WithoutId<ControlCall>): Fiber<ControlResult> {
   requireManager(engine);
   if (engine.readOnly && call.method === 'list')
     return readFromLeader(engine, [call.kind, ...(call.also ?? [])]);

@@ -17,11 +17,6 @@ export interface TargetedFault {
   readonly service?: string;
 }
 
-/** Such as `crash of worker1, worker2`. */
-export function targetedFaultText({ kind, targets, service }: TargetedFault): string {
-  return faultKindRecords[kind].text(targets.join(', '), service);
-}
-
 /** Whether a fault stays in effect until it is repaired. */
 export function lasts(kind: FaultKind): boolean {
   return faultKindRecords[kind].repair !== undefined;

@@ -58,7 +58,7 @@ export function allMembers(configuration: Configuration): number[] {
 /**
  * Whether a change does nothing but leave a joint configuration (R-R227). etcd: `ConfChangeV2.LeaveJoint`.
  */
-export function leavesJoint<D>(change: ConfigurationChange<D> | null): boolean {
+function leavesJoint<D>(change: ConfigurationChange<D> | null): boolean {
   return change === null || (change.operations.length === 0 && change.transition === 'auto');
 }
 

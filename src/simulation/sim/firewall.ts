@@ -32,7 +32,7 @@ export interface FirewallRule {
 export const disabledFirewall: Firewall = { enabled: false, policy: 'deny', rules: [] };
 
 /** The only network interface over which other hosts are reached. */
-export const networkDevice = 'eth0';
+const networkDevice = 'eth0';
 
 /** A rule that admits everything. */
 export const allowAll: FirewallRule = {

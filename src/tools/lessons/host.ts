@@ -17,7 +17,7 @@ export interface LessonHost {
 }
 
 /** The programs that a lesson's terminals need in addition to the usual ones. */
-export const lessonPrograms = { swarmlab: campaignProgram };
+const lessonPrograms = { swarmlab: campaignProgram };
 
 /** The world before a lesson's setup: that of a script, or the cheapest one if the setup replaces it at once. */
 export function lessonWorld({ intro }: Lesson, seed = '1'): Session['beginning'] {

@@ -61,7 +61,7 @@ export function runScenario(scenario: Scenario, given: RunOptions): Outcome {
 }
 
 /** @param folder as in `SourcePlace` */
-export function runScenarioIn(folder: string, scenario: Scenario, given: RunOptions): Outcome {
+function runScenarioIn(folder: string, scenario: Scenario, given: RunOptions): Outcome {
   const { onLine = given.tell, onStart = given.started, onPlan = given.taken, onEnd = given.over } = given;
   const { invariants = false, trace, recordsWaits } = given;
   const seed = String(given.seed);

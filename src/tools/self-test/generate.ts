@@ -73,7 +73,7 @@ export function generateWorkloadPlan(seed: string, workload: Workload | undefine
   return builder.end(plan, shape);
 }
 
-export function workloadOf(seed: string): Workload | undefined {
+function workloadOf(seed: string): Workload | undefined {
   const weighted = workloads.flatMap((workload) => Array.from({ length: workload.weight }, () => workload));
   return weighted[new Streams(seed, () => {}).stream('theme').draw(weighted.length + noWorkloadWeight)];
 }

@@ -5,11 +5,6 @@ import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
 import { namesOf, resized } from '../../lab/setup/cluster.ts';
 import { formatDuration, parseDuration, second } from '../../simulation/model/duration.ts';
 
-/** The candidates of all passes, the largest reductions first. */
-export function* smaller(plan: Plan): Generator<Plan, void, void> {
-  for (const pass of passes) yield* pass(plan);
-}
-
 /** Each pass removes one kind of thing, and is repeated until it makes no more progress. */
 type Pass = (plan: Plan) => Generator<Plan, void, void>;
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { checkPlan } from '../../../src/lab/session/plan/read.ts';
 import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import { shrink } from '../../../src/tools/self-test/shrink.ts';
-import { passesAfter, smaller } from '../../../src/tools/self-test/shrink-passes.ts';
+import { passes, passesAfter } from '../../../src/tools/self-test/shrink-passes.ts';
 
 type Line = readonly [at: string, type: string, on?: string];
 
@@ -29,17 +29,18 @@ const eventful = planOf([
   ['50s', 'docker service scale -d db=5'],
 ]);
 
+const candidates = passes.flatMap((pass) => [...pass(eventful)]);
+
 test('every candidate is a valid plan that differs from the original', () => {
-  const all = [...smaller(eventful)];
-  expect(all.length).toBeGreaterThan(50);
-  for (const plan of all) {
+  expect(candidates.length).toBeGreaterThan(50);
+  for (const plan of candidates) {
     expect(checkPlan(plan)).toEqual(plan);
     expect(plan).not.toEqual(eventful);
   }
 });
 
 test('removed machines appear in no line', () => {
-  const few = [...smaller(eventful)].filter(({ cluster }) => cluster.workers === 2 && cluster.managers === 3);
+  const few = candidates.filter(({ cluster }) => cluster.workers === 2 && cluster.managers === 3);
   expect(few.map(({ lines, cluster }) => [cluster.nodes, lines.map(({ type }) => type)])).toEqual([
     [
       undefined,

@@ -265,7 +265,7 @@ function runningTasks(world: SwarmWorld, serviceId: string): readonly Task[] {
 }
 
 /** Success condition: the leader has heard from all these machines again. */
-export function haveReconnected(record: RunRecord, hosts: readonly string[]): (world: SwarmWorld) => boolean {
+function haveReconnected(record: RunRecord, hosts: readonly string[]): (world: SwarmWorld) => boolean {
   // Each heartbeat starts a new grace period, so the node's timer changes.
   const graceTimerOf = (world: SwarmWorld, host: string) => {
     const [, manager] = leaderOf(world) ?? [];

@@ -48,7 +48,7 @@ export function lastReaching(
 }
 
 /** The command that last changed the availability of a node, up to event `seq`. */
-export function availabilityCommand(record: RunRecord, nodeId: string, seq: number): readonly Step[] {
+function availabilityCommand(record: RunRecord, nodeId: string, seq: number): readonly Step[] {
   const change = record
     .changesOf('node')
     .findLast(

@@ -15,7 +15,7 @@ export function raftMessages(world: SwarmWorld): readonly RaftMessageViewModel[]
 }
 
 /** Undefined for any other message, such as the health check that precedes a vote. */
-export function raftFields(body: SwarmTypes['body']): RaftMessageFields | undefined {
+function raftFields(body: SwarmTypes['body']): RaftMessageFields | undefined {
   return body.kind === 'raft' ? fieldsOf(body.message) : undefined;
 }
 

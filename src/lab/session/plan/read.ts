@@ -14,7 +14,7 @@ import type { Plan, PlanLine } from './plan.ts';
 /** The version of the format that this release writes. */
 const version = 1;
 /** Size limits of a plan. Anything larger is almost certainly an error. */
-export const maxPlanLength = 16 * 1024 * 1024;
+const maxPlanLength = 16 * 1024 * 1024;
 const maxLines = 100_000;
 /** The maximum length for the lenient parser, which is meant for hand-written plans. */
 const maxLenientLength = 1024 * 1024;

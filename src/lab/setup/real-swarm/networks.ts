@@ -47,7 +47,7 @@ export function networksOf(saved: readonly api.Network[], services: readonly api
   return { names, requests, guessed };
 }
 
-export function attachmentsOf({ Spec }: api.Service): readonly api.NetworkAttachmentConfig[] {
+function attachmentsOf({ Spec }: api.Service): readonly api.NetworkAttachmentConfig[] {
   return Spec.TaskTemplate.Networks ?? Spec.Networks ?? [];
 }
 

@@ -43,7 +43,7 @@ const services: ReadonlyMap<string, string> = new Map([
   ['redis', '6379/tcp'],
 ]);
 
-export const actions = ['allow', 'deny', 'reject', 'limit'] as const;
+const actions = ['allow', 'deny', 'reject', 'limit'] as const;
 const protocols = /^(?:tcp|udp|ah|esp|gre|vrrp|ipv6|igmp)$/;
 const maxPort = 65_535;
 

@@ -79,7 +79,7 @@ export function containerOfTask({ containers }: AgentState, { id, spec }: Task):
 }
 
 /** A standalone container's endpoint on a network, if it has an address there. It belongs to no service. */
-export function standaloneEndpoint(
+function standaloneEndpoint(
   { key, id, config, hostname }: Container,
   { networkId, name = '', addresses, aliases, attachmentId }: ContainerNetwork,
 ): readonly ServiceEndpoint[] {

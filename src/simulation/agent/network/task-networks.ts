@@ -70,7 +70,7 @@ function ipv4Subnets(network: Network): readonly Subnet[] {
 }
 
 /** R-R241. */
-export const swarmNotActiveError = 'cannot create a swarm scoped network when swarm is not active';
+const swarmNotActiveError = 'cannot create a swarm scoped network when swarm is not active';
 
 /** R-N25. */
 function deviceExistsError({ ipam }: Network): string {

@@ -8,7 +8,7 @@ import type { Shell } from '../state.ts';
 import type { System } from '../system.ts';
 import { type Part, ShellError, type Word } from './syntax.ts';
 
-export function getVariable(system: System, shell: Shell, name: string): string | undefined {
+function getVariable(system: System, shell: Shell, name: string): string | undefined {
   if (/^\d+$/.test(name)) return name === '0' ? shell.name : shell.args[Number(name) - 1];
   switch (name) {
     case '?':

@@ -28,7 +28,7 @@ function sizeIn(bytes: number, base: number, units: readonly string[], digits: n
 }
 
 /** Go's `%.Ng`: no trailing zeros, and exponent notation if the exponent is below -4 or at least `digits`. */
-export function significant(value: number, digits: number): string {
+function significant(value: number, digits: number): string {
   const [mantissa = '', power = ''] = value.toExponential(digits - 1).split('e');
   const exponent = Number(power);
   if (exponent >= -4 && exponent < digits) return String(Number(formatFixed(value, digits - 1 - exponent)));

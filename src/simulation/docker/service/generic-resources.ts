@@ -35,7 +35,7 @@ export function readGenericResources(texts: readonly string[]): readonly Generic
   return read.map(({ kind, amount }) => discrete(kind, amount));
 }
 
-export function discrete(kind: string, amount: Integer): GenericResource {
+function discrete(kind: string, amount: Integer): GenericResource {
   return { DiscreteResourceSpec: { Kind: kind || undefined, Value: amount || undefined } };
 }
 

@@ -23,7 +23,6 @@ const ipamConfig = struct('swarm.IPAMConfig', {
 });
 
 const ipamOptions = struct('swarm.IPAMOptions', { Driver: driver, Configs: optional(slice(ipamConfig)) });
-export type IpamOptions = TypeOf<typeof ipamOptions>;
 
 /** A network as embedded in a task; the `/networks` routes use a different type. */
 const network = struct('swarm.Network', {

@@ -57,7 +57,7 @@ function peersOn(engine: Engine, { network }: AgentState, networkId: string): ap
 }
 
 /** This node's containers on a network. */
-export function containersOn(engine: Engine, networkId: string): Record<string, api.EndpointResource> {
+function containersOn(engine: Engine, networkId: string): Record<string, api.EndpointResource> {
   const found = [...volatileStateOf(engine).daemon.containers.values()].flatMap((container) => {
     const attachment = container.networks.find((each) => each.networkId === networkId);
     if (container.phase !== 'running' || attachment === undefined) return [];

@@ -31,7 +31,7 @@ export const taskRoutes: readonly Route[] = [
   { method: 'GET', path: '/tasks/{}/logs', handle: taskLogs },
 ];
 
-export function byId<R extends { readonly id: string }>(records: readonly R[]): ReadonlyMap<string, R> {
+function byId<R extends { readonly id: string }>(records: readonly R[]): ReadonlyMap<string, R> {
   return new Map(records.map((record) => [record.id, record]));
 }
 

@@ -15,7 +15,7 @@ import type { AllocatorState, HeldAddress } from './state.ts';
 const mtuOption = 'com.docker.network.driver.mtu';
 
 /** The message of a task that waits for the scheduler. */
-export const pendingMessage = 'pending task scheduling';
+const pendingMessage = 'pending task scheduling';
 
 /** Claims the addresses that a task has according to the store, unless it has ended (R-A7). */
 export function restoreTask(state: AllocatorState, task: Task): void {

@@ -51,7 +51,7 @@ function records(manager: ManagerState, tables: RecordTables): ControlResult {
 }
 
 /** The status of all managers as this one sees them; it always counts itself as reachable (R-R40). */
-export function managerViews(manager: ManagerState): (readonly [nodeId: string, view: ManagerView])[] {
+function managerViews(manager: ManagerState): (readonly [nodeId: string, view: ManagerView])[] {
   const { raft } = manager;
   return [...manager.members.values()]
     .sort((a, b) => a.raftId - b.raftId)

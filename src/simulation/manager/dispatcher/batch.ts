@@ -9,9 +9,9 @@ import type { Transaction } from '../../store/transaction.ts';
 import type { DispatcherContext } from './context.ts';
 
 /** The time between two writes, in microseconds. */
-export const batchInterval = 100 * millisecond;
+const batchInterval = 100 * millisecond;
 /** With this many queued task updates, or node updates, the batch is written immediately. */
-export const batchLimit = 10_000;
+const batchLimit = 10_000;
 
 export interface NodeUpdate {
   readonly state: NodeState;

@@ -43,7 +43,7 @@ export type { DispatcherState } from './state.ts';
  * The error for a call on a leader whose dispatcher has not started yet or has stopped (R-R28, R-R156,
  * R-R157).
  */
-export const dispatcherStopped: CallError = { code: 'Aborted', message: 'dispatcher is stopped' };
+const dispatcherStopped: CallError = { code: 'Aborted', message: 'dispatcher is stopped' };
 
 /** The error for registrations whose batch was dropped during a leadership transfer (R-R34). */
 const notWritten: CallError = { code: 'Unknown', message: proposalDropped };

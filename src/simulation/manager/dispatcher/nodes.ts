@@ -15,9 +15,9 @@ export const periodJitter = 500 * millisecond;
 export const graceNormal = 3;
 export const graceUnknown = 6;
 /** The rate limit: how many registrations of a known node are accepted per `registrationPeriod`. */
-export const registrationLimit = 3;
+const registrationLimit = 3;
 /** The count is reset when more than this has passed since the last accepted registration (R-R162). */
-export const registrationPeriod = 8 * second;
+const registrationPeriod = 8 * second;
 /** A node that is down for this long loses its tasks (R-R172). */
 export const orphanTimeout = 24 * hour;
 
@@ -90,7 +90,7 @@ export function findSession(
  * A new heartbeat period for a node, with jitter, in microseconds. When the configured period is smaller than
  * the jitter, the result can be 0 but not negative.
  */
-export function randomHeartbeatPeriod(context: DispatcherContext, period: number, nodeId: string): number {
+function randomHeartbeatPeriod(context: DispatcherContext, period: number, nodeId: string): number {
   return Math.max(0, period - periodJitter + context.random(`heartbeat/${nodeId}`, 2 * periodJitter));
 }
 

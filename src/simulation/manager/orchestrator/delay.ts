@@ -11,7 +11,7 @@ import type { ReactorContext } from '../reactor.ts';
 import { raiseDesired, startedDesiredState } from './task.ts';
 
 /** How long a parked task waits for the old one to stop (R-O82). */
-export const oldTaskTimeout = 60 * second;
+const oldTaskTimeout = 60 * second;
 
 interface DelayedStart {
   /** A number that earlier delayed starts of the same task did not have. */

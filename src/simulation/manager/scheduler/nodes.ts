@@ -8,7 +8,7 @@ import { TaskState } from '../../model/state.ts';
 import { claim, deduct, reclaim } from './generic.ts';
 
 /** Failures older than this do not count; microseconds. */
-export const failureWindow = 5 * minute;
+const failureWindow = 5 * minute;
 /** This many failures of one version of a service rank a node below all others (R-S14). */
 export const failuresThatDownRank = 5;
 

@@ -19,9 +19,9 @@ export type SchedulerTimer = { readonly kind: 'debounce' };
 type SchedulerContext = ReactorContext<SchedulerTimer, SchedulerJob>;
 
 /** The debounce interval: a pass starts this long after the last commit. */
-export const commitGap = 50 * millisecond;
+const commitGap = 50 * millisecond;
 /** In an unbroken series of commits, a pass starts at most this long after the first one (R-S5). */
-export const longestBurst = second;
+const longestBurst = second;
 
 /** Runs on the leader only, with a state that each new leader rebuilds from the store (R-S1). */
 export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, SchedulerJob> = {

@@ -44,7 +44,7 @@ class Break extends Error {}
 /** Filters cannot wait or be interrupted, so one that does not end is stopped after this many function calls for one input. */
 const maxCalls = 2_000_000;
 
-export function child({ path }: Item, key: Json, value: Json): Item {
+function child({ path }: Item, key: Json, value: Json): Item {
   return path === undefined ? { value } : { value, path: [...path, key] };
 }
 

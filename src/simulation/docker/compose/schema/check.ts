@@ -203,7 +203,7 @@ function parses(value: Value, read: (text: string) => unknown): boolean {
   }
 }
 
-export function typeOf(value: Value): TypeName {
+function typeOf(value: Value): TypeName {
   if (value === null) return 'null';
   if (typeof value === 'string') return 'string';
   if (typeof value === 'boolean') return 'boolean';
