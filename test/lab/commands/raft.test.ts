@@ -112,6 +112,7 @@ describe('votes', () => {
       /manager3 +ignores the vote request of manager2 in term 3: it heard from manager1/,
     );
     expect(explain('vote')).toMatch(/it still has a leader.*makes the election timeout of manager2 expire/s);
+    expect(explain('vote')).toContain('ignores the vote request of manager2 in term 3: it still leads.');
   });
 
   test('a candidate with an old log is refused', () => {
@@ -129,7 +130,9 @@ describe('votes', () => {
     expect(story()).toMatch(
       /refuses manager3 its vote in term 4: the log of manager3 ends at entry \d+ of term 2/,
     );
-    expect(explain('vote')).toContain("the candidate's log is behind its own");
+    expect(explain('vote')).toMatch(
+      /the candidate's log is behind its own.*in term 4\. The log of manager3 ends at/s,
+    );
   });
 });
 

@@ -2,7 +2,7 @@
 
 import type { VoteRefusal } from '../../../simulation/manager/context.ts';
 import { minute } from '../../../simulation/model/duration.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { msg } from '../catalogue/message.ts';
 import { lastDisruption } from '../causes/disruptions.ts';
 import { rootLink } from '../causes/links.ts';
 import { faultAround, timerOrigin } from '../causes/origins.ts';
@@ -151,25 +151,8 @@ function refusalLink({ at, seq, host, note: { candidate, term, refusal } }: Refu
   return {
     at,
     actor: host,
-    sentence: refusalSentence(host, candidate, term, refusal),
+    sentence: msg('refusesVote', host, candidate, term, refusal),
     facts: { term },
     event: seq,
   };
-}
-
-function refusalSentence(host: string, candidate: string, term: number, refusal: VoteRefusal): Message {
-  switch (refusal.reason) {
-    case 'voted':
-      return msg('refusesAfterVoting', host, candidate, term, refusal.for);
-    case 'old log': {
-      const { own, candidate: other } = refusal;
-      return msg('refusesOldLog', host, candidate, term, other.index, other.term, own.index, own.term);
-    }
-    case 'has leader':
-      return msg('refusesWithLeader', host, candidate, term, refusal.leader);
-    case 'lease':
-      return msg('ignoresUnderLease', host, candidate, term, refusal.leader);
-    case 'later term':
-      return msg('ignoresOldTerm', host, candidate, term, refusal.term);
-  }
 }

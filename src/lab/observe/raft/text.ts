@@ -1,4 +1,4 @@
-// Raft's messages and decisions in English, for the story, `lab` commands and the page.
+// Raft's messages and decisions in English, for the story, explanations, `lab` commands and the page.
 
 import type { LogEnd, VoteRefusal } from '../../../simulation/manager/context.ts';
 import type { RaftMessageFields, SplitVote } from '../view-model/view-model.ts';
@@ -39,12 +39,22 @@ export function entryRange(first: number, last: number): string {
 
 /** What a voter does with a request, and why. The voter is the subject. */
 export function refusalText(voter: string, candidate: string, term: number, refusal: VoteRefusal): string {
-  const isIgnored = refusal.reason === 'lease' || refusal.reason === 'later term';
-  const what = isIgnored ? `ignores the vote request of ${candidate}` : `refuses ${candidate} its vote`;
-  return `${what} in term ${term}: ${reasonText(voter, candidate, refusal)}`;
+  return `${refusalAction(candidate, term, refusal)}: ${refusalReason(voter, candidate, refusal)}`;
 }
 
-function reasonText(voter: string, candidate: string, refusal: VoteRefusal): string {
+/** Whether the voter sends no response. */
+export function isIgnored({ reason }: VoteRefusal): boolean {
+  return reason === 'lease' || reason === 'later term';
+}
+
+export function refusalAction(candidate: string, term: number, refusal: VoteRefusal): string {
+  const what = isIgnored(refusal)
+    ? `ignores the vote request of ${candidate}`
+    : `refuses ${candidate} its vote`;
+  return `${what} in term ${term}`;
+}
+
+export function refusalReason(voter: string, candidate: string, refusal: VoteRefusal): string {
   const end = ({ index, term }: LogEnd): string => `entry ${index} of term ${term}`;
   switch (refusal.reason) {
     case 'voted':
@@ -69,8 +79,16 @@ export function votesText({ candidates, needed }: SplitVote): string {
 }
 
 /** What a manager does with entries that conflict with the leader's. The manager is the subject. */
-export function discardText({ first, last, term, commands, text }: DiscardedEntries, leader: string): string {
-  const origin = commands.length === 0 ? ` (${text})` : '';
-  const effect = commands.length === 0 ? '' : `, so "${commands.join('", "')}" never takes effect`;
-  return `discards ${entryRange(first, last)} of term ${term}${origin}: the leader ${leader} has another log${effect}`;
+export function discardText(entries: DiscardedEntries, leader: string): string {
+  const { commands, text } = entries;
+  if (commands.length === 0) return discardClause(entries, leader, ` (${text})`);
+  return `${discardClause(entries, leader)}, so "${commands.join('", "')}" never takes effect`;
+}
+
+export function discardClause(
+  { first, last, term }: Pick<DiscardedEntries, 'first' | 'last' | 'term'>,
+  leader: string,
+  origin = '',
+): string {
+  return `discards ${entryRange(first, last)} of term ${term}${origin}: the leader ${leader} has another log`;
 }

@@ -11,7 +11,6 @@ export const messages = {
   staysLeader: (host: string) => `${host} stays the leader as long as a majority of the managers responds.`,
   sendsEntries: (from: string, to: string) => `${from} sends ${to} new log entries.`,
   persistsEntries: (host: string) => `${host} writes them to disk and acknowledges them.`,
-  ruleCommit: () => 'An entry is committed when a majority of the managers has it.',
   acknowledgesEntries: (from: string, to: string) =>
     `${from} tells ${to} that it has written the entries to disk.`,
   entriesCommit: () => 'They are committed when a majority of the managers has them.',

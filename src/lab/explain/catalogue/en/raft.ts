@@ -1,6 +1,7 @@
 // English messages for elections and quorum.
 
 import type { VoteRefusal } from '../../../../simulation/manager/context.ts';
+import { discardClause, refusalAction, refusalReason } from '../../../observe/raft/text.ts';
 
 const refusals: Readonly<Record<VoteRefusal['reason'], string>> = {
   voted: 'it has already voted',
@@ -97,24 +98,13 @@ export const raft = {
   voteRefused: (host: string, candidate: string, term: number, reason: string) =>
     `${host} does not vote for ${candidate} in term ${term}: ${reason}.`,
   refusalInBrief: (reason: VoteRefusal['reason']) => refusals[reason],
-  refusesAfterVoting: (host: string, candidate: string, term: number, other: string) =>
-    `${host} refuses ${candidate} its vote in term ${term}: it has voted for ${other === host ? 'itself' : other}.`,
-  refusesOldLog: (
-    host: string,
-    candidate: string,
-    term: number,
-    index: number,
-    indexTerm: number,
-    ownIndex: number,
-    ownTerm: number,
-  ) =>
-    `${host} refuses ${candidate} its vote in term ${term}. That log ends at entry ${index} of term ${indexTerm}, its own at ${ownIndex} of term ${ownTerm}.`,
-  refusesWithLeader: (host: string, candidate: string, term: number, leader: string) =>
-    `${host} refuses ${candidate} its vote: ${leader} has won term ${term}.`,
-  ignoresUnderLease: (host: string, candidate: string, term: number, leader: string) =>
-    `${host} ignores the vote request of ${candidate} for term ${term}: it still ${leader === host ? 'leads' : `follows ${leader}`}.`,
-  ignoresOldTerm: (host: string, candidate: string, term: number, ownTerm: number) =>
-    `${host} ignores the vote request of ${candidate} for term ${term}: it is in term ${ownTerm}.`,
+  refusesVote: (host: string, candidate: string, term: number, refusal: VoteRefusal) => {
+    const reason = refusalReason(host, candidate, refusal);
+    // The ends of two logs are too long for one sentence.
+    const rest =
+      refusal.reason === 'old log' ? `. ${reason.charAt(0).toUpperCase()}${reason.slice(1)}` : `: ${reason}`;
+    return `${host} ${refusalAction(candidate, term, refusal)}${rest}.`;
+  },
   ruleUpToDate: () =>
     'A manager votes only for a log that is not behind its own. The last term decides, then the length.',
   ruleLease: () => 'A manager that has heard from a leader within 10 ticks of 1 s ignores vote requests.',
@@ -122,7 +112,7 @@ export const raft = {
   appendsUncommitted: (host: string, index: number, term: number) =>
     `${host} appends entry ${index} in term ${term}, but no majority stores it.`,
   discardsEntry: (host: string, index: number, term: number, leader: string) =>
-    `${host} discards entry ${index} of term ${term}: the log of the leader ${leader} differs there.`,
+    `${host} ${discardClause({ first: index, last: index, term }, leader)}.`,
   entryDiscarded: (host: string, index: number) =>
     `${host} discarded entry ${index}: it was never committed.`,
   commandDiscarded: (command: string, host: string, index: number) =>

@@ -13,7 +13,6 @@ export const messages: typeof english = {
   staysLeader: (host) => zh`只要超过半数的管理节点响应，${host} 就继续担任领导者。`,
   sendsEntries: (from, to) => zh`${from} 把日志中的新条目发给 ${to}。`,
   persistsEntries: (host) => zh`${host} 把条目写入磁盘，然后回复。`,
-  ruleCommit: () => '超过半数的管理节点写入某个条目后，该条目才被提交。',
   acknowledgesEntries: (from, to) => zh`${from} 告诉 ${to} 条目已写入磁盘。`,
   entriesCommit: () => '超过半数的管理节点写入后，它们才被提交。',
   rejectsEntries: (from, to) => zh`${from} 告诉 ${to} 自己的日志缺少前面的条目。`,

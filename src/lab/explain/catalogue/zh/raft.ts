@@ -1,5 +1,7 @@
 // Chinese messages for elections and quorum.
 
+import { refusalReason } from '../../../observe/raft/chinese-text.ts';
+import { isIgnored } from '../../../observe/raft/text.ts';
 import type { raft as english } from '../en/raft.ts';
 import { zh } from './spacing.ts';
 
@@ -79,16 +81,10 @@ export const raft: typeof english = {
   voteRefused: (host, candidate, term, reason) =>
     zh`${host} 在任期 ${term} 没有投票给 ${candidate}：${reason}。`,
   refusalInBrief: (reason) => refusals[reason],
-  refusesAfterVoting: (host, candidate, term, other) =>
-    zh`${host} 在任期 ${term} 拒绝投票给 ${candidate}：它已投给 ${other === host ? '自己' : other}。`,
-  refusesOldLog: (host, candidate, term, index, indexTerm, ownIndex, ownTerm) =>
-    zh`${host} 在任期 ${term} 拒绝投票给 ${candidate}。对方的日志止于条目 ${index}（任期 ${indexTerm}），自己的止于条目 ${ownIndex}（任期 ${ownTerm}）。`,
-  refusesWithLeader: (host, candidate, term, leader) =>
-    zh`${host} 拒绝投票给 ${candidate}：${leader} 已赢得任期 ${term}。`,
-  ignoresUnderLease: (host, candidate, term, leader) =>
-    zh`${host} 忽略 ${candidate} 在任期 ${term} 的投票请求：它仍${leader === host ? '是领导者' : `跟随 ${leader}`}。`,
-  ignoresOldTerm: (host, candidate, term, ownTerm) =>
-    zh`${host} 忽略 ${candidate} 在任期 ${term} 的投票请求：它已在任期 ${ownTerm}。`,
+  refusesVote: (host, candidate, term, refusal) =>
+    isIgnored(refusal)
+      ? zh`${host} 忽略 ${candidate} 在任期 ${term} 的投票请求：${refusalReason(host, refusal)}。`
+      : zh`${host} 在任期 ${term} 拒绝投票给 ${candidate}：${refusalReason(host, refusal)}。`,
   ruleUpToDate: () => '管理节点只投票给日志不落后于自己的候选者。先比较最后一个条目的任期，再比较长度。',
   ruleLease: () => '在 10 个 1 秒的时钟周期内收到过领导者消息的管理节点会忽略投票请求。',
   ruleOldTerm: () => '管理节点会忽略更早任期的投票请求。',
