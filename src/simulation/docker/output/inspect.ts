@@ -1,16 +1,17 @@
 // Output of the inspect commands: each object through a template, or all objects as one JSON array (R-D3).
 
+import { encodeJsonEscapingHtml } from '../../engine/encoding/json.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { attempt } from '../../model/failure.ts';
+import { execute } from '../../model/template/evaluate.ts';
+import { parseTemplate, type Template, TemplateError } from '../../model/template/parse.ts';
+import type { GoValue } from '../../model/template/value.ts';
 import { CommandFailure, failureText } from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
 import type { DockerHost } from '../process.ts';
-import { execute } from '../template/evaluate.ts';
-import { isFunction } from '../template/functions.ts';
-import { encodeJson } from '../template/json.ts';
-import { parseTemplate, type Template, TemplateError } from '../template/parse.ts';
+import { dockerFunctions } from '../template/functions.ts';
+import { toJson } from '../template/json.ts';
 import { readRawJson } from '../template/raw-json.ts';
-import type { GoValue } from '../template/value.ts';
 import { compactJson, indentJson } from './indent.ts';
 
 /** The exit code of some commands for an unparsable template; the others exit with 1 (D-E69). */
@@ -51,7 +52,7 @@ export function* inspectAll(
 /** @throws CommandFailure */
 export function parseFormat(format: string, exitCode: number, name = ''): Template {
   try {
-    return parseTemplate(format, isFunction, name);
+    return parseTemplate(format, dockerFunctions, name);
   } catch (error) {
     throw new CommandFailure(failureText(error), exitCode);
   }
@@ -69,7 +70,7 @@ function show(template: Template, { value, raw }: InspectResult): string {
 function showAll(found: readonly InspectResult[], compact: boolean): string {
   if (found.length === 0) return '[]\n';
   const raws = found.flatMap(({ raw }) => (raw === undefined ? [] : [raw.trim()]));
-  const parts = raws.length > 0 ? raws : found.map(({ value }) => encodeJson(value, true));
+  const parts = raws.length > 0 ? raws : found.map(({ value }) => encodeJsonEscapingHtml(toJson(value)));
   const array = `[${parts.join(',')}]`;
   return `${compact ? compactJson(array) : indentJson(array)}\n`;
 }
