@@ -1,12 +1,13 @@
 // Chinese texts of the Story panel.
 
 import type { ContainerChange } from '../../../../../lab/observe/plain-containers.ts';
+import { refusalReason } from '../../../../../lab/observe/raft/chinese-text.ts';
 import { chineseFaultText } from '../../../../../simulation/faults/records.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, restoredText } from './format.ts';
 import { propertySentence } from './properties.ts';
-import { entryRange, refusalReason, votesText } from './raft.ts';
+import { entryRange, votesText } from './raft.ts';
 
 const beliefs = { ready: '就绪', down: '已下线', unknown: '未知', disconnected: '已断开' };
 
