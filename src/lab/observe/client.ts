@@ -59,12 +59,25 @@ export interface ClientState {
   timer?: number;
 }
 
-const clients = new WeakMap<Swarm, Set<RequestClient>>();
+/** The open clients of a swarm. A note or a timer wakes only the one that has its stream. */
+interface OpenClients {
+  readonly all: Set<RequestClient>;
+  readonly byRequest: Map<number, RequestClient>;
+  readonly byTimer: Map<number, RequestClient>;
+}
+
+const clients = new WeakMap<Swarm, OpenClients>();
+
+/** Where a client without a route sends the request that sets its timer. */
+function nowhere(): Route {
+  return { from: clientName, target: { kind: 'port', host: clientName, port: 0, protocol: 'tcp' } };
+}
 
 export class RequestClient {
   readonly #swarm: Swarm;
   readonly #onResult: (batch: Batch) => void;
   readonly state: ClientState;
+  readonly #open: OpenClients;
   #onTime: (() => void) | undefined;
 
   /**
@@ -76,38 +89,50 @@ export class RequestClient {
     this.#swarm = swarm;
     this.#onResult = onResult;
     if (!swarm.world.hostNames().includes(clientName)) swarm.addClient(clientName);
-    RequestClient.#openIn(swarm).add(this);
+    this.#open = RequestClient.#openIn(swarm);
+    this.#open.all.add(this);
+    for (const { open } of state.pending)
+      for (const stream of open.keys()) this.#open.byRequest.set(stream, this);
+    if (state.timer !== undefined) this.#open.byTimer.set(state.timer, this);
   }
 
   /** The open clients of a swarm share one watcher, because a watcher stays for the life of its world. */
-  static #openIn(swarm: Swarm): Set<RequestClient> {
+  static #openIn(swarm: Swarm): OpenClients {
     const known = clients.get(swarm);
     if (known !== undefined) return known;
-    const open = new Set<RequestClient>();
+    const open: OpenClients = { all: new Set(), byRequest: new Map(), byTimer: new Map() };
+    const { all, byRequest, byTimer } = open;
     clients.set(swarm, open);
     swarm.watch({
       note: (_host, note) => {
-        if (note.kind === 'request.hop') for (const client of open) client.#advance(note.stream, note.hop);
-        if (note.kind !== 'request.ended') return;
-        for (const client of open) client.#end(note.stream, note.ending, note.time);
+        if (note.kind !== 'request.hop' && note.kind !== 'request.ended') return;
+        const client = byRequest.get(note.stream);
+        if (client === undefined || !all.has(client)) byRequest.delete(note.stream);
+        else if (note.kind === 'request.hop') client.#advance(note.stream, note.hop);
+        else client.#end(note.stream, note.ending, note.time);
       },
       handled: ({ kind, body }) => {
         if (kind === 'fault')
-          for (const client of open) client.#afterFault(body.kind === 'restart' && body.host);
-        else if (body.kind === 'requests.next')
-          for (const client of open) if (client.state.timer === body.stream) client.#onTime?.();
+          for (const client of all) client.#afterFault(body.kind === 'restart' && body.host);
+        else if (kind === 'timer' && body.kind === 'requests.next') {
+          const client = byTimer.get(body.stream);
+          byTimer.delete(body.stream);
+          if (client !== undefined && all.has(client) && client.state.timer === body.stream) client.#onTime?.();
+        }
       },
     });
     return open;
   }
 
   close(): void {
-    clients.get(this.#swarm)?.delete(this);
+    this.#open.all.delete(this);
   }
 
   /** Sends one request on each route. A batch without a route fails. */
   send(routes: readonly Route[]): void {
-    this.#addBatch(routes.map((route) => [this.#start(route, 1, second), route]));
+    const open: Batch['open'] = new Map();
+    for (const route of routes) open.set(this.#start(route, 1, second), route);
+    this.#addBatch(open);
   }
 
   /**
@@ -123,15 +148,14 @@ export class RequestClient {
   #sendPolled(interval: number, routes: readonly Route[]): void {
     const first = routes[0]?.from === clientName ? routes[0] : undefined;
     const more = routes.slice(first === undefined ? 0 : 1);
-    const nowhere: Route = {
-      from: clientName,
-      target: { kind: 'port', host: clientName, port: 0, protocol: 'tcp' },
-    };
-    const stream = this.#start(first ?? nowhere, 2, interval);
+    const stream = this.#start(first ?? nowhere(), 2, interval);
     this.#inject(clientName, { kind: 'requests.stop', stream });
     this.state.timer = stream;
-    const others = more.map((route) => [this.#start(route, 1, interval), route] as const);
-    this.#addBatch(first === undefined ? others : [[stream, first], ...others]);
+    this.#open.byTimer.set(stream, this);
+    const open: Batch['open'] = new Map();
+    if (first !== undefined) open.set(stream, first);
+    for (const route of more) open.set(this.#start(route, 1, interval), route);
+    this.#addBatch(open);
   }
 
   /** @returns the ID of the stream. It is negative, because `Swarm` assigns the positive ones. */
@@ -145,18 +169,19 @@ export class RequestClient {
     this.#swarm.world.inject({ kind: 'command', host, body });
   }
 
-  #addBatch(streams: readonly (readonly [stream: number, route: Route])[]): void {
+  #addBatch(open: Batch['open']): void {
     const { now: sentAt, struck } = this.#swarm.world;
     const failure: RequestFailure | undefined =
-      streams.length === 0 ? { target: undefined, ending: { kind: 'unknown' }, time: 0 } : undefined;
-    this.state.pending.push({ sentAt, struck, failure, open: new Map(streams) });
+      open.size === 0 ? { target: undefined, ending: { kind: 'unknown' }, time: 0 } : undefined;
+    this.state.pending.push({ sentAt, struck, failure, open });
+    for (const stream of open.keys()) this.#open.byRequest.set(stream, this);
     this.#report();
   }
 
   #advance(stream: number, hop: Hop): void {
     for (const { open } of this.state.pending) {
       const route = open.get(stream);
-      if (route !== undefined) open.set(stream, { ...route, hop });
+      if (route !== undefined) open.set(stream, { from: route.from, target: route.target, hop });
     }
   }
 
@@ -166,6 +191,7 @@ export class RequestClient {
     const { target, hop } = batch.open.get(stream) ?? {};
     if (isFailedRequest(ending)) batch.failure ??= { target, ending, time, ...(hop && { hop }) };
     batch.open.delete(stream);
+    this.#open.byRequest.delete(stream);
     this.#report();
   }
 
@@ -178,8 +204,9 @@ export class RequestClient {
   }
 
   #report(): void {
-    for (let [first] = this.state.pending; first?.open.size === 0; [first] = this.state.pending) {
-      this.state.pending.shift();
+    const { pending } = this.state;
+    for (let first = pending[0]; first?.open.size === 0; first = pending[0]) {
+      pending.shift();
       this.#onResult(first);
     }
   }

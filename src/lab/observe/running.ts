@@ -173,7 +173,7 @@ export class ContainerTracker {
   }
 }
 
-/** The most frequent events of an idle swarm. None of them changes a container or an agent's tasks. */
+/** The most frequent events of a swarm that only serves requests. None of them changes what the tracker reads. */
 function isBackgroundTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
   switch (body.kind) {
     case 'gossip.ping':
@@ -182,9 +182,15 @@ function isBackgroundTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
     case 'manager.tick':
     case 'raft':
     case 'call':
+    case 'request':
+    case 'overlay.request':
+    case 'overlay.answered':
+    case 'requests.start':
+    case 'requests.stop':
+    case 'requests.next':
       return true;
     case 'agent.network':
-      return body.what === 'probe' || body.what === 'news';
+      return body.what === 'probe' || body.what === 'news' || body.what === 'served';
     default:
       return false;
   }

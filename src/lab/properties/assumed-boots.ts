@@ -9,12 +9,31 @@ const assumedTime = `a boot time of ${formatDuration(bootTime)}`;
 
 /** What a property assumes if one of its outages has lasted through the end of a reboot. */
 export function bootAssumption(world: SwarmWorld, outages: readonly Outage[]): string | undefined {
-  const rests = world.journal.some(({ at, input }) => {
-    if (input.kind !== 'command' || input.body.kind !== 'node.stop-daemon') return false;
-    if (!input.body.machine || !input.body.restart || !isAssumed(world, input.host)) return false;
-    return outages.some(({ from, to }) => from <= at + bootTime && to !== undefined && to >= at + bootTime);
-  });
+  const rests = rebootsIn(world).some(
+    ({ at, host }) =>
+      isAssumed(world, host) &&
+      outages.some(({ from, to }) => from <= at + bootTime && to !== undefined && to >= at + bootTime),
+  );
   return rests ? assumedTime : undefined;
+}
+
+interface Reboot {
+  readonly at: number;
+  readonly host: string;
+}
+
+/** A journal has two entries for each request, so all properties share one search of it. */
+const searches = new WeakMap<SwarmWorld, { readonly reboots: Reboot[]; searched: number }>();
+
+function rebootsIn(world: SwarmWorld): readonly Reboot[] {
+  const search = searches.get(world) ?? { reboots: [], searched: 0 };
+  searches.set(world, search);
+  for (const { at, input } of world.journal.slice(search.searched)) {
+    if (input.kind !== 'command' || input.body.kind !== 'node.stop-daemon') continue;
+    if (input.body.machine && input.body.restart) search.reboots.push({ at, host: input.host });
+  }
+  search.searched = world.journal.length;
+  return search.reboots;
 }
 
 /** A clause for a violation that comes while a machine boots. */

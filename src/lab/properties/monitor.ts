@@ -3,7 +3,7 @@
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
 import { bootAssumption } from './assumed-boots.ts';
-import { isTrue, type Probe, whyFalse } from './conditions/probe.ts';
+import { isTrue, type Probe, type ProbeInputs, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
 import { beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
 
@@ -32,7 +32,13 @@ export class Monitor {
   readonly #onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void;
   readonly state: MonitorState;
   /** As `Properties.grace`. */
-  grace = 0;
+  readonly #grace: number;
+  readonly #inputs: ProbeInputs | undefined;
+  /** The version of the probe's inputs and the number of faults at the last evaluation. */
+  #seenVersion = -1;
+  #seenStruck = -1;
+  /** Kept up to date, because it is read after every event. */
+  #deadline = Number.POSITIVE_INFINITY;
 
   constructor(
     result: PropertyResult,
@@ -40,12 +46,16 @@ export class Monitor {
     world: SwarmWorld,
     onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void,
     state: MonitorState = { wasMet: false, isStartupOver: false, wasEvaluated: false, hasFailed: false },
+    grace = 0,
   ) {
     this.state = state;
     this.result = result;
     this.probe = probe;
     this.#world = world;
     this.#onFailure = onFailure;
+    this.#grace = grace;
+    this.#inputs = probe.inputs;
+    this.#updateDeadline();
   }
 
   /** The virtual time of the monitored world. */
@@ -73,10 +83,14 @@ export class Monitor {
 
   /** The last virtual time at which the property may still be unmet; Infinity while no limit applies. */
   get deadline(): number {
+    return this.#deadline;
+  }
+
+  #updateDeadline(): void {
+    const { metSince, outage } = this.state;
     // A service has to start before it can stay up, so `always` has no outage before it is first met or a fault comes.
-    if (!this.isActive || this.state.metSince !== undefined || this.state.outage === undefined)
-      return Number.POSITIVE_INFINITY;
-    return this.state.outage.from + this.result.within + this.grace;
+    const isLimited = this.isActive && metSince === undefined && outage !== undefined;
+    this.#deadline = isLimited ? outage.from + this.result.within + this.#grace : Number.POSITIVE_INFINITY;
   }
 
   /** Whether the property has never been met although `within` has passed since the start. */
@@ -97,18 +111,21 @@ export class Monitor {
     this.state.isStartupOver = true;
     this.probe.endStartup?.();
     if (!this.state.wasMet) this.state.outage = beginOutage(this.result, this.#world.now);
+    this.#updateDeadline();
   }
 
   start(): void {
     const { now } = this.#world;
     this.state.startedAt = now;
     if (this.result.operator === 'eventually') this.state.outage = beginOutage(this.result, now);
+    this.#updateDeadline();
     if (this.result.operator === 'never') this.#record(true);
     this.sample();
   }
 
   stop(): void {
     this.state.startedAt = undefined;
+    this.#updateDeadline();
     const { measurement, assumes } = this.probe;
     measurement?.stop();
     if (measurement?.disruptions !== undefined) this.result.disruptions = measurement.disruptions;
@@ -118,9 +135,21 @@ export class Monitor {
     if (assumptions.length > 0) this.result.assumes = assumptions.join(', and ');
   }
 
-  /** Evaluates the condition. Call it after every event, and as soon as the deadline has passed. */
+  /** Evaluates the condition if it may have changed. Call it after every event, and as soon as the deadline has passed. */
   sample(): void {
-    if (!this.isActive) return;
+    if (!this.#isAsleep() && this.isActive) this.#evaluate();
+  }
+
+  #isAsleep(): boolean {
+    const inputs = this.#inputs;
+    if (inputs === undefined || inputs.version !== this.#seenVersion) return false;
+    const { now, struck } = this.#world;
+    return struck === this.#seenStruck && now <= inputs.sleepsUntil && now <= this.#deadline;
+  }
+
+  #evaluate(): void {
+    this.#seenVersion = this.#inputs?.version ?? 0;
+    this.#seenStruck = this.#world.struck;
     try {
       // A probe that has waited for the start-up could not be read while the fault was applied.
       const isFirstLook = this.state.isStartupOver && !this.state.wasEvaluated;
@@ -148,14 +177,17 @@ export class Monitor {
     if (metSince === undefined) {
       this.state.wasMet = true;
       if (this.state.outage !== undefined) this.state.outage.to = now;
+      this.#updateDeadline();
       if (operator === 'sometimes') this.stop();
     } else if (operator === 'eventually') {
       delete this.state.outage?.to;
+      this.#updateDeadline();
       if (now > this.deadline)
         this.fail('violated', `it was true at ${formatTime(metSince)}, but not for good: ${this.#found()}`);
     } else {
       this.state.outage = beginOutage(this.result, now);
-      if (within + this.grace === 0) this.#violate(now);
+      this.#updateDeadline();
+      if (within + this.#grace === 0) this.#violate(now);
     }
   }
 

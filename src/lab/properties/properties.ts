@@ -242,8 +242,8 @@ export class Properties {
         );
       },
       saved?.monitor,
+      this.grace,
     );
-    monitor.grace = this.grace;
     this.#abandoned.delete(property.text);
     const unknownSubject = () => condition && subjects.unknownIn(condition);
     this.#stated.push({

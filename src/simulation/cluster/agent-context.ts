@@ -70,9 +70,11 @@ export class HostAgentContext implements AgentContext {
 
   later(delay: number, timer: AgentTimer): number {
     const life = this.#memory.agentLife;
-    // Probes set most timers of an idle swarm, and a literal is much faster than a general copy.
+    // Probes and requests set most timers, and a literal is much faster than a general copy.
     if (timer.kind === 'agent.network' && (timer.what === 'probe' || timer.what === 'silence'))
       return this.#context.later(delay, { kind: timer.kind, what: timer.what, life });
+    if (timer.kind === 'agent.network' && timer.what === 'served')
+      return this.#context.later(delay, { kind: timer.kind, what: timer.what, key: timer.key, life });
     return this.#context.later(delay, extended(timer, { life }));
   }
 

@@ -76,9 +76,12 @@ const publicFolder = /^\/(?:tmp|var\/tmp|dev\/shm)(?:\/|$)/;
 /** All paths are absolute and normalized. Every method may throw `NotSimulated`, for a path whose content is unknown. */
 export class FileSystem {
   readonly layout: Layout;
+  readonly #root: Mount;
 
   constructor(layout: Layout) {
     this.layout = layout;
+    const { store, readOnly } = layout.root;
+    this.#root = { target: '/', store, readOnly, isPublic: false, isComplete: false };
   }
 
   /** Undefined if nothing is there. */
@@ -181,7 +184,7 @@ export class FileSystem {
 
   /** The innermost mount of a path, and the path's key in its store. */
   #locate(path: string): readonly [Mount, string] {
-    let found: Mount = { ...this.layout.root, target: '/', isPublic: false, isComplete: false };
+    let found = this.#root;
     for (const mount of this.layout.mounts) {
       if (isWithin(path, mount.target) && mount.target.length > found.target.length) found = mount;
     }
@@ -192,17 +195,17 @@ export class FileSystem {
   knownBelow(path: string): readonly string[] {
     const { fixed, mounts, image, workingDir } = this.layout;
     const [{ store, target }] = this.#locate(path);
-    const folders = [
-      ...mounts.map((mount) => mount.target),
-      workingDir,
-      ...(target === '/' ? imageFolders(image) : []),
-    ];
     const prefix = asFolder(path);
-    return [
-      ...folders.map(asFolder),
-      ...fixed.map((file) => file.path),
-      ...Array.from(store.keys(), (key) => asFolder(target) + key),
-    ].flatMap((other) => (other.startsWith(prefix) ? other.slice(prefix.length) : []));
+    const found: string[] = [];
+    const add = (other: string): void => {
+      if (other.startsWith(prefix)) found.push(other.slice(prefix.length));
+    };
+    for (const mount of mounts) add(asFolder(mount.target));
+    add(asFolder(workingDir));
+    if (target === '/') for (const each of imageFolders(image)) if (each.startsWith(path)) add(asFolder(each));
+    for (const file of fixed) add(file.path);
+    for (const key of store.keys()) add(asFolder(target) + key);
+    return found;
   }
 
   /** Whether everything at and directly below a path is known. */

@@ -123,7 +123,8 @@ function start(system: System, argv: readonly string[], caller: string): Step {
   system.proc.argv = argv;
   if (shells.includes(found.name)) return startShell(system, argv);
   const tool = tools.get(found.name);
-  if (tool === undefined) throw new NotSimulated(`the program ${command}`, remedyFor(found.name));
+  // Not thrown: every health check may end here, and an error takes long to create.
+  if (tool === undefined) return refuse(system, `the program ${command}`, remedyFor(found.name));
   return tool(system, args);
 }
 

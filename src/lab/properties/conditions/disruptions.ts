@@ -47,7 +47,7 @@ export class Disruptions {
     else state.list.push({ from: sentAt, to });
   };
 
-  /** Call it after every event. */
+  /** Call it after every fault, and after the first event that is later than `watchesUntil`. */
   update(): void {
     const { state } = this;
     const { now, struck } = this.#swarm.world;

@@ -16,7 +16,9 @@ export type ProbeState = RespondsState | SuccessState | MarkerState | ProgramDat
 export interface Probe {
   /** Absent if it depends only on the world as it is. */
   readonly state?: ProbeState;
-  /** Called after every event, so it is cheap. Only valid while `unavailable` gives no reason. */
+  /** Absent if any event may change its value. */
+  readonly inputs?: ProbeInputs;
+  /** Called after every event that may change it, so it is cheap. Only valid while `unavailable` gives no reason. */
   readonly holds: () => boolean;
   /** What is observed now, in words. */
   readonly found: () => string;
@@ -42,6 +44,14 @@ export interface Probe {
   readonly endStartup?: () => void;
   /** For a condition that is measured by sending requests. The probe sends them from its creation on. */
   readonly measurement?: Measurement;
+}
+
+/** Apart from faults, all that can change `holds` and `unavailable`. A monitor sleeps through other events. */
+export interface ProbeInputs {
+  /** Increases whenever the probe learns something. */
+  version: number;
+  /** The last virtual time at which it need not be read, in microseconds. */
+  sleepsUntil: number;
 }
 
 export interface Measurement {

@@ -14,7 +14,7 @@ import { isCertain, isPossible } from './comparison.ts';
 import { allRequests, type ConditionOf, errorBudgetOf } from './condition.ts';
 import { Disruptions, type DisruptionsState } from './disruptions.ts';
 import { FailureSeries, type FailureSeriesState } from './failure-series.ts';
-import type { Probe, ProbeUse } from './probe.ts';
+import type { Probe, ProbeInputs, ProbeUse } from './probe.ts';
 import { hasRun } from './running.ts';
 import { listenToRequests, type Spread } from './service-client.ts';
 
@@ -42,6 +42,10 @@ function remember(state: RequestsState, batch: Batch, spread: Spread): void {
     [state.error, state.hop] = [failureText(batch.failure, spread), batch.failure.hop];
   // A load balancer may be added after the property.
   if (spread.problem === undefined) state.wasIdeal = spread.isIdeal === true;
+}
+
+function createInputs(): ProbeInputs {
+  return { version: 0, sleepsUntil: Number.POSITIVE_INFINITY };
 }
 
 function commonProbe(state: RequestsState, path: RequestPath, swarm: Swarm): Partial<Probe> {
@@ -94,7 +98,9 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
     untried: 0,
   };
   const pace = { interval: second, width: use === 'command' ? commandWidth : 1 };
+  const inputs = createInputs();
   const stop = listenToRequests(swarm, path, pace, (batch, spread) => {
+    inputs.version += 1;
     state.untried = (batch.struck === state.last?.struck ? state.untried : spread.machines) - 1;
     remember(state, batch, spread);
     series.add(batch, spread);
@@ -104,11 +110,13 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
   const incomplete = () => (state.last === undefined ? 'no request has ended yet' : undefined);
   return {
     state,
+    inputs,
     unavailable: () =>
       whyClientIsSilent(swarm) ??
       (state.upAt !== undefined && swarm.world.struck !== state.upAt ? undefined : incomplete()),
     holds: () => {
       disruptions?.update();
+      inputs.sleepsUntil = disruptions?.state.watchesUntil ?? Number.POSITIVE_INFINITY;
       return holds();
     },
     ...commonProbe(state, path, swarm),
@@ -160,7 +168,9 @@ export function successProbe(
     wasIdeal: false,
   };
   const { failed } = state;
+  const inputs = createInputs();
   const stop = listenToRequests(swarm, condition, { interval, width: 1 }, (batch, spread) => {
+    inputs.version += 1;
     remember(state, batch, spread);
     if (batch.failure === undefined) state.countsFrom ??= batch.sentAt + gossipTime;
     else state.lastFailed = batch;
@@ -173,6 +183,7 @@ export function successProbe(
   const compare = use === 'always' ? isPossible : isCertain;
   return {
     state,
+    inputs,
     unavailable: () =>
       whyClientIsSilent(swarm) ??
       (state.countsFrom === undefined ? `no request has succeeded: ${state.error}` : undefined),
@@ -183,6 +194,7 @@ export function successProbe(
     ...commonProbe(state, condition, swarm),
     endStartup: () => {
       state.countsFrom ??= swarm.world.now;
+      inputs.version += 1;
     },
     found: () => {
       if (failed.length > 0)

@@ -1,6 +1,7 @@
 // The client of the conditions `responds` and `success`: it sends requests to a service on each of its routes in turn.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { extended } from '../../../simulation/sim/extended.ts';
 import { type Batch, type ClientState, RequestClient, type Route } from '../../observe/client.ts';
 import {
   type Entrance,
@@ -36,6 +37,13 @@ export interface ServiceClientState {
   entrance?: Entrance | undefined;
   spread: Spread;
   turn: number;
+}
+
+interface CurrentRoutes {
+  readonly routes: Routes['routes'];
+  readonly spread: Spread;
+  /** It increases with every change of the swarm or of a container. */
+  readonly version: number;
 }
 
 /** By path and pace. */
@@ -85,7 +93,7 @@ class ServiceClient {
   /** Sends the requests that only move a round robin on. */
   readonly #shifter: RequestClient;
   readonly state: ServiceClientState;
-  #routes: (Routes & { readonly version: string }) | undefined;
+  #routes: CurrentRoutes | undefined;
 
   constructor(swarm: Swarm, path: RequestPath, { interval, width }: Pace, saved?: ServiceClientState) {
     this.#swarm = swarm;
@@ -106,27 +114,31 @@ class ServiceClient {
   }
 
   #nextRoutes(width: number): readonly Route[] {
-    const { routes, version: _, ...spread } = this.#currentRoutes();
-    this.state.spread = {
-      ...spread,
-      containers: ContainerTracker.of(this.#swarm).list(this.state.entrance?.service ?? '').length,
-    };
+    const { routes, spread } = this.#currentRoutes();
+    this.state.spread = spread;
     // A load balancer takes its backends in turn. Beside another client with the same pace, this one would always
     // get the same backend, so it skips one at irregular intervals.
     if (routes.length > 0 && !spread.isIdeal && Math.imul(this.state.turn + 1, goldenRatio) >>> 30 === 0)
       this.#shifter.send(routes);
     const length = routes.length === 0 ? 0 : Math.min(width, Math.max(routes.length, spread.machines));
-    return Array.from({ length }).flatMap(() => routes[this.state.turn++ % routes.length] ?? []);
+    const chosen: Route[] = [];
+    for (let i = 0; i < length; i++) {
+      const route = routes[this.state.turn++ % routes.length];
+      if (route !== undefined) chosen.push(route);
+    }
+    return chosen;
   }
 
-  #currentRoutes(): Routes & { readonly version: string } {
+  #currentRoutes(): CurrentRoutes {
     const swarm = this.#swarm;
     const tracker = ContainerTracker.of(swarm);
-    const version = `${swarm.changes} ${tracker.version}`;
+    const version = swarm.changes + tracker.version;
     if (this.#routes?.version === version) return this.#routes;
     if (swarm.state() !== undefined || this.state.entrance?.port === undefined)
       this.state.entrance = entranceOf(this.#path, swarm);
-    this.#routes = { ...routesOf(this.#path, this.state.entrance, swarm), version };
+    const { routes, ...spread } = routesOf(this.#path, this.state.entrance, swarm);
+    const containers = tracker.list(this.state.entrance?.service ?? '').length;
+    this.#routes = { routes, spread: extended(spread, { containers }), version };
     return this.#routes;
   }
 }

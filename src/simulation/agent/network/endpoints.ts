@@ -154,5 +154,6 @@ export function ingressOf({ endpoint, networks }: Pick<Task, 'endpoint' | 'netwo
 
 /** Strips the prefix length: `10.0.1.5/24` becomes `10.0.1.5`. */
 export function withoutPrefix(address: string): string {
-  return address.replace(/\/.*$/, '');
+  const slash = address.indexOf('/');
+  return slash === -1 ? address : address.slice(0, slash);
 }

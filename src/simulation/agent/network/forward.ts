@@ -7,7 +7,7 @@ import { isTerminal } from '../../model/state.ts';
 import { assert } from '../../sim/assert.ts';
 import { isInBlock } from '../../sim/firewall.ts';
 import { hasPort, isCommandRequest } from '../commands/listening.ts';
-import { isOnMachine } from '../config.ts';
+import { type ContainerNetwork, isOnMachine } from '../config.ts';
 import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { findByHostPort } from '../ports.ts';
@@ -246,20 +246,28 @@ function findByAddress(
   address: string,
 ): { readonly container: Container | undefined; readonly mtu: number | undefined } | undefined {
   for (const { task } of state.tasks.values()) {
-    const attached = task.networks.find(
-      ({ networkId: id, addresses: [own = ''] }) => id === networkId && withoutPrefix(own) === address,
-    );
+    const attached = attachmentWith(task.networks, networkId, address);
     if (attached !== undefined && !isTerminal(task.status.state)) {
       return { container: containerOfTask(state, task), mtu: attached.mtu };
     }
   }
   // No task holds the address of a container on a local network, or of one that drains after its task is gone.
   for (const container of state.containers.values()) {
-    const attached = container.networks.find(
-      ({ networkId: id, addresses: [own = ''] }) => id === networkId && withoutPrefix(own) === address,
-    );
+    const attached = attachmentWith(container.networks, networkId, address);
     if (attached !== undefined && (container.leaving || isOnMachine(attached)))
       return { container, mtu: attached.mtu };
+  }
+  return undefined;
+}
+
+function attachmentWith<A extends Pick<ContainerNetwork, 'networkId' | 'addresses'>>(
+  attachments: readonly A[],
+  networkId: string,
+  address: string,
+): A | undefined {
+  for (let i = 0; i < attachments.length; i++) {
+    const each = attachments[i];
+    if (each?.networkId === networkId && withoutPrefix(each.addresses[0] ?? '') === address) return each;
   }
   return undefined;
 }
