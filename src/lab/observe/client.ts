@@ -104,6 +104,7 @@ export class RequestClient {
     const { all, byRequest, byTimer } = open;
     clients.set(swarm, open);
     swarm.watch({
+      noteKinds: ['request.hop', 'request.ended'],
       note: (_host, note) => {
         if (note.kind !== 'request.hop' && note.kind !== 'request.ended') return;
         const client = byRequest.get(note.stream);

@@ -18,6 +18,7 @@ export function watchFirstTasks(swarm: Swarm): void {
   const tasks = new Map<string, FirstTask>();
   firstTasks.set(swarm, tasks);
   swarm.watch({
+    noteKinds: ['store.changed'],
     note: (_, note) => {
       if (note.kind !== 'store.changed') return;
       for (const event of note.events) {

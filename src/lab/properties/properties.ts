@@ -368,7 +368,7 @@ export class Properties {
       // Deadlines move with every event.
       get deadline() {
         let first = tick;
-        for (const { monitor } of stated()) first = Math.min(first, monitor.deadline + 1);
+        for (const { monitor } of stated()) if (monitor.deadline < first) first = monitor.deadline + 1;
         return first;
       },
     };

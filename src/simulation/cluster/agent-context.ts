@@ -29,6 +29,23 @@ function fileOf(key: string): string {
   return key.startsWith(standalonePrefix) ? key : agentPrefix + key;
 }
 
+/** The frequent timers are literals, which is much faster than a general copy. */
+function withLife(timer: AgentTimer, life: number): AgentTimer & { readonly life: number } {
+  switch (timer.kind) {
+    case 'agent.heartbeat':
+    case 'agent.description':
+      return { kind: timer.kind, life };
+    case 'agent.limit':
+      return { kind: timer.kind, call: timer.call, life };
+    case 'agent.container':
+      return { kind: timer.kind, taskId: timer.taskId, what: timer.what, life };
+    case 'agent.network':
+      if (timer.what === 'probe' || timer.what === 'silence') return { kind: timer.kind, what: timer.what, life };
+      if (timer.what === 'served') return { kind: timer.kind, what: timer.what, key: timer.key, life };
+  }
+  return extended(timer, { life });
+}
+
 /** Receives the swarm's record of this node from the agent's session. */
 export type NodeListener = (context: Context<SwarmTypes>, memory: NodeMemory, node: Node) => void;
 
@@ -69,13 +86,7 @@ export class HostAgentContext implements AgentContext {
   }
 
   later(delay: number, timer: AgentTimer): number {
-    const life = this.#memory.agentLife;
-    // Probes and requests set most timers, and a literal is much faster than a general copy.
-    if (timer.kind === 'agent.network' && (timer.what === 'probe' || timer.what === 'silence'))
-      return this.#context.later(delay, { kind: timer.kind, what: timer.what, life });
-    if (timer.kind === 'agent.network' && timer.what === 'served')
-      return this.#context.later(delay, { kind: timer.kind, what: timer.what, key: timer.key, life });
-    return this.#context.later(delay, extended(timer, { life }));
+    return this.#context.later(delay, withLife(timer, this.#memory.agentLife));
   }
 
   cancel(timerId: number): void {

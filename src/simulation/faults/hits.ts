@@ -55,6 +55,7 @@ export function watchHits(swarm: Swarm, onHit: (hit: Hit) => void): void {
       )
         onHit({ kind: 'container', hosts: [to], taskId: body.taskId });
     },
+    noteKinds: ['store.changed'],
     note: (_host, note) => {
       if (note.kind !== 'store.changed') return;
       for (const event of note.events) {

@@ -94,7 +94,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
       pendingEvents.addFault(world.now, { kind: 'stop', host, ...(!powerOff && { exited: true }), ...rest }),
     mix: (value) => digest.mix(value),
     note(host, note, cause) {
-      for (const watcher of watchers.note) watcher.note?.(host, note, cause);
+      for (const watcher of watchers.ofNote(note.kind)) watcher.note?.(host, note, cause);
     },
   };
 }

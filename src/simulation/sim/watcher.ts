@@ -11,6 +11,8 @@ export interface Watcher<T extends WorldTypes> {
    * @param state the volatile state of the event's host; undefined for a fault
    */
   handled?(event: SimEvent<T>, state: T['state'] | undefined): void;
+  /** The kinds of note that `note` gets. Default: all. */
+  readonly noteKinds?: readonly T['note']['kind'][];
   /** A note that a host made while event `cause` was handled. */
   note?(host: string, note: T['note'], cause: number): void;
   /**
@@ -26,13 +28,31 @@ export interface Watcher<T extends WorldTypes> {
 export class Watchers<T extends WorldTypes> {
   readonly event: Watcher<T>[] = [];
   readonly handled: Watcher<T>[] = [];
-  readonly note: Watcher<T>[] = [];
   readonly sent: Watcher<T>[] = [];
   readonly draw: Watcher<T>[] = [];
+  readonly #note: Watcher<T>[] = [];
+  readonly #byNoteKind = new Map<string, Watcher<T>[]>();
 
   add(watcher: Watcher<T>): void {
-    for (const hook of ['event', 'handled', 'note', 'sent', 'draw'] as const) {
+    for (const hook of ['event', 'handled', 'sent', 'draw'] as const) {
       if (watcher[hook] !== undefined) this[hook].push(watcher);
     }
+    if (watcher.note === undefined) return;
+    this.#note.push(watcher);
+    for (const [kind, watchers] of this.#byNoteKind) if (wantsNote(watcher, kind)) watchers.push(watcher);
   }
+
+  ofNote(kind: string): readonly Watcher<T>[] {
+    return this.#byNoteKind.get(kind) ?? this.#listForNote(kind);
+  }
+
+  #listForNote(kind: string): readonly Watcher<T>[] {
+    const watchers = this.#note.filter((watcher) => wantsNote(watcher, kind));
+    this.#byNoteKind.set(kind, watchers);
+    return watchers;
+  }
+}
+
+function wantsNote<T extends WorldTypes>({ noteKinds }: Watcher<T>, kind: string): boolean {
+  return noteKinds?.includes(kind) ?? true;
 }

@@ -2,6 +2,7 @@
 
 /** The absolute path, without `.` and `..`. */
 export function absolute(path: string, cwd: string): string {
+  if (path.startsWith('/') && !/\/[./]|.\/$/s.test(path)) return path;
   const parts: string[] = [];
   for (const part of `${path.startsWith('/') ? '' : cwd}/${path}`.split('/')) {
     if (part === '..') parts.pop();

@@ -16,6 +16,7 @@ import { simplificationsOfChange } from './store.ts';
 const startLimit = { burst: 3, interval: 60 * second };
 
 export class SimplificationWatcher implements Watcher<SwarmTypes> {
+  readonly noteKinds = ['store.changed'] as const;
   readonly #swarm: Swarm;
   readonly #onFound: (found: Simplification) => void;
   /** The starts of each daemon in systemd's current interval, since its machine booted. */

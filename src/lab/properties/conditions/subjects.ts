@@ -19,6 +19,7 @@ export interface SubjectsState {
 
 /** Remembers the names of all services of a world, including removed ones. */
 export class Subjects implements Watcher<SwarmTypes> {
+  readonly noteKinds = ['store.changed'] as const;
   readonly #swarm: Swarm;
   state: SubjectsState = { services: new Set(), removed: new Set() };
 
