@@ -18,6 +18,14 @@ export function sendCall(
   id = nextCallId(state),
 ): PendingCall {
   const timer = context.later(timeout, { kind: 'agent.limit', call: id });
-  context.call(manager, extended(request, { id, nodeId: context.nodeId, sessionId: state.sessionId }));
+  const { nodeId } = context;
+  const { sessionId } = state;
+  // Most calls are heartbeats, and a literal is much faster than a general copy.
+  context.call(
+    manager,
+    request.method === 'dispatcher.heartbeat'
+      ? { method: request.method, id, nodeId, sessionId }
+      : extended(request, { id, nodeId, sessionId }),
+  );
   return { call: id, timer };
 }

@@ -1,6 +1,5 @@
 // The simplifications that show in a change of the swarm's state (docs/fidelity.md).
 
-import { advertisedIp } from '../../../simulation/cluster/membership/address.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
@@ -9,33 +8,12 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 
 export function simplificationsOfChange(swarm: Swarm, event: StoreEvent): readonly Simplification[] {
-  if (event.kind === 'node' && event.action === 'create') return foreignAddresses(swarm);
   if (event.action === 'remove') return [];
   if (event.kind === 'cluster')
     return certificates(swarm, event.action === 'update' ? event.before : undefined, event.after);
   return event.kind === 'service' && event.action === 'update'
     ? rollbackRace(swarm, event.before, event.after)
     : [];
-}
-
-/** An address matters once another node uses it. */
-function foreignAddresses(swarm: Swarm): readonly Simplification[] {
-  const members = swarm.machines.flatMap(({ name }) => {
-    const config = swarm.world.configOf(name);
-    const memory = swarm.memoryOf(name);
-    const node = memory?.identity ?? memory?.joining;
-    return config.role === 'node' && node
-      ? { name, own: config.addr, advertised: advertisedIp(config, node) }
-      : [];
-  });
-  return members
-    .filter(({ own, advertised }) => members.length > 1 && advertised !== own)
-    .map(({ name, own, advertised }) => ({
-      id: 'foreign-address',
-      subject: name,
-      what: `${name} is reached at ${advertised} as if through NAT, although its address is ${own}`,
-      remedy: 'advertise its own address, unless your network forwards the other',
-    }));
 }
 
 function certificates(swarm: Swarm, before: Cluster | undefined, after: Cluster): readonly Simplification[] {

@@ -10,6 +10,7 @@ import type { Simplification } from '../../../simulation/model/not-simulated.ts'
 import type { Intervention, SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/watcher.ts';
 import { networkChecks, type Site, startChecks } from './containers.ts';
+import { ForeignAddresses } from './foreign-addresses.ts';
 import { simplificationsOfChange } from './store.ts';
 
 /** `StartLimitBurst` and `StartLimitIntervalSec` (moby: contrib/init/systemd/docker.service). */
@@ -19,6 +20,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   readonly noteKinds = ['store.changed'] as const;
   readonly #swarm: Swarm;
   readonly #onFound: (found: Simplification) => void;
+  readonly #addresses: ForeignAddresses;
   /** The starts of each daemon in systemd's current interval, since its machine booted. */
   readonly #starts = new Map<string, readonly number[]>();
   /** Since when a firewall keeps another manager from each manager. */
@@ -28,6 +30,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   constructor(swarm: Swarm, onFound: (found: Simplification) => void, original?: SimplificationWatcher) {
     this.#swarm = swarm;
     this.#onFound = onFound;
+    this.#addresses = new ForeignAddresses(swarm);
     if (original === undefined) return;
     for (const [host, starts] of original.#starts) this.#starts.set(host, starts);
     for (const [host, since] of original.#filteredSince) this.#filteredSince.set(host, since);
@@ -35,6 +38,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
 
   handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
     if (event.kind === 'fault') this.#afterFault(event.body);
+    else if (event.kind === 'command') this.#addresses.touch(event.to);
     else if (
       event.body.kind === 'agent.container' &&
       event.body.what === 'started' &&
@@ -48,8 +52,11 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
 
   note(_host: string, note: SwarmTypes['note']): void {
     if (note.kind !== 'store.changed') return;
-    for (const event of note.events)
-      for (const found of simplificationsOfChange(this.#swarm, event)) this.#onFound(found);
+    for (const event of note.events) {
+      const isJoin = event.kind === 'node' && event.action === 'create';
+      const all = isJoin ? this.#addresses.atJoin() : simplificationsOfChange(this.#swarm, event);
+      for (const found of all) this.#onFound(found);
+    }
   }
 
   #report(found: Simplification | undefined): void {
@@ -57,6 +64,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
   }
 
   #afterFault(fault: Intervention<SwarmTypes>): void {
+    if ('host' in fault) this.#addresses.touch(fault.host);
     if (fault.kind === 'crash' || (fault.kind === 'stop' && !fault.exited)) this.#starts.delete(fault.host);
     else if (fault.kind === 'restart') this.#report(this.#countStart(fault.host));
     else if (['cut', 'partition', 'close', 'open', 'firewall', 'heal'].includes(fault.kind)) {
