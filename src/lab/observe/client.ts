@@ -118,7 +118,8 @@ export class RequestClient {
         else if (kind === 'timer' && body.kind === 'requests.next') {
           const client = byTimer.get(body.stream);
           byTimer.delete(body.stream);
-          if (client !== undefined && all.has(client) && client.state.timer === body.stream) client.#onTime?.();
+          if (client !== undefined && all.has(client) && client.state.timer === body.stream)
+            client.#onTime?.();
         }
       },
     });

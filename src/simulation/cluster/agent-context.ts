@@ -40,7 +40,8 @@ function withLife(timer: AgentTimer, life: number): AgentTimer & { readonly life
     case 'agent.container':
       return { kind: timer.kind, taskId: timer.taskId, what: timer.what, life };
     case 'agent.network':
-      if (timer.what === 'probe' || timer.what === 'silence') return { kind: timer.kind, what: timer.what, life };
+      if (timer.what === 'probe' || timer.what === 'silence')
+        return { kind: timer.kind, what: timer.what, life };
       if (timer.what === 'served') return { kind: timer.kind, what: timer.what, key: timer.key, life };
   }
   return extended(timer, { life });

@@ -202,7 +202,8 @@ export class FileSystem {
     };
     for (const mount of mounts) add(asFolder(mount.target));
     add(asFolder(workingDir));
-    if (target === '/') for (const each of imageFolders(image)) if (each.startsWith(path)) add(asFolder(each));
+    if (target === '/')
+      for (const each of imageFolders(image)) if (each.startsWith(path)) add(asFolder(each));
     for (const file of fixed) add(file.path);
     for (const key of store.keys()) add(asFolder(target) + key);
     return found;
