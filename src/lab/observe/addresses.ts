@@ -1,7 +1,8 @@
 // The addresses that the proxies of a swarm are asked to serve. Whether they do shows only in a request.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { hostsOfNeed } from '../../simulation/model/images/needs.ts';
+import { behaviourOf } from '../../simulation/model/images/image-behaviour.ts';
+import { hostsOfNeed, type Need } from '../../simulation/model/images/needs.ts';
 import { anyHost, formatWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
 import { type Product, products } from '../../simulation/model/proxy/products.ts';
 import { findRoute, fixedRoute, type RouteRule, ruleOf } from '../../simulation/model/proxy/table.ts';
@@ -168,13 +169,37 @@ export function unknownAddressText(swarm: Swarm, text: string): string {
 }
 
 /** These services, and all that their programs need, directly or not. */
-export function withNeeds({ world }: Swarm, services: readonly string[]): readonly string[] {
+export function withNeeds(swarm: Swarm, services: readonly string[]): readonly string[] {
   const found = new Set(services);
   for (const service of found) {
-    const needs = servicePrograms(world).get(service)?.needs?.services ?? [];
-    for (const { name } of needs.filter(({ atLeast }) => atLeast !== 0).flatMap(hostsOfNeed)) found.add(name);
+    const needs = needsOf(swarm, service).filter(({ atLeast }) => atLeast !== 0);
+    for (const { name } of needs.flatMap(hostsOfNeed))
+      for (const needed of servicesNamed(swarm, name)) found.add(needed);
   }
   return [...found];
+}
+
+/** Those of its program in a project, or else of its image. */
+function needsOf(swarm: Swarm, service: string): readonly Need[] {
+  const own = servicePrograms(swarm.world).get(service)?.needs;
+  if (own !== undefined) return own.services;
+  const image = swarm.state()?.findByName('service', service)?.spec.task.container.image;
+  return swarm.machines.flatMap(({ name }) => {
+    const config = swarm.world.configOf(name);
+    if (config.role !== 'node' || image === undefined) return [];
+    return behaviourOf(config.images, name, image).needs?.services ?? [];
+  });
+}
+
+/** The service with this name, or else those that have it as an alias, as the services of a stack do. */
+function servicesNamed(swarm: Swarm, host: string): readonly string[] {
+  const state = swarm.state();
+  const name = host.replace(/^tasks\./, '');
+  if (state === undefined || state.findByName('service', name) !== undefined) return [name];
+  const aliased = state
+    .list('service')
+    .filter(({ spec }) => spec.task.networks.some(({ aliases }) => aliases.includes(name)));
+  return aliased.length === 0 ? [name] : aliased.map(({ spec }) => spec.name);
 }
 
 /** Whether each container of a proxy has polled the swarm since a time. True for any other service. */

@@ -5,16 +5,15 @@ import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
 import type { Outage } from './result.ts';
 
-const assumedTime = `a boot time of ${formatDuration(bootTime)}`;
+export const assumedTime = `a boot time of ${formatDuration(bootTime)}`;
 
-/** What a property assumes if one of its outages has lasted through the end of a reboot. */
-export function bootAssumption(world: SwarmWorld, outages: readonly Outage[]): string | undefined {
-  const rests = rebootsIn(world).some(
+/** Whether one of the outages of a property has lasted through the end of a reboot whose length is assumed. */
+export function restsOnBootTime(world: SwarmWorld, outages: readonly Outage[]): boolean {
+  return rebootsIn(world).some(
     ({ at, host }) =>
       isAssumed(world, host) &&
       outages.some(({ from, to }) => from <= at + bootTime && to !== undefined && to >= at + bootTime),
   );
-  return rests ? assumedTime : undefined;
 }
 
 interface Reboot {

@@ -2,7 +2,7 @@
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
-import { bootAssumption } from './assumed-boots.ts';
+import { restsOnBootTime } from './assumed-boots.ts';
 import { isTrue, type Probe, type ProbeInputs, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
 import { beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
@@ -129,10 +129,9 @@ export class Monitor {
     const { measurement, assumes } = this.probe;
     measurement?.stop();
     if (measurement?.disruptions !== undefined) this.result.disruptions = measurement.disruptions;
-    const assumptions = [assumes?.(), bootAssumption(this.#world, this.result.outages)].filter(
-      (each) => each !== undefined,
-    );
-    if (assumptions.length > 0) this.result.assumes = assumptions.join(', and ');
+    const assumption = assumes?.();
+    if (assumption !== undefined) this.result.assumes = assumption;
+    if (restsOnBootTime(this.#world, this.result.outages)) this.result.assumesBoot = true;
   }
 
   /** Evaluates the condition if it may have changed. Call it after every event, and as soon as the deadline has passed. */

@@ -3,7 +3,7 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
 import { isJob } from '../../simulation/model/job.ts';
-import type { Node } from '../../simulation/model/objects.ts';
+import type { Node, Service } from '../../simulation/model/objects.ts';
 import { groupsOf } from '../base/groups.ts';
 import { isUpdating } from '../observe/quiescence.ts';
 import { layoutOf, zonesOf } from '../setup/layout.ts';
@@ -150,12 +150,21 @@ export function placementTraits(
   return [resources, platform, node && constraints.map((each) => meetsConstraints(each, node))];
 }
 
+/** Whether its tasks can leave a machine without room for those of another such service. */
+function takesRoom({ spec: { task, endpoint } }: Service): boolean {
+  const { nanoCpus, memoryBytes, generic } = task.reservations;
+  const hasHostPort = endpoint?.ports.some(({ publishMode }) => publishMode === 'host') === true;
+  return nanoCpus > 0 || memoryBytes > 0 || generic.length > 0 || hasHostPort;
+}
+
 /** The machines that are alike to a service, or to all services. The loss of one stands for that of any other. */
 function classesOf(swarm: Swarm, service: string | undefined): readonly (readonly string[])[] {
   const state = swarm.state();
   const nodes = new Map(state?.list('node').map((node) => [node.description?.hostname, node]));
-  const services = service === undefined ? state?.list('service') : [state?.findByName('service', service)];
-  const constraints = services?.flatMap((each) => (each ? [each.spec.task.placement.constraints] : [])) ?? [];
+  const all = state?.list('service') ?? [];
+  const own = service === undefined ? all : all.filter(({ spec }) => spec.name === service);
+  const rivals = own.some(takesRoom) ? all.filter(takesRoom) : [];
+  const constraints = [...own, ...rivals].map(({ spec }) => spec.task.placement.constraints);
   return groupsOf(swarm.machines, ({ name, role }) => {
     const node = nodes.get(name);
     return [node?.role ?? role, placementTraits(node, constraints)];

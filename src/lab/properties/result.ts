@@ -65,6 +65,8 @@ export interface PropertyResult {
   obligations?: Obligation[];
   /** What its verdict takes for granted. */
   assumes?: string;
+  /** An outage has lasted through a reboot whose length is assumed. */
+  assumesBoot?: true;
   /**
    * Oldest first. `always`: when the condition was false after it had been true. `never`: when it was true.
    * `eventually`: from the final repair until it was true for good. `sometimes`: none.

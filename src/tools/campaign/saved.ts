@@ -57,9 +57,13 @@ export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): S
   const then = propertyOf(saved.property);
   const outcome = { ...seedOutcome(saved.seed, checked), run: runName(saved) };
   const own = outcome.properties.filter((each) => isSameClaim(propertyOf(each.property), then));
+  // Its property may have been replaced, as when a service has a new name.
+  const judged = own.length === 0 && then !== undefined ? outcome.properties : own;
   const isMissed =
     checked.run.session.faults.schedule.faults.length < schedule.faults.length ||
-    (schedule.faults.length > 0 && own.length > 0 && own.every(({ exposure }) => exposure !== 'exposed'));
+    (schedule.faults.length > 0 &&
+      judged.length > 0 &&
+      judged.every(({ exposure }) => exposure !== 'exposed'));
   return { ...outcome, ...(outcome.passed && isMissed && { isStale: true }) };
 }
 

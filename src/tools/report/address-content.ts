@@ -103,9 +103,13 @@ function sectionOf(
         indispensable(address).includes(hop);
       return counts ? episodes.flatMap((each) => (each.isDown ? { ...each, hop } : [])) : [];
     });
+    const found = availabilityOf(address, [...own.flatMap(({ episodes }) => episodes), ...implied]);
+    const isMeasured = own.some(
+      ({ condition, episodes }) => isAboutRequests(condition) && episodes.length > 0,
+    );
     return {
       ...address,
-      faults: availabilityOf(address, [...own.flatMap(({ episodes }) => episodes), ...implied]),
+      faults: found.state === 'up' && !isMeasured ? { ...found, sentNoRequests: true } : found,
       ...(data.length > 0 && { dataLost: data.flatMap(({ name, losesData }) => (losesData ? name : [])) }),
     };
   });

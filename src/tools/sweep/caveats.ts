@@ -2,6 +2,7 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { listOf } from '../../lab/base/wording.ts';
+import { assumedTime } from '../../lab/properties/assumed-boots.ts';
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import { notSimulatedIn, notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
@@ -38,7 +39,7 @@ export function caveatsMember(caveats: readonly Caveat[]): WithCaveats {
 /** The part of a judgement from which caveats arise. */
 export interface Evidence {
   readonly outcomes: readonly WithNotSimulated[];
-  readonly properties: readonly (Pick<PropertyEvidence, 'property' | 'assumes'> & {
+  readonly properties: readonly (Pick<PropertyEvidence, 'property' | 'assumes' | 'assumesBoot'> & {
     readonly failed?: number;
   })[];
   readonly notes: readonly Gap[];
@@ -52,6 +53,7 @@ export function caveatsOf(
   const { notSimulated = [] } = notSimulatedIn(outcomes);
   return [
     ...guesses.map(caveatOfGuess),
+    ...bootCaveats(properties),
     ...notSimulated.map(caveatOfEntry),
     ...balancerCaveats(properties),
     ...notes.map((gap) => caveatOfGap(gap, properties)),
@@ -73,7 +75,17 @@ function caveatOfEntry({ remedy, ...entry }: NotSimulatedEntry): Caveat {
   };
 }
 
-/** An ideal load balancer is all that a property can assume. One that has failed in spite of it needs no caveat. */
+function bootCaveats(evidence: Evidence['properties']): readonly Caveat[] {
+  const properties = evidence.flatMap(({ property, assumesBoot, failed = 0 }) =>
+    assumesBoot && failed === 0 ? property : [],
+  );
+  if (properties.length === 0) return [];
+  const text = `${listOf(properties, 3)}: assumes ${assumedTime}`;
+  const remedy = 'state the real one with `lab cluster --boot`, or `boot` in swarmlab.yml';
+  return [{ id: 'boot-time', kind: 'guess', properties, text, remedy }];
+}
+
+/** A property that has failed in spite of an ideal load balancer needs no caveat. */
 function balancerCaveats(evidence: Evidence['properties']): readonly Caveat[] {
   const assuming = evidence.filter(({ assumes, failed = 0 }) => assumes !== undefined && failed === 0);
   return groupsOf(assuming, ({ assumes }) => assumes).map((alike) => {

@@ -309,5 +309,6 @@ function evidenceOf(
       recovery: { median: percentile(0.5), p90: percentile(0.9), longest: last.time, seed: last.run },
     }),
     ...(assumes !== undefined && { assumes }),
+    ...(seen.some(({ assumesBoot }) => assumesBoot) && { assumesBoot: true }),
   };
 }

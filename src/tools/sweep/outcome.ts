@@ -41,6 +41,8 @@ export interface Observation {
   readonly outages: readonly number[];
   /** What its verdict takes for granted, such as an ideal load balancer. */
   readonly assumes?: string;
+  /** An outage has lasted through a reboot whose length is assumed. */
+  readonly assumesBoot?: true;
 }
 
 export type PropertyOutcome = Observation & RunVerdict;
@@ -133,6 +135,7 @@ function propertyOutcome(
     }),
     outages: outagesAfter(0, results),
     ...(assumes !== undefined && { assumes }),
+    ...(results.some(({ assumesBoot }) => assumesBoot) && { assumesBoot: true }),
     ...propertyVerdict(text, results, checked),
   };
 }

@@ -272,7 +272,7 @@ function propertyAnswer(
       }
   }
   const whole = judgeRuns(counted, [text], false);
-  const { exposed, assumes } = whole.properties[0] ?? {};
+  const { exposed, assumes, assumesBoot } = whole.properties[0] ?? {};
   const lacks = whole.problems.filter(({ subject }) => subject === text);
   if (lacks.length > 0) [tolerates, complete] = [Math.min(tolerates, 0), false];
   const answer = {
@@ -287,6 +287,7 @@ function propertyAnswer(
     runs: whole.outcomes.length,
     ...(exposed !== undefined && { exposed }),
     ...(assumes !== undefined && { assumes }),
+    ...(assumesBoot && { assumesBoot }),
     sets,
     ...(plan.seeds.some((seed) => seed.moments) && {
       moments: moments.sort((one, other) => one.start - other.start),

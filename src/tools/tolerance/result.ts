@@ -95,6 +95,8 @@ export interface PropertyTolerance extends Answer {
   readonly exposed?: number;
   /** What its answer takes for granted, such as an ideal load balancer. */
   readonly assumes?: string;
+  /** An outage has lasted through a reboot whose length is assumed. */
+  readonly assumesBoot?: true;
   /** Every set that was tried for this property, smallest first. Supersets of failing sets are absent. */
   readonly sets: readonly SetResult[];
   /** The moments at which a single failure breaks it, earliest first. Absent without `lab faults begin`. */

@@ -123,6 +123,6 @@ test('a verdict names the boot time only if it was assumed', async () => {
   expect(await output(reboots('', '20s'))).toContain('worker1 is still off, with a boot time of 30s assumed');
   expect(await output(reboots('--boot worker1=30s', '20s'))).not.toContain('assumed');
   const assumed = async (flags: string) =>
-    (await sessionAfter(reboots(flags, '1m'))).session.properties.results[0]?.assumes;
-  expect([await assumed(''), await assumed('--boot worker1=30s')]).toEqual(['a boot time of 30s', undefined]);
+    (await sessionAfter(reboots(flags, '1m'))).session.properties.results[0]?.assumesBoot;
+  expect([await assumed(''), await assumed('--boot worker1=30s')]).toEqual([true, undefined]);
 });

@@ -274,3 +274,13 @@ test.each(['node.labels.certificates == true', 'node.hostname == gate'])(
     ).toEqual([]);
   },
 );
+
+test('the table does not pass a count of tasks off as requests', async () => {
+  const file = `${folderWith({ 'a.yml': "services: { web: { image: nginx, ports: ['80:80'] } }" })}/a.yml`;
+  const rowWith = async (property: readonly string[]) => {
+    const flags = { seeds: ['1'], workers: 1, faultKinds: ['crash'], property };
+    return /^ *web:80 .*/m.exec((await captured(() => campaignCommand(file, flags))).out)?.[0];
+  };
+  expect(await rowWith(['web.running >= 1 within 2m'])).toMatch(/a task runs within \d+ s; no requests sent/);
+  expect(await rowWith(['web:80 responds within 2m'])).toMatch(/ back within \d+ s/);
+});

@@ -72,6 +72,37 @@ describe('a campaign', () => {
     );
   });
 
+  test('follows what an image needs', async () => {
+    const lines = [
+      small,
+      'docker network create -d overlay net; lab image api --needs db:80',
+      'docker service create -q --name db --network net --constraint node.hostname==worker1 nginx',
+      'docker service create -q --name api --network net -p 80:80 --constraint node.hostname!=worker1 --replicas 2 api',
+    ];
+    const flags = { seeds: ['1'], property: ['api responds within 1m'] };
+    expect(await campaign(lines, flags)).toMatchObject(saying(1, /lab crash worker1/));
+    expect((await campaign(lines, { ...flags, spare: ['worker1'] })).text).toMatch(
+      /taking away db on worker1/,
+    );
+  });
+
+  test('tells machines apart by what other services reserve there', async () => {
+    const lines = [
+      small,
+      'docker service create -q --name big --constraint node.hostname==worker1 --reserve-memory 4g nginx',
+      web.replace('nginx', '--reserve-memory 3g nginx'),
+    ];
+    const flags = { seeds: ['1'], property: ['web.running >= 2 within 2m'], spare: ['worker2'] };
+    expect((await campaign(lines, flags)).text).toMatch(/taking away web on worker2/);
+  });
+
+  test('has a caveat of its own for an assumed boot time', async () => {
+    const flags = { property: ['db.running >= 1 within 2m'], failOn: 'caveat' } as const;
+    const reboots = { seeds: ['1'], faultKinds: ['reboot'], targets: ['worker1'] };
+    const { text } = await campaign([small, pinned], { ...flags, ...reboots });
+    expect(text.match(/caveat: (boot-time|ideal-load-balancer)/g)).toEqual(['caveat: boot-time']);
+  });
+
   test('says that some runs never stated a property', async () => {
     const lines = [small, web, "lab property 'web.running >= 1 within 3m'", 'if ((RANDOM % 2)); then'];
     const flags = { seeds: ['1', '2', '3', '4', '5', '6'], failOn: 'caveat' } as const;
@@ -205,6 +236,14 @@ describe('a saved counterexample', () => {
     const flags = { ...mild, property: [limit(time)], regressions: await saved(`${name}.json`) };
     expect(await campaign([small, db(machine)], flags)).toMatchObject(
       saying(1, /run first: 0 passed, 1 failed/),
+    );
+  });
+
+  test('is stale if its service has another name and machine', async () => {
+    const property = [limit('1m').replace('db', 'pg')];
+    const flags = { ...mild, targets: ['worker2'], property, regressions: await saved('renamed.json') };
+    expect((await campaign([small, db('worker2').replace('name db', 'name pg')], flags)).text).toMatch(
+      /0 passed, 0 failed, 1 stale/,
     );
   });
 

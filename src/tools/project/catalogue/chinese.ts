@@ -73,6 +73,7 @@ export const chinese: Catalogue = {
   dataLost: (names) => zh`丢失（${names}）`,
   notTested: () => '未测试',
   outage: (time, isDeploy) => (time === 0 ? '不中断' : isDeploy ? `失败 ${time} 秒` : `${time} 秒内恢复`),
+  taskOutage: (time) => `${time === 0 ? '始终有任务在运行' : `${time} 秒内有任务运行`}；未发送请求`,
   brokenAt: (hops) => zh`没有故障也失败（${hops}）`,
   downWith: (machines, hop) => zh`${machines && `随 ${machines} `}中断（${hop}）`,
   downAt: (parts) => parts.join('或'),

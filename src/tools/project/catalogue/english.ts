@@ -80,6 +80,8 @@ export const english = {
   notTested: () => 'not tested',
   outage: (time: number, isDeploy: boolean) =>
     time === 0 ? 'no outage' : `${isDeploy ? 'fails for' : 'back within'} ${time} s`,
+  taskOutage: (time: number) =>
+    `${time === 0 ? 'a task always runs' : `a task runs within ${time} s`}; no requests sent`,
   brokenAt: (hops: string) => `fails without a fault (${hops})`,
   downWith: (machines: string, hop: string) => `${machines && `with ${machines} `}(${hop})`,
   downAt: (parts: readonly string[]) => `down ${parts.join(' or ')}`,

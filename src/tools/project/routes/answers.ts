@@ -21,7 +21,8 @@ export interface Episode {
 /** The worst of some runs. Part of the JSON of the stack check. */
 export type Availability =
   | { readonly state: 'not tested' }
-  | { readonly state: 'up'; readonly failsFor: number }
+  /** `sentNoRequests`: the time is that in which its service had no running task. */
+  | { readonly state: 'up'; readonly failsFor: number; readonly sentNoRequests?: true }
   /** `broken`: even without a fault. */
   | {
       readonly state: 'down' | 'broken';
@@ -92,7 +93,9 @@ function availabilityText(availability: Availability, isDeploy: boolean, catalog
     case 'not tested':
       return catalogue.notTested();
     case 'up':
-      return catalogue.outage(availability.failsFor, isDeploy);
+      return availability.sentNoRequests
+        ? catalogue.taskOutage(availability.failsFor)
+        : catalogue.outage(availability.failsFor, isDeploy);
     case 'broken':
       return catalogue.brokenAt(
         catalogue.list(
