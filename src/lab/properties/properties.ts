@@ -251,8 +251,8 @@ export class Properties {
         );
       },
       saved?.monitor,
+      this.grace,
     );
-    monitor.grace = this.grace;
     this.#abandoned.delete(property.text);
     const unknownSubject = () => condition && subjects.unknownIn(condition);
     const statedAt = saved?.statedAt ?? swarm.world.now;
@@ -394,7 +394,7 @@ export class Properties {
       // Deadlines move with every event.
       get deadline() {
         let first = tick;
-        for (const { monitor } of stated()) first = Math.min(first, monitor.deadline + 1);
+        for (const { monitor } of stated()) if (monitor.deadline < first) first = monitor.deadline + 1;
         return first;
       },
     };

@@ -1,6 +1,7 @@
 // Encodes JSON as Go does: fields in the given order, undefined fields omitted, map keys sorted.
 
 import { integerOf } from '../../model/encoding/integer.ts';
+import { isObject } from '../../model/is-record.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Schema } from '../api/schema.ts';
 import { type Parsed, parseJson } from './parse.ts';
@@ -10,6 +11,15 @@ import { type Parsed, parseJson } from './parse.ts';
  * a map.
  */
 const indexKey = /^(?:0|[1-9][0-9]*)$/;
+
+/** Text that is JSON already, like Go's `json.RawMessage`. */
+export class RawJson {
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+}
 
 /**
  * Encodes plain data as one line, without a newline. A bigint is an integer too large for a number, such as
@@ -25,6 +35,7 @@ export function encodeJson(value: unknown): string {
       return String(value);
     case 'object':
       if (value === null) return 'null';
+      if (value instanceof RawJson) return value.text;
       return Array.isArray(value) ? `[${value.map(encodeJson).join(',')}]` : encodeMembers(value);
     default:
       assert(false, 'a response is plain data');
@@ -67,10 +78,6 @@ export function encodeAs(type: Schema<unknown>, given: unknown): string {
   }
 }
 
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
-}
-
 /**
  * Whether Go's `omitempty` omits the value. A non-nil pointer is never empty, even if it points to a zero.
  */
@@ -81,9 +88,7 @@ function isEmpty({ structure }: Schema<unknown>, value: unknown): boolean {
   return value === '' || value === 0 || value === false;
 }
 
-/**
- * Like `encodeJson`, but escapes HTML characters, which is Go's default. Only events are encoded this way.
- */
+/** Like `encodeJson`, but escapes HTML characters, which is Go's default. */
 export function encodeJsonEscapingHtml(value: unknown): string {
   return encodeJson(value).replace(/[<>&]/g, unicodeEscape);
 }
