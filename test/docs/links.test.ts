@@ -38,13 +38,11 @@ test('the pages of the package link only to files of the package', () => {
   const pages = [...new Set([...pagePaths(), ...inDocs])].filter(isInPackage);
   expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/fidelity.md']));
   expect(pages).not.toContain('docs/dev/mutant-catalogues.md');
-  const dangling = pages
-    .filter((page) => !/^docs\/(?:guides|reference)\//.test(page))
-    .flatMap((page) =>
-      linksOf(proseOf(page))
-        .filter(([, path]) => path && !isInPackage(posix.join(posix.dirname(page), path)))
-        .map(([link]) => `${page}: ${link}`),
-    );
+  const dangling = pages.flatMap((page) =>
+    linksOf(proseOf(page))
+      .filter(([, path]) => path && !isInPackage(posix.join(posix.dirname(page), path)))
+      .map(([link]) => `${page}: ${link}`),
+  );
   expect(dangling).toEqual([]);
 });
 
