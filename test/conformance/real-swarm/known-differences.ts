@@ -8,20 +8,12 @@ export interface KnownDifference {
 }
 
 const STALE_VXLAN = 'the overlay was unusable after an engine restart';
-const LATE_OVERLAY = ['orderly-reboot', 'power-cut'].flatMap((fault) =>
-  [5, 30, 120].map((seconds) => `${fault} ${seconds} | overlay task runs after`),
-);
 const FAILING_TASKS = ['engine-restart | overlay task runs after', 'engine-restart | rejected overlay tasks'];
 
 /** What `docker inspect` prints in a round that began without a task on the overlay. It is no observation. */
 export const NO_OLD_TASK = /^invalid task name or ID: |^[\w -]+ \|$/;
 
 export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
-  {
-    script: 'worker-returns',
-    cause: 'the first task on an overlay can start 30 s late',
-    observations: LATE_OVERLAY,
-  },
   {
     script: 'worker-returns',
     cause: 'real workers needed up to 4 s more',
@@ -33,6 +25,21 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     script: 'follower-returns',
     cause: STALE_VXLAN,
     observations: [...FAILING_TASKS, 'orderly-reboot 5 | rejected overlay tasks'],
+  },
+  {
+    script: 'follower-returns',
+    cause: 'real engines, on a busy machine, needed up to 4 s more to start',
+    observations: ['plain task runs', 'serves commands'].map((what) => `engine-restart | ${what} after`),
+  },
+  {
+    script: 'follower-returns',
+    cause: 'the old leader wins the election with about half of the seeds, and did in both recordings',
+    observations: ['isolation 30 | leader changes'],
+  },
+  {
+    script: 'restart-without-leader',
+    cause: 'a command can time out while there is no leader',
+    observations: ['Error response from daemon'],
   },
   {
     script: 'leader-returns',
