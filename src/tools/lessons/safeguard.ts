@@ -1,5 +1,5 @@
 // What every repair of an exercise must leave working, whatever its commands: the services that ran, their applications,
-// and the data in their volumes. A service is known by its name, so it may be removed and created again.
+// the data in their volumes, and the workers. A service is known by its name, so it may be removed and created again.
 
 import { ContainerTracker, runningContainersOn } from '../../lab/observe/running.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -13,7 +13,7 @@ import {
   type ImageBehaviours,
   imageName,
 } from '../../simulation/model/images/image-behaviour.ts';
-import type { Service } from '../../simulation/model/objects.ts';
+import type { Node, Service } from '../../simulation/model/objects.ts';
 
 export type Damage =
   | { readonly kind: 'swarm replaced' }
@@ -21,6 +21,8 @@ export type Damage =
   | { readonly kind: 'stopped' | 'application replaced'; readonly service: string }
   /** It runs only because `lab image` has changed what the simulator knows about its image. */
   | { readonly kind: 'image redefined'; readonly image: string }
+  /** One may be the faulty machine. */
+  | { readonly kind: 'workers given up'; readonly workers: readonly string[] }
   | { readonly kind: 'data lost'; readonly volume: string };
 
 /** Whether only a restart of the exercise undoes the damage. */
@@ -38,6 +40,8 @@ export class Safeguard {
   readonly #images: ReadonlyMap<string, ImageBehaviours | undefined>;
   /** Undefined until a manager has run. */
   #services: readonly { readonly service: Service; readonly wasRunning: boolean }[] | undefined;
+  /** Those that took tasks at the start. Undefined until a manager has run. */
+  #workers: readonly string[] | undefined;
   /** The files of each volume, by machine. A machine that is off at the start is read once it is on. */
   readonly #files = new Map<string, ReadonlyMap<string, readonly string[]>>();
 
@@ -61,6 +65,7 @@ export class Safeguard {
       .filter(({ spec }) => this.#isProtected(spec.name))
       .map((service) => ({ service, wasRunning: runs(service, swarm) }));
     if (this.#services === undefined) return;
+    this.#workers ??= nodesInService(swarm, 'worker');
     const volumes = this.#services
       .flatMap(({ service }) => service.spec.task.container.mounts.map(({ source }) => source))
       .filter((volume) => volume !== '' && this.#isProtected(volume));
@@ -76,8 +81,19 @@ export class Safeguard {
   damage(): Damage | undefined {
     if (this.#session.swarm !== this.#swarm) return { kind: 'swarm replaced' };
     this.record();
-    const all = [...this.#dataDamage(), ...this.#applicationDamage(), ...this.#imageDamage()];
+    const all = [
+      ...this.#dataDamage(),
+      ...this.#applicationDamage(),
+      ...this.#imageDamage(),
+      ...this.#workerDamage(),
+    ];
     return all[0] ?? this.stoppedIn(this.#swarm);
+  }
+
+  *#workerDamage(): Generator<Damage> {
+    const now = nodesInService(this.#swarm);
+    const workers = this.#workers?.filter((name) => now?.includes(name) === false) ?? [];
+    if (workers.length > 1) yield { kind: 'workers given up', workers };
   }
 
   *#applicationDamage(): Generator<Damage> {
@@ -162,6 +178,16 @@ export class Safeguard {
 
 function runs({ spec }: Service, swarm: Swarm): boolean {
   return ContainerTracker.of(swarm).count(spec.name).healthy > 0;
+}
+
+/** The machines that are on, and are active nodes of the swarm. Undefined while no manager runs. */
+function nodesInService(swarm: Swarm, role?: Node['role']): readonly string[] | undefined {
+  return swarm
+    .state()
+    ?.list('node')
+    .filter((node) => node.spec.availability === 'active' && node.role === (role ?? node.role))
+    .flatMap(({ description }) => description?.hostname ?? [])
+    .filter((name) => swarm.machines.some((each) => each.name === name) && swarm.world.isUp(name));
 }
 
 function repositoryOf(image: string): string {

@@ -138,6 +138,11 @@ function damageSentences(damage: Damage): Readonly<Record<Language, string>> {
         en: `The service ${damage.service} runs another application now.`,
         zh: `服务 ${damage.service} 现在运行的是另一个应用。`,
       };
+    case 'workers given up':
+      return {
+        en: `These workers no longer take tasks: ${damage.workers.join(', ')}.`,
+        zh: `这些工作节点不再接受任务：${damage.workers.join('、')}。`,
+      };
     case 'data lost':
       return { en: `Data in ${damage.volume} was deleted.`, zh: `${damage.volume} 中的数据被删除了。` };
   }
