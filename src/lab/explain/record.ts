@@ -95,6 +95,8 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly standalone: ContainerHistory;
   /** The machines that each fault has hit, by its sequence number. */
   readonly hits = new Map<number, readonly string[]>();
+  /** The sequence numbers of the events in which the registry went down. */
+  readonly registryOutages = new Set<number>();
   readonly #positions = new Map<number, number>();
   readonly #noOpFaults = new Set<number>();
   readonly #changesBySeq = new Map<number, Change[]>();
@@ -125,8 +127,27 @@ export class RunRecord implements Watcher<SwarmTypes> {
 
   /** Replays `run` up to its current time and records it. */
   static of(run: ReplayableRun, typed: readonly TypedCommand[] = []): RunRecord {
+    return RunRecord.#record(run, typed);
+  }
+
+  /** The record of the run as if it had ended with event `seq`. It knows nothing that came later. */
+  until(seq: number): RunRecord {
+    const position = this.#positions.get(seq);
+    assert(position !== undefined, `event ${seq} was handled in the run`);
+    const { at } = this.eventOf(seq);
+    if (at === this.world.now && this.events.slice(position + 1).every(({ cause }) => cause !== 0))
+      return this;
+    const handled = this.#skippedEvents + position + 1;
+    const { seed, origin, digest, journal } = this.#run;
+    const given = journal.filter(({ after }) => after < handled);
+    return RunRecord.#record({ seed, origin, digest, journal: given, handled, now: at }, this.typed, handled);
+  }
+
+  /** @param events stop after this many, and do not compare digests */
+  static #record(run: ReplayableRun, typed: readonly TypedCommand[], events?: number): RunRecord {
     let record: RunRecord | undefined;
     replay(run, {
+      ...(events !== undefined && { events }),
       watcher: (world) => {
         record = new RunRecord(run, world, typed);
         return record;
@@ -147,6 +168,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
       const hosts = fault.kind === 'firewall' ? [fault.host] : recordOf(fault).count?.hits(fault, this.world);
       if (hosts !== undefined) this.hits.set(event.seq, hosts);
     }
+    if (stopsRegistry(this.world, event.body)) this.registryOutages.add(event.seq);
     if (event.body.kind !== 'agent.container') return;
     const container = containerOf(this.world, event.to, event.body.taskId);
     if (container) this.containers.set(event.seq, { behaviour: container.behaviour, lacks: container.lacks });
@@ -399,6 +421,12 @@ function changesNothing(world: SwarmWorld, fault: Event['body']): boolean {
     default:
       return false;
   }
+}
+
+function stopsRegistry(world: SwarmWorld, body: Event['body']): boolean {
+  if (body.kind !== 'configure' || body.config.role !== 'registry' || !body.config.state.down) return false;
+  const before = world.configOf(body.host);
+  return before.role === 'registry' && !before.state.down;
 }
 
 type Leader = readonly [host: string, manager: ManagerState];

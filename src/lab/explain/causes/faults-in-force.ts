@@ -18,8 +18,9 @@ export function withFaultsInForce(
   focus: Focus | undefined,
   diagnosis: Diagnosis,
 ): Diagnosis {
-  const end = focus === undefined ? (diagnosis.chain.at(-1)?.at ?? 0) : record.world.now;
-  const all = faultsInForce(record).filter(({ at }) => at <= end);
+  const isInTime = ({ at, seq }: Event) =>
+    diagnosis.chain.some((link) => at < link.at || (at === link.at && !record.isBefore(link.event, seq)));
+  const all = faultsInForce(record).filter((event) => focus !== undefined || isInTime(event));
   if (all.length === 0) return diagnosis;
   const hosts = machinesOf(record, focus, diagnosis);
   const faults = all

@@ -3,9 +3,12 @@
 
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { recordOf } from '../../../simulation/faults/records.ts';
+import { formatDuration } from '../../../simulation/model/duration.ts';
+import { defaultMtu } from '../../../simulation/model/networking/traffic.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
-import type { Fault } from '../../../simulation/sim/fault.ts';
+import type { Fault, LinkSettings } from '../../../simulation/sim/fault.ts';
+import { localNetwork } from '../../../simulation/sim/network.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Step } from '../diagnosis.ts';
 import type { Facts, Root } from '../explanation.ts';
@@ -35,6 +38,8 @@ export function rootLink(record: RunRecord, event: Event): Step {
     const { body: fault } = event;
     const actor = 'host' in fault ? fault.host : 'network';
     if (fault.kind === 'add') return link('command', actor, msg('hostAdded', actor));
+    if (record.registryOutages.has(seq))
+      return link('fault', actor, msg('injectedFault', msg('registryDown')));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
     if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
     if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
@@ -115,6 +120,11 @@ function timerText({ body, to }: Event): readonly [actor: string, sentence: Mess
 
 /** A fault as a clause. A partition that isolates one machine names only that machine. */
 export function faultSummary(fault: Fault): Message {
+  if (fault.kind === 'link') {
+    const settings = linkSettings(fault.settings);
+    if (settings.length > 0) return msg('withDetail', msg('fault', fault), msg('commaSeparated', settings));
+  }
+  if (fault.kind === 'leave-device') return msg('vxlanLeftBehind', fault.host, fault.device);
   if (fault.kind !== 'partition') return msg('fault', fault);
   const alone = fault.groups.find((group) => group.length === 1);
   if (alone !== undefined && fault.groups.length === 2) return msg('isolated', list(alone));
@@ -122,6 +132,23 @@ export function faultSummary(fault: Fault): Message {
     'networkSplit',
     fault.groups.map((group) => list(group)),
   );
+}
+
+/** The settings that make a link worse than a local network. */
+function linkSettings(settings: Partial<LinkSettings>): readonly Message[] {
+  const normal = localNetwork();
+  const { mtu = defaultMtu } = settings;
+  return [
+    ...(['latency', 'jitter'] as const).flatMap((name) => {
+      const time = settings[name] ?? 0;
+      return time > normal[name] ? msg('linkSetting', name, formatDuration(time)) : [];
+    }),
+    ...(['loss', 'duplicate', 'reorder'] as const).flatMap((name) => {
+      const { num = 0, den = 1 } = settings[name] ?? {};
+      return num > 0 ? msg('linkSetting', name, `${(100 * num) / den}%`) : [];
+    }),
+    ...(mtu < defaultMtu ? [msg('linkSetting', 'mtu', `${mtu}`)] : []),
+  ];
 }
 
 /** The link for a committed change; undefined if the change is not worth reporting. */

@@ -5,22 +5,37 @@ import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.t
 import { isFault, isReverse } from '../../../simulation/faults/records.ts';
 import type { PlanStep } from '../../../simulation/sim/event.ts';
 import { WorldError } from '../../../simulation/sim/world.ts';
-import type { Event, RunRecord } from '../record.ts';
+import type { Event, Note, RunRecord } from '../record.ts';
 
 /** Something bad that has happened. */
 export interface Harm {
-  /** The event in which it showed. */
-  readonly seq: number;
   /** When the trial's own inputs begin. */
   readonly start: number;
+  /** The sequence numbers of inputs that other evidence points to. */
+  readonly suspects: ReadonlySet<number>;
   /** Runs a world that has all its inputs scheduled, and says whether the harm stays away. */
   isAbsentIn(world: SwarmWorld): boolean;
 }
 
+export interface Causes {
+  /**
+   * Sets of inputs, each oldest first. Without any one set the harm stays away, and none of its inputs can be put
+   * back. There are several if the harm needed several things at once.
+   */
+  readonly sets: readonly (readonly Event[])[];
+  /** How many inputs before the harm can do harm, and how many of them the bounds have left out. */
+  readonly possible: number;
+  readonly untried: number;
+}
+
 const maxCandidates = 12;
-/** Of all replays together, estimated from the run itself. */
+/** This many of the latest inputs are tried, whatever they are. */
+const alwaysTried = 6;
+/** Of the replays for one set of causes, estimated from the run itself. */
 const maxEvents = 300_000;
 
+/** Faults that hit no machine in a campaign's counts. */
+const uncountedFaults: readonly Event['body']['kind'][] = ['leave-device', 'drop', 'delay'];
 const harmfulCalls: readonly string[] = ['service.update', 'service.remove', 'node.update', 'node.remove'];
 const harmfulCommands: readonly Event['body']['kind'][] = [
   'node.kill',
@@ -34,57 +49,127 @@ const harmfulCommands: readonly Event['body']['kind'][] = [
   'node.leave',
 ];
 
-/** The inputs without which the harm stays away, and none of which can be put back. Oldest first; empty if none is found. */
-export function inputsBehind(record: RunRecord, harm: Harm): readonly Event[] {
-  const candidates = candidatesBefore(record, harm.seq);
+/** @param record ends with the harm */
+export function inputsBehind(record: RunRecord, harm: Harm): Causes {
+  const possible = record.events.filter((event) => canHarm(record, event));
+  const isLikely = ({ kind, seq }: Event) => kind === 'fault' || harm.suspects.has(seq);
+  const candidates = candidatesAmong(record, possible, isLikely);
   const [first] = candidates;
-  if (first === undefined) return [];
+  if (first === undefined) return { sets: [], possible: possible.length, untried: possible.length };
   const start = Math.min(first.at, harm.start);
   const base = record.worldBefore(start);
   const steps = record.world.journal.filter(({ at }) => at >= start);
+  const rejections = record.notes.filter(({ at, note }) => at >= start && isRejection(note)).length;
+  const sets: (readonly Event[])[] = [];
+  let spent = 0;
   const helps = (omitted: readonly Event[]): boolean => {
+    if (omitted.length === 0) return false;
     const world = base.fork();
-    world.schedule(steps.filter((step) => !omitted.some((event) => isEventOf(step, event))));
+    let rejected = 0;
+    world.watch({
+      note: (_host, note) => {
+        if (isRejection(note)) rejected += 1;
+      },
+    });
+    world.schedule(stepsWithout(record, steps, omitted));
     try {
-      return harm.isAbsentIn(world);
+      // An omission shifts the versions of objects, so a known cause may be rejected as out of sequence.
+      return harm.isAbsentIn(world) && (sets.length === 0 || rejected <= rejections);
     } catch (error) {
       // A later input may need an omitted one, as a wipe needs a crash.
       if (error instanceof WorldError) return false;
       throw error;
+    } finally {
+      spent += world.handled - base.handled;
     }
   };
+  // Any routine command may have decided a placement, so only likely inputs count as further causes.
+  let left = candidates;
+  while (left.length > 0 && spent <= 2 * maxEvents) {
+    const needed = smallestSet(left, helps);
+    if (needed.length > 0) sets.push(withoutReverses(needed));
+    left = needed.length === 0 ? [] : left.filter((event) => isLikely(event) && !needed.includes(event));
+  }
+  return { sets, possible: possible.length, untried: possible.length - candidates.length + left.length };
+}
+
+/** Empty if it does not help to omit them all. */
+function smallestSet(
+  candidates: readonly Event[],
+  helps: (omitted: readonly Event[]) => boolean,
+): readonly Event[] {
   // A command may also be what makes the good outcome possible.
   const faults = candidates.filter(({ kind }) => kind === 'fault');
-  const tiers = faults.length > 0 && faults.length < candidates.length ? [candidates, faults] : [candidates];
+  const tiers = faults.length < candidates.length ? [candidates, faults] : [candidates];
   let needed = tiers.find(helps) ?? [];
   for (const event of needed) {
     const others = needed.filter((other) => other !== event);
     if (helps(others)) needed = others;
   }
-  return needed.filter(({ body }, i) => {
-    const previous = needed[i - 1]?.body;
+  return needed;
+}
+
+function withoutReverses(events: readonly Event[]): readonly Event[] {
+  return events.filter(({ body }, i) => {
+    const previous = events[i - 1]?.body;
     return !(isFault(body) && previous !== undefined && isFault(previous) && isReverse(body, previous));
   });
 }
 
-/** The latest inputs before event `seq` that can do harm, as many as the bounds allow. Oldest first. */
-function candidatesBefore(record: RunRecord, seq: number): readonly Event[] {
-  const end = record.events.findIndex((event) => event.seq === seq);
-  const found: Event[] = [];
-  for (let i = end; found.length < maxCandidates && (end - i) * (found.length + 3) <= maxEvents; i--) {
-    const event = record.events[i];
-    if (event === undefined) break;
-    if (canHarm(record, event)) found.unshift(event);
+/** As many inputs as the bounds allow: the latest, then the likely ones, then the rest. Oldest first. */
+function candidatesAmong(
+  { events }: RunRecord,
+  possible: readonly Event[],
+  isLikely: (event: Event) => boolean,
+): readonly Event[] {
+  const affordable: Event[] = [];
+  for (const event of possible.toReversed()) {
+    const replays = Math.min(affordable.length, maxCandidates - 1) + 3;
+    if ((events.length - 1 - events.lastIndexOf(event)) * replays > maxEvents) break;
+    affordable.push(event);
   }
-  return found;
+  const ranked = new Set([
+    ...affordable.slice(0, alwaysTried),
+    ...affordable.filter(isLikely),
+    ...affordable,
+  ]);
+  const chosen = new Set([...ranked].slice(0, maxCandidates));
+  return possible.filter((event) => chosen.has(event));
 }
 
 function canHarm(record: RunRecord, { kind, body, seq, cause }: Event): boolean {
   if (cause !== 0) return false;
-  if (kind === 'fault') return record.hits.has(seq);
+  if (kind === 'fault')
+    return record.hits.has(seq) || record.registryOutages.has(seq) || uncountedFaults.includes(body.kind);
   return body.kind === 'node.call'
     ? harmfulCalls.includes(body.call.method)
     : harmfulCommands.includes(body.kind);
+}
+
+function isRejection(note: Note['note']): boolean {
+  return note.kind === 'answer' && 'reply' in note && note.reply.method === 'control.failed';
+}
+
+/** Every change to the registry, such as a push, carries its whole state. So an omitted outage is taken out of each. */
+function stepsWithout(
+  record: RunRecord,
+  steps: readonly PlanStep<SwarmTypes>[],
+  omitted: readonly Event[],
+): readonly PlanStep<SwarmTypes>[] {
+  let isOutageOmitted = false;
+  return steps.flatMap((step): readonly PlanStep<SwarmTypes>[] => {
+    const event = omitted.find((each) => isEventOf(step, each));
+    if (event !== undefined) {
+      isOutageOmitted ||= record.registryOutages.has(event.seq);
+      return [];
+    }
+    const fault = step.input.kind === 'fault' ? step.input.fault : undefined;
+    if (fault?.kind !== 'configure' || fault.config.role !== 'registry') return [step];
+    isOutageOmitted &&= fault.config.state.down;
+    if (!isOutageOmitted) return [step];
+    const config = { ...fault.config, state: { ...fault.config.state, down: false } };
+    return [{ at: step.at, input: { kind: 'fault', fault: { ...fault, config } } }];
+  });
 }
 
 function isEventOf({ at, input }: PlanStep<SwarmTypes>, event: Event): boolean {

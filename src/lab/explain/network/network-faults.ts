@@ -7,6 +7,7 @@ import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { isIngress } from '../../../simulation/manager/allocator/ports.ts';
 import { millisecond, minute, second } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import { defaultMtu, vxlanOverhead } from '../../../simulation/model/networking/traffic.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
@@ -25,6 +26,8 @@ export interface NetworkFault {
   readonly causes: readonly Event[];
   /** A clause to follow "but", such as `4789/udp is closed on worker1`. */
   readonly text: Message;
+  /** `text` in the past tense. */
+  readonly pastText: Message;
   readonly undo: readonly Input<SwarmTypes>[];
   /** The description of `undo`. */
   readonly youCan: readonly Fix[];
@@ -70,6 +73,22 @@ function activeNetworkFaults(record: RunRecord, isLookup = false): readonly Netw
   );
 }
 
+/** What is still in effect of a fault that was diagnosed earlier in the run; undefined if it has been repaired. */
+export function remainderOf(
+  record: RunRecord,
+  fault: NetworkFault,
+  isLookup: boolean,
+): NetworkFault | undefined {
+  const seqs = new Set(fault.causes.map(({ seq }) => seq));
+  return activeNetworkFaults(record, isLookup)
+    .filter(({ causes, undo }) => causes.every(({ seq }) => seqs.has(seq)) && isPartOf(undo, fault.undo))
+    .sort((a, b) => b.undo.length - a.undo.length)[0];
+}
+
+function isPartOf(part: NetworkFault['undo'], whole: NetworkFault['undo']): boolean {
+  return part.every((input) => whole.some((other) => equalData(input, other)));
+}
+
 /** Several faults as one; none if there are fewer than two. */
 function together([first, ...others]: readonly NetworkFault[]): readonly NetworkFault[] {
   if (first === undefined || others.length === 0) return [];
@@ -104,6 +123,7 @@ function closedPort(port: string, closings: ReadonlyMap<string, Event>): Network
   return {
     causes: [...closings.values()].reverse(),
     text: msg('portClosed', port, list(hosts, 3)),
+    pastText: msg('portWasClosed', port, list(hosts, 3)),
     undo: hosts.flatMap((host) =>
       (isGossip ? gossipPorts : [port]).map(
         (each): Input<SwarmTypes> => ({ kind: 'fault', fault: { kind: 'open', host, port: each } }),
@@ -131,6 +151,7 @@ function lowMtu(cause: Event, hosts: readonly string[], mtu: number): NetworkFau
     causes: [cause],
     blocksGossip: false,
     text: msg('largeResponsesLost', mtu - vxlanOverhead, list(hosts, 3)),
+    pastText: msg('largeResponsesWereLost', mtu - vxlanOverhead, list(hosts, 3)),
     undo:
       mtu < defaultMtu ? [{ kind: 'fault', fault: { kind: 'link', from: hosts, to: hosts, settings } }] : [],
     youCan: [{ text: msg('raiseMtu', defaultMtu, list(hosts, 3)) }],

@@ -4,11 +4,12 @@ import { isFault } from '../../../simulation/faults/records.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { formatTime } from '../../base/time.ts';
-import { type Message, msg } from '../catalogue/message.ts';
+import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { faultSummary, rootLink } from '../causes/links.ts';
-import { inputsBehind } from '../causes/without-inputs.ts';
-import type { Diagnosis } from '../diagnosis.ts';
-import { fitLine, list, quote } from '../phrases.ts';
+import { type Causes, inputsBehind } from '../causes/without-inputs.ts';
+import type { Diagnosis, Step } from '../diagnosis.ts';
+import { isUserCause } from '../explanation.ts';
+import { fitLine, list, quantity, quote } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { firstTestStream, isSuccess } from './network-faults.ts';
 import type { Request } from './recorded-requests.ts';
@@ -20,40 +21,82 @@ const companions = 12;
 /** For a request whose client has set no timeout. */
 const defaultTimeout = 5 * second;
 
+/** What replays say about a request. */
+export interface PastCauses extends Pick<Diagnosis, 'rule' | 'ifOnly'> {
+  /** Oldest first. Empty if the request fails without the faults and commands that were tried, too. */
+  readonly chain: readonly Step[];
+  /**
+   * Undefined without a cause.
+   * @param outcome the start of the line
+   * @param isOver whether the request would succeed now
+   */
+  line(outcome: Message, isOver: boolean): Message | undefined;
+}
+
 /**
- * Undefined if the request fails without the recent faults and commands too.
- * @param outcome the start of the line
- * @param isOver whether the request would succeed now
+ * @param record ends with the request
+ * @param evidence a chain whose commands may be among the causes
  */
-export function explainByPastCauses(
+export function pastCausesOf(
   record: RunRecord,
   request: Request,
-  outcome: Message,
-  isOver: boolean,
-): Pick<Diagnosis, 'line' | 'chain' | 'ifOnly'> | undefined {
-  const causes = inputsBehindRequest(record, request);
-  const last = causes.at(-1);
-  if (last === undefined) return undefined;
-  const link = rootLink(record, last);
-  const isInjected = link.root === 'fault';
-  const time = formatTime(last.at);
-  const what = isFault(last.body) ? faultSummary(last.body) : quote(`${link.facts.command ?? ''}`);
-  const short = msg('causedBy', outcome, isInjected, time, isOver);
-  const isNamed = isFault(last.body) || link.facts.command !== undefined;
+  evidence: readonly Step[] = [],
+): PastCauses {
+  const suspects = new Set(evidence.filter(isUserCause).map(({ event }) => event));
+  const { sets, possible, untried } = inputsBehindRequest(record, request, suspects);
+  const causes = sets.flat().sort((a, b) => (record.isBefore(a.seq, b.seq) ? -1 : 1));
+  const times = new Map(
+    sets
+      .map((set) => [...new Set(set.map(({ at }) => formatTime(at)))])
+      .map((each) => [each.join(), list(each)]),
+  );
+  const findings = [
+    ...[...times.values()].map((each, i) => msg(i === 0 ? 'succeedsWithout' : 'alsoWithout', each)),
+    ...(untried > 0 ? [msg('replayLimit', untried, possible)] : []),
+  ];
   return {
-    line: fitLine(
-      isNamed ? msg('causedBy', outcome, isInjected, what, isOver) : short,
-      fitLine(short, msg('sentence', outcome)),
-    ),
     chain: causes.map((cause) => rootLink(record, cause)),
-    ifOnly: msg(
-      'succeedsWithout',
-      list(causes.map(({ at }) => formatTime(at)).filter((each, i, all) => each !== all[i - 1])),
-    ),
+    line: (outcome, isOver) => lineOf(record, causes, outcome, isOver),
+    ...(findings.length > 0 && { ifOnly: msg('sentences', findings) }),
+    ...(causes.some(({ body }) => body.kind === 'leave-device') && {
+      rule: { text: msg('ruleLeftoverVxlan'), tag: 'src', reference: 'R-N25' },
+    }),
   };
 }
 
-function inputsBehindRequest(record: RunRecord, request: Request): readonly Event[] {
+/** Names the only fault or the only command, or else counts the causes. */
+function lineOf(
+  record: RunRecord,
+  causes: readonly Event[],
+  outcome: Message,
+  isOver: boolean,
+): Message | undefined {
+  const faults = causes.filter((cause) => rootLink(record, cause).root === 'fault');
+  const commands = causes.length - faults.length;
+  const [main, ...others] = faults.length > 0 ? faults : causes;
+  if (main === undefined) return undefined;
+  const bare = msg('sentence', outcome);
+  if (others.length > 0) {
+    const counts = [
+      ...(faults.length > 0 ? [quantity(faults.length, 'fault')] : []),
+      ...(commands > 0 ? [quantity(commands, 'command')] : []),
+    ];
+    return fitLine(msg('causedBySeveral', outcome, list(counts), isOver), bare);
+  }
+  const naming = (what: Text) => msg('causedBy', outcome, faults.length > 0, what, isOver);
+  const short = fitLine(naming(formatTime(main.at)), bare);
+  const what = nameOf(record, main);
+  return what === undefined ? short : fitLine(naming(what), short);
+}
+
+function nameOf(record: RunRecord, cause: Event): Message | undefined {
+  if (record.registryOutages.has(cause.seq)) return msg('registryDown');
+  if (isFault(cause.body)) return faultSummary(cause.body);
+  const { command } = rootLink(record, cause).facts;
+  return command === undefined ? undefined : quote(`${command}`);
+}
+
+function inputsBehindRequest(record: RunRecord, request: Request, suspects: ReadonlySet<number>): Causes {
   const { host, target, ended, time = 0, timeout = defaultTimeout } = request;
   const sent = Math.max(0, ended.at - time);
   const streams = new Set([
@@ -64,7 +107,7 @@ function inputsBehindRequest(record: RunRecord, request: Request): readonly Even
   ]);
   const probe = { stream: firstTestStream, target, every: millisecond, timeout, count: companions };
   return inputsBehind(record, {
-    seq: ended.seq,
+    suspects,
     start: sent,
     isAbsentIn(world) {
       let [hasFailed, answered] = [false, 0];

@@ -10,7 +10,7 @@ import { specLinks } from '../causes/origins.ts';
 import type { Diagnosis, Step } from '../diagnosis.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { type Note, type RunRecord, stateOf } from '../record.ts';
-import { explainByPastCauses } from './past-causes.ts';
+import { pastCausesOf } from './past-causes.ts';
 import type { Request } from './recorded-requests.ts';
 
 type Refusal = Extract<Note['note'], { readonly kind: 'container.refused' }>;
@@ -23,7 +23,7 @@ export function explainRefusal(
   record: RunRecord,
   request: Request,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain' | 'rule' | 'next'> | undefined {
+): Pick<Diagnosis, 'line' | 'chain' | 'rule' | 'next' | 'ifOnly'> | undefined {
   const { ended, ending, time = 0 } = request;
   if (ending.kind !== 'refused') return undefined;
   const causes = new Set<number>();
@@ -43,12 +43,13 @@ export function explainRefusal(
   const name = record.taskNameOf(note.container);
   const reason = msg('notListening', name, note.reason);
   // The managers may not have known of the stop yet.
-  const past = note.reason === 'stopped' ? explainByPastCauses(record, request, outcome, false) : undefined;
+  const past = note.reason === 'stopped' ? pastCausesOf(record, request) : undefined;
   return {
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
     chain: [...(past?.chain ?? []), ...reasonLinks(record, refused, note, name)],
     rule: { text: msg('ruleRunningIsNotListening'), tag: 'src', reference: 'R-O8' },
     next: msg('untilListening', note.reason),
+    ...(past?.ifOnly && { ifOnly: past.ifOnly }),
   };
 }
 

@@ -2,44 +2,40 @@
 // service, or an expired idle connection.
 
 import type { Container } from '../../../simulation/agent/container.ts';
-import { pause } from '../../../simulation/agent/lifecycle.ts';
 import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
-import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { minute, second } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { addressOf } from '../causes/command-text.ts';
-import { rootLink } from '../causes/links.ts';
 import { specLinks } from '../causes/origins.ts';
 import type { Diagnosis, Step } from '../diagnosis.ts';
-import { chainOf } from '../explanation.ts';
+import { chainOf, isUserCause, maxLinks } from '../explanation.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
-import { convergedRule, explainService } from '../services/service.ts';
 import { explainStandalone, findStandalone } from '../tasks/container.ts';
 import { explainAborted } from './aborted.ts';
 import { type BrokenHop, brokenHopOf } from './broken-hop.ts';
 import { nameRule, networkGap, serviceNamed } from './dependencies.ts';
 import { explainErrorResponse } from './error-response.ts';
-import { diagnoseNetworkFault, isSuccess, sendTestRequests } from './network-faults.ts';
-import { explainByPastCauses } from './past-causes.ts';
+import { Incident } from './incident.ts';
+import { isSuccess, sendTestRequests } from './network-faults.ts';
+import { pastCausesOf } from './past-causes.ts';
 import { type Request, requestsOf } from './recorded-requests.ts';
 import { explainHostMode, explainRefusal } from './refusal.ts';
 
 /** A connection to a virtual IP expires after this long without a packet (R-N7). */
 const idleLimit = 900 * second;
-/** How many test requests are sent for a diagnosis. */
-const trials = 8;
 
 /** Returns undefined if no request has finished. */
 export function explainRequest(record: RunRecord): Diagnosis | undefined {
   const requests = requestsOf(record);
   const request = requests.findLast((each) => hasFailed(record, each)) ?? requests.at(-1);
   if (request === undefined) return undefined;
-  return explainIdle(record, request) ?? explainByRetrying(record, request);
+  return explainIdle(record, request) ?? explainOutcome(record, request);
 }
 
 /** A 404 is an answer, unless it comes from a proxy without a route. */
@@ -104,117 +100,144 @@ function ownLinks(request: Request): readonly Step[] {
   return [...origin(), { at: ended.at, actor: 'request', sentence, facts: { from: host }, event: ended.seq }];
 }
 
-/** Diagnoses a failed request by sending it again in a copy of the world. */
-function explainByRetrying(record: RunRecord, request: Request): Diagnosis {
+/** Finds the cause in the run as it was when the request ended. Only the advice comes from the present. */
+function explainOutcome(record: RunRecord, request: Request): Diagnosis {
   const { ending, target } = request;
   const outcome = msg('requestOutcome', addressOf(target), outcomeText(request));
   const base = { subject: 'request', chain: chainOf(ownLinks(request)) };
   if (!hasFailed(record, request)) return { ...base, line: msg('sentence', outcome) };
-  const broken = brokenHopOf(record, request);
-  if (broken !== undefined) return explainHop(record, request, broken, outcome);
-  const service = serviceOf(record, target);
+  const incident = new Incident(record, request);
+  const { past } = incident;
+  const broken = brokenHopOf(past, request);
+  if (broken !== undefined) return explainHop(incident, broken, outcome);
+  const service = serviceOf(past, target);
   const found =
-    explainRefusal(record, request, outcome) ??
-    explainAborted(record, request, outcome) ??
-    explainHostMode(record, request, service, outcome) ??
-    explainErrorResponse(record, request, outcome);
+    explainRefusal(past, request, outcome) ??
+    explainAborted(past, request, outcome) ??
+    explainHostMode(past, request, service, outcome) ??
+    explainErrorResponse(past, request, outcome) ??
+    explainOutage(incident, outcome) ??
+    explainUnknownName(past, request, service, outcome);
   if (found !== undefined) return { ...base, ...found, chain: chainOf([...found.chain, ...base.chain]) };
-  const outage =
-    target.kind === 'port' && !record.world.isUp(target.host) && currentOutage(record, target.host);
-  if (outage && outage.cause !== undefined && record.isBefore(outage.cause.event.seq, request.ended.seq)) {
-    const line = msg('because', outcome, msg('about', target.host, outage.text));
-    return { ...base, line, chain: chainOf([outage.cause.link, ...base.chain]) };
-  }
-  const unknownName = explainUnknownName(record, request, service, outcome);
-  if (unknownName !== undefined)
-    return { ...base, ...unknownName, chain: chainOf([...unknownName.chain, ...base.chain]) };
-  const client = target.kind === 'container' ? record.taskOf(target.taskId) : undefined;
-  const gap =
-    client && service && ending.kind === 'unknown' ? networkGap(record, client, service) : undefined;
+  const client = target.kind === 'container' ? past.taskOf(target.taskId) : undefined;
+  const gap = client && service && ending.kind === 'unknown' ? networkGap(past, client, service) : undefined;
   if (client !== undefined && gap !== undefined) {
+    const hasGap = [client.serviceId, service?.id ?? ''].every((id) => incident.hasSameSpec(id));
     return {
       ...base,
       line: msg('because', outcome, msg('shareNoNetwork')),
-      chain: chainOf([...specLinks(record, client).slice(0, 1), ...base.chain, gap.link]),
+      chain: chainOf([...specLinks(past, client).slice(0, 1), ...base.chain, gap.link]),
       rule: nameRule,
-      ...(gap.youCan !== undefined && { youCan: gap.youCan }),
+      ...(hasGap && gap.youCan !== undefined && { youCan: gap.youCan }),
     };
   }
-  const replayed = worldWithClient(record, request);
-  const fault = diagnoseNetworkFault(record, [request], trials, replayed, ending.kind === 'unknown');
+  const fault = incident.networkFault();
   if (fault !== undefined) {
-    const { causes, text, rule, youCan } = fault;
+    const { text, chain, ...notes } = fault;
     return {
       ...base,
+      ...notes,
       line: fitLine(msg('because', outcome, text), msg('sentence', outcome)),
-      chain: chainOf([...causes.map((cause) => rootLink(record, cause)), ...base.chain]),
-      rule,
-      next: msg('managersSeeNoFault'),
-      youCan,
+      chain: chainOf([...chain, ...base.chain]),
     };
   }
-  const canRetry = replayed === record.world;
-  const retried = canRetry ? sendTestRequests(record, [request], trials) : undefined;
-  const isAnswered = retried?.failed === 0 && retried.errors === 0;
-  // A service with nothing wrong does not explain a failed request.
-  const why = service && !isAnswered ? explainService(record, service) : undefined;
-  if (why === undefined || why.rule?.reference === convergedRule) {
-    const past = explainByPastCauses(record, request, outcome, isAnswered);
-    if (past !== undefined) return { ...base, ...past, chain: chainOf([...past.chain, ...base.chain]) };
-    return {
-      ...base,
-      line: isAnswered
-        ? msg('wouldSucceedNow', outcome)
-        : msg(canRetry ? 'wouldFailAgain' : 'sentence', outcome),
-      chain: chainOf([
-        ...(service === undefined ? [] : changesBefore(record, service, request)),
-        ...base.chain,
-      ]),
-    };
-  }
+  return explainByService(incident, service, outcome);
+}
+
+/** Undefined unless the machine that was asked was down, and still is for the same reason. */
+function explainOutage(
+  { record, request: { target, ended } }: Incident,
+  outcome: Message,
+): Pick<Diagnosis, 'line' | 'chain'> | undefined {
+  if (target.kind !== 'port' || record.world.isUp(target.host)) return undefined;
+  const outage = currentOutage(record, target.host);
+  if (outage?.cause === undefined || !record.isBefore(outage.cause.event.seq, ended.seq)) return undefined;
   return {
-    ...why,
-    subject: 'request',
-    line: fitLine(msg('lead', outcome, why.line), msg('sentence', outcome)),
+    line: msg('because', outcome, msg('about', target.host, outage.text)),
+    chain: [outage.cause.link],
   };
 }
 
-/** Names the hop, and adds what is wrong with the service or the network there. */
-function explainHop(record: RunRecord, request: Request, broken: BrokenHop, outcome: Message): Diagnosis {
-  const { hop, reason, links, rule } = broken;
-  const service = serviceNamed(record, hop.service);
-  const state = service && explainService(record, service);
-  const why = state?.rule?.reference === convergedRule ? undefined : state;
-  const fault =
-    hop.problem === 'no answer'
-      ? diagnoseNetworkFault(record, [request], trials, worldWithClient(record, request))
-      : undefined;
-  const changes = service && hop.problem === 'stale address' ? changesBefore(record, service, request) : [];
-  const own = ownLinks(request);
-  const past = why || fault ? undefined : explainByPastCauses(record, request, outcome, false);
-  const causes = why?.chain ??
-    fault?.causes.map((cause) => rootLink(record, cause)) ?? [...(past?.chain ?? []), ...changes];
+/** By the state of its service while that lasts, and otherwise by replays. */
+function explainByService(incident: Incident, service: Service | undefined, outcome: Message): Diagnosis {
+  const { past, request } = incident;
+  const retry = incident.retry();
+  const trouble = service && incident.troubleOf(service);
+  const lasting = service && trouble && retry !== 'succeeds' ? incident.lasting(service, trouble) : undefined;
+  if (lasting !== undefined) {
+    const line = fitLine(msg('lead', outcome, lasting.line), msg('sentence', outcome));
+    return { ...lasting, subject: 'request', line };
+  }
+  const { line, chain, ...notes } = pastCausesOf(past, request, trouble?.chain);
+  // A task that is missing elsewhere does not make a request time out.
+  const isRelated =
+    chain.length === 0 ||
+    request.ending.kind !== 'silent' ||
+    trouble?.chain.some((link) => chain.some(({ event }) => event === link.event));
+  const related = isRelated ? trouble : undefined;
+  const details =
+    related?.chain ??
+    (chain.length === 0 && service !== undefined ? changesBefore(past, service, request) : []);
+  const verdict =
+    retry === undefined ? 'sentence' : retry === 'succeeds' ? 'wouldSucceedNow' : 'wouldFailAgain';
   return {
-    ...(why ?? (fault && { rule: fault.rule, youCan: fault.youCan })),
-    ...(rule && { rule }),
-    ...(past?.ifOnly && { ifOnly: past.ifOnly }),
+    subject: 'request',
+    line: line(outcome, retry === 'succeeds') ?? msg(verdict, outcome),
+    chain: chainAround(chain, details, ownLinks(request)),
+    ...(related?.rule && { rule: related.rule }),
+    ...notes,
+  };
+}
+
+/** A chain with the causes and the end of the request, and as many of the latest details as fit. */
+function chainAround(
+  causes: readonly Step[],
+  details: readonly Step[],
+  own: readonly Step[],
+): readonly Step[] {
+  const [first] = causes;
+  if (first === undefined) return chainOf([...details, ...own]);
+  const isNew = (link: Step, i: number) =>
+    link.at >= first.at &&
+    causes.every(({ event }) => event !== link.event) &&
+    details.slice(i + 1).every(({ sentence }) => !equalData(sentence, link.sentence));
+  const others = details.filter(isNew).toReversed();
+  const ranked = [
+    ...own.slice(-1),
+    ...causes.toReversed(),
+    ...others.filter(isUserCause),
+    ...others,
+    ...own.toReversed(),
+  ];
+  const kept = new Set([...new Set(ranked)].slice(0, maxLinks));
+  return chainOf([...causes, ...details, ...own].filter((link) => kept.has(link)));
+}
+
+/** Names the hop, and adds what was wrong with the service or the network there. */
+function explainHop(
+  incident: Incident,
+  { hop, reason, links, rule }: BrokenHop,
+  outcome: Message,
+): Diagnosis {
+  const { past, request } = incident;
+  const service = serviceNamed(past, hop.service);
+  const trouble = service && incident.troubleOf(service);
+  const lasting = service && trouble && incident.lasting(service, trouble);
+  const fault = lasting === undefined && hop.problem === 'no answer' ? incident.networkFault() : undefined;
+  const replays = lasting || fault ? undefined : pastCausesOf(past, request, trouble?.chain);
+  const changes = service && hop.problem === 'stale address' ? changesBefore(past, service, request) : [];
+  const own = ownLinks(request);
+  const route = [...own.slice(0, -1), ...links, ...own.slice(-1)];
+  const cited = rule ?? lasting?.rule ?? fault?.rule ?? replays?.rule;
+  return {
+    ...lasting,
+    ...(fault?.youCan && { youCan: fault.youCan }),
+    ...(cited && { rule: cited }),
+    ...(replays?.ifOnly && { ifOnly: replays.ifOnly }),
     subject: 'request',
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
-    chain: chainOf([...causes, ...own.slice(0, -1), ...links, ...own.slice(-1)]),
+    chain: chainAround(replays?.chain ?? [], (lasting ?? fault ?? trouble)?.chain ?? changes, route),
   };
-}
-
-/**
- * A world from which a request can be sent again: the present one or, if its container has ended since, a copy of
- * the past in which that container is paused, so that it stays.
- */
-function worldWithClient(record: RunRecord, { host, target, ended }: Request): SwarmWorld {
-  if (target.kind === 'port' || containerOf(record.world, host, target.taskId)?.phase === 'running')
-    return record.world;
-  const past = record.worldAfter(record.previous(ended.seq));
-  const client = containerOf(past, host, target.taskId);
-  if (client !== undefined) pause(client);
-  return past;
 }
 
 /** A name that does not resolve because nothing has it, or because a standalone container is involved. */

@@ -1,11 +1,15 @@
 // English messages for the links of a chain: commands, faults, image behaviour and committed changes.
 
 import { capitalizedFaultText } from '../../../../simulation/faults/records.ts';
-import type { Fault } from '../../../../simulation/sim/fault.ts';
+import type { Fault, LinkSettings } from '../../../../simulation/sim/fault.ts';
 
 export const causes = {
   injectedFault: (fault: string) => `${fault}: an injected fault.`,
   fault: (fault: Fault) => capitalizedFaultText(fault),
+  linkSetting: (name: keyof LinkSettings, value: string) => `${name === 'mtu' ? 'MTU' : name} ${value}`,
+  registryDown: () => 'The registry goes down',
+  vxlanLeftBehind: (host: string, device: string) =>
+    `The engine of ${host} leaves the VXLAN device ${device} behind`,
   isolated: (host: string) => `The network cuts off ${host}`,
   networkSplit: (groups: readonly string[]) => `The network splits: ${groups.join(' | ')}`,
   programWrites: (host: string, key: string, volume: string) =>

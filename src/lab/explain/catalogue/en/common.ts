@@ -12,6 +12,7 @@ export type Noun =
   | 'service'
   | 'constraint'
   | 'command'
+  | 'fault'
   | 'injected fault';
 
 export const common = {

@@ -31,12 +31,15 @@ export const network = {
   ruleStaleAliases: () =>
     'A node keeps the aliases of the first task that it learned of. Docker Engine 29.5.0 fixes this.',
   portClosed: (port: string, hosts: string) => `${port} is closed on ${hosts}`,
+  portWasClosed: (port: string, hosts: string) => `${port} was closed on ${hosts}`,
   ruleGossipPort: () =>
     'Nodes gossip about containers on port 7946, and drop peers that do not respond there.',
   ruleVxlanPort: () =>
     'Overlay traffic between machines is sent in VXLAN packets to port 4789/udp by default.',
   largeResponsesLost: (bytes: number, hosts: string) =>
     `responses over ${bytes} bytes are lost between ${hosts}`,
+  largeResponsesWereLost: (bytes: number, hosts: string) =>
+    `responses over ${bytes} bytes were lost between ${hosts}`,
   ruleMtu: () =>
     'Overlay packets have up to 1,500 bytes, unless the network sets com.docker.network.driver.mtu.',
   managersSeeNoFault: () => 'Nothing: the managers use other ports and detect no fault.',
@@ -89,6 +92,8 @@ export const network = {
   ruleHostMode: () => 'A port in host mode is open only on the nodes that run a task of the service.',
   wouldSucceedNow: (outcome: string) => `${outcome}; it would succeed now.`,
   wouldFailAgain: (outcome: string) => `${outcome}, and would fail again.`,
+  succeedsNow: () => 'That has changed since, and the request would succeed now.',
+  failsForOtherReason: () => 'That has changed since, but the request would still fail.',
   networkUnused: (network: string) => `${network} is set up on no node: no container uses it.`,
   networkSetUpOn: (network: string, nodes: string, isIngress: boolean) =>
     `${network} is set up on ${nodes}, ${isIngress ? 'for the routing mesh' : 'where containers use it'}.`,
@@ -98,7 +103,14 @@ export const network = {
     'A node has an overlay network only while a container there uses it. Every node has the ingress network.',
   causedBy: (outcome: string, isFault: boolean, what: string, isOver: boolean) =>
     `${outcome} because of a ${isFault ? 'fault' : 'command'} (${what})${isOver ? '; it would succeed now' : ''}.`,
+  causedBySeveral: (outcome: string, causes: string, isOver: boolean) =>
+    `${outcome} because of ${causes}${isOver ? '; it would succeed now' : ''}.`,
   succeedsWithout: (times: string) => `Without what was done at ${times}, the request succeeds in a replay.`,
+  alsoWithout: (times: string) => `It also does without what was done at ${times}.`,
+  replayLimit: (untried: number, all: number) =>
+    `The limit on replays was reached: of ${all} faults and commands before the request, ${untried} went untried.`,
+  ruleLeftoverVxlan: () =>
+    'A leftover VXLAN device blocks its overlay until ip link del or a reboot, not an engine restart.',
   requestCutOff: (reason: string) => `The request was aborted: ${reason}.`,
   daemonSignals: (host: string, name: string) => `The daemon of ${host} sends ${name} its stop signal.`,
   killedAfterGrace: (name: string, grace: string) => `${name} is killed after its grace period of ${grace}`,

@@ -4,9 +4,21 @@ import { chineseFaultText } from '../../../../simulation/faults/records.ts';
 import type { causes as english } from '../en/causes.ts';
 import { zh } from './spacing.ts';
 
+const linkSettings = {
+  latency: '延迟',
+  jitter: '抖动',
+  loss: '丢包',
+  duplicate: '重复',
+  reorder: '乱序',
+  mtu: 'MTU',
+};
+
 export const causes: typeof english = {
   injectedFault: (fault) => zh`${fault}，这是注入的故障。`,
   fault: (fault) => chineseFaultText(fault),
+  linkSetting: (name, value) => `${linkSettings[name]} ${value}`,
+  registryDown: () => '镜像仓库停止服务',
+  vxlanLeftBehind: (host, device) => zh`${host} 的 Docker 引擎遗留了 VXLAN 设备 ${device}`,
   isolated: (host) => zh`${host} 被网络隔断`,
   networkSplit: (groups) => zh`网络分区：${groups.join(' | ')}`,
   programWrites: (host, key, volume) => zh`${host} 上的程序把 ${key} 写入 ${volume}。`,

@@ -13,6 +13,7 @@ const nouns: Readonly<Record<Noun, string>> = {
   service: '个服务',
   constraint: '条约束',
   command: '条命令',
+  fault: '次故障',
   'injected fault': '个注入的故障',
 };
 

@@ -27,9 +27,11 @@ export const network: typeof english = {
   ruleStalePorts: () => '更改运行中服务的发布端口后，新端口可能打不开。Docker Engine 29.7.0 修复了它。',
   ruleStaleAliases: () => '节点只采用它得知的第一个任务的别名。Docker Engine 29.5.0 修复了它。',
   portClosed: (port, hosts) => zh`${hosts} 上的 ${port} 已关闭`,
+  portWasClosed: (port, hosts) => zh`当时 ${hosts} 上的 ${port} 已关闭`,
   ruleGossipPort: () => '节点通过端口 7946 互相通报容器，并放弃在那里没有响应的节点。',
   ruleVxlanPort: () => '不同机器上的容器互相发送的数据，默认经由端口 4789/udp 传输。',
   largeResponsesLost: (bytes, hosts) => zh`${hosts} 之间超过 ${bytes} 字节的响应会丢失`,
+  largeResponsesWereLost: (bytes, hosts) => zh`当时 ${hosts} 之间超过 ${bytes} 字节的响应会丢失`,
   ruleMtu: () => 'overlay 网络的数据包最大 1,500 字节，除非网络另设了 com.docker.network.driver.mtu。',
   managersSeeNoFault: () => '不会有变化：管理节点使用别的端口，看不到故障。',
   requestPending: (host) => zh`${host} 收到了一个请求，还没有响应。`,
@@ -74,6 +76,8 @@ export const network: typeof english = {
   ruleHostMode: () => 'host 模式的端口只在运行该服务任务的节点上开放。',
   wouldSucceedNow: (outcome) => zh`${outcome}；现在发送就会成功。`,
   wouldFailAgain: (outcome) => zh`${outcome}，再次发送也会失败。`,
+  succeedsNow: () => '此后情况已经改变，现在发送请求就会成功。',
+  failsForOtherReason: () => '此后情况已经改变，但现在发送请求仍会失败。',
   networkUnused: (network) => zh`没有节点建立 ${network}：没有容器使用它。`,
   networkSetUpOn: (network, nodes, isIngress) =>
     zh`${nodes} 建立了 ${network}，${isIngress ? '供路由网格使用' : '因为那里有容器使用它'}。`,
@@ -83,6 +87,13 @@ export const network: typeof english = {
   causedBy: (outcome, isFault, what, isOver) =>
     zh`${outcome}，起因是${isFault ? '一次故障' : '一条命令'}（${what}）${isOver ? '；现在发送就会成功' : ''}。`,
   succeedsWithout: (times) => zh`去掉 ${times} 的操作后重放，请求会成功。`,
+  causedBySeveral: (outcome, causes, isOver) =>
+    zh`${outcome}，起因是 ${causes}${isOver ? '；现在发送就会成功' : ''}。`,
+  alsoWithout: (times) => zh`改为去掉 ${times} 的操作，请求也会成功。`,
+  replayLimit: (untried, all) =>
+    zh`重放已达到上限：请求之前的 ${all} 个故障和命令中，有 ${untried} 个没有尝试。`,
+  ruleLeftoverVxlan: () =>
+    '遗留的 VXLAN 设备会使它的 overlay 网络无法使用，直到执行 ip link del 或重启机器；重启引擎没有用。',
   requestCutOff: (reason) => zh`请求中断：${reason}。`,
   daemonSignals: (host, name) => zh`${host} 的 Docker 引擎向 ${name} 发送停止信号。`,
   killedAfterGrace: (name, grace) => zh`${name} 在 ${grace}的宽限期过后被终止`,

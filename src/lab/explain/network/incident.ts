@@ -1,0 +1,112 @@
+// A failed request, seen from its own time and from the present. Nothing that came later can be its cause, so it is
+// diagnosed in the past. The present says whether that cause lasts, and what helps.
+
+import { pause } from '../../../simulation/agent/lifecycle.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import type { Service } from '../../../simulation/model/objects.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { rootLink } from '../causes/links.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import { containerOf, type RunRecord } from '../record.ts';
+import { convergedRule, explainService } from '../services/service.ts';
+import { diagnoseNetworkFault, remainderOf, sendTestRequests } from './network-faults.ts';
+import type { Request } from './recorded-requests.ts';
+
+/** How many test requests are sent for a diagnosis. */
+const trials = 8;
+
+interface NetworkFinding extends Pick<Diagnosis, 'chain' | 'rule' | 'next' | 'youCan'> {
+  /** A clause. */
+  readonly text: Message;
+}
+
+export class Incident {
+  /** The whole run. */
+  readonly record: RunRecord;
+  /** The run until the request ended. */
+  readonly past: RunRecord;
+  readonly request: Request;
+
+  constructor(record: RunRecord, request: Request) {
+    this.record = record;
+    this.past = record.until(request.ended.seq);
+    this.request = request;
+  }
+
+  /** Sends the request again in a copy of the present. Undefined if its client is gone. */
+  retry(): 'succeeds' | 'fails' | undefined {
+    if (!this.#hasClient()) return undefined;
+    const { failed, errors, reached } = sendTestRequests(this.record, [this.request], trials);
+    return failed === 0 && errors === 0 && reached.size > 0 ? 'succeeds' : 'fails';
+  }
+
+  /** The firewall or MTU that lost the request, with advice for the part of it that is still in effect. */
+  networkFault(): NetworkFinding | undefined {
+    const { record, past, request } = this;
+    const isLookup = request.ending.kind === 'unknown';
+    const fault = diagnoseNetworkFault(past, [request], trials, this.#worldWithClient(), isLookup);
+    if (fault === undefined) return undefined;
+    const found = { chain: fault.causes.map((cause) => rootLink(past, cause)), rule: fault.rule };
+    const rest = remainderOf(record, fault, isLookup);
+    if (rest !== undefined) {
+      const text = rest.undo.length === fault.undo.length ? fault.text : fault.pastText;
+      return { ...found, text, next: msg('managersSeeNoFault'), youCan: rest.youCan };
+    }
+    const retry = this.retry();
+    return {
+      ...found,
+      text: fault.pastText,
+      ...(retry && { next: msg(retry === 'succeeds' ? 'succeedsNow' : 'failsForOtherReason') }),
+    };
+  }
+
+  /** What was wrong with a service when the request ended; undefined if nothing was. */
+  troubleOf(service: Service): Diagnosis | undefined {
+    return troubleIn(this.past, service);
+  }
+
+  /** A service's trouble with the advice of the present; undefined if it is over, or has other causes now. */
+  lasting({ id }: Service, trouble: Diagnosis): Diagnosis | undefined {
+    if (this.past === this.record) return trouble;
+    const service = this.record.state()?.get('service', id);
+    const present = service && troubleIn(this.record, service);
+    const hasSameCauses = present?.chain.every(
+      ({ root, event }) =>
+        (root !== 'fault' && root !== 'command') || trouble.chain.some((link) => link.event === event),
+    );
+    if (present === undefined || !hasSameCauses) return undefined;
+    const { next: _next, youCan: _youCan, ...cause } = trouble;
+    const { next, youCan } = present;
+    return { ...cause, ...(next && { next }), ...(youCan && { youCan }) };
+  }
+
+  /** Whether a service is still defined as it was. */
+  hasSameSpec(serviceId: string): boolean {
+    const specIn = (record: RunRecord) => record.state()?.get('service', serviceId)?.spec;
+    return equalData(specIn(this.past), specIn(this.record));
+  }
+
+  #hasClient(): boolean {
+    const { host, target } = this.request;
+    const { world } = this.record;
+    return target.kind === 'port'
+      ? world.isUp(host)
+      : containerOf(world, host, target.taskId)?.phase === 'running';
+  }
+
+  /** The past, in which the request can be sent again. A container that has ended since is paused, so that it stays. */
+  #worldWithClient(): SwarmWorld {
+    const { host, target, ended } = this.request;
+    if (target.kind === 'port' || this.#hasClient()) return this.past.world;
+    const world = this.past.worldAfter(this.past.previous(ended.seq));
+    const client = containerOf(world, host, target.taskId);
+    if (client !== undefined) pause(client);
+    return world;
+  }
+}
+
+function troubleIn(record: RunRecord, service: Service): Diagnosis | undefined {
+  const diagnosis = explainService(record, service);
+  return diagnosis.rule?.reference === convergedRule ? undefined : diagnosis;
+}
