@@ -3,7 +3,7 @@
 
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { benchCampaign } from './campaign.ts';
+import { benchCampaign, benchEightSites } from './campaign.ts';
 import { benchCheck, benchSites } from './check.ts';
 import { benchFlaws } from './flaws.ts';
 import type { BenchRow } from './heap.ts';
@@ -35,7 +35,8 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ['swarm3k', benchSwarm3k],
   ['overlay', benchOverlay],
   ...growthSuites,
-  ['campaign', benchCampaign],
+  ['campaign/small', benchCampaign],
+  ['campaign/eight-sites', benchEightSites],
   ['flaws', benchFlaws],
   ['sites', benchSites],
   ['tolerance', benchTolerance],
