@@ -6,6 +6,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } fro
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { differsByClock } from './ages.ts';
 import { inner, type Line, type List, parseLine, readLists } from './lists.ts';
 import { type Place, type Printed, Twins } from './twins.ts';
 
@@ -126,12 +127,11 @@ async function runText(
     twins.lab(step.words);
     return '';
   }
-  let { theirs, ours } = await twins.compare(step.args, step);
+  const compared = await twins.compare(step.args, step);
   tally.compared += 1;
-  if (isUnordered(step.args) || listsImages(step.args)) {
-    theirs = sorted(theirs);
-    ours = sorted(ours);
-  }
+  const inOrder = (printed: Printed): Printed =>
+    isUnordered(step.args) || listsImages(step.args) ? sorted(printed) : printed;
+  const [theirs, ours] = [inOrder(compared.theirs), inOrder(compared.ours)];
   if (isUnordered(step.args)) {
     const found = twins.reunite();
     if (found.theirs !== found.ours) {
@@ -141,8 +141,10 @@ async function runText(
       return ours.stdout;
     }
   }
+  const oursMeanwhile = () => compared.oursMeanwhile().map((each) => inOrder(each).stdout);
   const same =
-    steady(theirs.stdout) === steady(ours.stdout) &&
+    (steady(theirs.stdout) === steady(ours.stdout) ||
+      differsByClock(theirs.stdout, ours.stdout, oursMeanwhile)) &&
     undated(theirs.stderr) === undated(ours.stderr) &&
     theirs.exitCode === ours.exitCode;
   if (same) tally.agree += 1;

@@ -13,17 +13,31 @@ import { lab } from '../../../src/lab/commands/lab.ts';
 import { type Beginning, Session } from '../../../src/lab/session/session.ts';
 import { dockerHost, type Terminal } from '../../../src/lab/session/terminal.ts';
 import { docker } from '../../../src/simulation/docker/docker.ts';
-import { type DockerConfig, emptyConfig, FileError } from '../../../src/simulation/docker/process.ts';
+import {
+  type DockerConfig,
+  type DockerHost,
+  emptyConfig,
+  FileError,
+} from '../../../src/simulation/docker/process.ts';
 import type { Fiber } from '../../../src/simulation/engine/fiber.ts';
+import type { Endpoint, Response } from '../../../src/simulation/engine/http.ts';
 import { type Calendar, calendarFrom } from '../../../src/simulation/engine/view.ts';
 import { millisecond, minute, second } from '../../../src/simulation/model/duration.ts';
 import { atOnce } from '../../apps/serve/instant-runner.ts';
+import { momentsBetween } from './ages.ts';
 
 /** A command's output and exit code. */
 export interface Printed {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
+}
+
+export interface Comparison {
+  readonly theirs: Printed;
+  readonly ours: Printed;
+  /** What the built-in client makes of the same responses, at each moment at which the real client ran. */
+  readonly oursMeanwhile: () => readonly Printed[];
 }
 
 /** The polling interval of a client that waits for a service. */
@@ -104,16 +118,26 @@ export class Twins {
   async compare(
     args: readonly string[],
     { stdin = '', machine = '' }: { readonly stdin?: string; readonly machine?: string } = {},
-  ): Promise<{ readonly theirs: Printed; readonly ours: Printed }> {
+  ): Promise<Comparison> {
     this.#meet();
     this.#theirs.view = { ...this.#theirs.view, calendar: presentAtFirstUse(this.#theirs) };
     this.#ours.view = this.#theirs.view;
     this.#polling = 'no';
     this.#machine = machine;
+    const start = Date.now() * millisecond;
     const theirs = await (startsProcess(args) ? this.#runPaced(args, stdin) : this.#runTheirs(args, stdin));
-    const ours = this.#runOurs(args, stdin);
+    const moments = momentsBetween(start, (Date.now() + 1) * millisecond);
+    const responses = new Map<string, Response>();
+    const ours = this.#runOurs(args, stdin, (host) => ({
+      connect: (address) => {
+        const engine = host.connect(address);
+        return engine && recording(engine, responses);
+      },
+    }));
     this.#meet();
-    return { theirs, ours };
+    const oursAt = (date: number) =>
+      this.#runOurs(args, stdin, () => ({ connect: () => replaying(responses), now: () => date }));
+    return { theirs, ours, oursMeanwhile: () => moments.map(oursAt) };
   }
 
   /**
@@ -135,7 +159,11 @@ export class Twins {
     for (const { fibers } of [this.#theirs, this.#ours]) while (fibers.step(next)) {}
   }
 
-  #runOurs(args: readonly string[], stdin: string): Printed {
+  #runOurs(
+    args: readonly string[],
+    stdin: string,
+    changesOf: (host: DockerHost) => Partial<DockerHost>,
+  ): Printed {
     let stdout = '';
     let stderr = '';
     const terminal: Terminal = {
@@ -152,7 +180,7 @@ export class Twins {
       ]),
     };
     const host = { ...dockerHost(this.#ours, terminal), config: this.#config };
-    return { exitCode: finish(this.#ours, docker(args, host)), stdout, stderr };
+    return { exitCode: finish(this.#ours, docker(args, { ...host, ...changesOf(host) })), stdout, stderr };
   }
 
   #terminal(out: (text: string) => void): Terminal {
@@ -225,6 +253,29 @@ export class Twins {
       while (fibers.step(next)) {}
     } else this.#polling = 'no';
   }
+}
+
+/** Keeps the last response to each request. */
+function recording(engine: Endpoint, responses: Map<string, Response>): Endpoint {
+  return {
+    *request(request) {
+      const response = yield* engine.request(request);
+      responses.set(`${request.method} ${request.target}`, response);
+      return response;
+    },
+  };
+}
+
+/** Answers without an engine, so both worlds stay equal. */
+function replaying(responses: ReadonlyMap<string, Response>): Endpoint {
+  return {
+    *request({ method, target }) {
+      yield* [];
+      const response = responses.get(`${method} ${target}`);
+      if (response === undefined) throw new Error(`with another clock, the client asks for ${target}`);
+      return response;
+    },
+  };
 }
 
 function startsProcess([first, second]: readonly string[]): boolean {
