@@ -1,9 +1,11 @@
 // The messages between the page and its worker. The worker runs the world; the page draws it.
 
+import type { Language } from '../../lab/base/language.ts';
 import type { Diagnosis } from '../../lab/explain/diagnosis.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
 import type { ContainerChange } from '../../lab/observe/plain-containers.ts';
 import type { DiscardedEntries } from '../../lab/observe/raft/entry-summary.ts';
+import type { NetworkViewModel } from '../../lab/observe/view-model/network/network-view.ts';
 import type { Restored } from '../../lab/observe/view-model/restored.ts';
 import type { UpdateViewModel } from '../../lab/observe/view-model/update-view.ts';
 import type {
@@ -19,6 +21,8 @@ import type { Fault } from '../../simulation/sim/fault.ts';
 import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
 import type { PlayerState } from '../../tools/lessons/player.ts';
 import type { UnmetText } from '../../tools/lessons/unmet-text.ts';
+import type { Replay } from '../../tools/stack-check/grid/replay.ts';
+import type { PropertyEvent, PropertyView } from './property-view.ts';
 
 /** Messages from the page. All times are virtual, in microseconds. */
 export type ToWorker =
@@ -46,8 +50,14 @@ export type ToWorker =
   | { readonly kind: 'beside'; readonly branch: number | undefined }
   /** Whether elections are shown in slow motion. */
   | { readonly kind: 'slow-elections'; readonly on: boolean }
+  /** Whether frames have `network`. */
+  | { readonly kind: 'watch-network'; readonly on: boolean }
+  /** The language in which commands print help, explanations and findings. */
+  | { readonly kind: 'language'; readonly language: Language }
   /** Cancels the what-if branch that is being computed. */
   | { readonly kind: 'cancel-what-if' }
+  /** Shows the start of a trial of the stack check, on a branch that replaces that of an earlier trial. */
+  | { readonly kind: 'show-trial'; readonly name: string; readonly replay: Replay }
   | LessonMessage
   /** Answered by `answer` with the same `id`. */
   | { readonly kind: 'ask'; readonly id: number; readonly question: Question };
@@ -194,19 +204,6 @@ export interface UserFile {
 /** Characters. Larger files are not offered for editing. */
 export const maxFileLength = 256_000;
 
-/** The name of the worker that checks one stack file. It receives a `CheckRequest` and sends `CheckProgress`. */
-export const checkerName = 'checker';
-
-export interface CheckRequest extends UserFile {
-  readonly stack: string;
-}
-
-export type CheckProgress =
-  | { readonly kind: 'trial'; readonly trial: string }
-  /** `fixed` is the file with all suggested fixes applied. */
-  | { readonly kind: 'report'; readonly report: string; readonly fixed: string }
-  | { readonly kind: 'failed'; readonly reason: string };
-
 /** An escape sequence that terminals do not display. */
 export const clickMark = '\u001b]7700;click\u0007';
 
@@ -228,6 +225,8 @@ export interface Frame {
   readonly flights: readonly Flight[];
   /** Request legs since the last frame; absent if there were none. */
   readonly requests?: readonly RequestLeg[];
+  /** Absent unless the page watches it, and it has changed. */
+  readonly network?: NetworkViewModel;
   /** Links that are cut or slow. */
   readonly links?: readonly LinkViewModel[];
   /** The latest update of each service, newest first; absent if they have not changed. */
@@ -265,6 +264,8 @@ export interface Marks {
   readonly missing: readonly Span[];
   /** Those that have ended, oldest first. Default: none. */
   readonly downtimes?: readonly Downtime[];
+  /** In the order of their statement. Default: none. */
+  readonly properties?: readonly PropertyView[];
 }
 
 /** A period in which a service had no healthy container. */
@@ -351,6 +352,7 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly what: 'asks'; readonly machine: string; readonly term: number }
   | { readonly what: 'leads'; readonly machine: string; readonly term: number }
   | { readonly what: 'no-leader' }
+  | PropertyEvent
   /** By `lab timeout`. */
   | { readonly what: 'timed-out'; readonly machine: string }
   | {

@@ -14,8 +14,8 @@ import { isLongRunning } from './services/services.ts';
 
 export const quorumProperty = 'has quorum within 1m';
 
-export function runningProperty(service: string): string {
-  return `${service}.running >= 1 within 2m`;
+export function runningProperty(service: string, count = 1): string {
+  return `${service}.running >= ${count} within 2m`;
 }
 
 /** The managers have a quorum, each address and service comes back, and a service has its data unless the user accepts the loss. */
@@ -52,6 +52,19 @@ export function userProperties(
   mayGrow = false,
 ): readonly Property[] {
   return lines.map((line) => withFullName(parseProperty(line), services, mayGrow));
+}
+
+/** What stands before the service in the text of a property. */
+const beforeService = String.raw`(?:(?:always|never|eventually|in the end|sometimes)[\s,:]+)?(?:(?:converged|tasks|update|failed|image)\s+)?`;
+
+/** The text of one of `userProperties` with the full names, which is how a plan has to state it. */
+export function fullText({ text, condition }: Property): string {
+  const [written, full] = [serviceOf(parseProperty(text).condition), serviceOf(condition)];
+  if (written === undefined || full === undefined) return text;
+  const service = new RegExp(`^(${beforeService})${written.replace(/\W/g, '\\$&')}(?![\\w-])`, 'i');
+  const named = text.replace(service, (_, before) => before + full);
+  const from = 'from' in condition ? condition.from : undefined;
+  return from === undefined ? named : named.replace(/(?<=\sfrom\s+)\S+/, () => from);
 }
 
 function withFullName(property: Property, services: readonly StackService[], mayGrow: boolean): Property {

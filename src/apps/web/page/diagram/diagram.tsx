@@ -6,18 +6,22 @@ import { useEffect } from 'preact/hooks';
 import { maxDetailedMachines, type SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
 import { ComparedBranches, CompareHeadline } from '../panels/compare.tsx';
 import { FirstSuggestion } from '../panels/phone.tsx';
+import { networkStage } from '../state/network.ts';
 import { phone } from '../state/preferences.ts';
 import { restartFresh } from '../state/storage.ts';
 import { raftStage } from '../state/views.ts';
 import { beside, machines, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { Balancers } from './balancers.tsx';
+import { useFit } from './fit.ts';
 import { headline } from './headline-text.ts';
 import { Heat } from './heat-map.tsx';
 import { Cards, SwarmCards } from './machines.tsx';
 import { Managers } from './managers.tsx';
+import { NetworkView } from './network/network.tsx';
 import { Objects } from './objects.tsx';
 import { Pending } from './pending.tsx';
+import { Properties } from './properties.tsx';
 import { Registry } from './registry.tsx';
 import { Requests } from './requests.tsx';
 import { Services } from './services.tsx';
@@ -66,6 +70,7 @@ export function Headline(): JSX.Element {
       <p class="unseen" role="status">
         {announced}
       </p>
+      <Properties />
     </>
   );
 }
@@ -74,6 +79,7 @@ export function Headline(): JSX.Element {
 const maxPlates = 300;
 
 export function Diagram(): JSX.Element {
+  useFit();
   const count = machines.value.length;
   // On a phone, `main` also holds the terminal and the story.
   const Root = phone.value ? 'div' : 'main';
@@ -82,6 +88,14 @@ export function Diagram(): JSX.Element {
       <Root class="stage" id="stage">
         <CompareHeadline />
         <ComparedBranches />
+      </Root>
+    );
+  }
+  if (networkStage.value && count <= maxDetailedMachines) {
+    return (
+      <Root class="stage" id="stage">
+        <Headline />
+        <NetworkView />
       </Root>
     );
   }

@@ -2,11 +2,14 @@
 
 import { glossary } from '../../../../lab/explain/catalogue/en/glossary.ts';
 import { actionsTexts } from './en/actions.ts';
+import { checkTexts } from './en/check.ts';
 import { compareTexts } from './en/compare.ts';
 import { diagramTexts } from './en/diagram.ts';
 import { editorTexts } from './en/editor.ts';
 import { headlineTexts } from './en/headline.ts';
+import { network } from './en/network.ts';
 import { pageTexts } from './en/page.ts';
+import { propertyTexts } from './en/properties.ts';
 import { raftTexts } from './en/raft.ts';
 import { storyTexts } from './en/story.ts';
 import { terminalTexts } from './en/terminal.ts';
@@ -19,12 +22,15 @@ export const en = {
   ...pageTexts,
   glossary,
   ...editorTexts,
+  check: checkTexts,
   ...headlineTexts,
   ...diagramTexts,
   ...raftTexts,
   ...updateTexts,
+  network,
   ...timelineTexts,
   ...storyTexts,
+  ...propertyTexts,
   ...actionsTexts,
   ...compareTexts,
   ...whyTexts,

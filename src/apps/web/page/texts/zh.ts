@@ -3,11 +3,14 @@
 import { glossary } from '../../../../lab/explain/catalogue/zh/glossary.ts';
 import type { Texts } from './texts.ts';
 import { actionsTexts } from './zh/actions.ts';
+import { checkTexts } from './zh/check.ts';
 import { compareTexts } from './zh/compare.ts';
 import { diagramTexts } from './zh/diagram.ts';
 import { editorTexts } from './zh/editor.ts';
 import { headlineTexts } from './zh/headline.ts';
+import { network } from './zh/network.ts';
 import { pageTexts } from './zh/page.ts';
+import { propertyTexts } from './zh/properties.ts';
 import { raftTexts } from './zh/raft.ts';
 import { storyTexts } from './zh/story.ts';
 import { terminalTexts } from './zh/terminal.ts';
@@ -20,12 +23,15 @@ export const zh: Texts = {
   ...pageTexts,
   glossary,
   ...editorTexts,
+  check: checkTexts,
   ...headlineTexts,
   ...diagramTexts,
   ...raftTexts,
   ...updateTexts,
+  network,
   ...timelineTexts,
   ...storyTexts,
+  ...propertyTexts,
   ...actionsTexts,
   ...compareTexts,
   ...whyTexts,

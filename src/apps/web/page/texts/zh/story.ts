@@ -5,6 +5,7 @@ import { chineseFaultText } from '../../../../../simulation/faults/records.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, restoredText } from './format.ts';
+import { propertySentence } from './properties.ts';
 import { entryRange, refusalReason, votesText } from './raft.ts';
 
 const beliefs = { ready: '就绪', down: '已下线', unknown: '未知', disconnected: '已断开' };
@@ -38,7 +39,8 @@ export const storyTexts: typeof english = {
   election: (machine) => `${machine} 的选举超时已到期。`,
   startsElection: (machine) => say`${b(machine)} 发起选举。`,
   becomesLeader: (machine) => say`${b(machine)} 成为领导者。`,
-  electionMore: '管理节点在 10 到 19 秒内听不到领导者，就会请求其他节点投票。得票超过半数的节点成为领导者。',
+  electionMore:
+    '管理节点在 10 到 19 秒内收不到领导者的消息，就会请求其他节点投票。得票超过半数的节点成为领导者。',
   restoreQuorum: '如何恢复法定人数',
   restoreQuorumMore: '让管理节点恢复运行。如果它们无法恢复，就在剩下的管理节点上强制新建集群。',
 
@@ -105,12 +107,14 @@ export const storyTexts: typeof english = {
         return say`${b(timelineEvent.machine)} 在任期 ${timelineEvent.term} 请求投票。`;
       case 'leads':
         return say`${b(timelineEvent.machine)} 在任期 ${timelineEvent.term} 成为领导者。`;
+      case 'property':
+        return propertySentence(timelineEvent);
       case 'no-leader':
         return say`没有领导者。`;
       case 'stack':
         return say`你${timelineEvent.change === 'created' ? '部署' : '移除'}了堆栈 ${b(timelineEvent.stack)} 的 ${timelineEvent.services} 个服务。`;
       case 'reconfigured':
-        return say`${b(timelineEvent.service)} 的配置已更改。`;
+        return say`${b(timelineEvent.service)} 的定义已更改。`;
       case 'pending':
         return say`${b(timelineEvent.service)} 的任务在等待：没有合适的节点。`;
       case 'tasks-lost':
