@@ -73,6 +73,6 @@ async function cachedTransform(path) {
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, nextLoad) {
   const isOurs = folders.some((folder) => url.startsWith(folder));
-  if (!isOurs || !/\.tsx?$/.test(url)) return nextLoad(url, context);
+  if (!isOurs || !/\.tsx?(?:\?|$)/.test(url)) return nextLoad(url, context);
   return { format: 'module', source: await cachedTransform(fileURLToPath(url)), shortCircuit: true };
 }

@@ -4,6 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { nodeFlags } from './node-flags.ts';
 
 /** With forward slashes on Windows too, as Vitest names modules. */
 const sources = fileURLToPath(new URL('../src/', import.meta.url)).replaceAll('\\', '/');
@@ -34,10 +35,7 @@ export default defineConfig({
     execArgv: [
       `--import=${new URL('strip-types.js', import.meta.url)}`,
       '--enable-source-maps',
-      // The simulation allocates many short-lived objects.
-      '--max-semi-space-size=64',
-      // Every core has a worker, so further threads would only wait for each other.
-      '--single-threaded-gc',
+      ...nodeFlags,
     ],
     // The sources keep no state between worlds. Loading and compiling them anew for each file would take as long as the tests.
     isolate: false,

@@ -25,6 +25,8 @@ const settings = [
   'test/global-setup.ts',
   'test/setup.ts',
   'test/strip-types.js',
+  'test/node-flags.ts',
+  'test/busy-cores.js',
 ];
 
 /** These name folders in order to choose among their files, and use none of them. */

@@ -5,8 +5,10 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import process from 'node:process';
+import { quoted } from '../../src/lab/base/shell-words.ts';
 import { root } from '../builds.ts';
 import { cli } from '../built.ts';
+import { nodeFlags } from '../node-flags.ts';
 import { runScript } from '../run-script.ts';
 
 export interface Result {
@@ -19,7 +21,11 @@ export class Project {
   readonly folder = mkdtempSync(join(tmpdir(), 'swarmlab-page-'));
 
   constructor() {
-    this.write('node_modules/.bin/swarmlab', `#!/bin/sh\nexec node '${cli}' "$@"\n`, 0o755);
+    this.write(
+      'node_modules/.bin/swarmlab',
+      `#!/bin/sh\nexec node ${[...nodeFlags, cli].map(quoted).join(' ')} "$@"\n`,
+      0o755,
+    );
     const installed = join(this.folder, 'node_modules');
     mkdirSync(join(installed, 'swarmlab'));
     copyFileSync(join(root, 'package.json'), join(installed, 'swarmlab/package.json'));

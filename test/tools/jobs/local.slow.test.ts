@@ -1,7 +1,8 @@
 // Running seeds in child processes.
 
 import { spawnSync } from 'node:child_process';
-import { availableParallelism } from 'node:os';
+import { syncBuiltinESMExports } from 'node:module';
+import os from 'node:os';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
 import { runJob } from '../../../src/tools/campaign/spec.ts';
@@ -50,17 +51,27 @@ test('a process that cannot be started is reported', async () => {
 });
 
 test.each([
-  [0, 5],
-  [60_000, availableParallelism() > 1 ? 3 : 5],
-])('with %i ms of work left, this process runs at most %i of five seeds', async (left, most) => {
-  const [here, all]: [string[], string[]] = [[], []];
-  const run = async (seed: string) => {
-    here.push(seed);
-    const [outcome] = await runJob(jobOf([seed]));
-    return outcome ?? notHere();
-  };
-  await runLocally({ ...work, onOutcome: ({ seed }) => all.push(seed) }, { run, timeLeft: () => left });
-  expect(all.sort()).toEqual(work.runs);
-  expect(here.length).toBeLessThanOrEqual(most);
-  expect(here.length === 5).toBe(most === 5);
-});
+  [2, 0, 5],
+  [2, 60_000, 3],
+  [1, 60_000, 5],
+])(
+  'with %i cores and %i ms of work left, this process runs at most %i of five seeds',
+  async (cores, left, most) => {
+    const spy = vi.spyOn(os, 'availableParallelism').mockReturnValue(cores);
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      spy.mockRestore();
+      syncBuiltinESMExports();
+    });
+    const [here, all]: [string[], string[]] = [[], []];
+    const run = async (seed: string) => {
+      here.push(seed);
+      const [outcome] = await runJob(jobOf([seed]));
+      return outcome ?? notHere();
+    };
+    await runLocally({ ...work, onOutcome: ({ seed }) => all.push(seed) }, { run, timeLeft: () => left });
+    expect(all.sort()).toEqual(work.runs);
+    expect(here.length).toBeLessThanOrEqual(most);
+    expect(here.length === 5).toBe(most === 5);
+  },
+);

@@ -1,15 +1,18 @@
-// `swarmlab tolerance` as a process: its replay commands, exit codes, processes, shards and queue.
+// `swarmlab tolerance` and the commands that it prints: replays, exit codes, processes, shards and the queue.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { formatTime } from '../../../src/lab/base/time.ts';
 import type { ToleranceReport } from '../../../src/testing.ts';
 import { workloadProperty } from '../../../src/tools/tolerance/plan.ts';
+import { inProcess } from '../../apps/cli/in-process.ts';
 import { cli } from '../../built.ts';
 import { needs } from '../../installed.ts';
+import { nodeFlags } from '../../node-flags.ts';
 import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
 
@@ -19,13 +22,15 @@ afterAll(killAll);
 /** Runs a command line as a user's shell does. */
 function shell(line: string) {
   needs('posix');
-  const script = `swarmlab() { "$NODE" "$CLI" "$@"; }; ${line}`;
-  const env = { ...process.env, NODE: process.execPath, CLI: cli };
-  return spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8', env });
+  const script = `command=("$@"); swarmlab() { "\${command[@]}" "$@"; }; ${line}`;
+  const command = [process.execPath, ...nodeFlags, cli];
+  return spawnSync('bash', ['-c', script, 'bash', ...command], { cwd: folder, encoding: 'utf8' });
 }
 
-const reportOf = (line: string): ToleranceReport =>
-  JSON.parse(shell(`swarmlab tolerance ${line} --json`).stdout);
+const swarmlab = (line: string) => inProcess(splitCommandLine(line), folder);
+
+const reportOf = async (line: string): Promise<ToleranceReport> =>
+  JSON.parse((await swarmlab(`tolerance ${line} --json`)).out);
 
 const pinned = 'docker service create -d --name db -p 80:80 --constraint node.hostname==worker1 nginx';
 write('db.sh', 'lab cluster --managers 1 --workers 1', pinned);
@@ -55,8 +60,8 @@ test.each([
   "during.sh --property 'db.running >= 1 within 1m' --moment-seeds 0 --spare manager1",
   "shop.yml --dotenv shop.env --name x --property 'db.running >= 1 within 1m'",
   'db.ts',
-])('each replay command of %s shows its violation', (line) => {
-  const { properties } = reportOf(`${line} --up-to 1 --seeds 2`);
+])('each replay command of %s shows its violation', async (line) => {
+  const { properties } = await reportOf(`${line} --up-to 1 --seeds 2`);
   for (const { property, counterexamples } of properties.filter(
     (each) => each.property !== workloadProperty,
   )) {
@@ -73,13 +78,10 @@ test.each([
 
 test.each(['tolerance --up-to 1 --seeds 1', 'campaign --seeds 1..3 --fault-kinds crash'])(
   'the command of the slowest run of %s repeats its outage, and can be exported',
-  (command) => {
+  async (command) => {
     write('web.sh', 'lab cluster --managers 3 --workers 0', 'docker service create -q --name web nginx');
-    const { stdout } = shell(
-      `swarmlab ${command} web.sh --workers 1 --property 'web.running >= 1 within 3m'`,
-    );
-    const [, seconds, replay = ''] =
-      /recovery (?:in )?([\d.]+) ?s .*\n +(swarmlab run .*)/.exec(stdout) ?? [];
+    const { out } = await swarmlab(`${command} web.sh --property 'web.running >= 1 within 3m'`);
+    const [, seconds, replay = ''] = /recovery (?:in )?([\d.]+) ?s .*\n +(swarmlab run .*)/.exec(out) ?? [];
     const { status, stderr } = shell(replay);
     expect(status).toBe(0);
     expect(Math.abs(Number(/longest outage ([\d.]+)s/.exec(stderr)?.[1]) - Number(seconds))).toBeLessThan(
@@ -89,7 +91,7 @@ test.each(['tolerance --up-to 1 --seeds 1', 'campaign --seeds 1..3 --fault-kinds
   },
 );
 
-test('a real swarm is searched and replayed without a file', () => {
+test('a real swarm is searched and replayed without a file', async () => {
   const inspect = 'docker node inspect $(docker node ls -q); docker service inspect db';
   write(
     'dump.sh',
@@ -97,8 +99,8 @@ test('a real swarm is searched and replayed without a file', () => {
     `${pinned.replace('-d', '-q')} > /dev/null`,
     inspect,
   );
-  shell('swarmlab run dump.sh > swarm.json');
-  const { properties } = reportOf('--swarm swarm.json --up-to 1 --seeds 1');
+  write('swarm.json', (await swarmlab('run dump.sh')).out);
+  const { properties } = await reportOf('--swarm swarm.json --up-to 1 --seeds 1');
   const [example] = properties[1]?.counterexamples ?? [];
   expect(example).toMatchObject({
     set: ['worker1'],
@@ -109,35 +111,47 @@ test('a real swarm is searched and replayed without a file', () => {
   );
 });
 
-test('files are compared, and --require decides the exit code', () => {
-  const both = shell('swarmlab tolerance three.sh db.sh --seeds 1 --up-to 2 --require 1');
-  expect(both.stdout).toMatch(/^ +has quorum within 1m +1 +0$/m);
-  expect(both.stderr).toMatch(/^three\.sh: up to 16 runs.*--require 1 is not met/s);
-  expect(both.status).toBe(1);
-  expect(shell('swarmlab tolerance three.sh --seeds 1 --up-to 1 --require 1').status).toBe(0);
+test('files are compared, and --require decides the exit code', async () => {
+  const both = await swarmlab('tolerance three.sh db.sh --seeds 1 --up-to 2 --require 1');
+  expect(both.out).toMatch(/^ +has quorum within 1m +1 +0$/m);
+  expect(both.err).toMatch(/^three\.sh: up to 16 runs.*--require 1 is not met/s);
+  expect(both.code).toBe(1);
+  expect((await swarmlab('tolerance three.sh --seeds 1 --up-to 1 --require 1')).code).toBe(0);
 });
 
 const search = 'three.sh --seeds 1..2';
 
-test('processes and shards give the answer of one process, and a missing shard fails', () => {
-  const whole = reportOf(`${search} --workers 1`);
-  expect(reportOf(`${search} --workers 2`)).toEqual(whole);
-  mkdirSync(join(folder, 'shards'));
-  const shard = (n: number) =>
-    shell(`swarmlab tolerance ${search} --shard ${n}/2 --json > shards/${n}.json`).status;
-  expect(shard(1)).toBe(0);
-  const partial = shell('swarmlab tolerance merge shards');
-  expect([partial.status, partial.stdout]).toEqual([1, expect.stringContaining('shard 2/2 is missing')]);
-  expect(shard(2)).toBe(0);
-  expect(reportOf('merge shards')).toEqual(whole);
-  write('edited.json', readFileSync(join(folder, 'shards/2.json'), 'utf8').replaceAll('violated', 'held'));
-  expect(shell('swarmlab tolerance merge edited.json').stderr).toContain('is not a complete result');
-});
+describe('the answer of one process', () => {
+  let whole: ToleranceReport;
+  beforeAll(async () => {
+    whole = await reportOf(`${search} --workers 1`);
+  });
 
-test.skipIf(!hasRedis)('so does a queue', async () => {
-  const { address } = await TestRedis.start();
-  await startWorker(address);
-  expect(reportOf(`${search} --queue ${address}`)).toEqual(reportOf(search));
+  test('is that of two', () => {
+    expect(JSON.parse(shell(`swarmlab tolerance ${search} --workers 2 --json`).stdout)).toEqual(whole);
+  });
+
+  test('is that of its shards, and a missing shard fails', async () => {
+    mkdirSync(join(folder, 'shards'));
+    const shard = async (n: number) => {
+      const { code, out } = await swarmlab(`tolerance ${search} --shard ${n}/2 --json`);
+      write(`shards/${n}.json`, out.trimEnd());
+      return code;
+    };
+    expect(await shard(1)).toBe(0);
+    const partial = await swarmlab('tolerance merge shards');
+    expect([partial.code, partial.out]).toEqual([1, expect.stringContaining('shard 2/2 is missing')]);
+    expect(await shard(2)).toBe(0);
+    expect(await reportOf('merge shards')).toEqual(whole);
+    write('edited.json', readFileSync(join(folder, 'shards/2.json'), 'utf8').replaceAll('violated', 'held'));
+    expect((await swarmlab('tolerance merge edited.json')).err).toContain('is not a complete result');
+  });
+
+  test.skipIf(!hasRedis)('is that of a queue', async () => {
+    const { address } = await TestRedis.start();
+    await startWorker(address);
+    expect(await reportOf(`${search} --queue ${address}`)).toEqual(whole);
+  });
 });
 
 test('Ctrl-C ends the search with what it has', async () => {

@@ -1,4 +1,4 @@
-// Campaigns on a user's file as a process: the verdict, and the commands that the report prints.
+// Campaigns on a user's file: the verdict, and the commands that the report prints.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,12 +7,16 @@ import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../../src/lab/base/shell-words.ts';
 import { cli } from '../../../built.ts';
+import { nodeFlags } from '../../../node-flags.ts';
+import { inProcess } from '../in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-campaign-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function swarmlab(...args: readonly string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [cli, ...args], {
+const swarmlab = (...args: readonly string[]) => inProcess(args, folder);
+
+function asProcess(...args: readonly string[]) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...nodeFlags, cli, ...args], {
     encoding: 'utf8',
     cwd: folder,
   });
@@ -25,7 +29,7 @@ function file(name: string, text: string): string {
 }
 
 const replayOf = (report: string) => /^ {4}(swarmlab run .*)$/m.exec(report)?.[1] ?? '';
-const replay = (report: string) => swarmlab(...splitCommandLine(replayOf(report)).slice(1));
+const replay = (report: string) => asProcess(...splitCommandLine(replayOf(report)).slice(1));
 
 const pinned = file(
   "the user's db.sh",
@@ -41,8 +45,8 @@ const campaign = [
   '1..6',
 ];
 
-test('the replay command shows the same violation, and JUnit and merge have it too', () => {
-  const { code, out } = swarmlab('check', ...campaign, '--junit', 'report.xml');
+test('the replay command shows the same violation, and JUnit and merge have it too', async () => {
+  const { code, out } = await swarmlab('check', ...campaign, '--junit', 'report.xml');
   const [, time] = /violated at (\S+): 0 of db run/.exec(out) ?? [];
   expect([code, replayOf(out)]).toEqual([
     1,
@@ -58,18 +62,18 @@ test('the replay command shows the same violation, and JUnit and merge have it t
     `Run it again: ${replayOf(out).replaceAll('>', '&gt;').replaceAll('"', '&quot;')}`,
   );
 
-  const json = swarmlab('check', ...campaign, '--json', '--workers', '2').out;
+  const json = asProcess('check', ...campaign, '--json', '--workers', '2').out;
   const lines = json
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line));
   expect(lines.map(({ seed }) => seed)).toEqual(['1', '2', '3', '4', '5', '6', undefined]);
   const { plan, broken } = lines.find(({ passed }) => passed === false);
-  expect(swarmlab('run', file('plan.json', JSON.stringify(plan))).err).toContain(
+  expect((await swarmlab('run', file('plan.json', JSON.stringify(plan)))).err).toContain(
     `"${broken.promise}" is violated`,
   );
-  expect(replayOf(swarmlab('check', 'merge', file('shard.json', json)).out)).toBe(replayOf(out));
-  const elsewhere = swarmlab('check', 'merge', file('moved.json', json.replaceAll(pinned, 'gone.sh')));
+  expect(replayOf((await swarmlab('check', 'merge', file('shard.json', json))).out)).toBe(replayOf(out));
+  const elsewhere = await swarmlab('check', 'merge', file('moved.json', json.replaceAll(pinned, 'gone.sh')));
   expect(elsewhere).toMatchObject({
     code: 1,
     out: expect.stringContaining('The faults, not shrunk'),
@@ -77,25 +81,26 @@ test('the replay command shows the same violation, and JUnit and merge have it t
   });
 });
 
-test('the explanation is about the fault, not about a repair that came too late', () => {
-  const { out } = swarmlab('check', ...campaign.map((word) => (word === 'pause' ? 'crash' : word)));
+test('the explanation is about the fault, not about a repair that came too late', async () => {
+  const { out } = await swarmlab('check', ...campaign.map((word) => (word === 'pause' ? 'crash' : word)));
   expect(out).toMatch(/lab restart worker1\n.*says, before the repair at .*worker1 loses power.*\[fault\]/s);
 });
 
-test('an assertion counts with every seed', () => {
+test('an assertion counts with every seed', async () => {
   const script = file(
     'assertion.sh',
     'lab cluster --managers 1 --workers 2\ndocker service create -q --name db postgres:17\nlab expect tasks db 1 worker2',
   );
-  const failedOf = (command: string) =>
-    JSON.parse(swarmlab(command, script, '--seeds', '1..6', '--json').out.trim().split('\n').at(-1) ?? '')
-      .failed;
-  const failed = failedOf('run');
+  const failedOf = async (command: string) =>
+    JSON.parse(
+      (await swarmlab(command, script, '--seeds', '1..6', '--json')).out.trim().split('\n').at(-1) ?? '',
+    ).failed;
+  const failed = await failedOf('run');
   expect(failed).not.toEqual([]);
-  expect(failedOf('check')).toEqual(failed);
+  expect(await failedOf('check')).toEqual(failed);
 });
 
-test('a scenario that fails because of a fault is reported with its line, and replays', () => {
+test('a scenario that fails because of a fault is reported with its line, and replays', async () => {
   const scenario = file(
     'deploy.mjs',
     `export default { title: 'deploy', cluster: { managers: 1 }, script(lab) {
@@ -104,7 +109,7 @@ test('a scenario that fails because of a fault is reported with its line, and re
   lab.service.create('web', { image: 'nginx' });
 } };`,
   );
-  const { out } = swarmlab('check', scenario, '--seeds', '1..6', '--fault-kinds', 'crash');
+  const { out } = await swarmlab('check', scenario, '--seeds', '1..6', '--fault-kinds', 'crash');
   expect(out).toMatch(
     /^seed \d: the workload succeeds: violated at \S+ deploy\.mjs:4:\d+ fails because of a fault: /,
   );
@@ -114,14 +119,14 @@ test('a scenario that fails because of a fault is reported with its line, and re
   });
 });
 
-test('`sometimes` needs one seed, and a property needs a fault', () => {
+test('`sometimes` needs one seed, and a property needs a fault', async () => {
   const reach = (...flags: string[]) =>
     swarmlab('check', pinned, '--property', 'sometimes node worker1 down', '--seeds', '1..6', ...flags);
-  expect(reach()).toMatchObject({
+  expect(await reach()).toMatchObject({
     code: 0,
     out: expect.stringContaining('sometimes node worker1 down: reached'),
   });
-  expect(reach('--fault-duration', '1s')).toMatchObject({
+  expect(await reach('--fault-duration', '1s')).toMatchObject({
     code: 1,
     err: expect.stringContaining('no run reached this state'),
   });
@@ -129,19 +134,18 @@ test('`sometimes` needs one seed, and a property needs a fault', () => {
     'late.sh',
     "lab cluster --managers 1 --workers 1\nlab property 'has quorum'\nlab property --end all",
   );
-  expect(swarmlab('check', late, '--seeds', '1..2')).toMatchObject({
+  expect(await swarmlab('check', late, '--seeds', '1..2')).toMatchObject({
     code: 1,
     err: expect.stringContaining('no fault came while it applied'),
   });
 });
 
-test('the default campaign finds the flaw of the maintenance script, and passes its correction', () => {
-  const check = (name: string) =>
-    swarmlab('check', resolve('sim-scenarios', name), '--seeds', '1..20', '--workers', '1');
-  expect(check('maintenance.sh').out).toMatch(
+test('the default campaign finds the flaw of the maintenance script, and passes its correction', async () => {
+  const check = (name: string) => swarmlab('check', resolve('sim-scenarios', name), '--seeds', '1..20');
+  expect((await check('maintenance.sh')).out).toMatch(
     /^seed \d+: eventually web.running = 3: violated.*from `lab faults begin`/s,
   );
-  expect(check('maintenance-fixed.sh')).toMatchObject({
+  expect(await check('maintenance-fixed.sh')).toMatchObject({
     code: 0,
     out: expect.stringContaining('20 passed, 0 failed'),
   });
@@ -153,7 +157,7 @@ test.each([
   [['check', '--by', 'zone'], /generated swarms bring their own faults/],
   [['run', pinned, '--faults', 'crash'], /is not a fault/],
   [['run', pinned, '--cluster', 'big'], /--cluster must be JSON/],
-])('%j is rejected in one line', (args, message) => {
-  const { code, out, err } = swarmlab(...args);
+])('%j is rejected in one line', async (args, message) => {
+  const { code, out, err } = await swarmlab(...args);
   expect([code, out, err.trim().split('\n')]).toEqual([2, '', [expect.stringMatching(message)]]);
 });

@@ -1,4 +1,4 @@
-// `swarmlab check` as a process.
+// `swarmlab check`, from its command line to its exit code.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,17 +7,15 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { cli } from '../../../built.ts';
+import { nodeFlags } from '../../../node-flags.ts';
+import { inProcess } from '../in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-check-'));
 const shop = join(folder, 'shop.sh');
 beforeAll(() => writeFileSync(shop, 'docker service create --name web --replicas 3 nginx\n'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function check(...args: readonly string[]) {
-  const options = { encoding: 'utf8' } as const;
-  const found = spawnSync(process.execPath, [cli, 'check', ...args], options);
-  return { code: found.status, out: found.stdout, err: found.stderr };
-}
+const check = (...args: readonly string[]) => inProcess(['check', ...args]);
 
 const seedsOf = (out: string) =>
   out
@@ -25,21 +23,22 @@ const seedsOf = (out: string) =>
     .filter((line) => line.startsWith('{"seed":'))
     .sort((a, b) => (a < b ? -1 : 1));
 
-test('workers and shards give the results of a single run, and merge reports them', () => {
+test('workers and shards give the results of a single run, and merge reports them', async () => {
   const args = [shop, '--property', 'web.running >= 3', '--seeds', '1..3', '--json'];
-  const whole = check(...args);
+  const whole = await check(...args);
   expect(whole.code).toBe(1);
   const seeds = seedsOf(whole.out);
   expect(seeds).toHaveLength(3);
-  expect(seedsOf(check(...args, '--workers', '2').out)).toEqual(seeds);
-  const part = check(...args, '--shard', '2/3').out;
+  const withWorkers = [...nodeFlags, cli, 'check', ...args, '--workers', '2'];
+  expect(seedsOf(spawnSync(process.execPath, withWorkers, { encoding: 'utf8' }).stdout)).toEqual(seeds);
+  const part = (await check(...args, '--shard', '2/3')).out;
   expect(seedsOf(part)).toEqual([seeds[1]]);
   const shards = join(folder, 'shards');
   mkdirSync(shards);
   writeFileSync(join(shards, 'all.json'), whole.out);
   writeFileSync(join(shards, 'again.json'), part);
   const junit = join(folder, 'results.xml');
-  const merged = check('merge', shards, '--junit', junit);
+  const merged = await check('merge', shards, '--junit', junit);
   expect(merged.code).toBe(1);
   expect(merged.out).toMatch(/^seed \d: web\.running >= 3: violated at /);
   expect(merged.out).toMatch(/\n3 seeds: \d passed, \d failed \(/);
@@ -54,27 +53,27 @@ describe('bad input gets a one-line error', () => {
     [['--for', 'soon'], /Give a time such as 30s, 10m or 2h\./],
     [['sim-scenarios/quorum-loss.ts'], /it has 4 scenarios: use a file that exports only one\n$/],
     [['merge', shop], /there is no result of `swarmlab campaign --json`/],
-  ] as const)('%j', (args, message) => {
-    const { code, err, out } = check(...args);
+  ] as const)('%j', async (args, message) => {
+    const { code, err, out } = await check(...args);
     expect([code, out]).toEqual([expect.any(Number), '']);
     expect(code).toBeGreaterThan(0);
     expect(err).toMatch(message);
   });
 });
 
-test('a failure to survive that does not exist is a usage error in a flag, and a mistake in swarmlab.yml', () => {
+test('a failure to survive that does not exist is a usage error in a flag, and a mistake in swarmlab.yml', async () => {
   const cwd = mkdtempSync(join(folder, 'survive-'));
   const stack = join(cwd, 'stack.yml');
   writeFileSync(stack, 'services:\n  web:\n    image: nginx\n');
   const err = expect.stringContaining('no machine or label has this name');
-  expect(check(stack, '--survive', 'rack z')).toEqual({ code: 2, out: '', err });
+  expect(await check(stack, '--survive', 'rack z')).toEqual({ code: 2, out: '', err });
   writeFileSync(join(cwd, 'swarmlab.yml'), 'survive:\n  - rack z\n');
-  expect(check(stack)).toEqual({ code: 1, out: '', err });
+  expect(await check(stack)).toEqual({ code: 1, out: '', err });
 });
 
-test('the help has a section for each kind of check, and hides the old flag names', () => {
-  const sections = check('--help')
-    .out.split('\n\n')
+test('the help has a section for each kind of check, and hides the old flag names', async () => {
+  const sections = (await check('--help')).out
+    .split('\n\n')
     .filter((section) => /^.*options:\n/i.test(section))
     .map((section) =>
       [section.split('\n')[0], ...(section.match(/(?<=^ {2}(?:-\w, )?)--[\w-]+/gm) ?? [])].join(' '),
@@ -86,11 +85,11 @@ test('the help has a section for each kind of check, and hides the old flag name
   ]);
 });
 
-test('a campaign warns about stack flags, and takes --promise mixed with --property', () => {
+test('a campaign warns about stack flags, and takes --promise mixed with --property', async () => {
   const script = join(folder, 'tiny.sh');
   writeFileSync(script, 'lab cluster --managers 1 --workers 1\ndocker service create --name web nginx\n');
   const properties = ['--promise', 'web.running >= 5', '--property', 'web.running >= 0'];
-  const { code, err, out } = check(
+  const { code, err, out } = await check(
     script,
     ...properties,
     '--seeds',
@@ -107,22 +106,22 @@ test('a campaign warns about stack flags, and takes --promise mixed with --prope
   expect([code, seedsOf(out)]).toEqual([1, [expect.stringContaining('web.running >= 5')]]);
 });
 
-test('a stack check warns about campaign flags, takes the old flag names, and prints the new ones', () => {
+test('a stack check warns about campaign flags, takes the old flag names, and prints the new ones', async () => {
   const stack = join(folder, 'one.yml');
   const fixed = join(folder, 'fixed.yml');
   writeFileSync(stack, 'services:\n  web: { image: nginx }\n');
   const properties = ['--promise', 'web.running >= 1', '--property', 'web.running >= 0'];
-  const { err, out } = check(stack, ...properties, '--mended', fixed, '--seeds', '1..2');
+  const { err, out } = await check(stack, ...properties, '--mended', fixed, '--seeds', '1..2');
   expect(err.match(/^warning: .*/gm)).toEqual(['warning: --seeds applies only to campaigns and is ignored']);
   expect(out).toContain("--property 'web.running >= 1' --property 'web.running >= 0'");
   expect(readFileSync(fixed, 'utf8')).toContain('image: nginx');
 });
 
-test('a stack check takes its name and variables from flags, and quotes them in the command it prints', () => {
+test('a stack check takes its name and variables from flags, and quotes them in the command it prints', async () => {
   const [stack, env] = [join(folder, 'my shop.yml'), join(folder, 'shop.env')];
   writeFileSync(stack, "services:\n  db: { image: 'postgres:$TAG', env_file: db.env }\n");
   writeFileSync(env, 'TAG=16\n');
-  const { out } = check(stack, '--name', 'live', '--env-file', env);
+  const { out } = await check(stack, '--name', 'live', '--env-file', env);
   expect(out).toMatch(/^live: failed with 1 finding\./);
   expect(out).toContain('postgres:16');
   expect(out).toContain(`swarmlab check '${stack}' --name live --dotenv ${env} --show 1`);
@@ -162,18 +161,24 @@ test('the workflow of the guide fails with a warning about data, annotates it an
   expect(readFileSync(join(cwd, steps.at(-1).with.sarif_file), 'utf8')).toContain('"uri": "production.yml"');
 });
 
-test('a stack that cannot be checked is an error in JSON and JUnit, not a finding', () => {
+test('a stack that cannot be checked is an error in JSON and JUnit, not a finding', async () => {
   const junit = join(folder, 'error.xml');
-  const { code, out, err } = check(join(folder, 'absent.yml'), '--json', '--markdown', '--junit', junit);
+  const { code, out, err } = await check(
+    join(folder, 'absent.yml'),
+    '--json',
+    '--markdown',
+    '--junit',
+    junit,
+  );
   expect([code, JSON.parse(out).verdict]).toEqual([1, 'error']);
   expect(err).toContain('warning: --markdown is ignored with --json');
   expect(readFileSync(junit, 'utf8')).toContain('failures="0" errors="1"');
 });
 
-test('a stack file with a misspelled key gets the error that docker gives', () => {
+test('a stack file with a misspelled key gets the error that docker gives', async () => {
   const file = join(folder, 'typo.yml');
   writeFileSync(file, 'servces:\n  web: { image: nginx }\n');
-  expect(check(file)).toMatchObject({
+  expect(await check(file)).toMatchObject({
     code: 1,
     err: expect.stringContaining('Additional property servces is not allowed'),
   });

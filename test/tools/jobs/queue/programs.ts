@@ -6,6 +6,7 @@ import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { cli } from '../../../built.ts';
 import { has, isInstalled, needs } from '../../../installed.ts';
+import { nodeFlags } from '../../../node-flags.ts';
 
 export const hasRedis = isInstalled('redis-server', spawnSync('redis-server', ['--version']).status === 0);
 
@@ -78,6 +79,6 @@ export class TestRedis {
 }
 
 export async function startWorker(address: string, workers = 1): Promise<ChildProcess> {
-  const args = [cli, 'worker', '--queue', address, '--workers', String(workers)];
+  const args = [...nodeFlags, cli, 'worker', '--queue', address, '--workers', String(workers)];
   return await start(process.execPath, args, /takes shards/);
 }

@@ -1,0 +1,28 @@
+// Runs a command line of `swarmlab` in this process, where the simulator is already compiled. A new process takes
+// three times as long. Standard input, signals and `--workers` need one: see `test/built.ts`.
+
+import process from 'node:process';
+import { captured } from './captured.ts';
+
+const entry = new URL('../../../src/cli.ts', import.meta.url);
+let runs = 0;
+
+export async function inProcess(args: readonly string[], folder = process.cwd()) {
+  const [argv, cwd, listeners] = [process.argv, process.cwd(), process.stdout.listeners('error')];
+  process.argv = [process.execPath, 'swarmlab', ...args];
+  process.chdir(folder);
+  try {
+    return await captured(async () => {
+      // The module runs the command when it is loaded, and each URL is loaded once.
+      runs += 1;
+      await import(`${entry}?${runs}`);
+      return Number(process.exitCode);
+    });
+  } finally {
+    process.argv = argv;
+    process.chdir(cwd);
+    process.exitCode = undefined;
+    for (const listener of process.stdout.listeners('error'))
+      if (!listeners.includes(listener)) process.stdout.off('error', listener);
+  }
+}
