@@ -8,7 +8,7 @@ import type { Call, Program, Shell, System } from './shell.ts';
 import { Shell as NewShell } from './shell.ts';
 import { Input, Output, TextInput } from './streams.ts';
 import { withProcessSubstitutions } from './substitute.ts';
-import { parseBash, ShellSyntaxError } from './syntax.ts';
+import { parseScript, ShellSyntaxError } from './syntax.ts';
 
 type Lookup =
   | { readonly path: string; readonly program: Program | undefined }
@@ -192,7 +192,7 @@ function ids(system: System, proc: Process): { readonly id: number; readonly mai
  */
 export function* runText(shell: Shell, text: string): Fiber<number> {
   try {
-    return yield* shell.system.evaluate(shell, parseBash(text));
+    return yield* shell.system.evaluate(shell, parseScript(text));
   } catch (error) {
     if (!(error instanceof ShellSyntaxError)) throw error;
     yield* shell.write(2, `${shell.source}: line ${error.line}: ${error.message}\n`);

@@ -43,6 +43,21 @@ export function parseBash(text: string): ScriptNode {
   return script;
 }
 
+/** In characters. */
+const minLongScript = 10_000;
+let lastLongScript: { readonly text: string; readonly script: ScriptNode } | undefined;
+
+/**
+ * As `parseBash`, for callers that leave the tree as it is. A long script that calls itself, as an exported test does
+ * for each command of its workload, is parsed once.
+ * @throws ShellSyntaxError
+ */
+export function parseScript(text: string): ScriptNode {
+  if (text.length < minLongScript) return parseBash(text);
+  if (lastLongScript?.text !== text) lastLongScript = { text, script: parseBash(text) };
+  return lastLongScript.script;
+}
+
 function parseSource(original: string): ScriptNode {
   let source = withArrayMarks(original);
   const hasArrays = source !== original;
