@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { isFullRun } from '../full-run.ts';
 import { runScript } from '../run-script.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios', import.meta.url));
@@ -26,7 +27,7 @@ describe.each(scripts)('%s', (name) => {
     expect(watched).toEqual(first);
   });
 
-  test.each(['2', '3'])('passes with seed %s', async (seed) => {
+  test.each(isFullRun ? ['2', '3'] : ['2'])('passes with seed %s', async (seed) => {
     const { exitCode, said } = await run(name, seed);
     expect(exitCode, said.slice(-500)).toBe(0);
   });

@@ -30,7 +30,7 @@ describe.each(scenarios)('%s', (name, scenario) => {
     return outcome;
   };
 
-  test.skipIf(name === long).each(['1', 'any text', ...(isFullRun ? ['2'] : [])])(
+  test.skipIf(name === long).each(['1', 'any text', ...(isFullRun ? ['2', '7'] : [])])(
     'passes with seed %s',
     (seed) => {
       const outcome = alone(seed);
@@ -43,15 +43,15 @@ describe.each(scenarios)('%s', (name, scenario) => {
     const lines: string[] = [];
     let told = 0;
     const watched = runScenario(scenario, {
-      seed: '7',
+      seed: '1',
       trace: (line) => lines.push(line),
       onLine: () => {
         told += 1;
       },
     });
     expect(watched.failure).toBeUndefined();
-    expect(alone('7')).toEqual(watched);
-    expect(alone('1').digest).not.toBe(watched.digest);
+    expect(alone('1')).toEqual(watched);
+    expect(alone('any text').digest).not.toBe(watched.digest);
     expect(lines.length).toBeGreaterThan(watched.events);
     expect(told).toBeGreaterThan(20);
   });

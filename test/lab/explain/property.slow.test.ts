@@ -53,7 +53,7 @@ test('every event of every run is ultimately caused by a command or a fault', ()
         handled.add(seq);
       }
     }),
-    { numRuns: isFullRun ? 20 : 10 },
+    { numRuns: isFullRun ? 20 : 4 },
   );
 });
 
@@ -67,7 +67,7 @@ test('every explanation at any time follows the style rules and has a root', () 
         expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
       }
     }),
-    { numRuns: isFullRun ? 40 : 25 },
+    { numRuns: isFullRun ? 40 : 10 },
   );
 });
 

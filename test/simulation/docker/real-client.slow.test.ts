@@ -8,6 +8,7 @@ import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { isFullRun } from '../../full-run.ts';
 import { isInstalled } from '../../installed.ts';
 import { defaultEngine } from './default-engine.ts';
 import { engines } from './engines.ts';
@@ -101,10 +102,10 @@ describe.skipIf(!hasDocker)('the real client still behaves as it was recorded', 
   });
 });
 
-/** Every fourth command line, or all of them if any depends on the configuration left by another. */
+/** Some of the command lines, or all of them if any depends on the configuration left by another. */
 function sample(recordings: readonly Recording[]): readonly Recording[] {
   const isChain = recordings.some(({ continues }) => continues === true);
-  return isChain ? recordings : recordings.filter((_, index) => index % 4 === 0);
+  return isChain ? recordings : recordings.filter((_, index) => index % (isFullRun ? 4 : 16) === 0);
 }
 
 /** Whether the text contains the client's configuration directory, possibly truncated to a column. */

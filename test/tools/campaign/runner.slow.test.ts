@@ -21,6 +21,7 @@ import { smallerSchedules } from '../../../src/tools/campaign/shrink-schedule.ts
 import { checkSubject } from '../../../src/tools/run/check-test.ts';
 import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../../src/tools/run/workload-file.ts';
+import { isFullRun } from '../../full-run.ts';
 import { runScript } from '../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-runner-'));
@@ -110,7 +111,7 @@ test('the recorded schedule of a random run repeats it exactly', async () => {
       const again = await checkSubject({ workload }, { seed, faults });
       expect([again.digest, again.broken]).toEqual([digest, broken]);
     }),
-    { numRuns: 20 },
+    { numRuns: isFullRun ? 20 : 8 },
   );
 });
 

@@ -3,6 +3,7 @@
 
 import fc from 'fast-check';
 import { test } from 'vitest';
+import { isFullRun } from '../../full-run.ts';
 import { expectRecovery } from '../../simulation/cluster/recovery.ts';
 import { plans, swarmAfter } from './generated.ts';
 
@@ -11,9 +12,9 @@ test.each([
   ['elections', 'elections', 8],
   ['membership changes', 'members', 15],
   ['snapshots', 'snapshots', 8],
-])('a swarm keeps its invariants and recovers from %s', async (_what, workload, numRuns) => {
+])('a swarm keeps its invariants and recovers from %s', async (_what, workload, fullRuns) => {
   await fc.assert(
     fc.asyncProperty(plans(workload), async (plan) => expectRecovery(await swarmAfter(plan))),
-    { numRuns },
+    { numRuns: isFullRun ? fullRuns : Math.ceil(fullRuns / 2) },
   );
 });

@@ -14,10 +14,11 @@ import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fix
 import { unifiedDiff } from '../../../src/tools/stack-check/report/diff.ts';
 import { reportMarkdown } from '../../../src/tools/stack-check/report/markdown.ts';
 import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+import { isFullRun } from '../../full-run.ts';
 import { isInstalled } from '../../installed.ts';
 import { type GeneratedStack, stackFiles } from './stack-generator.ts';
 
-const numRuns = Number(process.env.SWARMLAB_FIX_RUNS ?? 8);
+const numRuns = Number(process.env.SWARMLAB_FIX_RUNS ?? (isFullRun ? 8 : 4));
 const seed = Number(process.env.SWARMLAB_FIX_SEED ?? 1);
 /** A small swarm keeps the test quick. */
 const settings = { managers: 3, workers: 1 };

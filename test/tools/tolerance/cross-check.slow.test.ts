@@ -68,7 +68,7 @@ test('no single crash breaks a layout that tolerates any machine', { timeout: 3_
     if ((await tolerance(write('layout.sh', ...lines), { upTo: 1 })).tolerates < 1) continue;
     tolerated += 1;
     const subject = { workload: script(lines.join('\n')) };
-    for (let seed = 1; seed <= 100; seed++) {
+    for (let seed = 1; seed <= (isFullRun ? 100 : 25); seed++) {
       const { broken, run } = await runUnderFaults(subject, String(seed), oneLastingCrash);
       const faults = scheduleText(run.session.faults.schedule);
       expect(faults).toMatch(/^crash \w+ at \S+ for 3m$/);

@@ -13,21 +13,27 @@ import { runsOf, setsIn } from '../../../src/tools/tolerance/plan.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { readSteps } from '../../../src/tools/tolerance/steps.ts';
+import { isFullRun } from '../../full-run.ts';
 import { temporaryFolder } from './files.ts';
 import { fromScratch } from './naive.ts';
 
 const { write } = temporaryFolder();
 
-test.each([1, 2, 3, 4, 5, 6, 7])('%i managers keep their quorum without any minority', async (managers) => {
-  const file = write('quorum.sh', `lab cluster --managers ${managers} --workers 0`);
-  const minority = Math.floor((managers - 1) / 2);
-  const names = Array.from({ length: managers }, (_, i) => `manager${i + 1}`);
-  expect(await tolerance(file, { properties: ['has quorum'], upTo: managers, seeds: ['1'] })).toMatchObject({
-    tolerates: minority,
-    minimalFailures: [...setsOf(names, minority + 1)],
-    complete: true,
-  });
-});
+test.each([1, 2, 3, 4, 5, ...(isFullRun ? [6, 7] : [])])(
+  '%i managers keep their quorum without any minority',
+  async (managers) => {
+    const file = write('quorum.sh', `lab cluster --managers ${managers} --workers 0`);
+    const minority = Math.floor((managers - 1) / 2);
+    const names = Array.from({ length: managers }, (_, i) => `manager${i + 1}`);
+    expect(await tolerance(file, { properties: ['has quorum'], upTo: managers, seeds: ['1'] })).toMatchObject(
+      {
+        tolerates: minority,
+        minimalFailures: [...setsOf(names, minority + 1)],
+        complete: true,
+      },
+    );
+  },
+);
 
 const placements = [
   '',
@@ -82,7 +88,7 @@ test.each([
         expect(outcomeOf(name, forked).properties).toEqual(outcomeOf(name, scratch).properties);
       }
     });
-    await fc.assert(agrees, { seed: 1, numRuns: 3, endOnFailure: true });
+    await fc.assert(agrees, { seed: 1, numRuns: isFullRun ? 3 : 1, endOnFailure: true });
   },
 );
 
@@ -110,7 +116,7 @@ test.each([false, true])(
         for (const { verdict } of sets) verdicts.add(verdict);
       }
     });
-    await fc.assert(agrees, { seed: 1, numRuns: 2, endOnFailure: true });
+    await fc.assert(agrees, { seed: 1, numRuns: isFullRun ? 2 : 1, endOnFailure: true });
     expect(verdicts).toEqual(new Set(['held', 'violated']));
   },
 );

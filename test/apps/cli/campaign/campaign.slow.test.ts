@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../../src/lab/base/shell-words.ts';
 import { cli } from '../../../built.ts';
+import { isFullRun } from '../../../full-run.ts';
 import { nodeFlags } from '../../../node-flags.ts';
 import { inProcess } from '../in-process.ts';
 
@@ -141,13 +142,15 @@ test('`sometimes` needs one seed, and a property needs a fault', async () => {
 });
 
 test('the default campaign finds the flaw of the maintenance script, and passes its correction', async () => {
-  const check = (name: string) => swarmlab('check', resolve('sim-scenarios', name), '--seeds', '1..20');
+  // Two of the twenty default seeds find it.
+  const [seeds, count] = isFullRun ? ['1..20', 20] : ['10..13', 4];
+  const check = (name: string) => swarmlab('check', resolve('sim-scenarios', name), '--seeds', seeds);
   expect((await check('maintenance.sh')).out).toMatch(
     /^seed \d+: eventually web.running = 3: violated.*from `lab faults begin`/s,
   );
   expect(await check('maintenance-fixed.sh')).toMatchObject({
     code: 0,
-    out: expect.stringContaining('20 passed, 0 failed'),
+    out: expect.stringContaining(`${count} passed, 0 failed`),
   });
 });
 

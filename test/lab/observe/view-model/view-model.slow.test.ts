@@ -243,7 +243,7 @@ test('every card, count and headline is true, at every change of generated runs'
       },
     ),
     {
-      numRuns: examples.length + (isFullRun ? 300 : 16),
+      numRuns: examples.length + (isFullRun ? 300 : 8),
       endOnFailure: true,
       examples,
     },
