@@ -83,7 +83,9 @@ run_property_test() {
   local replay
   cp "$checkout/test/apps/testing/example.slow.test.ts" .
   echo "import fc from 'fast-check'; fc.configureGlobal({ seed: 1 });" >seed.mjs
-  echo "export default { test: { setupFiles: ['./seed.mjs'] } };" >vitest.config.mjs
+  # The flags are those of test/node-flags.ts.
+  echo "export default { test: { setupFiles: ['./seed.mjs'],
+    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--no-turbo-inlining'] } };" >vitest.config.mjs
   node_modules/.bin/vitest run --silent --reporter=tap-flat
   # With a property that is false, the test fails and names a script that fails in the same way.
   sed -i 's/>= 1 within 2m/>= 3/' example.slow.test.ts
