@@ -13,7 +13,7 @@ import { styleViolations } from './style-rules.ts';
 const scenarios = shippedScenarios();
 
 /** The most subjects to explain per run, because each may replay the run. */
-const maxSubjects = 15;
+const maxSubjects = isFullRun ? 15 : 7;
 
 /** A shipped scenario with any seed, stopped at any time. */
 const moments = fc.record({
