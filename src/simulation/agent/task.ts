@@ -6,7 +6,7 @@ import { equalAssignments } from '../model/equal.ts';
 import { ParseFailure } from '../model/failure.ts';
 import type { Task, TaskStatus } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
-import { expandContainerSpec } from '../model/template/template.ts';
+import { expandContainerSpec } from '../model/template/expand.ts';
 import { assert } from '../sim/assert.ts';
 import { withStatus } from '../store/complete.ts';
 import { applyAttachment, attachedContainer, detach } from './attachments.ts';
@@ -36,7 +36,7 @@ import { hasVolumes } from './volumes.ts';
 const retryDelay = second;
 /** The poll interval and the timeout of the wait for the node's network attachments. */
 const attachmentPollInterval = 100 * millisecond;
-export const attachmentTimeout = 30 * second;
+const attachmentTimeout = 30 * second;
 
 /**
  * The result of one step:

@@ -88,13 +88,14 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     random,
     hostAt: (address) =>
       [...hosts.values()].find(({ config }) => program.addressOf?.(config) === address)?.name,
+    hosts: () => [...hosts.keys()],
     indexOf: (host) => [...hosts.keys()].indexOf(host),
     cancel: (timerId) => pendingEvents.cancel(timerId),
     exit: (host, { powerOff, ...rest }) =>
       pendingEvents.addFault(world.now, { kind: 'stop', host, ...(!powerOff && { exited: true }), ...rest }),
     mix: (value) => digest.mix(value),
     note(host, note, cause) {
-      for (const watcher of watchers.note) watcher.note?.(host, note, cause);
+      for (const watcher of watchers.ofNote(note.kind)) watcher.note?.(host, note, cause);
     },
   };
 }

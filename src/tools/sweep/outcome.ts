@@ -1,9 +1,9 @@
 // What one run has shown, as plain data. Times are in microseconds of virtual time.
 
-import { isRecord } from '../../lab/base/validate.ts';
 import type { Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Exposure, Obligation, Outage, PropertyResult } from '../../lab/properties/result.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import type { Cause } from '../run/cause.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';
@@ -41,6 +41,8 @@ export interface Observation {
   readonly outages: readonly number[];
   /** What its verdict takes for granted, such as an ideal load balancer. */
   readonly assumes?: string;
+  /** An outage has lasted through a reboot whose length is assumed. */
+  readonly assumesBoot?: true;
 }
 
 export type PropertyOutcome = Observation & RunVerdict;
@@ -133,6 +135,7 @@ function propertyOutcome(
     }),
     outages: outagesAfter(0, results),
     ...(assumes !== undefined && { assumes }),
+    ...(results.some(({ assumesBoot }) => assumesBoot) && { assumesBoot: true }),
     ...propertyVerdict(text, results, checked),
   };
 }

@@ -2,9 +2,10 @@
 
 import { parseDocument } from 'yaml';
 import { formatDuration, minute, parseDuration } from '../../../simulation/model/duration.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
-import { boolean, duration, isRecord, list, options, type Shape, text, time } from '../../base/validate.ts';
+import { boolean, duration, list, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';
@@ -13,7 +14,7 @@ import type { Plan, PlanLine } from './plan.ts';
 /** The version of the format that this release writes. */
 const version = 1;
 /** Size limits of a plan. Anything larger is almost certainly an error. */
-export const maxPlanLength = 16 * 1024 * 1024;
+const maxPlanLength = 16 * 1024 * 1024;
 const maxLines = 100_000;
 /** The maximum length for the lenient parser, which is meant for hand-written plans. */
 const maxLenientLength = 1024 * 1024;

@@ -3,7 +3,7 @@
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { compareNames } from '../../../lab/base/name-order.ts';
-import { isRecord } from '../../../lab/base/validate.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
 import type { FileTree } from './file-tree.ts';
 
 export interface FoundFile {
