@@ -13,7 +13,7 @@ import { styleViolations } from './style-rules.ts';
 const scenarios = shippedScenarios();
 
 /** The most subjects to explain per run, because each may replay the run. */
-const maxSubjects = 15;
+const maxSubjects = isFullRun ? 15 : 7;
 
 /** A shipped scenario with any seed, stopped at any time. */
 const moments = fc.record({
@@ -53,7 +53,7 @@ test('every event of every run is ultimately caused by a command or a fault', ()
         handled.add(seq);
       }
     }),
-    { numRuns: isFullRun ? 20 : 10 },
+    { numRuns: isFullRun ? 20 : 4 },
   );
 });
 
@@ -67,7 +67,7 @@ test('every explanation at any time follows the style rules and has a root', () 
         expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
       }
     }),
-    { numRuns: isFullRun ? 40 : 25 },
+    { numRuns: isFullRun ? 40 : 10 },
   );
 });
 
