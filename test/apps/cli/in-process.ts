@@ -1,14 +1,17 @@
 // Runs a command line of `swarmlab` in this process, where the simulator is already compiled. A new process takes
-// three times as long. Standard input, signals and `--workers` need one: see `test/built.ts`.
+// longer. Standard input, signals and `--processes` need one: see `test/built.ts`.
 
 import process from 'node:process';
+import { vi } from 'vitest';
 import { captured } from './captured.ts';
 
 const entry = new URL('../../../src/cli.ts', import.meta.url);
 let runs = 0;
 
 export async function inProcess(args: readonly string[], folder = process.cwd()) {
-  const [argv, cwd, listeners] = [process.argv, process.cwd(), process.stdout.listeners('error')];
+  const [argv, cwd] = [process.argv, process.cwd()];
+  // The command would leave a listener that ends this process.
+  const listening = vi.spyOn(process.stdout, 'on').mockReturnThis();
   process.argv = [process.execPath, 'swarmlab', ...args];
   process.chdir(folder);
   try {
@@ -22,7 +25,6 @@ export async function inProcess(args: readonly string[], folder = process.cwd())
     process.argv = argv;
     process.chdir(cwd);
     process.exitCode = undefined;
-    for (const listener of process.stdout.listeners('error'))
-      if (!listeners.includes(listener)) process.stdout.off('error', listener);
+    listening.mockRestore();
   }
 }
