@@ -23,6 +23,7 @@ import type { PlayerState } from '../../tools/lessons/player.ts';
 import type { UnmetText } from '../../tools/lessons/unmet-text.ts';
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 import type { PropertyEvent, PropertyView } from './property-view.ts';
+import type { TrialFocus } from './trial-focus.ts';
 
 /** Messages from the page. All times are virtual, in microseconds. */
 export type ToWorker =
@@ -57,7 +58,13 @@ export type ToWorker =
   /** Cancels the what-if branch that is being computed. */
   | { readonly kind: 'cancel-what-if' }
   /** Shows the start of a trial of the stack check, on a branch that replaces that of an earlier trial. */
-  | { readonly kind: 'show-trial'; readonly name: string; readonly replay: Replay }
+  | {
+      readonly kind: 'show-trial';
+      readonly name: string;
+      readonly replay: Replay;
+      /** For reduced motion: it pauses at the violation instead, or else at the end. */
+      readonly skipsWaits: boolean;
+    }
   | LessonMessage
   /** Answered by `answer` with the same `id`. */
   | { readonly kind: 'ask'; readonly id: number; readonly question: Question };
@@ -375,6 +382,7 @@ export interface Branch {
   readonly line?: string;
   /** Whether lessons are played on it. */
   readonly isLesson?: boolean;
+  readonly trial?: TrialFocus;
   readonly end: number;
 }
 

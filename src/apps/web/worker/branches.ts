@@ -125,12 +125,13 @@ export class Branches {
   /** Sends the list of branches to the page. */
   send(): void {
     const branches = this.all.map(
-      ({ name, run, parted, line, isLesson }, id): Branch => ({
+      ({ name, run, parted, line, isLesson, trial }, id): Branch => ({
         id,
         name,
         end: run.now,
         ...(parted && { parted }),
         ...(isLesson && { isLesson }),
+        ...(trial && { trial }),
         ...(line !== undefined && { line }),
       }),
     );

@@ -4,7 +4,7 @@
 import { formatTime } from '../../../lab/base/time.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
-import { type Replay, replayPlan } from '../../../tools/stack-check/grid/replay.ts';
+import { replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import { violationsIn } from '../property-view.ts';
 import {
   clickMark,
@@ -45,6 +45,7 @@ const trialLeadIn = 5_000_000;
 const defaultMaxObjects = 60_000;
 
 type Line = Extract<ToWorker, { readonly kind: 'line' }>;
+type ShowTrial = Extract<ToWorker, { readonly kind: 'show-trial' }>;
 
 export class Playground {
   readonly #post: (message: ToPage) => void;
@@ -152,7 +153,7 @@ export class Playground {
         break;
       }
       case 'show-trial':
-        await this.#showTrial(message.name, message.replay);
+        await this.#showTrial(message);
         break;
       case 'cancel-what-if':
         this.#questions.cancelWhatIf();
@@ -328,17 +329,21 @@ export class Playground {
     lesson.sendView();
   }
 
-  async #showTrial(name: string, replay: Replay): Promise<void> {
+  async #showTrial({ name, replay, skipsWaits }: ShowTrial): Promise<void> {
     const { notice, branches: [opened] = [] } = await openWorld({ kind: 'plan', plan: replayPlan(replay) });
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
     if (opened === undefined) return;
-    const found = this.#branches.all.findIndex(({ isTrial }) => isTrial);
+    const found = this.#branches.all.findIndex(({ trial }) => trial !== undefined);
     const index = found < 0 ? this.#branches.all.length : found;
     this.#questions.cancelWhatIf();
-    this.#branches.all[index] = { name, run: opened.run, isTrial: true };
+    const { run } = opened;
+    this.#branches.all[index] = { name, run, trial: { service: replay.service, until: run.now } };
     this.#beside = undefined;
     this.#show(index);
-    this.#seek(replay.from - trialLeadIn);
+    if (skipsWaits) {
+      this.#pace.speed = 0;
+      this.#pauseAtFirstViolation();
+    } else this.#seek(replay.from - trialLeadIn);
     // Opening the plan has taken wall-clock time, which must not count as watched.
     this.#last = this.#clock();
   }

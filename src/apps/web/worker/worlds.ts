@@ -14,6 +14,7 @@ import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import { planToVerdict } from '../../../tools/run/plan.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
+import type { TrialFocus } from '../trial-focus.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
 
 /** A run with its name and origin. */
@@ -24,8 +25,8 @@ export interface PageBranch {
   line?: string;
   /** Whether lessons are played on it. The next lesson replaces it. */
   readonly isLesson?: boolean;
-  /** Whether it replays a trial of the stack check. The next trial replaces it. */
-  readonly isTrial?: boolean;
+  /** Set if it replays a trial of the stack check. The next trial replaces it. */
+  readonly trial?: TrialFocus;
   /** The journal length up to which the branch has changed nothing. Absent once it has its final name. */
   unchangedUntil?: number | undefined;
 }

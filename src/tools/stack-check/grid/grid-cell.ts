@@ -5,13 +5,15 @@ import type { FindingName, Severity } from '../../project/load/finding-names.ts'
 import type { Cell } from '../result.ts';
 import type { Replay } from './replay.ts';
 
-/** `violated`: a finding that does no harm of its own, such as two writers on one volume. */
+/** `violated`: a finding that is neither an outage nor a loss, such as two writers on one volume. */
 export type CellState = Harm | 'violated' | 'update is paused' | 'up' | 'not tested' | 'not applicable';
 
 export interface GridCell {
   readonly state: CellState;
   /** For how long requests failed or, without requests, no replica was ready. Rounded up. */
   readonly seconds: number;
+  /** The seconds run from the first failed request to the last, and those in between may have succeeded. */
+  readonly isSpan?: true;
   /** Absent without a finding. A service that waits for its machine is down without one. */
   readonly severity?: Severity | 'accepted';
   /** The service that has the findings. For an address, the one on its route at which it breaks. */
@@ -21,8 +23,17 @@ export interface GridCell {
   readonly number?: number;
   /** Why it was not tested, or does not apply. */
   readonly reason?: string;
+  /** Absent for a finding that follows from the file, and that no run shows. */
   readonly replay?: Replay;
 }
+
+/** The findings of a service that runs again, but loses too many requests before. */
+export const aboutRequests: readonly FindingName[] = [
+  'bad-image-spreads',
+  'update-loses',
+  'stale-addresses',
+  'loss-silences',
+];
 
 export function gridCellOf(cell: Cell): GridCell {
   const { service, findings, verdict, reason, group, requests, downtime = 0 } = cell;
@@ -44,6 +55,7 @@ function stateOf({ verdict, harm, data, update, findings }: Cell, seconds: numbe
   if (findings.includes('never-comes-up')) return 'stays down';
   if (harm !== undefined && harm !== 'down for a time') return harm;
   if (verdict === 'held' && update === 'paused') return 'update is paused';
+  if (verdict === 'violated' && !findings.some((name) => aboutRequests.includes(name))) return 'violated';
   if (seconds > 0) return 'down for a time';
   return verdict === 'violated' ? 'violated' : 'up';
 }

@@ -1,14 +1,13 @@
 // The addresses and services of a stack check against its failures. It grows with each trial that ends.
 
-import { addressesOf } from '../../project/routes/addresses.ts';
+import { addressesOf, indispensable } from '../../project/routes/addresses.ts';
 import type { Catalogue } from '../catalogue/english.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
-import { type GridCell, gridCellOf, worstCell } from './grid-cell.ts';
+import { aboutRequests, type GridCell, gridCellOf, isLasting, worstCell } from './grid-cell.ts';
 import { type JudgedTrial, judgeTrial } from './judged-trial.ts';
-import { aboutRequests } from './properties.ts';
 import type { Replay } from './replay.ts';
 
 export interface Grid {
@@ -105,9 +104,10 @@ export class GridBuilder {
     };
   }
 
-  replayOf({ service, try: name }: Finding): Replay | undefined {
-    const trials = [...this.#trials, ...this.#repaired].filter(({ trial }) => trial.name === name);
-    return worstCell(trials.flatMap(({ services }) => services.get(service) ?? []))?.replay;
+  replayOf({ service, name, try: tried }: Finding): Replay | undefined {
+    const trials = [...this.#trials, ...this.#repaired].filter(({ trial }) => trial.name === tried);
+    const cells = trials.flatMap(({ services }) => services.get(service) ?? []);
+    return (worstCell(cells.filter(({ findings }) => findings.includes(name))) ?? worstCell(cells))?.replay;
   }
 
   #cell({ kind, name }: Omit<GridRow, 'cells'>, column: Column, result?: StackResult): GridCell | undefined {
@@ -123,7 +123,22 @@ export class GridBuilder {
     return index < 0 ? cell : { ...cell, number: index + 1 };
   }
 
+  /** The trials that measure an address in an update leave proxies and databases alone. Another one updates those. */
   #addressCell(address: string, column: Column, result?: StackResult): GridCell | undefined {
+    const measured = this.#measuredCell(address, column, result);
+    const known = addressesOf(this.#setting?.settled.services ?? []).find((each) => each.address === address);
+    if (column.group !== 'new image' || known === undefined) return measured;
+    const harmed = known.route
+      .flatMap(({ name }) => this.#serviceCell(name, column, result) ?? [])
+      .filter(
+        ({ state, service }) =>
+          state === 'data is lost' || (isLasting(state) && indispensable(known).includes(service)),
+      )
+      .map((cell) => ({ ...cell, seconds: measured?.seconds ?? 0 }));
+    return worstCell([...(measured ? [measured] : []), ...harmed]);
+  }
+
+  #measuredCell(address: string, column: Column, result?: StackResult): GridCell | undefined {
     const cells = within(column, this.#trials).flatMap(({ addresses }) => addresses.get(address) ?? []);
     const cell = this.#trials[0]?.addresses.get(address) ?? this.#worstSoFar(cells, column, result);
     if (cell?.state !== 'down for a time') return cell;
@@ -143,8 +158,14 @@ export class GridBuilder {
     // A repaired swarm has other machines, or other tasks on them, so it says nothing about the loss of this one.
     if (reported === undefined || column.machine !== undefined) return this.#worstSoFar(own, column, result);
     const cell = gridCellOf(reported);
-    const alike = [...own, ...repaired].filter(({ state }) => state === cell.state);
-    const { replay } = worstCell(alike) ?? worstCell([...own, ...repaired]) ?? {};
+    // The longest outage of a column and its finding may come from different trials.
+    const showing = [...own, ...repaired].filter(
+      ({ findings, replay }) =>
+        replay !== undefined &&
+        (cell.findings.length === 0 || findings.some((name) => cell.findings.includes(name))),
+    );
+    const { replay } =
+      worstCell(showing.filter(({ state }) => state === cell.state)) ?? worstCell(showing) ?? {};
     return { ...cell, ...(replay && { replay }) };
   }
 

@@ -1,6 +1,7 @@
 // One trial as a column of cells. The judges of the report decide each of them.
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { isPlainPort } from '../../project/routes/addresses.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { withAcceptances } from '../acceptance.ts';
 import type { Catalogue } from '../catalogue/english.ts';
@@ -10,9 +11,8 @@ import { localizeCell } from '../localize.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import type { Trial } from '../trials/trials.ts';
-import { type GridCell, gridCellOf, isLasting } from './grid-cell.ts';
-import { aboutRequests, addressProperty, serviceProperties, swarmProperties } from './properties.ts';
-import type { Replay } from './replay.ts';
+import { aboutRequests, type GridCell, gridCellOf, isLasting } from './grid-cell.ts';
+import { addressProperty, serviceProperties, swarmProperties } from './properties.ts';
 
 export interface JudgedTrial {
   readonly trial: Trial;
@@ -34,18 +34,26 @@ export function judgeTrial(
   const { cells } = withAcceptances(evaluate(settled, [result], swarm), all, swarm.settings.accept);
   const from = parseDuration(observed.plan.until ?? '0s') - Math.round(observed.took * second);
   const tiedPlan = without(observed.plan);
-  const replayOf = ({ findings, state }: GridCell, properties: readonly string[]): Replay => {
+  const workers = settled.session.swarm.machines.flatMap(({ name, role }) =>
+    role === 'manager' ? [] : name,
+  );
+  const withReplay = (cell: GridCell, properties: readonly string[]): GridCell => {
+    if (properties.length === 0) return cell;
+    const { findings, state } = cell;
+    const service = all.find(({ name }) => name === cell.service)?.fullName ?? '';
     const plan = findings.includes('machine-tied') ? tiedPlan : observed.plan;
     // The last line makes the machine active again, which would end the outage before a property's limit.
     const staysDrained = trial.group === 'machine drained' && isLasting(state);
-    return { plan: staysDrained ? { ...plan, lines: plan.lines.slice(0, -1) } : plan, from, properties };
+    const lines = staysDrained ? plan.lines.slice(0, -1) : plan.lines;
+    return { ...cell, replay: { plan: { ...plan, lines }, from, properties, service } };
   };
   const services = new Map(
     cells.map((cell) => {
       const service = all.find(({ name }) => name === cell.service);
-      const properties = service ? serviceProperties(cell, service, all) : swarmProperties(result, all);
-      const shown = gridCellOf(localizeCell(cell, catalogue));
-      return [cell.service, { ...shown, replay: replayOf(shown, properties) }];
+      const properties = service
+        ? serviceProperties(cell, service, { all, workers, observed })
+        : swarmProperties(result, all);
+      return [cell.service, withReplay(gridCellOf(localizeCell(cell, catalogue)), properties)];
     }),
   );
   const addresses = addressAnswers(all, [deployment, result], cells, swarm).flatMap((answer) => {
@@ -55,7 +63,8 @@ export function judgeTrial(
       cell.state === 'data is lost'
         ? (services.get(cell.service)?.replay?.properties ?? [])
         : [addressProperty(answer, cell.state === 'down for a time' && cell.severity !== undefined)];
-    return [[answer.address, { ...cell, replay: replayOf(cell, properties) }] as const];
+    const timed: GridCell = isPlainPort(answer) ? cell : { ...cell, isSpan: true };
+    return [[answer.address, withReplay(timed, properties)] as const];
   });
   return { trial, services, addresses: new Map(addresses) };
 }

@@ -10,15 +10,7 @@ import type { StackService } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
 import type { Cell } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
-import { isLasting } from './grid-cell.ts';
-
-/** The findings of a service that runs again, but loses too many requests before. */
-export const aboutRequests: readonly FindingName[] = [
-  'bad-image-spreads',
-  'update-loses',
-  'stale-addresses',
-  'loss-silences',
-];
+import { aboutRequests, isLasting } from './grid-cell.ts';
 
 /** Those of a service that lacks replicas, or whose update does not end. */
 const aboutReplicas: readonly FindingName[] = [
@@ -30,11 +22,18 @@ const aboutReplicas: readonly FindingName[] = [
   'update-stuck',
 ];
 
-/** Empty for a finding that no property expresses, such as two writers on one volume. */
+/** The trial of a cell, and the swarm in which it ran. */
+export interface Scene {
+  readonly all: readonly StackService[];
+  readonly workers: readonly string[];
+  readonly observed: TrialResult['observed'];
+}
+
+/** Empty for a finding that no property expresses, such as members of a cluster that do not find each other. */
 export function serviceProperties(
   { harm, findings, data }: Cell,
   service: StackService,
-  all: readonly StackService[],
+  scene: Scene,
 ): readonly string[] {
   const { fullName, role, replicas } = service;
   const keepsData = `${fullName} keeps its data`;
@@ -50,8 +49,42 @@ export function serviceProperties(
     ];
   if (findings.some((name) => aboutReplicas.includes(name)))
     return [`converged ${fullName} within 2m`, ...kept];
-  if (findings.some((name) => aboutRequests.includes(name))) return [noLoss(service, all), ...kept];
-  return findings.length > 0 ? [] : [runningProperty(fullName), ...kept];
+  if (findings.some((name) => aboutRequests.includes(name))) return [noLoss(service, scene.all), ...kept];
+  if (findings.length === 0) return [runningProperty(fullName), ...kept];
+  return [...new Set(findings.flatMap((name) => causeProperties(name, service, scene)))];
+}
+
+/** For a finding without an outage of its service: that its cause does not occur. Empty if the trial lacks it. */
+function causeProperties(
+  finding: FindingName,
+  { name, fullName, hosts, dependencies }: StackService,
+  { all, workers, observed }: Scene,
+): readonly string[] {
+  const alone = `never ${fullName}.running >= 2`;
+  switch (finding) {
+    case 'replicas-diverge':
+      return [alone];
+    case 'two-writers':
+      return observed.services.get(name)?.overlap === undefined ? [] : [alone];
+    case 'needs-manager': {
+      const worker = hosts.find((host) => workers.includes(host));
+      const count = hosts.filter((host) => host === worker).length;
+      return worker === undefined ? [] : [`never tasks ${fullName} ${count} ${worker}`];
+    }
+    case 'no-shared-network':
+      return all
+        .filter((other) => dependencies.some((each) => each.service === other.name && !each.sharesNetwork))
+        .map((other) => `${other.fullName} responds from ${fullName}`);
+    case 'proxy-ignores-labels':
+    case 'proxy-cannot-reach':
+    case 'proxy-wrong-network':
+    case 'address-fails':
+      return observed.addresses
+        .filter(({ service, failsFor }) => service === name && failsFor > 0)
+        .map((address) => addressProperty(address, !address.staysDown));
+    default:
+      return [];
+  }
 }
 
 function noLoss(service: StackService, all: readonly StackService[]): string {

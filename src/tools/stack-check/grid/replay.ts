@@ -10,6 +10,8 @@ export interface Replay {
   /** When the trial starts, in microseconds. */
   readonly from: number;
   readonly properties: readonly string[];
+  /** The full name of the service that the cell is about. Empty for the swarm itself. */
+  readonly service: string;
 }
 
 export function replayPlan({ plan, from, properties }: Replay): Plan {

@@ -1,10 +1,11 @@
 // From a pasted stack file to its failure and its fix, in the built playground. `SHOTS=folder` keeps screenshots.
 
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
+import { isFullRun } from '../../../full-run.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
@@ -37,6 +38,14 @@ async function paste(page: Page, text: string): Promise<void> {
   }, text);
 }
 
+/** Whether nothing has to be scrolled to see its middle. */
+function isInSight(locator: Locator): Promise<boolean> {
+  return locator.evaluate((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  });
+}
+
 describePage('the failure grid', 'vite.web.config.ts', (open) => {
   test('a red cell plays its failure, and the fix turns it into a wait', async () => {
     const t = en.check;
@@ -54,6 +63,9 @@ describePage('the failure grid', 'vite.web.config.ts', (open) => {
     await button(page, t.back).click();
     await button(page, t.apply).waitFor();
     await audit(page, 'grid');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByText(t.sideways).waitFor();
+    expect(await isInSight(grid.getByText(t.redCells(2)).first())).toBe(true);
     await button(page, t.apply).click();
     await page.getByRole('status').getByText('stack: passed').waitFor();
     expect(await grid.getByRole('button', { name: t.states['waits for its machine'] }).count()).toBe(2);
@@ -62,6 +74,26 @@ describePage('the failure grid', 'vite.web.config.ts', (open) => {
       'node.labels.stack_db',
     );
   });
+
+  test.runIf(isFullRun)(
+    'with reduced motion, a cell opens at its violation, with its own update',
+    async () => {
+      const page = await open('', { viewport: { width: 1366, height: 640 }, reducedMotion: 'reduce' });
+      await paste(
+        page,
+        shop.replace('\nvolumes:', '\n  web: { image: nginx, deploy: { replicas: 12 } }\nvolumes:'),
+      );
+      await button(page, en.check.title).click();
+      await page
+        .getByTitle(en.check.playCell('db', en.check.groups['bad image']))
+        .filter({ hasText: '✕' })
+        .click();
+      await page.getByRole('region', { name: en.updateOf('stack_db') }).waitFor();
+      await page.locator('#stage[style*="--fit"]').waitFor();
+      expect(await isInSight(page.getByRole('heading', { level: 1, name: /violated/ }))).toBe(true);
+      await audit(page, 'violated trial');
+    },
+  );
 
   test('a cancelled check of a folder has no verdict, and its missing cells are not tested', async () => {
     const t = zh.check;

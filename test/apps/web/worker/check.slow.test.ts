@@ -142,7 +142,7 @@ test('the fix for a lost quorum changes swarmlab.yml, and a violated property is
 
 const weak = new URL('../../../tools/stack-check/weak/', import.meta.url);
 /** No property expresses these. */
-const withoutProperty = ['two-writers', 'members-apart'];
+const withoutProperty = ['members-apart'];
 
 test.runIf(isFullRun).each(readdirSync(weak))(
   '%s has the answer of the command, and its findings play',

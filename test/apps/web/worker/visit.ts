@@ -2,6 +2,7 @@
 
 import { stateAt } from '../../../../src/apps/web/property-view.ts';
 import type { Frame, ToPage, ToWorker, WorldSource } from '../../../../src/apps/web/protocol.ts';
+import type { TrialFocus } from '../../../../src/apps/web/trial-focus.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 
 export class Visit {
@@ -13,6 +14,8 @@ export class Visit {
   frame: Partial<Frame> = {};
   output = '';
   branches: readonly string[] = [];
+  /** That of the branch that is shown. */
+  trial: TrialFocus | undefined;
   files: readonly string[] = [];
   readonly notices: unknown[] = [];
 
@@ -27,8 +30,10 @@ export class Visit {
   #receive(message: ToPage): void {
     if (message.kind === 'frame') this.frame = { ...this.frame, ...message.frame };
     else if (message.kind === 'output') this.output += message.text;
-    else if (message.kind === 'branches') this.branches = message.branches.map(({ name }) => name);
-    else if (message.kind === 'files') this.files = message.files.map(({ name }) => name);
+    else if (message.kind === 'branches') {
+      this.branches = message.branches.map(({ name }) => name);
+      this.trial = message.branches[message.shown]?.trial;
+    } else if (message.kind === 'files') this.files = message.files.map(({ name }) => name);
     else if (message.kind === 'notice') this.notices.push(message.notice);
   }
 

@@ -56,7 +56,10 @@ export function Table({ title, table: { columns, rows }, isRunning }: TableProps
               key={`${row.kind} ${row.name}`}
               class={i > 0 && rows[i - 1]?.kind !== row.kind ? 'first' : ''}
             >
-              <th scope="row">{row.kind === 'address' ? <code>{row.name}</code> : row.name || t.swarm}</th>
+              <th scope="row">
+                {row.kind === 'address' ? <code>{row.name}</code> : row.name || t.swarm}
+                <RedCells row={row} />
+              </th>
               {columns.map((column, j) => (
                 <td key={column.machine ?? column.group} class={j > 0 && j === machines ? 'first' : ''}>
                   <Cell row={row} column={column} cell={row.cells[j]} isRunning={isRunning} />
@@ -67,6 +70,17 @@ export function Table({ title, table: { columns, rows }, isRunning }: TableProps
         </tbody>
       </table>
     </section>
+  );
+}
+
+/** It stays in sight while the cells scroll. */
+function RedCells({ row: { cells } }: { readonly row: GridRow }): JSX.Element | null {
+  const { length } = cells.filter((cell) => cell?.severity === 'error' || cell?.severity === 'warning');
+  if (length === 0) return null;
+  return (
+    <small class="red-cells" aria-hidden="true">
+      {signs.error} {texts.value.check.redCells(length)}
+    </small>
   );
 }
 
@@ -85,7 +99,7 @@ function Cell({ row, column: { group, machine }, cell: known, isRunning }: CellP
       </span>
     );
   const cell: GridCell = known ?? { state: 'not tested', seconds: 0, service: row.name, findings: [] };
-  const { state, seconds, severity, number, service, replay, reason } = cell;
+  const { state, seconds, isSpan, severity, number, service, replay, reason } = cell;
   const tone = toneOf(cell);
   const details = [
     row.kind === 'address' && tone !== 'held' && tone !== 'untested' && service,
@@ -96,14 +110,14 @@ function Cell({ row, column: { group, machine }, cell: known, isRunning }: CellP
     <>
       <span>
         <span aria-hidden="true">{signs[tone]} </span>
-        {state === 'down for a time' ? t.downFor(seconds) : t.states[state]}
+        {state === 'down for a time' ? (isSpan ? t.backIn : t.downFor)(seconds) : t.states[state]}
       </span>{' '}
       {details.length > 0 && <small>{details.join(' · ')}</small>}
     </>
   );
   if (replay === undefined || tone === 'untested' || tone === 'none')
     return (
-      <span class={look} title={reason}>
+      <span class={look} title={severity === undefined ? reason : t.noReplay}>
         {content}
       </span>
     );

@@ -16,6 +16,7 @@ import type { UserFile } from '../../protocol.ts';
 import { checkDialog } from '../state/check.ts';
 import { forget } from '../state/explanation.ts';
 import { language, part, prefersReducedMotion, tab } from '../state/preferences.ts';
+import { openNamedView } from '../state/views.ts';
 import { tell } from '../state/worker-link.ts';
 import { texts } from '../texts/texts.ts';
 import { choosePace } from '../timeline/controls.tsx';
@@ -109,7 +110,8 @@ export function play(replay: Replay, name: string): void {
   forget();
   tab.value = 'story';
   part.value = 'picture';
-  tell({ kind: 'show-trial', name, replay });
-  if (prefersReducedMotion.value) tell({ kind: 'speed', speed: 0 });
-  else choosePace(replayPace);
+  const skipsWaits = prefersReducedMotion.value;
+  openNamedView();
+  tell({ kind: 'show-trial', name, replay, skipsWaits });
+  if (!skipsWaits) choosePace(replayPace);
 }

@@ -5,7 +5,8 @@ import { useEffect } from 'preact/hooks';
 import type { ViewName } from '../../../../tools/lessons/views.ts';
 import { namedInLesson } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
-import { isFitted, shownView } from '../state/views.ts';
+import { recentViolation } from '../state/properties.ts';
+import { isFitted, shownTrial, shownView } from '../state/views.ts';
 import { speed } from '../state/world.ts';
 
 /** What must be in sight in each view. The wide layout, `.page`, has room for more. */
@@ -23,6 +24,8 @@ const scales = [1, 0.95, 0.9, 0.85, 0.8];
 const margin = 4;
 
 const isPaused = computed(() => speed.value === 0);
+/** The headline then says what the user has clicked a cell for. */
+const isTrialViolated = computed(() => shownTrial.value !== undefined && recentViolation.value !== undefined);
 
 /** Keeps the element `#stage` fitted. */
 export function useFit(): void {
@@ -33,7 +36,9 @@ export function useFit(): void {
         // A change of these starts again at full size.
         void [namedInLesson.value, isPaused.value];
         if (stage === null) return undefined;
-        if (isFitted.value) return follow(stage, subjects[shownView.value]);
+        const headline = isTrialViolated.value ? '.headline, ' : '';
+        if (isFitted.value) return follow(stage, headline + subjects[shownView.value]);
+        if (isTrialViolated.value) stage.scrollTop = 0;
         setScale(stage, 1);
         return undefined;
       }),

@@ -4,10 +4,11 @@ import { batch, computed, signal } from '@preact/signals';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
 import { sectionAt } from '../../../../tools/lessons/lesson.ts';
 import { type ViewName, viewNamed } from '../../../../tools/lessons/views.ts';
+import { updatesInFocus } from '../../trial-focus.ts';
 import { second } from '../timeline/format-time.ts';
 import { lessonView } from './lesson.ts';
 import { networkStage } from './network.ts';
-import { now, speed, updates } from './world.ts';
+import { branches, now, shown, speed, updates } from './world.ts';
 
 /** The index of the swarm whose Raft view takes the whole stage. */
 export const raftStage = signal<number | undefined>(undefined);
@@ -50,12 +51,18 @@ newestStart.subscribe(() => {
   if (speed.peek() > 0) hasLaterUpdate.value = true;
 });
 
+/** Undefined unless the branch that is shown replays a cell of the failure grid. */
+export const shownTrial = computed(() => branches.value[shown.value]?.trial);
+
 export const shownUpdate = computed((): UpdateViewModel | undefined => {
   const choice = updateChoice.value;
   if (choice !== undefined) return updates.value.find(({ serviceId }) => serviceId === choice.serviceId);
-  if (namedView.value === 'update') return updates.value[0];
-  if (stepView.value !== undefined || (addressView !== undefined && !hasLaterUpdate.value)) return undefined;
-  return updates.value.find(({ transitions, to }) => {
+  const trial = shownTrial.value;
+  const candidates = updatesInFocus(updates.value, trial);
+  if (namedView.value === 'update') return candidates[0];
+  const isOtherNamed = stepView.value !== undefined || (addressView !== undefined && !hasLaterUpdate.value);
+  if (isOtherNamed && trial === undefined) return undefined;
+  return candidates.find(({ transitions, to }) => {
     const state = transitions.at(-1)?.to;
     return state !== undefined && (!state.endsWith('completed') || now.value - to < afterglow);
   });

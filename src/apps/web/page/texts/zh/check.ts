@@ -18,7 +18,7 @@ export const checkTexts: typeof english = {
   byMachine: '地址与服务',
   byGroup: '每类故障的最坏结果',
   legend:
-    '点击单元格即可观看过程。✕ 表示发现了问题：警告基于推测，错误则不是。! 表示不算问题，但也不正常。时间是中断的时长。',
+    '点击单元格即可观看过程。✕ 表示发现了问题：警告基于推测，错误则不是。! 表示不算问题，但也不正常。时间是中断的总时长。“……秒后恢复”从第一个失败的请求算到最后一个，其间的请求可能成功。',
   sideways: '表格可以左右滑动。',
   groups: {
     deploy: '部署',
@@ -45,6 +45,9 @@ export const checkTexts: typeof english = {
   severities: { error: '错误', warning: '警告', accepted: '已接受' },
   lost: (machine) => `${machine} 宕机`,
   downFor: (seconds) => `${seconds} 秒`,
+  backIn: (seconds) => `${seconds} 秒后恢复`,
+  redCells: (count) => `${count} 格`,
+  noReplay: '这个问题是从文件推断出来的，没有可以观看的过程。',
   pending: '尚未运行',
   swarm: '（集群）',
   playCell: (row, failure) => `观看 ${row}：${failure}`,
