@@ -1,7 +1,5 @@
 // What the replay of a cell of the failure grid is about.
 
-import type { UpdateViewModel } from '../../lab/observe/view-model/update-view.ts';
-
 export interface TrialFocus {
   /** The full name. Empty for the swarm itself. */
   readonly service: string;
@@ -9,11 +7,7 @@ export interface TrialFocus {
   readonly until: number;
 }
 
-/** A trial updates all services at once. Only the update of the cell's service opens by itself. */
-export function updatesInFocus(
-  updates: readonly UpdateViewModel[],
-  trial: TrialFocus | undefined,
-): readonly UpdateViewModel[] {
-  if (trial === undefined) return updates;
-  return updates.filter(({ service, from }) => service === trial.service || from >= trial.until);
+/** A trial updates all services at once. Only the update of the cell's service opens by itself, and has a flag. */
+export function isUpdateInFocus(trial: TrialFocus | undefined, service: string, startedAt: number): boolean {
+  return trial === undefined || service === trial.service || startedAt >= trial.until;
 }

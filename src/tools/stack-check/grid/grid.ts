@@ -158,11 +158,10 @@ export class GridBuilder {
     // A repaired swarm has other machines, or other tasks on them, so it says nothing about the loss of this one.
     if (reported === undefined || column.machine !== undefined) return this.#worstSoFar(own, column, result);
     const cell = gridCellOf(reported);
-    // The longest outage of a column and its finding may come from different trials.
+    // The longest outage of a column and its finding may come from different trials. The report may have
+    // joined the findings of two trials under one name.
     const showing = [...own, ...repaired].filter(
-      ({ findings, replay }) =>
-        replay !== undefined &&
-        (cell.findings.length === 0 || findings.some((name) => cell.findings.includes(name))),
+      ({ findings, replay }) => replay !== undefined && (cell.findings.length === 0 || findings.length > 0),
     );
     const { replay } =
       worstCell(showing.filter(({ state }) => state === cell.state)) ?? worstCell(showing) ?? {};

@@ -145,13 +145,20 @@ const weak = new URL('../../../tools/stack-check/weak/', import.meta.url);
 const withoutProperty = ['members-apart'];
 
 test.runIf(isFullRun).each(readdirSync(weak))(
-  '%s has the answer of the command, and its findings play',
+  '%s has the answer of the command, and its findings and red cells play',
   async (name) => {
     const files = { 'stack.yml': readFileSync(new URL(name, weak), 'utf8') };
     const page = await inPage(files);
     await expectSameAnswer(files, page);
     for (const finding of page.report.findings.filter(({ name }) => !withoutProperty.includes(name)))
       expect(await violatedBy(finding), finding.name).toMatch(/^violated/);
+    const red = [page.grid.byMachine, page.grid.byGroup]
+      .flatMap(({ rows }) =>
+        rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.severity ? cell : []))),
+      )
+      .filter(({ findings }) => !findings.some((each) => withoutProperty.includes(each)));
+    for (const cell of new Map(red.map((each) => [JSON.stringify(each.replay), each])).values())
+      expect(await violatedBy(cell), `${cell.service}: ${cell.findings}`).toMatch(/^violated/);
   },
 );
 

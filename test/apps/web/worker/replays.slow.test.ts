@@ -1,7 +1,7 @@
 // The cells of the failure grid in the worker: what a click on one shows.
 
 import { assert, describe, expect, test } from 'vitest';
-import { updatesInFocus } from '../../../../src/apps/web/trial-focus.ts';
+import { isUpdateInFocus } from '../../../../src/apps/web/trial-focus.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
 import { loadProject } from '../../../../src/tools/project/load/load-project.ts';
 import { memoryTree } from '../../../../src/tools/project/load/memory-tree.ts';
@@ -63,6 +63,16 @@ describe('a red cell pauses at a violation', () => {
     expect(cell?.seconds).toBeGreaterThan(0);
   });
 
+  test('if the report has joined its finding to that of another trial', async () => {
+    const { byGroup } = await gridOf(
+      "services: { a: { image: acme/a, ports: ['81:80'], deploy: { replicas: 2, update_config: { parallelism: 2 } } } }",
+      ['new image', 'bad image'],
+    );
+    const [cell] = cellsOf(byGroup, 'a', 'bad image');
+    expect(cell?.findings).toEqual(['update-loses']);
+    expect((await click(cell)).pausedAt?.property).toBe('site_a.running >= 1 within 2m');
+  });
+
   test('if its finding needs no fault, and has no replay if no run shows that', async () => {
     const { byGroup } = await gridOf(
       `services:
@@ -96,7 +106,10 @@ test('an address loses its data in the update of its database, and the replay sh
   expect(cell).toMatchObject({ state: 'data is lost', service: 'db', number: 1 });
   const page = await click(cell);
   expect(page.pausedAt?.property).toBe('site_db keeps its data');
-  const inFocus = () => updatesInFocus(page.frame.updates ?? [], page.trial).map(({ service }) => service);
+  const inFocus = () =>
+    page.frame.updates?.flatMap(({ service, from }) =>
+      isUpdateInFocus(page.trial, service, from) ? service : [],
+    );
   expect([page.frame.updates?.length, inFocus()]).toEqual([2, ['site_db']]);
   await page.tell({ kind: 'seek', to: Number.POSITIVE_INFINITY });
   await page.type('docker service update -d --force site_web');

@@ -4,7 +4,7 @@ import { batch, computed, signal } from '@preact/signals';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
 import { sectionAt } from '../../../../tools/lessons/lesson.ts';
 import { type ViewName, viewNamed } from '../../../../tools/lessons/views.ts';
-import { updatesInFocus } from '../../trial-focus.ts';
+import { isUpdateInFocus } from '../../trial-focus.ts';
 import { second } from '../timeline/format-time.ts';
 import { lessonView } from './lesson.ts';
 import { networkStage } from './network.ts';
@@ -58,7 +58,7 @@ export const shownUpdate = computed((): UpdateViewModel | undefined => {
   const choice = updateChoice.value;
   if (choice !== undefined) return updates.value.find(({ serviceId }) => serviceId === choice.serviceId);
   const trial = shownTrial.value;
-  const candidates = updatesInFocus(updates.value, trial);
+  const candidates = updates.value.filter(({ service, from }) => isUpdateInFocus(trial, service, from));
   if (namedView.value === 'update') return candidates[0];
   const isOtherNamed = stepView.value !== undefined || (addressView !== undefined && !hasLaterUpdate.value);
   if (isOtherNamed && trial === undefined) return undefined;

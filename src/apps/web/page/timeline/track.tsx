@@ -4,9 +4,11 @@ import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Marks } from '../../protocol.ts';
+import { isUpdateInFocus } from '../../trial-focus.ts';
 import { comparison } from '../state/comparison.ts';
 import { phone } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
+import { shownTrial } from '../state/views.ts';
 import { beside, end, marks, now } from '../state/world.ts';
 import { plain } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
@@ -30,7 +32,12 @@ function layoutOf(shown: Marks): TrackLayout {
   });
 }
 
-const layout = computed(() => layoutOf(marks.value));
+const layout = computed(() => {
+  const timelineEvents = marks.value.timelineEvents.filter(
+    (event) => event.what !== 'updated' || isUpdateInFocus(shownTrial.value, event.service, event.at),
+  );
+  return layoutOf({ ...marks.value, timelineEvents });
+});
 
 export function Track(): JSX.Element {
   const t = texts.value;
