@@ -77,9 +77,17 @@ export function withMissingCells(original: readonly Cell[], repaired: readonly C
   );
 }
 
+function comesUp({ findings }: Evaluation, service: string): boolean {
+  return !findings.some((each) => each.name === 'never-comes-up' && each.service === service);
+}
+
 /** Fills the cells that were blocked, and adds the findings that their services have once the cause is repaired. */
 export function withRepaired(original: Evaluation, repaired: Evaluation): Evaluation {
-  const waiting = new Set(original.cells.flatMap(({ service, isBlocked }) => (isBlocked ? service : [])));
+  // A repair can stop a service itself, as when it promotes the only worker. Its trials then say nothing.
+  const isStopped = (service: string): boolean => comesUp(original, service) && !comesUp(repaired, service);
+  const waiting = new Set(
+    original.cells.flatMap(({ service, isBlocked }) => (isBlocked && !isStopped(service) ? service : [])),
+  );
   const revealed = repaired.findings.filter(
     (finding) => waiting.has(finding.service) && !original.findings.some((old) => isSame(old, finding)),
   );
@@ -87,7 +95,7 @@ export function withRepaired(original: Evaluation, repaired: Evaluation): Evalua
     const other = repaired.cells.find(
       ({ service, group }) => service === cell.service && group === cell.group,
     );
-    if (other === undefined) return cell;
+    if (other === undefined || isStopped(cell.service)) return cell;
     if (cell.isBlocked) return other;
     const added = other.findings.filter((name) =>
       revealed.some((each) => each.name === name && each.service === cell.service),

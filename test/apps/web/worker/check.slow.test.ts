@@ -170,6 +170,8 @@ test('the Chinese page has Chinese findings, caveats and reasons', async () => {
     },
     'zh',
   );
+  // The repair for the trials promotes the only worker, which is no fault of web.
+  expect(report.findings.map(({ name }) => name)).not.toContain('never-comes-up');
   const texts = [
     report.headline[1],
     report.findings[0]?.breaks,
