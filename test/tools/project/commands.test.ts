@@ -18,9 +18,8 @@ import { Deployments } from '../../../src/tools/project/workload.ts';
 import { toleranceText } from '../../../src/tools/report/tolerance-content.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { runTest } from '../../../src/tools/run/test.ts';
-import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { check, fileOf, found, graded, postgres } from '../stack-check/checks.ts';
+import { check, checkAndFix, fileOf, found, graded, postgres } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
 const volume = 'volumes: [rows:/var/lib/postgresql/data]';

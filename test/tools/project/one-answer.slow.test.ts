@@ -16,11 +16,11 @@ import { mayStayStopped } from '../../../src/tools/project/services/behaviour.ts
 import { openSource, readSource } from '../../../src/tools/project/source.ts';
 import { checkSubject } from '../../../src/tools/run/check-test.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { outcomeOf, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { runName } from '../../../src/tools/sweep/run-name.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { isFullRun } from '../../full-run.ts';
+import { checkAndFix } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
 const projects = fc

@@ -13,10 +13,9 @@ import { addressRows } from '../../../src/tools/project/routes/answers.ts';
 import { routingAssumptions } from '../../../src/tools/project/routes/routes.ts';
 import { stackHtml } from '../../../src/tools/report/stack.ts';
 import { toleranceText } from '../../../src/tools/report/tolerance-content.ts';
-import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { isFullRun } from '../../full-run.ts';
-import { check, fileOf, graded, postgres } from '../stack-check/checks.ts';
+import { check, checkAndFix, fileOf, graded, postgres } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
 const edge = (keys: string, mount = '') =>

@@ -1,7 +1,9 @@
 // Small checks for the tests. Few machines and few trials keep them quick.
 
+import type { StackFile } from '../../../src/tools/project/load/stack-file.ts';
 import { type CheckSettings, checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
+import { fixStack } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 
 /** The keys of a database that starts. */
@@ -20,3 +22,6 @@ export const found = ({ weaknesses }: StackResult) =>
 /** The same, with the severity in front. */
 export const graded = ({ weaknesses }: StackResult) =>
   occurrences(weaknesses).map(({ severity, name, service }) => `${severity} ${name} ${service}`);
+
+export const checkAndFix = async (stacks: StackFile | readonly StackFile[], settings: CheckSettings) =>
+  fixStack(stacks, await checkStack(stacks, settings), settings);

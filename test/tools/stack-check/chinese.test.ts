@@ -3,10 +3,9 @@
 import { expect, test } from 'vitest';
 import { chinese } from '../../../src/tools/stack-check/catalogue/chinese.ts';
 import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
-import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { localizeFinding, localizeResult } from '../../../src/tools/stack-check/localize.ts';
 import { reportJson } from '../../../src/tools/stack-check/report/json.ts';
-import { fileOf, postgres } from './checks.ts';
+import { checkAndFix, fileOf, postgres } from './checks.ts';
 import { chineseReport, englishLines } from './chinese.ts';
 
 const text = `services:

@@ -10,12 +10,12 @@ import { parse } from 'yaml';
 import { noColour } from '../../../src/lab/base/screen.ts';
 import { parseDuration } from '../../../src/simulation/model/duration.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { unifiedDiff } from '../../../src/tools/stack-check/report/diff.ts';
 import { reportMarkdown } from '../../../src/tools/stack-check/report/markdown.ts';
 import { reportText } from '../../../src/tools/stack-check/report/text.ts';
 import { isFullRun } from '../../full-run.ts';
 import { isInstalled } from '../../installed.ts';
+import { checkAndFix } from './checks.ts';
 import { type GeneratedStack, stackFiles } from './stack-generator.ts';
 
 const numRuns = Number(process.env.SWARMLAB_FIX_RUNS ?? (isFullRun ? 8 : 4));

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { noColour } from '../../../src/lab/base/screen.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+import { checkAndFix } from './checks.ts';
 
 const text = `
 services:

@@ -6,9 +6,8 @@ import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
 import { fixesFor } from '../../../src/tools/stack-check/fixes/candidates.ts';
-import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
-import { found } from './checks.ts';
+import { checkAndFix, found } from './checks.ts';
 
 const fileOf = (text: string) => ({
   stack: 'shop',

@@ -7,11 +7,10 @@ import { profileOf } from '../../../src/tools/project/services/images.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
-import { checkAndFix } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
 import { changeLines } from '../../../src/tools/stack-check/fixes/yaml-fragment.ts';
 import { headline } from '../../../src/tools/stack-check/report/content.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
-import { check, fileOf, found, graded, postgres } from './checks.ts';
+import { check, checkAndFix, fileOf, found, graded, postgres } from './checks.ts';
 
 const updates: readonly TrialGroup[] = ['new image', 'bad image'];
 const startFirst = 'update_config: { order: start-first, failure_action: rollback }';

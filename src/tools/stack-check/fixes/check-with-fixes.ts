@@ -17,13 +17,6 @@ import {
 import { withFixes } from './find-fixes.ts';
 import { combined, type FindingWithFix, type Fix, type ResultWithFixes } from './fixed-result.ts';
 
-export async function checkAndFix(
-  stacks: StackFile | readonly StackFile[],
-  settings: CheckSettings,
-): Promise<ResultWithFixes> {
-  return await fixStack(stacks, await checkStack(stacks, settings), settings);
-}
-
 /** @param result of `checkStack` with the same file and settings */
 export async function fixStack(
   stacks: StackFile | readonly StackFile[],
