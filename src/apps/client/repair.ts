@@ -16,13 +16,16 @@ export function* untilSteadyLeader(swarm: Swarm): Fiber<void> {
   while (swarm.world.now < deadline) {
     const before = term();
     yield* sleepUntil(swarm.world.now + steady.for, () => term() !== before);
-    if (before !== undefined && term() === before && !isAnyAhead(swarm, before)) return;
+    if (before !== undefined && term() === before && !isAnyApart(swarm, before)) return;
   }
 }
 
-/** A manager in a later term deposes the leader as soon as the two have reconnected, which may take minutes. */
-function isAnyAhead(swarm: Swarm, term: number): boolean {
-  return swarm.managers().some(([, { raft }]) => raft.term > term);
+/**
+ * Reconnecting to the leader may take minutes. Until then a manager serves no command, and if it is in a later term,
+ * it deposes the leader afterwards.
+ */
+function isAnyApart(swarm: Swarm, term: number): boolean {
+  return swarm.managers().some(([, { raft }]) => raft.term > term || raft.leader === 0);
 }
 
 /** A fault without an end is repaired too, but so late that the repair helps no property to hold. */
