@@ -49,6 +49,8 @@ export const commandLines: Table = {
   'context create': 'new',
   ...same('other', 'context', 'inspect rm update'),
   ...same('redis', 'image', 'inspect rm'),
+  'image load': '--input image.tar',
+  'image save': 'alpine',
   'network connect': 'side running',
   'network disconnect': 'bridge running',
   'network create': 'new',
@@ -141,6 +143,7 @@ export const flagLines: Table = {
   'swarm ca --rotate': '@',
   'swarm ca --ca-cert': '@ --rotate --ca-key ca.pem',
   'swarm ca --external-ca': '@ --rotate --ca-cert ca.pem --ca-key ca.pem',
+  'image load --input': '@image.tar',
   'inspect --type': '@image alpine',
 };
 

@@ -33,6 +33,9 @@ const folders: NonNullable<ProcessOptions['folders']> = {
   },
 };
 
+/** Saved once the swarm is prepared. */
+let archive = '';
+
 /** The output, followed by the client's configuration as the command left it. */
 function run(args: readonly string[], endpoint: Endpoint): ProcessOutput {
   const config = emptyConfig();
@@ -45,7 +48,7 @@ function run(args: readonly string[], endpoint: Endpoint): ProcessOutput {
   const options = {
     env: { HOME: '/root' },
     folder: '/app',
-    files,
+    files: { ...files, 'image.tar': archive },
     folders,
     stdin: 'word',
     now: epoch + 600 * second,
@@ -100,6 +103,7 @@ for (const line of setup) {
 }
 prepared.swarm.advance(10 * second);
 const base = prepared.swarm.save();
+archive = run(['save', 'alpine'], recordingEngine([])).stdout;
 const ping = drive(prepared.swarm, prepared.start('manager1', 'HEAD', '/_ping'));
 
 /** Ends a command as soon as it sends a request that the recorded one did not. */

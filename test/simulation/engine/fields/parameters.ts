@@ -152,6 +152,13 @@ const byRoute: Readonly<Record<string, Parameters>> = {
     observed: { tag: '1' },
     refused: { platform: foreign },
   },
+  'GET /images/get': {
+    base: { names: 'alpine' },
+    observed: { names: 'redis' },
+    refused: { platform: foreign },
+  },
+  'GET /images/{*}/get': { path: '/images/alpine/get', refused: { platform: foreign } },
+  'POST /images/load': { refused: { platform: foreign } },
   'POST /images/{*}/tag': { path: '/images/alpine/tag', base: { repo: 'new' }, observed: { tag: '1' } },
   'DELETE /images/{*}': {
     path: (bench) => {
