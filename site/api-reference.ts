@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 import { Application } from 'typedoc';
 import type { PluginOptions } from 'typedoc-plugin-markdown';
 import { entryPoints, sitePath } from './contents.ts';
+import { anchorOf } from './markdown.ts';
 
 const layout: Partial<PluginOptions> = {
   hidePageHeader: true,
@@ -46,6 +47,16 @@ export async function writeApiReference(folder: string): Promise<void> {
     if (project === undefined)
       throw new Error(`the declarations of ${name} cannot be read: run npm run build`);
     await application.generateOutputs(project);
-    writeFileSync(page, `---\noutline: [2, 3]\n---\n\n${readFileSync(page, 'utf8')}`);
+    writeFileSync(page, `---\noutline: [2, 3]\n---\n\n${withPlainAnchors(readFileSync(page, 'utf8'))}`);
   }
+}
+
+/** TypeDoc numbers the anchor of `LabProperty` because of `Lab.property`, although their headings differ. */
+function withPlainAnchors(page: string): string {
+  const headings = Array.from(page.matchAll(/^#+ (.*)$/gm), ([, heading = '']) => anchorOf(heading));
+  return page.replace(/\]\(#(\w+)-\d+\)/g, (link, anchor: string) =>
+    headings.filter((each) => each === anchor).length === 1 && !page.includes(`<a id="${link.slice(3, -1)}">`)
+      ? `](#${anchor})`
+      : link,
+  );
 }
