@@ -2,34 +2,22 @@
 // swarms, and handles operators' commands. Its swarm membership is on disk; the rest is volatile.
 
 import { handleAgent, isStandaloneTimer } from '../agent/agent.ts';
-import { keepContainer } from '../agent/container.ts';
 import { serveOnHostPort } from '../agent/network/forward.ts';
 import { handleNetworkMessage, type NodeTraffic } from '../agent/network/network.ts';
 import { requestFrom } from '../agent/network/outgoing.ts';
 import { isQuery } from '../agent/network/queries.ts';
-import { findPoller, pollAnswered } from '../agent/proxy/poll.ts';
 import { backendConnected } from '../agent/proxy/requests.ts';
-import { restartStandalone } from '../agent/standalone.ts';
-import { createAgentState } from '../agent/state.ts';
 import { expireElectionTimeout, handOverTo } from '../manager/experiments.ts';
-import { callManager, handleManager, replaceManager, restartManager } from '../manager/manager.ts';
-import type { ManagerRecord } from '../manager/peer.ts';
+import { callManager, handleManager } from '../manager/manager.ts';
 import { passReply } from '../manager/reply.ts';
-import { readStorage } from '../manager/storage.ts';
-import type { ManagerReply } from '../model/calls.ts';
-import { second } from '../model/duration.ts';
 import type { GossipMessage } from '../model/networking/traffic.ts';
-import { ticksToElection } from '../raft/index.ts';
 import { unreachable } from '../sim/assert.ts';
-import {
-  answerForContainer,
-  attachmentAnswered,
-  handleContainer,
-  handleCreateContainer,
-} from './daemon/containers.ts';
+import { resume } from './boot.ts';
+import { callTimedOut, handleReply, sendCall } from './calls.ts';
+import { answerForContainer, handleContainer, handleCreateContainer } from './daemon/containers.ts';
 import { imageLookedUp, lookUpImage, lookUpTimedOut } from './daemon/distribution.ts';
-import { changeImage, readImages } from './daemon/images.ts';
-import { createLocalNetwork, readLocalNetworks, removeLocalNetwork } from './daemon/local-networks.ts';
+import { changeImage } from './daemon/images.ts';
+import { createLocalNetwork, removeLocalNetwork } from './daemon/local-networks.ts';
 import {
   commandPullTimedOut,
   commandTransferEnded,
@@ -37,124 +25,23 @@ import {
   pullImage,
 } from './daemon/pull-command.ts';
 import { beginShutdown, continueShutdown } from './daemon/shutdown.ts';
-import { beginManagerStartup, beginStartup, stopAwaitingSwarm } from './daemon/startup.ts';
-import { createVolume, readVolumeInfo, readVolumes, removeVolume, writeVolume } from './daemon/volumes.ts';
-import { breakStaleStreams, closeLogs, logsAnswered, logsTimedOut, openLogs, relayLines } from './logs.ts';
-import { advertisedAddress } from './membership/address.ts';
-import { checkExpiry } from './membership/certificate.ts';
-import {
-  answerError,
-  managerOptions,
-  type NodeContext,
-  nextCallId,
-  readIdentity,
-  resumeAgent,
-  resumeDaemon,
-  withAgent,
-  withDaemon,
-} from './membership/identity.ts';
+import { stopAwaitingSwarm } from './daemon/startup.ts';
+import { createVolume, removeVolume, writeVolume } from './daemon/volumes.ts';
+import { breakStaleStreams, closeLogs, logsTimedOut, openLogs } from './logs.ts';
+import { answerError, type NodeContext, withAgent, withDaemon } from './membership/identity.ts';
 import { handleInit, notManagerError } from './membership/init.ts';
 import {
   beginJoin,
-  joinAnswered,
   joinRetry,
   joinTimedOut,
   refuseConnection,
   withPresentedCertificate,
 } from './membership/join.ts';
-import { finishLeaving, leaveSwarm, refuseLeave } from './membership/leave.ts';
-import { readLock, syncLock, tryUnlock } from './membership/lock.ts';
-import {
-  becomeManager,
-  handleDesiredRole,
-  handleRemoval,
-  handleRemovalTimer,
-  renew,
-  renewalAnswered,
-} from './membership/role.ts';
+import { finishLeaving, leaveSwarm } from './membership/leave.ts';
+import { syncLock, tryUnlock } from './membership/lock.ts';
+import { handleRemoval, handleRemovalTimer, renew } from './membership/role.ts';
 import { handleRequests, type RequestsContext, refuse, requestsContext } from './traffic/requests.ts';
-import type { KeptNode, NodeCommand, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
-
-/** The daemon's timeout for every request that needs a manager (R-R207). */
-const requestTimeout = 20 * second;
-
-/**
- * Boots the machine and resumes its swarm membership from disk.
- * @param kept the previous program's state, if this one replaces it while the machine stays up
- */
-export function bootNode(context: NodeContext, config: NodeConfig, kept?: KeptNode): NodeMemory {
-  const lock = readLock(context);
-  const memory: NodeMemory = {
-    role: 'node',
-    identity: undefined,
-    manager: undefined,
-    daemon: createAgentState(config.description),
-    agent: undefined,
-    shutdown: undefined,
-    joining: undefined,
-    renewal: undefined,
-    expiredAt: undefined,
-    leaving: undefined,
-    locked: kept?.unlocked ? undefined : lock,
-    lockKey: lock ?? '',
-    calls: new Map(),
-    requests: undefined,
-    logs: new Map(),
-    pulls: new Map(),
-    lookUps: new Map(),
-    // IDs start at a random value, so that a late reply from before a crash matches no new call.
-    lastCall: context.random(`calls/${context.host}`, 2 ** 30),
-    images: readImages(context),
-    volumes: readVolumes(context),
-    volumeInfo: readVolumeInfo(context),
-    localNetworks: readLocalNetworks(context),
-    saving: 'no',
-    lives: 0,
-    agentLife: 0,
-  };
-  resumeDaemon(context, config, memory, kept?.containers ?? []);
-  if (memory.locked === undefined) resume(context, config, memory, kept);
-  // A replacement program takes over a daemon that has long started.
-  if (kept === undefined) beginStartup(context, config, memory);
-  else withDaemon(context, config, memory, restartStandalone);
-  return memory;
-}
-
-export function keepNode({ locked, manager, daemon }: NodeMemory): KeptNode {
-  const containers = [...daemon.containers.values()].map(keepContainer);
-  return {
-    unlocked: locked === undefined,
-    election: manager && ticksToElection(manager.raft),
-    containers: containers.filter((container) => container !== undefined),
-  };
-}
-
-/** Restarts the manager and the agent from disk, if the node is in a swarm. */
-function resume(context: NodeContext, config: NodeConfig, memory: NodeMemory, kept?: KeptNode): void {
-  const identity = readIdentity(context);
-  if (identity === undefined) return;
-  memory.identity = identity;
-  if (checkExpiry(context, memory)) return;
-  const saved = readStorage((file) => context.read(file).records.filter(isManagerRecord));
-  const addr = advertisedAddress(config, identity);
-  if (saved !== undefined) {
-    const stored = { ...saved, member: { ...saved.member, addr } };
-    const options = managerOptions(config, memory);
-    memory.manager =
-      kept?.election === undefined
-        ? restartManager(context, stored, options)
-        : replaceManager(context, stored, options, kept.election);
-    if (kept === undefined) beginManagerStartup(context, memory);
-  }
-  resumeAgent(context, config, memory, identity, kept?.containers ?? []);
-  if (kept === undefined) memory.daemon.network.newName = {};
-  // The node went down while it joined or left the Raft group.
-  if (saved === undefined && identity.role === 'manager') becomeManager(context, config, memory, identity);
-}
-
-function isManagerRecord(record: SwarmTypes['record']): record is ManagerRecord {
-  return record.kind.startsWith('raft.');
-}
+import type { NodeCommand, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
 
 export function handleNode(
   context: NodeContext,
@@ -437,69 +324,4 @@ function handleCommand(
     default:
       unreachable(command);
   }
-}
-
-/** Assigns an ID to a control call and passes it to this node's manager (R-R208). */
-function sendCall(
-  context: NodeContext,
-  memory: NodeMemory,
-  { command, call }: Extract<NodeCommand, { readonly kind: 'node.call' }>,
-): void {
-  if (memory.manager === undefined) {
-    answerError(context, command, notManagerError(memory));
-    return;
-  }
-  const id = nextCallId(memory);
-  const limit = context.later(requestTimeout, { kind: 'node.call-limit', call: id });
-  memory.calls.set(id, { purpose: 'command', command, limit });
-  callManager(context, memory.manager, {
-    kind: 'call',
-    route: [context.host],
-    forwarded: false,
-    call: { ...call, id },
-  });
-}
-
-function handleReply(
-  context: NodeContext,
-  config: NodeConfig,
-  memory: NodeMemory,
-  reply: ManagerReply,
-): void {
-  if (reply.method === 'control.lines') {
-    relayLines(context, memory, reply);
-    return;
-  }
-  if (reply.method !== 'control.done' && reply.method !== 'control.failed') {
-    withAgent(
-      context,
-      config,
-      memory,
-      (agentContext, agent) => handleAgent(agentContext, agent, { kind: 'agent.reply', reply }),
-      handleDesiredRole,
-    );
-    return;
-  }
-  if (logsAnswered(context, memory, reply) || attachmentAnswered(context, config, memory, reply)) return;
-  const waiting = memory.calls.get(reply.id);
-  if (waiting === undefined) {
-    const poller = findPoller(memory.daemon, reply.id);
-    if (poller !== undefined)
-      withDaemon(context, config, memory, (agent) => pollAnswered(agent, poller, reply));
-    else if (!renewalAnswered(context, config, memory, reply)) joinAnswered(context, config, memory, reply);
-    return;
-  }
-  memory.calls.delete(reply.id);
-  context.cancel(waiting.limit);
-  if (waiting.purpose === 'leave') refuseLeave(context, waiting.command, reply);
-  else context.note({ kind: 'answer', command: waiting.command, reply });
-}
-
-function callTimedOut(context: NodeContext, memory: NodeMemory, call: number): void {
-  const waiting = memory.calls.get(call);
-  if (waiting === undefined) return;
-  memory.calls.delete(call);
-  if (waiting.purpose === 'leave') refuseLeave(context, waiting.command, undefined);
-  else
-    answerError(context, waiting.command, { code: 'DeadlineExceeded', message: 'context deadline exceeded' });
 }

@@ -5,12 +5,13 @@ import { answerLookUp, handlePull, handleRegistryTimer, type RegistryContext } f
 import { behaviourOf, hasBehaviour } from '../model/images/image-behaviour.ts';
 import { assert } from '../sim/assert.ts';
 import type { Context, Program } from '../sim/context.ts';
+import { bootNode, keepNode } from './boot.ts';
 import { isKilled, needsDaemon, refuseMessage } from './daemon/shutdown.ts';
 import { continueStartup } from './daemon/startup.ts';
 import { isLockedOut, needsCertificate } from './membership/certificate.ts';
 import { checkCertificate } from './membership/role.ts';
 import { mutedContext } from './muted-context.ts';
-import { bootNode, handleNode, keepNode } from './node.ts';
+import { handleNode } from './node.ts';
 import { bypassesFirewall, packetOf, portOf } from './ports.ts';
 import { bootLoadBalancer, handleLoadBalancer } from './traffic/load-balancer.ts';
 import { handleRequests, type Requests, refuse, requestsContext } from './traffic/requests.ts';
