@@ -12,11 +12,11 @@ export function checkPlatform(engine: Engine, text: string | undefined = ''): vo
   const { os, architecture } = configOf(engine).description.platform;
   const own = [os, goArchitecture(architecture)];
   const parts = text.startsWith('{')
-    ? [...text.matchAll(/"(?:os|architecture)"\s*:\s*"([^"]+)"/g)].map(([, part = '']) => part)
+    ? ['os', 'architecture'].flatMap((key) => new RegExp(`"${key}"\\s*:\\s*"([^"]+)"`).exec(text)?.[1] ?? [])
     : text.split('/').slice(0, 2);
   if (text === '' || parts.every((part) => own.includes(goArchitecture(part.toLowerCase())))) return;
   throw new NotSimulatedRequest(
-    `images for ${text} on a ${own.join('/')} machine are not simulated`,
+    `images for ${parts.join('/')} on a ${own.join('/')} machine are not simulated`,
     'leave the platform out',
   );
 }

@@ -48,3 +48,9 @@ test('a missing image, a missing file and an archive from elsewhere are refused'
     expect.stringContaining('image content is not simulated'),
   ]);
 });
+
+test('an archive is not loaded for another platform', async () => {
+  expect(await linesOf('docker save app:1 | docker load --platform linux/arm64')).toEqual([
+    expect.stringMatching(/images for linux\/arm64 .*not simulated/),
+  ]);
+});
