@@ -14,6 +14,8 @@ export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan'
   readonly nodes?: readonly NodeFindings[];
   /** What the subject waits for. It becomes `next` only if nothing happens in a copy of the world that runs ahead. */
   readonly ifQuiet?: Message | undefined;
+  /** Set if nothing is wrong with the service that it is about. */
+  readonly isWell?: true;
   /** Fixes that were verified by a trial. */
   readonly youCan?: readonly Fix[];
 }

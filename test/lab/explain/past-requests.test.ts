@@ -94,3 +94,17 @@ test.each([
   const script = `lab pause worker1; for i in $(seq 13); do ${noise}; done; ${request}; lab repair`;
   expect(await explained(`${pinned}; ${script}`)).toMatch(pattern);
 });
+
+test.each(['2', '3600'])(
+  'an update that went well %s s before a power cut is not blamed',
+  async (seconds) => {
+    const text = await explained(`lab cluster --managers 1 --workers 2
+    docker network create -d overlay app; lab image api --needs db:5432 --if-unavailable waits
+    docker service create -q --name db --network app --constraint node.hostname==worker1 db
+    docker service create -q --name api --network app -p 80:80 --constraint node.hostname==worker2 api
+    docker service update -q --env-add LOG=debug db; sleep ${seconds}
+    lab crash worker1; sleep 2; curl -m 8 manager1:80; lab restart worker1; sleep 90`);
+    expect(text).toMatch(/worker1 loses power.*\nIf: /s);
+    expect(text).not.toMatch(/update/);
+  },
+);

@@ -54,13 +54,15 @@ const run = fc.record({
   others: fc.uniqueArray(harmless, { minLength: 2, maxLength: 4, selector: ({ host }) => host }),
   /** How many of the others come first. */
   position: fc.nat(4),
+  /** Whether a harmless update of `web` has completed before. */
+  isUpdated: fc.boolean(),
   length: fc.constantFrom(4, 25),
   wait: fc.constantFrom(20, 90),
 });
 
-/** Those that the fault has left a mark on. */
-function harmedSubjects(record: RunRecord, host: string): readonly string[] {
-  const replacement = record.changesOf('task').filter(({ event }) => event.action === 'create')[3]?.event;
+/** Those that the fault has left a mark on. @param tasks how many were created before it */
+function harmedSubjects(record: RunRecord, host: string, tasks: number): readonly string[] {
+  const replacement = record.changesOf('task').filter(({ event }) => event.action === 'create')[tasks]?.event;
   const wasDown = record
     .changesOf('node')
     .some(
@@ -79,16 +81,23 @@ test(
   async () => {
     const questions = new Map<string, { asked: number; right: number }>();
     const wrong: string[] = [];
-    for (const { seed, cause, others, position, length, wait } of fc.sample(fc.noBias(run), runs)) {
+    for (const { seed, cause, others, position, isUpdated, length, wait } of fc.sample(
+      fc.noBias(run),
+      runs,
+    )) {
       const lines = others.toSpliced(position, 0, cause).map(({ line }) => `sleep 1; ${line}`);
       const script = `lab cluster --managers 3 --workers 4 --seed ${seed}
       docker service create -q --name web --replicas 3 -p 80:80 --constraint node.role==worker --constraint node.hostname!=worker4 web:1
+      ${isUpdated ? 'docker service update -q --env-add LOG=debug web; sleep 5' : ''}
       lab load manager1:80 --for ${length + 10}s & ${lines.join('; ')}
       sleep ${length}; lab repair; docker node update --availability active ${cause.host}; wait; sleep ${wait}`;
       const record = RunRecord.of((await sessionAfter(script)).session.swarm.world);
-      for (const subject of harmedSubjects(record, cause.host)) {
+      for (const subject of harmedSubjects(record, cause.host, isUpdated ? 6 : 3)) {
         const text = explanationText(explainIn(record, subject));
-        const isRight = cause.name.test(text) && !others.some(({ name }) => name.test(text));
+        const isRight =
+          cause.name.test(text) &&
+          !/LOG=debug|update-monitor/.test(text) &&
+          !others.some(({ name }) => name.test(text));
         const kind = subject.replace(/\d/, 'N');
         const { asked = 0, right = 0 } = questions.get(kind) ?? {};
         questions.set(kind, { asked: asked + 1, right: right + Number(isRight) });

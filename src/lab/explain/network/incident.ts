@@ -9,7 +9,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { containerOf, type RunRecord } from '../record.ts';
-import { convergedRule, explainService } from '../services/service.ts';
+import { explainService } from '../services/service.ts';
 import { diagnoseNetworkFault, remainderOf, sendTestRequests } from './network-faults.ts';
 import type { Request } from './recorded-requests.ts';
 
@@ -108,5 +108,5 @@ export class Incident {
 
 function troubleIn(record: RunRecord, service: Service): Diagnosis | undefined {
   const diagnosis = explainService(record, service);
-  return diagnosis.rule?.reference === convergedRule ? undefined : diagnosis;
+  return diagnosis.isWell ? undefined : diagnosis;
 }

@@ -253,9 +253,6 @@ function explainNotReconciled(
   };
 }
 
-/** The rule that the explanation of a converged service cites. */
-export const convergedRule = 'R-O37';
-
 /** The service has converged. */
 function explainConverged(
   record: RunRecord,
@@ -278,8 +275,9 @@ function explainConverged(
     rule: {
       text: msg('ruleReconcile'),
       tag: 'docs',
-      reference: convergedRule,
+      reference: 'R-O37',
     },
+    isWell: true,
   };
 }
 

@@ -21,7 +21,7 @@ interface UpdateProgress {
   readonly seen: RecordedUpdate;
   readonly slots: number;
   readonly counted: number;
-  /** The changes in which its tasks failed or were rejected, oldest first. */
+  /** The changes in which its tasks failed or were rejected, oldest first. Of those that a fault caused, only the counted ones. */
   readonly crashes: readonly Change<'task'>[];
   readonly ratio: number;
   readonly limit: number;
@@ -52,7 +52,8 @@ function taskOf(event: Change<'task'>['event']): Task {
 }
 
 /**
- * Returns undefined if no updater was recorded for the service, or if it has no update status.
+ * Returns undefined if no updater was recorded for the service, if it has no update status, or if its tasks have
+ * been replaced since an update that went well.
  * @param summary the start of the line, which says how many tasks are running
  */
 export function explainUpdate(record: RunRecord, service: Service, summary: Message): Diagnosis | undefined {
@@ -62,7 +63,9 @@ export function explainUpdate(record: RunRecord, service: Service, summary: Mess
   const progress = progressOf(record, seen);
   switch (state) {
     case 'completed':
-      return explainCompleted(record, service, progress, summary);
+      return progress.crashes.length === 0 && hasLaterTask(record, service)
+        ? undefined
+        : explainCompleted(record, service, progress, summary);
     case 'updating':
       return explainUpdating(record, service, progress);
     case 'rollback_completed':
@@ -93,6 +96,10 @@ function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
         event.action === 'update' &&
         (event.after.status.state === TaskState.Failed || event.after.status.state === TaskState.Rejected) &&
         event.before.status.state !== event.after.status.state,
+    )
+    .filter(
+      (crash) =>
+        update.failed.has(crash.event.id) || causesOf(record, crash).every(({ root }) => root !== 'fault'),
     );
   const counted = update.failed.size;
   const slots = update.slots.length;
@@ -147,6 +154,17 @@ function statusChange(record: RunRecord, service: Service): Change<'service'> | 
     );
 }
 
+/** Whether a task was created after the last change of the update status. */
+function hasLaterTask(record: RunRecord, service: Service): boolean {
+  const written = statusChange(record, service)?.index ?? Number.POSITIVE_INFINITY;
+  return record
+    .changesOf('task')
+    .some(
+      ({ event, index }) =>
+        index > written && event.action === 'create' && event.after.serviceId === service.id,
+    );
+}
+
 /** The event in which the updater last counted a failure. */
 function lastCountedFailure(
   record: RunRecord,
@@ -198,6 +216,7 @@ function explainCompleted(
       tag: 'src',
       reference: 'R-O85',
     },
+    ...(crashes.length === 0 && { isWell: true }),
     ...(late > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
     ...(counterfactual !== undefined && { ifOnly: counterfactual }),
     ...(counterfactual !== undefined && {

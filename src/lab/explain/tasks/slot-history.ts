@@ -134,7 +134,7 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Diagnos
     line: isMarkedDown
       ? msg('onUnavailableNode', name, runs, host, textWithDuration)
       : msg('onUnnoticedNode', name, runs, host, textWithDuration),
-    chain: chainOf([...(placed ? causesOf(record, placed) : []), ...(cause ? [cause.link] : [])]),
+    chain: chainOf(cause ? [cause.link] : placed ? causesOf(record, placed) : []),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
     ...youCan(record, host),
