@@ -141,3 +141,36 @@ test('an ingress subnet that contains the client loses its responses', async () 
     ssh worker1 curl -s -m 2 manager1:81; echo "code $?"`);
   expect(all).toBe('code 28\ncode 7\n');
 });
+
+test('extra hosts come before DNS, for commands, needs and `lab load` alike', async () => {
+  const { all } = await runWith(`
+    ${twoServices}
+    lab program api --needs db --starts-alone
+    change() { docker service update -d "$@" > /dev/null; lab wait converged; sleep 15; }
+    ask() { failed; ssh worker1 'docker exec $(docker ps -q) curl -s -m 2 db:5432' > /dev/null; echo "curl $?"; }
+    change --host-add db:10.9.9.9 api
+    ask; lab explain request | head -n 1; curl -s -o /dev/null -w '%{http_code}\\n' worker1
+    change --network-rm app --publish-add 5432:5432 db
+    change --host-rm db --host-add db:$(docker node inspect -f {{.Status.Addr}} manager1) api
+    failed`);
+  expect(all.split('\n')).toEqual([
+    'failed 11',
+    'curl 28',
+    'The request to db:5432 timed out: /etc/hosts gives db the address 10.9.9.9.',
+    '500',
+    'failed 0',
+    '',
+  ]);
+});
+
+test('a container on internal networks alone reaches no machine', async () => {
+  const { all } = await runWith(`
+    ${twoServices}
+    docker network create -d overlay --attachable --internal inner > /dev/null
+    docker network create -d overlay --attachable outer > /dev/null
+    address=$(docker node inspect -f {{.Status.Addr}} worker1)
+    for network in inner outer; do
+      docker run --rm --network $network alpine nc -z -w 2 $address 80 > /dev/null 2>&1; echo "$network $?"
+    done`);
+  expect(all).toBe('inner 1\nouter 0\n');
+});

@@ -21,6 +21,7 @@ import { explainAborted } from './aborted.ts';
 import { type BrokenHop, brokenHopOf } from './broken-hop.ts';
 import { nameRule, networkGap, serviceNamed } from './dependencies.ts';
 import { explainErrorResponse } from './error-response.ts';
+import { explainHostsEntry } from './hosts-entry.ts';
 import { Incident } from './incident.ts';
 import { isSuccess, sendTestRequests } from './network-faults.ts';
 import { pastCausesOf } from './past-causes.ts';
@@ -112,6 +113,7 @@ function explainOutcome(record: RunRecord, request: Request): Diagnosis {
   if (broken !== undefined) return explainHop(incident, broken, outcome);
   const service = serviceOf(past, target);
   const found =
+    explainHostsEntry(past, request, outcome) ??
     explainRefusal(past, request, outcome) ??
     explainAborted(past, request, outcome) ??
     explainHostMode(past, request, service, outcome) ??

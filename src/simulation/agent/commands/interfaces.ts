@@ -10,8 +10,7 @@ import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { defaultBridgeSubnet, gatewayBridgeSubnet } from '../network/local-network.ts';
 import type { AgentState } from '../state.ts';
-import { isOnNetwork } from './addresses.ts';
-import { hasGateway } from './network.ts';
+import { hasGateway, isOnNetwork } from './addresses.ts';
 
 type Link = Omit<NetworkInterface, 'name' | 'index'>;
 

@@ -12,11 +12,11 @@ import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { isVirtualIp } from '../network/balancers.ts';
 import { resolveName } from '../network/names.ts';
-import { requestFrom } from '../network/outgoing.ts';
+import { machineAt, requestFrom, sendToMachine } from '../network/outgoing.ts';
 import { sendAnswer, serve } from '../network/serve.ts';
 import { wakeCommands } from '../program.ts';
 import type { AgentState } from '../state.ts';
-import { addressesOf, isOnDefaultBridge, isOnNetwork } from './addresses.ts';
+import { addressesOf, hasGateway, isOnDefaultBridge, isOnNetwork } from './addresses.ts';
 import { hasPort, maxCommandRequests, runsSimulatedCommand } from './listening.ts';
 
 /** Names under these domains are taken to be on the internet. Any other is a mistake, or a service that is not up. */
@@ -42,15 +42,6 @@ export function resolve(
   return [`203.0.113.${1 + (Number.parseInt(hexOf(name, 2), 16) % 254)}`];
 }
 
-/** Whether a container has a default route. */
-export function hasGateway({ network: { known } }: AgentState, container: Container): boolean {
-  if (isOnNetwork(container, 'none')) return false;
-  const { networks } = container;
-  return (
-    networks.length === 0 || networks.some(({ networkId }) => known.get(networkId)?.spec.internal !== true)
-  );
-}
-
 export function hasRoute(state: AgentState, container: Container, address: string): boolean {
   if (isLoopback(address) || hasGateway(state, container)) return true;
   return !isOnNetwork(container, 'none') && privateAddress.test(address);
@@ -74,7 +65,7 @@ export function sendRequest(
   const isOwn = isLocalhost || addressesOf(container).includes(address);
   const local = isOwn ? container : findOnDefaultBridge(state, container, address);
   const isHostPort = isOwn && isOnNetwork(container, 'host') && runsSimulatedCommand(container);
-  const machine = isHostPort ? context.host : context.hostAt(address);
+  const machine = isHostPort ? context.host : machineAt(context, state, container, address);
   // A node answers pings for its virtual IPs itself, and a stand-in answers for the internet.
   const isPublic = !privateAddress.test(address) && !isOverlayAddress(container, address);
   const isEchoed =
@@ -82,17 +73,8 @@ export function sendRequest(
   if (machine === undefined && local === undefined && isPublic && port === echoPort) {
     context.note({ kind: 'container.internet', address });
   }
-  if (machine !== undefined) {
-    context.send(machine, {
-      kind: 'request',
-      id,
-      route: request.route,
-      port,
-      protocol: 'tcp',
-      client: context.addr,
-      ...(http && { http }),
-    });
-  } else if (local !== undefined) {
+  if (machine !== undefined) sendToMachine(context, machine, { id, port, http });
+  else if (local !== undefined) {
     serve(context, state, local, request, false, hasPort(state, local, port));
   } else if (port === echoPort && isEchoed) sendAnswer(context, request, { kind: 'refused' });
   else if (isPublic) throw new NotSimulated('a connection to the internet');

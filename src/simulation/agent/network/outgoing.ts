@@ -1,9 +1,11 @@
 // Outgoing requests to a service, from a published port of the node or from a local container.
 
 import { millisecond, second } from '../../model/duration.ts';
+import { addressInHosts } from '../../model/networking/hosts-file.ts';
 import { parseIpv4 } from '../../model/networking/ip.ts';
 import type { PortRequest } from '../../model/networking/traffic.ts';
-import { isStandalone } from '../container.ts';
+import { hasGateway } from '../commands/addresses.ts';
+import { type Container, isStandalone } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import { isVirtualIp } from './balancers.ts';
@@ -91,10 +93,11 @@ export function requestFrom(
   if (container?.phase !== 'running') return undefined;
   const task = isStandalone(container) ? container : state.tasks.get(taskId)?.task;
   if (task === undefined) return undefined;
-  const isAddress = parseIpv4(to) !== undefined;
-  const found = isAddress || context.isDaemonKilled() ? undefined : resolveName(state, task, to);
+  const { extraHosts } = container.config;
+  const fixed = parseIpv4(to) === undefined ? extraHosts && addressInHosts(extraHosts, to) : to;
+  const found = fixed !== undefined || context.isDaemonKilled() ? undefined : resolveName(state, task, to);
   const route = [context.host];
-  const noteSent = (address: string | undefined, networkId: string | undefined): void =>
+  const noteSent = (address: string | undefined, networkId: string | undefined, machine?: string): void =>
     context.note({
       kind: 'request.path',
       id,
@@ -106,18 +109,21 @@ export function requestFrom(
       port,
       address,
       networkId,
+      machine,
     });
-  if (!isAddress && found === undefined) {
+  if (fixed === undefined && found === undefined) {
     noteSent(undefined, undefined);
     return undefined;
   }
   // A client takes the first address of an answer, and the answer is shuffled.
-  const addresses = found?.addresses ?? [to];
+  const addresses = found?.addresses ?? [fixed ?? to];
   const index = addresses.length > 1 ? context.random(`names/${context.host}`, addresses.length) : 0;
   const address = addresses[index] ?? to;
   const networkId = found?.networkId ?? networkOfAddress(state, task, address);
-  noteSent(address, networkId);
-  // No container or service has the address, so the request is lost.
+  const machine = networkId === undefined ? machineAt(context, state, container, address) : undefined;
+  noteSent(address, networkId, machine);
+  if (machine !== undefined) sendToMachine(context, machine, { id, connection, port, http, confirm });
+  // If no machine has the address either, the request is lost.
   if (networkId === undefined) return address;
   const attached = container.networks.find((each) => each.networkId === networkId);
   const client = withoutPrefix(attached?.addresses[0] ?? '');
@@ -136,4 +142,39 @@ export function requestFrom(
     });
   } else sendToContainer(context, state, { id, route, client, networkId, address, port, http, confirm });
   return address;
+}
+
+/** The machine that has an address, if the container has a route to it. */
+export function machineAt(
+  context: AgentContext,
+  state: AgentState,
+  container: Container,
+  address: string,
+): string | undefined {
+  return hasGateway(state, container) ? context.hostAt(address) : undefined;
+}
+
+/** Sends a local container's request to a port of a machine, which sees this machine as the client. */
+export function sendToMachine(
+  context: AgentContext,
+  machine: string,
+  {
+    id,
+    connection,
+    port,
+    http,
+    confirm,
+  }: Pick<PortRequest, 'id' | 'connection' | 'port' | 'http' | 'confirm'>,
+): void {
+  context.send(machine, {
+    kind: 'request',
+    id,
+    route: [context.host],
+    port,
+    protocol: 'tcp',
+    client: context.addr,
+    ...(http && { http }),
+    ...(connection !== undefined && { connection }),
+    ...(confirm && { confirm }),
+  });
 }

@@ -19,6 +19,8 @@ export type PathNote = {
       readonly address: string | undefined;
       /** Undefined if nothing on the container's networks has the address. */
       readonly networkId: string | undefined;
+      /** The machine that has the address instead. */
+      readonly machine: string | undefined;
     }
   /** `balancer` is a key of `NetworkState.balancers`. */
   | { readonly step: 'balanced'; readonly balancer: string; readonly taskId: string }

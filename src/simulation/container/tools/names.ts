@@ -1,5 +1,6 @@
 // Name resolution in a container, and `nslookup`.
 
+import { addressInHosts } from '../../model/networking/hosts-file.ts';
 import { parseIpv4 } from '../../model/networking/ip.ts';
 import { unsupported } from '../../text/failure.ts';
 import type { System } from '../system.ts';
@@ -8,11 +9,7 @@ import { type InstantTool, optionsOf } from './tool.ts';
 /** The address that a client connects to: from `/etc/hosts`, or else the first of the DNS answer. */
 export function addressOf(system: System, name: string): string | undefined {
   if (parseIpv4(name) !== undefined) return name;
-  for (const line of system.readFile('/etc/hosts').split('\n')) {
-    const [address = '', ...names] = line.split(/\s+/);
-    if (names.includes(name) && parseIpv4(address) !== undefined) return address;
-  }
-  return system.host.resolve(name)[0];
+  return addressInHosts(system.readFile('/etc/hosts').split('\n'), name) ?? system.host.resolve(name)[0];
 }
 
 export const nslookup: InstantTool = (system, args) => {

@@ -2,6 +2,8 @@
 // these dependencies.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
+import { stringsOf } from '../../../simulation/agent/config.ts';
+import { addressInHosts } from '../../../simulation/model/networking/hosts-file.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { ServiceNames } from './names.ts';
 
@@ -33,7 +35,8 @@ export function dependencyFinder(
       byHost.set(host, [...(byHost.get(host) ?? []), service]);
   }
   return ({ spec }, dependsOn) => {
-    const { env, command, args } = spec.task.container;
+    const { env, command, args, settings } = spec.task.container;
+    const extraHosts = stringsOf(settings?.Hosts);
     const references = [
       ...env.flatMap((variable) => {
         const [key = '', value = ''] = variable.split(/=(.*)/s);
@@ -44,6 +47,8 @@ export function dependencyFinder(
     ];
     const found = new Map<string, Dependency>();
     for (const { host, cause } of references) {
+      // `extra_hosts` takes precedence over the name of a service.
+      if (addressInHosts(extraHosts, host) !== undefined) continue;
       const named = byHost.get(host.replace(/^tasks\./, '')) ?? [];
       const own = named.filter((other) => stackOf(other.spec) === stackOf(spec));
       const reachable = [...own, ...named].find((other) => shareNetwork(spec, other.spec));

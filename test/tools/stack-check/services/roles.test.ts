@@ -73,3 +73,16 @@ test.each([
 ])('%s=%s names none', (key, value) => {
   expect(hostsIn(value, key)).toEqual([]);
 });
+
+test('a name in extra_hosts is not that of a service', async () => {
+  const client = 'image: example/api, environment: { DB_HOST: db }';
+  const text = `services:
+  db: { image: postgres }
+  inside: { ${client} }
+  outside: { ${client}, extra_hosts: ['db:10.9.9.9'] }`;
+  const stack = openStack({ stack: 'shop', text, env: new Map() });
+  const services = await describeServices(openProject([stack], { ...noSettings, managers: 1, workers: 0 }));
+  expect(services.filter(({ dependencies }) => dependencies.length > 0).map(({ key }) => key)).toEqual([
+    'inside',
+  ]);
+});

@@ -62,6 +62,7 @@ export const network = {
   nothingHasName: () => 'no service or container has that name',
   targetDoesNotRun: (name: string) => `${name} does not run`,
   shareNoNamedNetwork: () => 'the two share no user-defined network',
+  hostsEntry: (name: string, address: string) => `/etc/hosts gives ${name} the address ${address}`,
   requestRefused: () => 'was refused',
   requestAborted: () => 'was aborted when its container exited',
   requestUnresolved: () => 'failed on name resolution',

@@ -50,6 +50,7 @@ export const network: typeof english = {
   nothingHasName: () => '没有任何服务或容器叫这个名称',
   targetDoesNotRun: (name) => zh`${name} 没有运行`,
   shareNoNamedNetwork: () => '两者没有共同的自定义网络',
+  hostsEntry: (name, address) => `/etc/hosts 把 ${name} 解析为 ${address}`,
   requestRefused: () => '被拒绝',
   requestAborted: () => '中断，因为它的容器结束了',
   requestUnresolved: () => '域名解析失败',

@@ -121,7 +121,7 @@ export class Exchange {
     if (!this.#isAt(host) || this.#phase !== 'request') return;
     switch (note.step) {
       case 'sent':
-        if (note.address !== undefined && note.networkId === undefined) this.#failAddress();
+        if (note.address !== undefined && (note.networkId ?? note.machine) === undefined) this.#failAddress();
         return;
       case 'balanced':
         this.#balance(host, note.balancer, note.taskId);
