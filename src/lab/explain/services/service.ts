@@ -260,10 +260,13 @@ function explainConverged(
   summary: Message,
   running: readonly Task[],
 ): Diagnosis {
-  const ofService = ({ event }: Change<'task'>) =>
-    (event.action === 'remove' ? event.before : event.after).serviceId === service.id;
+  // What happens to a task of the history says nothing about those that run.
+  const isRelevant = ({ event }: Change<'task'>) => {
+    const { serviceId, status } = event.action === 'create' ? event.after : event.before;
+    return serviceId === service.id && !isTerminal(status.state);
+  };
   const change: Change | undefined =
-    record.changesOf('task').findLast(ofService) ??
+    record.changesOf('task').findLast(isRelevant) ??
     record.changesOf('service').findLast(({ event }) => event.id === service.id);
   return {
     subject: service.spec.name,

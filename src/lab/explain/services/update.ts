@@ -21,7 +21,7 @@ interface UpdateProgress {
   readonly seen: RecordedUpdate;
   readonly slots: number;
   readonly counted: number;
-  /** The changes in which its tasks failed or were rejected, oldest first. Of those that a fault caused, only the counted ones. */
+  /** The changes in which its tasks failed or were rejected, oldest first. Of those that a later fault or command caused, only the counted ones. */
   readonly crashes: readonly Change<'task'>[];
   readonly ratio: number;
   readonly limit: number;
@@ -99,7 +99,10 @@ function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
     )
     .filter(
       (crash) =>
-        update.failed.has(crash.event.id) || causesOf(record, crash).every(({ root }) => root !== 'fault'),
+        update.failed.has(crash.event.id) ||
+        !causesOf(record, crash).some(
+          ({ root, at }) => (root === 'fault' || root === 'command') && at > seen.at,
+        ),
     );
   const counted = update.failed.size;
   const slots = update.slots.length;
