@@ -6,7 +6,6 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
-import { millisecond } from '../../simulation/model/duration.ts';
 import type { TrialBase } from './trials/workload.ts';
 
 export interface SuppliedPaths {
@@ -36,8 +35,8 @@ export async function supplyPaths(base: Omit<TrialBase, 'addresses'>): Promise<S
   const { session } = base;
   const terminals = new Terminals({ session, print: () => {} });
   for (const { on, type } of commands) terminals.type(on, type);
-  // Just long enough for the disks, so that a fault comes at the same moment as in other commands.
-  if (commands.length > 0) await terminals.advance(swarm.world.now + 50 * millisecond, () => true);
+  // No time passes, so that a fault comes at the same moment as in other commands, and meets the same races.
+  await terminals.advance(swarm.world.now, () => true);
   const without = (plan: Plan): Plan => ({
     ...plan,
     lines: plan.lines.toSpliced(before.lines.length, commands.length),

@@ -23,13 +23,53 @@ import { isFullRun } from '../../full-run.ts';
 import { checkAndFix } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
+interface Design {
+  readonly database: readonly [image: string, dataPath: string];
+  readonly source: string;
+  readonly isPinned: boolean;
+  readonly image: string;
+  readonly replicas: number;
+  readonly isChecked: boolean;
+  readonly condition: string;
+}
+
+function stacksOf({
+  database: [store, target],
+  source,
+  isPinned,
+  image,
+  replicas,
+  isChecked,
+  condition,
+}: Design) {
+  const deploy = (constraint: string) => ({
+    restart_policy: { condition },
+    placement: { constraints: [constraint] },
+  });
+  const db = {
+    image: store,
+    environment: ['POSTGRES_PASSWORD=x', 'MYSQL_ROOT_PASSWORD=x'],
+    volumes: source === '' ? [] : [`${source}:${target}`],
+    deploy: deploy(isPinned ? 'node.labels.db == yes' : 'node.role == worker'),
+  };
+  const web = {
+    image,
+    ports: ['80:80'],
+    networks: ['data_default'],
+    ...(isChecked && { healthcheck: { test: '/probe', interval: '5s', start_period: '60s' } }),
+    deploy: { ...deploy('node.role == worker'), replicas },
+  };
+  return [
+    stringify({ services: { db }, volumes: { rows: {} } }),
+    stringify({ services: { web }, networks: { data_default: { external: true } } }),
+  ];
+}
+
+const postgres = ['postgres:16', '/var/lib/postgresql/data'] as const;
+
 const projects = fc
-  .record({
-    database: fc.constantFrom(
-      ['postgres:16', '/var/lib/postgresql/data'],
-      ['mysql:8.4', '/var/lib/mysql'],
-      ['example/store:1', '/store'],
-    ),
+  .record<Design>({
+    database: fc.constantFrom(postgres, ['mysql:8.4', '/var/lib/mysql'], ['example/store:1', '/store']),
     source: fc.constantFrom('rows', '', '/srv/rows', '/mnt/nfs/rows'),
     isPinned: fc.boolean(),
     image: fc.constantFrom('nginx', 'example/web:1', 'tomcat:10'),
@@ -37,29 +77,7 @@ const projects = fc
     isChecked: fc.boolean(),
     condition: fc.constantFrom('any', 'on-failure'),
   })
-  .map(({ database: [store, target], source, isPinned, image, replicas, isChecked, condition }) => {
-    const deploy = (constraint: string) => ({
-      restart_policy: { condition },
-      placement: { constraints: [constraint] },
-    });
-    const db = {
-      image: store,
-      environment: ['POSTGRES_PASSWORD=x', 'MYSQL_ROOT_PASSWORD=x'],
-      volumes: source === '' ? [] : [`${source}:${target}`],
-      deploy: deploy(isPinned ? 'node.labels.db == yes' : 'node.role == worker'),
-    };
-    const web = {
-      image,
-      ports: ['80:80'],
-      networks: ['data_default'],
-      ...(isChecked && { healthcheck: { test: '/probe', interval: '5s', start_period: '60s' } }),
-      deploy: { ...deploy('node.role == worker'), replicas },
-    };
-    return [
-      stringify({ services: { db }, volumes: { rows: {} } }),
-      stringify({ services: { web }, networks: { data_default: { external: true } } }),
-    ];
-  });
+  .map(stacksOf);
 
 const settings =
   'stacks: { data: data.yml, shop: shop.yml }\nmanagers: 1\nworkers: 2\nlabels: { db=yes: 1 }\n';
@@ -177,4 +195,13 @@ test('all front ends agree, before and after the proposed fixes, which make no h
     { numRuns: isFullRun ? 40 : 2, endOnFailure: true },
   );
   if (isFullRun) expect([...seen]).toEqual(expect.arrayContaining([...harms]));
+}, 900_000);
+
+test('the host paths that the check supplies do not change the winner of a race', async () => {
+  const stacks = stacksOf({
+    ...{ database: postgres, source: '/srv/rows', isPinned: false },
+    ...{ image: 'nginx', replicas: 2, isChecked: true, condition: 'any' },
+  });
+  const harm = await agreedHarm(stacks, { kind: 'daemon-restart', victim: 'data_db', seed: '31' });
+  expect(harm).toBe('down for a time');
 }, 900_000);

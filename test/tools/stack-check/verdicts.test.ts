@@ -77,6 +77,19 @@ describe('every service is observed', () => {
     expect(story.join('\n')).toMatch(/bind source path does not exist: \/srv\/my files.*roll/s);
   });
 
+  test('a power cut moves a task to a machine without its directory', async () => {
+    const result = await check(
+      `
+  shop:
+    image: nginx
+    volumes: ['/srv/site:/site:ro']
+    deploy: { placement: { constraints: [node.role==worker] } }`,
+      '',
+      { managers: 1, workers: 3, groups: new Set(['power cut']) },
+    );
+    expect(found(result)).toEqual(['machine-tied shop']);
+  });
+
   test('a stack in which nothing keeps running does not pass', async () => {
     const result = await check(`
   idle: { image: nginx, deploy: { replicas: 0 } }

@@ -8,7 +8,7 @@ import type { Plan } from '../../../lab/session/plan/plan.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { second } from '../../../simulation/model/duration.ts';
+import { millisecond, second } from '../../../simulation/model/duration.ts';
 import { sampleInterval, settleTime } from '../../project/deploy/settle.ts';
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import type { StackService } from '../../project/services/services.ts';
@@ -47,6 +47,9 @@ const stepTimeout = 300 * second;
 /** The check does not wait for an update that is configured to take longer than this. */
 const maxUpdateTime = 1800 * second;
 
+/** The host paths that were supplied for the trials need this time to reach the disks, and so to outlast a power cut. */
+const syncTime = 50 * millisecond;
+
 /** How long a bad image is observed after its update has ended. */
 const badImageTime = 15 * second;
 
@@ -67,6 +70,8 @@ export function trialWorkload(
           terminals.type(trial.leader, leadLine(trial.leader));
           await terminals.advance(session.swarm.world.now + quietPeriod, () => true);
         }
+        if (trial.group === 'power cut')
+          await terminals.advance(session.swarm.world.now + syncTime, () => true);
         for (const property of properties) session.properties.add(property);
         onEnd(await playSteps(trial, { ...base, session }, terminals));
         return undefined;
