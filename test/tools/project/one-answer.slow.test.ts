@@ -65,11 +65,15 @@ function stacksOf({
   ];
 }
 
-const postgres = ['postgres:16', '/var/lib/postgresql/data'] as const;
+const postgres: Design['database'] = ['postgres:16', '/var/lib/postgresql/data'];
 
 const projects = fc
   .record<Design>({
-    database: fc.constantFrom(postgres, ['mysql:8.4', '/var/lib/mysql'], ['example/store:1', '/store']),
+    database: fc.constantFrom<Design['database']>(
+      postgres,
+      ['mysql:8.4', '/var/lib/mysql'],
+      ['example/store:1', '/store'],
+    ),
     source: fc.constantFrom('rows', '', '/srv/rows', '/mnt/nfs/rows'),
     isPinned: fc.boolean(),
     image: fc.constantFrom('nginx', 'example/web:1', 'tomcat:10'),
