@@ -16,8 +16,8 @@ export interface Impact {
   readonly service?: string | undefined;
   /** The hosts to which the user has limited the faults. Default: all. */
   readonly reach?: readonly string[] | undefined;
-  /** Set for the orderly shutdown of an engine. */
-  readonly isOrderly?: boolean;
+  /** Set for the orderly shutdown of an engine alone. A reboot takes so long that Swarm replaces the tasks. */
+  readonly isEngineOnly?: boolean | undefined;
   /** Whether it is still in force. Default: it is over at once. */
   readonly lasts?: () => boolean;
   /** False for a workload's own fault in a test that injects others, which is no evidence. Default: true. */
@@ -43,7 +43,7 @@ export class Exposures {
   watch(): void {
     const { swarm, faults } = this.#host;
     const { world } = swarm;
-    watchHits(swarm, ({ kind, hosts, taskId }: Hit) => {
+    watchHits(swarm, ({ kind, hosts, taskId, isEngineOnly }: Hit) => {
       if (faults.isActing) return;
       const isOff = kind === 'crash' || kind === 'shutdown' || kind === 'pause';
       this.beforeFault()({
@@ -52,7 +52,7 @@ export class Exposures {
           taskId === undefined
             ? undefined
             : (swarm.state()?.get('task', taskId)?.serviceAnnotations.name ?? ''),
-        isOrderly: kind === 'shutdown',
+        isEngineOnly,
         isEvidence: !faults.hasSource,
         endsStartup: kind !== 'drain',
         ...(isOff && { lasts: () => hosts.some((host) => !world.isUp(host) || world.isPaused(host)) }),
@@ -79,7 +79,7 @@ export class Exposures {
       for (const { stated, dependencies, targets } of open) {
         if (!apply(impact, stated, dependencies, delaysAll, swarm)) continue;
         this.#obligations.follow(stated.monitor.result, targets, impact.hosts);
-        if (impact.isOrderly) this.#obligations.countRestart(targets, impact.hosts);
+        if (impact.isEngineOnly) this.#obligations.countRestart(targets, impact.hosts);
       }
     };
   }

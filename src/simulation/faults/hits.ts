@@ -23,6 +23,8 @@ export interface Hit {
   readonly hosts: readonly string[];
   /** Only for a container: its task, if it has one. */
   readonly taskId?: string;
+  /** Only for a shutdown that leaves the machine running. */
+  readonly isEngineOnly?: true;
 }
 
 /** @param onHit called while an event is handled, before the fault takes effect */
@@ -40,7 +42,7 @@ export function watchHits(swarm: Swarm, onHit: (hit: Hit) => void): void {
     const hosts = count?.hits(fault, swarm.world);
     if (count === undefined || hosts === undefined) return;
     last = fault;
-    onHit({ kind: count.as, hosts });
+    onHit({ kind: count.as, hosts, ...('exited' in fault && fault.exited && { isEngineOnly: true }) });
   };
   swarm.watch({
     event: (event) => {

@@ -40,34 +40,33 @@ export function nextLoss(
   const { singles, groups } = firstTargets(layoutOf(swarm), options);
   const units = options.by === undefined ? singles.map((name) => [name]) : groups;
   const best = (
-    wanted: readonly FaultKind[],
+    kind: FaultKind,
     candidates: readonly (readonly string[])[],
     meets: (target: Target, machines: readonly string[]) => boolean,
   ): Loss | undefined => {
-    const kind = wanted.find((each) => kindsOf(options).includes(each));
     const [first] = candidates
       .map((machines) => ({
         machines,
         obligations: open.flatMap((target) => (meets(target, machines) ? target.obligation : [])),
       }))
       .sort((one, other) => other.obligations.length - one.obligations.length);
-    return kind !== undefined && first?.obligations.length ? { kind, ...first } : undefined;
+    return kindsOf(options).includes(kind) && first?.obligations.length ? { kind, ...first } : undefined;
   };
   const hitsOne = ({ hosts }: Target, machines: readonly string[]) =>
     hosts.some((host) => machines.includes(host));
   return (
     best(
-      ['crash'],
+      'crash',
       units,
       (target, machines) => isMachineLoss(target.obligation) && hitsOne(target, machines),
     ) ??
     best(
-      ['daemon-restart', 'reboot'],
+      'daemon-restart',
       units,
       (target, machines) => target.obligation.restarts !== undefined && hitsOne(target, machines),
     ) ??
     best(
-      ['crash'],
+      'crash',
       groups,
       ({ obligation, hosts }, machines) =>
         obligation.zone !== undefined && hosts.every((host) => machines.includes(host)),

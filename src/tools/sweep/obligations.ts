@@ -2,7 +2,7 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareStrings, listOf } from '../../lab/base/wording.ts';
-import { type Obligation, obligationKey, restartsNeeded } from '../../lab/properties/result.ts';
+import { needsFault, type Obligation, obligationKey, restartsNeeded } from '../../lab/properties/result.ts';
 import type { Gap, PropertyEvidence } from './judge.ts';
 
 /** Each once. It is met if any run has met it, or all of them together have made its restarts. */
@@ -27,7 +27,7 @@ export function openObligations(properties: readonly PropertyEvidence[]): readon
   const open = properties
     .filter(({ verdict, exposed }) => verdict === 'held' && exposed !== 0)
     .flatMap(({ property, obligations = [] }) =>
-      obligations.flatMap((each) => (each.isMet ? [] : { ...each, property })),
+      obligations.flatMap((each) => (needsFault(each) ? { ...each, property } : [])),
     );
   const gapsOf = (some: readonly Open[], gapOf: (alike: readonly Open[]) => Gap): readonly Gap[] =>
     groupsOf(some, ({ zone, machines }) => zone !== undefined || machines)
@@ -56,10 +56,11 @@ function propertiesOf(alike: readonly Open[]): readonly string[] {
 
 function lossGap(alike: readonly Open[]): Gap {
   const texts = propertiesOf(alike).map((property) => JSON.stringify(property));
+  const exception = alike.some(({ isMetInUpdate }) => isMetInUpdate) ? ', except during an update' : '';
   return {
     id: alike.every(({ costsQuorum }) => costsQuorum) ? 'only-manager' : 'open-obligation',
     subject: machinesText(alike),
-    message: `no fault outlasted the limit of ${listOf(texts, 2)} by taking away ${obligationText(alike)}`,
+    message: `no fault outlasted the limit of ${listOf(texts, 2)} by taking away ${obligationText(alike)}${exception}`,
   };
 }
 
@@ -67,7 +68,7 @@ function restartGap(alike: readonly Open[]): Gap {
   return {
     id: 'engine-never-restarted',
     subject: servicesOf(alike).join(','),
-    message: `${restartsNeeded} restarts of the engine under ${obligationText(alike)} (the faults daemon-restart and reboot): with the restart condition on-failure, one can leave a task stopped`,
+    message: `${restartsNeeded} restarts of the engine under ${obligationText(alike)} (the fault daemon-restart): with the restart condition on-failure, one can leave a task stopped`,
   };
 }
 

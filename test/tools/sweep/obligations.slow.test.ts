@@ -67,9 +67,11 @@ describe('a campaign', () => {
   test('restarts the engine under a service that restarts only on failure', async () => {
     const flags = { seeds: ['1'], property: ['web.running >= 1 within 2m'] };
     expect(await campaign(onFailure, flags)).toMatchObject(saying(1, /lab daemon-restart worker/));
-    expect(await campaign(onFailure, { ...flags, faultKinds: ['crash'] })).toMatchObject(
-      saying(0, /4 restarts of the engine under web on worker1 or worker2/),
-    );
+    // In a reboot the node is marked down, and its task is replaced.
+    for (const kind of ['crash', 'reboot'])
+      expect(await campaign(onFailure, { ...flags, seeds: ['1', '2'], faultKinds: [kind] })).toMatchObject(
+        saying(0, /4 restarts of the engine under web on worker1 or worker2/),
+      );
   });
 
   test('follows what an image needs', async () => {
@@ -119,6 +121,20 @@ describe('a campaign', () => {
     const file = write('update.sh', [small, slow, ...update].join('\n'));
     for (const seed of [1, 2, 3])
       await expect(check.assert(plans({ file }), { seed, numRuns: 1, endOnFailure: true })).rejects.toThrow();
+  });
+
+  test('names a loss that an update has made good, if it cannot be repeated', async () => {
+    const lines = [
+      small,
+      'docker node update --availability pause worker2',
+      'docker service create -q --name web --restart-condition none --constraint node.role==worker nginx',
+      'docker node update --availability active worker2',
+      'lab faults begin; sleep 30; docker service update -d --image nginx:2 web',
+    ];
+    const flags = { seeds: ['1'], property: ['web.running >= 1 within 2m'], targets: ['worker1'] };
+    expect(await campaign(lines, flags)).toMatchObject(
+      saying(0, /taking away web on worker1 or worker2, except during an update/),
+    );
   });
 
   test('says that the workload has waited for a lost machine', async () => {

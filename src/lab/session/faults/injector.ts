@@ -358,7 +358,7 @@ export class FaultInjector {
       // A task is named after its service, whose name has no dot.
       service: hit.service?.split('.')[0],
       reach: chosen,
-      isOrderly: faultKindRecords[kind].isAway !== undefined,
+      isEngineOnly: kind === 'daemon-restart',
       lasts: () => this.#active.includes(fault) || this.#returns.get(fault) === Number.POSITIVE_INFINITY,
     });
     this.#record(injectionLine(fault, this.#machines), false, kind);

@@ -64,8 +64,13 @@ export interface Answer {
 const scriptIn = (project: string) => join(project, 'deploy.sh');
 
 /** Whether one plain run violates a property. */
-export async function isViolatedBy(project: string, property: string, faults: string): Promise<boolean> {
-  const { err } = await captured(() => runCommand(scriptIn(project), { project, faults, quiet: true }));
+export async function isViolatedBy(
+  project: string,
+  property: string,
+  faults: string,
+  seed: string,
+): Promise<boolean> {
+  const { err } = await captured(() => runCommand(scriptIn(project), { project, faults, seed, quiet: true }));
   return err.includes(`${JSON.stringify(property)} is violated`);
 }
 

@@ -47,7 +47,10 @@ test.each(cases)('$i: a sound system passes', async ({ i, sound, options }) => {
     const context = JSON.stringify({ answer, options, sound });
     // Narrowed faults may miss a property, which is then rightly not tested.
     expect.soft(isDefault ? ['held'] : ['held', 'not tested'], context).toContain(answer.verdict);
-    if (isDefault && sound.managers === 3) expect.soft(answer.caveats.length, context).toBeLessThanOrEqual(2);
+    // The database's file server is a simplification of its own.
+    const limit = 'db' in sound.services ? 3 : 2;
+    if (isDefault && sound.managers === 3)
+      expect.soft(answer.caveats.length, context).toBeLessThanOrEqual(limit);
   }
 });
 
@@ -56,12 +59,12 @@ test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, option
   const flawed = { ...flaw.plant(sound), properties: [property] };
   const project = projectOf(`flawed-${i}`, flawed);
   let hasWitness = false;
-  for (const witness of witnesses)
-    hasWitness ||= await isViolatedBy(
-      project,
-      property,
-      kind ? `${kind} ${witness}` : `crash ${witness} for 10m`,
-    );
+  // A task comes through one engine restart of five by chance (R-N24).
+  for (const runSeed of kind ? ['1', '2', '3', '4'] : ['1'])
+    for (const witness of witnesses) {
+      const faults = kind ? `${kind} ${witness}` : `crash ${witness} for 10m`;
+      hasWitness ||= await isViolatedBy(project, property, faults, runSeed);
+    }
   expect(hasWitness, JSON.stringify(flawed)).toBe(true);
   const needsOneFault = !costsQuorum && witnesses.every((witness) => !witness.includes('='));
   const mustFail = needsOneFault && Object.keys(options.narrowing).length === 0;

@@ -120,8 +120,8 @@ export const soundSystems: fc.Arbitrary<System> = fc
         ...(hasScript ? [] : more.convergence),
         ...(managers >= 3 ? ['has quorum within 2m'] : []),
         ...(hasDatabase ? ['app_db keeps its data'] : []),
-        // A proxy that is cut off still gets requests, and fails them.
-        ...(hasProxy ? [`eventually ${site}`] : []),
+        // A proxy that is cut off still gets requests, and fails them. Its manager can take two minutes to rejoin.
+        ...(hasProxy ? ['eventually http://shop.example responds within 4m'] : []),
       ],
     };
   });
