@@ -185,7 +185,9 @@ function randomCluster(streams: Streams, workload: Workload | undefined): Cluste
     const stream = streams.stream(`machine/${name}`);
     const labels = stream.draw(3) === 0 ? { labels: { zone: stream.draw(2) === 0 ? 'a' : 'b' } } : undefined;
     const gpu = stream.draw(4) === 0 ? { generic: 'gpu=1' } : undefined;
-    const csi = stream.draw(4) === 0 ? { csi: { disks: 'zone=b' } } : undefined;
+    const topologies = workload?.topologies ?? ['zone=b', undefined, undefined, undefined];
+    const disks = topologies[stream.draw(topologies.length)];
+    const csi = disks === undefined ? undefined : { csi: { disks } };
     if ((labels ?? gpu ?? csi) !== undefined) nodes[name] = { ...labels, ...gpu, ...csi };
   }
   return { managers, workers, ...(Object.keys(nodes).length > 0 && { nodes }) };

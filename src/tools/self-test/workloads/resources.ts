@@ -38,6 +38,7 @@ export const resourceWorkloads: readonly Workload[] = [
     weight: 4,
     managers: [1],
     workers: [1, 2, 3],
+    topologies: ['zone=a', 'zone=b'],
     maxGap: 10,
     setup: [
       'lab image ends --exit 0 --after 2s',

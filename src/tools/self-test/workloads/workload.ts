@@ -11,6 +11,8 @@ export interface Workload {
   /** The numbers of managers and workers to pick from. */
   readonly managers: readonly number[];
   readonly workers: readonly number[];
+  /** The CSI topologies that each machine picks from. Default: one machine in four has `zone=b`. */
+  readonly topologies?: readonly string[];
   /** Commands that run first, in order, on the first manager. */
   readonly setup: readonly string[];
   /** The duration of the setup, in seconds. Default: 0. */
