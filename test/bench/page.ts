@@ -93,22 +93,28 @@ function kilobytes(names: Iterable<string>): number {
   return Math.round(bytes / 1000);
 }
 
+async function renderFirst(opened: Page, address: string): Promise<number> {
+  await opened.goto(address, { waitUntil: 'commit' });
+  await opened.waitForFunction(() => document.querySelector('.node') !== null);
+  return opened.evaluate(() => performance.now());
+}
+
+/** The page has to render with no files but those that its HTML names. */
+async function earlyDownload(opened: Page, address: string): Promise<number> {
+  const named: readonly string[] =
+    readFileSync(join(page, 'index.html'), 'utf8').match(/assets\/[^"]+/g) ?? [];
+  await opened.route(
+    ({ pathname }) => pathname.startsWith('/assets/') && !named.includes(pathname.slice(1)),
+    () => {},
+  );
+  await renderFirst(opened, address);
+  return kilobytes(['index.html', ...named]);
+}
+
 async function firstRender(browser: Browser): Promise<BenchRow[]> {
   const times: number[] = [];
-  let early = 0;
-  for (let round = 0; round < rounds; round++) {
-    await play(browser, undefined, async (opened, address) => {
-      const requested: string[] = [];
-      opened.on('response', (response) => {
-        const path = new URL(response.url()).pathname.slice(1);
-        requested.push(path === '' ? 'index.html' : path);
-      });
-      await opened.goto(address, { waitUntil: 'commit' });
-      await opened.waitForFunction(() => document.querySelector('.node') !== null);
-      times.push(await opened.evaluate(() => performance.now()));
-      early = kilobytes(requested.filter((name) => !/(?:playground|terminals|screen)-/.test(name)));
-    });
-  }
+  for (let round = 0; round < rounds; round++) times.push(await play(browser, undefined, renderFirst));
+  const early = await play(browser, undefined, earlyDownload);
   const all = kilobytes([
     'index.html',
     ...readdirSync(join(page, 'assets'))
