@@ -46,9 +46,11 @@ export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> 
   return yield* redirected(shell, redirections, function* () {
     if (assignments.length > 0) shell.variables.pushScope();
     try {
-      for (const { name: own } of assignments) shell.variables.local(own).exported = true;
       for (const assignment of assignments) {
-        yield* assignTo(shell, assignment);
+        // The value may refer to the variable that it is about to hide.
+        const variable = { value: shell.variables.text(assignment.name), exported: true };
+        yield* assignTo(shell, assignment, variable);
+        Object.assign(shell.variables.local(assignment.name), variable);
         if (isTraced) yield* traceAssignment(shell, assignment.name);
       }
       if (isTraced && !isDeclaring && assignments.length > 0)
