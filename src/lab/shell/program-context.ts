@@ -4,6 +4,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Keyboard } from '../bash/interact.ts';
 import { until } from '../bash/processes.ts';
 import type { Program, Shell, System } from '../bash/shell.ts';
+import type { Place } from '../bash/status-causes.ts';
 import type { Tools } from '../bash/tools/tools.ts';
 import type { Session } from '../session/session.ts';
 import type { Terminal } from '../session/terminal.ts';
@@ -43,6 +44,8 @@ export interface ProgramContext {
   readonly onFailure?: System['onFailure'];
   readonly onTrace?: System['onTrace'];
   readonly onError?: System['onError'];
+  /** Selects the programs that exit with 1 without doing anything. */
+  readonly failsCommand?: ((words: readonly string[], place: Place | undefined) => boolean) | undefined;
   /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
   readonly skipsLab?: ((args: readonly string[]) => boolean) | undefined;
   /** The virtual time before which a `lab` command does not start. */

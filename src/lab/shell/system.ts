@@ -99,7 +99,10 @@ export class LabSystem implements System {
       ...(surroundings.programs ?? []),
     ];
     this.#programs = new Map(
-      programs.map(([name, program]) => [name, endingWithWorld(this.files.withMachineDisks(name, program))]),
+      programs.map(([name, program]) => [
+        name,
+        endingWithWorld(this.files.withMachineDisks(name, failingOnRequest(name, program, surroundings))),
+      ]),
     );
     this.files.install(this.#programs.keys());
   }
@@ -161,6 +164,13 @@ function containingBugs(name: string, program: Program): Program {
       call.errors.print(`${name}: internal error, which is a bug in swarmlab: ${error.message}\n`);
       return internalError;
     }
+  };
+}
+
+function failingOnRequest(name: string, program: Program, { failsCommand }: ProgramContext): Program {
+  if (failsCommand === undefined) return program;
+  return function* (call) {
+    return failsCommand([name, ...call.args], call.shell.place) ? 1 : yield* program(call);
   };
 }
 

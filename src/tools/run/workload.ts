@@ -41,6 +41,10 @@ export interface WorkloadIo {
   readonly err?: (text: string) => void;
   /** Called for each command that fails, unless the workload handles the failure. */
   readonly onFailure?: (failure: CommandError) => void;
+  /** For a script: called for each program that fails after an injected fault, also if the script handles it. */
+  readonly onErrorUnderFaults?: (error: CommandError) => void;
+  /** For a script: selects the programs that exit with 1 without doing anything. */
+  readonly failsCommand?: (command: Pick<CommandError, 'words' | 'location'>) => boolean;
   /** Selects `lab` commands, by their arguments, that succeed without doing anything. */
   readonly skipsLab?: (args: readonly string[]) => boolean;
   /** For a script: the virtual time before which a `lab` command does not start. */
