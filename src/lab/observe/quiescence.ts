@@ -44,11 +44,16 @@ export class Quiescence {
   /** Whether nothing has changed or been pending for the quiet period. Ask at least once per virtual second. */
   isReached(): boolean {
     const { now } = this.#swarm.world;
-    if (now >= this.#checkedAt + second) {
+    if (now >= this.nextCheckAt) {
       this.#checkedAt = now;
       this.#isReached = this.#check(now);
     }
     return this.#isReached;
+  }
+
+  /** The virtual time before which `isReached` repeats its answer. */
+  get nextCheckAt(): number {
+    return this.#checkedAt + second;
   }
 
   /** For how long the swarm has had no scheduled fault and no update that advances, in microseconds. */

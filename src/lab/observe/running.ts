@@ -83,6 +83,8 @@ export class ContainerTracker {
   readonly #swarm: Swarm;
   readonly #byMachine = new Map<string, readonly RunningContainer[]>();
   readonly #lingering = new Map<string, readonly string[]>();
+  /** The containers whose program waited for a dependency at the last scan. */
+  readonly #lacking = new WeakSet<Container>();
   readonly #byService = new Map<string, ServiceContainers>();
   readonly #staleMachines = new Set<string>();
   /** The number of faults at the last full scan. A fault may affect any machine. */
@@ -119,7 +121,7 @@ export class ContainerTracker {
     return this.#byMachine.get(machine) ?? [];
   }
 
-  /** Increases whenever a container starts, exits or changes `isHealthy`. */
+  /** Increases whenever a container starts, exits, changes `isHealthy` or finds its dependencies. */
   get version(): number {
     this.#refresh();
     return this.#version;
@@ -158,7 +160,12 @@ export class ContainerTracker {
     const lingering = lingeringOn(this.#swarm.world, machine);
     for (const service of this.#lingering.get(machine) ?? []) this.#containersOf(service).lingering -= 1;
     for (const service of lingering) this.#containersOf(service).lingering += 1;
+    if (lingering.length !== (this.#lingering.get(machine)?.length ?? 0)) this.#version += 1;
     this.#lingering.set(machine, lingering);
+    for (const { container } of after) {
+      if (container.lacks !== undefined) this.#lacking.add(container);
+      else if (this.#lacking.delete(container)) this.#version += 1;
+    }
     for (const [i, each] of before.entries()) if (after[i] !== each) this.#update(each, -1);
     for (const [i, each] of after.entries()) if (before[i] !== each) this.#update(each, 1);
   }

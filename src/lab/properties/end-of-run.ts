@@ -122,7 +122,7 @@ export class EndOfRun {
   #awaitSettling(eventually: readonly StatedProperty[]): Steps {
     const { swarm } = this.#host;
     const quiescence = new Quiescence(swarm);
-    return this.#simulateUntilEach(eventually, ({ property, monitor }) => {
+    const isDone = ({ property, monitor }: StatedProperty): boolean => {
       // `all settled` is itself a statement about the final state.
       const isFinal = 'condition' in property && property.condition.kind === 'all settled';
       const isSettled =
@@ -133,10 +133,15 @@ export class EndOfRun {
         swarm.world.now - since >= eventuallyHorizon && quiescence.withoutProgressFor >= effectHorizon;
       if (isSettled || isEndless) monitor.stop();
       return !monitor.isActive;
-    });
+    };
+    return this.#simulateUntilEach(eventually, isDone, quiescence);
   }
 
-  *#simulateUntilEach<T>(items: readonly T[], isDone: (item: T) => boolean): Steps {
+  *#simulateUntilEach<T>(
+    items: readonly T[],
+    isDone: (item: T) => boolean,
+    quiescence = this.#effects,
+  ): Steps {
     const { properties, swarm } = this.#host;
     const open = new Set(items);
     while (!properties.endsRun) {
@@ -146,8 +151,16 @@ export class EndOfRun {
       this.#effects.isReached();
       for (const item of open) if (isDone(item)) open.delete(item);
       if (open.size === 0) return;
-      yield;
+      yield* this.#awaitChange(Math.min(this.#effects.nextCheckAt, quiescence.nextCheckAt));
     }
+  }
+
+  /** Simulates until a monitor or the swarm changes, or up to a virtual time. */
+  *#awaitChange(until: number): Steps {
+    const { properties, swarm } = this.#host;
+    const seen = properties.changes + swarm.changes;
+    do yield;
+    while (swarm.world.now < until && properties.changes + swarm.changes === seen);
   }
 }
 

@@ -39,6 +39,8 @@ export class Monitor {
   #seenStruck = -1;
   /** Kept up to date, because it is read after every event. */
   #deadline = Number.POSITIVE_INFINITY;
+  /** Called when it starts or stops, its property becomes met or unmet, or its deadline moves. */
+  onChange: () => void = () => {};
 
   constructor(
     result: PropertyResult,
@@ -91,6 +93,7 @@ export class Monitor {
     // A service has to start before it can stay up, so `always` has no outage before it is first met or a fault comes.
     const isLimited = this.isActive && metSince === undefined && outage !== undefined;
     this.#deadline = isLimited ? outage.from + this.result.within + this.#grace : Number.POSITIVE_INFINITY;
+    this.onChange();
   }
 
   /** Whether the property has never been met although `within` has passed since the start. */
@@ -141,13 +144,13 @@ export class Monitor {
 
   #isAsleep(): boolean {
     const inputs = this.#inputs;
-    if (inputs === undefined || inputs.version !== this.#seenVersion) return false;
+    if (inputs === undefined || inputs.source.version !== this.#seenVersion) return false;
     const { now, struck } = this.#world;
     return struck === this.#seenStruck && now <= inputs.sleepsUntil && now <= this.#deadline;
   }
 
   #evaluate(): void {
-    this.#seenVersion = this.#inputs?.version ?? 0;
+    this.#seenVersion = this.#inputs?.source.version ?? 0;
     this.#seenStruck = this.#world.struck;
     try {
       // A probe that has waited for the start-up could not be read while the fault was applied.

@@ -33,6 +33,7 @@ import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
 import { Monitor, type MonitorState } from './monitor.ts';
 import type { PropertyResult } from './result.ts';
+import { Wakeups } from './wakeups.ts';
 
 /** A property whose condition is a function, as `swarmlab/testing` accepts it. */
 export interface CustomProperty extends Omit<Property, 'condition'> {
@@ -94,7 +95,8 @@ export class Properties {
   readonly #held: string[] = [];
   readonly #unmet: (() => void)[] = [];
   readonly #results = new Set<PropertyResult>();
-  #isWatching = false;
+  /** Undefined until a property is stated in the current world. */
+  #wakeups: Wakeups | undefined;
   #default: PropertyResult | undefined;
   /** Properties that were undecided when their world was replaced, by text. */
   readonly #abandoned = new Map<string, PropertyFailure>();
@@ -105,6 +107,8 @@ export class Properties {
   keepsGoing = false;
   /** For how long an outage may exceed its limit, in microseconds. Only for a run that measures outages and gives no verdict. */
   grace = 0;
+  /** The text of the only property to monitor. Only for a run that asks whether that one fails. Default: all. */
+  focus: string | undefined;
   /** Called at the moment of each failure. */
   onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
   /** Called for each property of each world, before it is first evaluated. */
@@ -149,7 +153,12 @@ export class Properties {
 
   /** How many of the session's fibers only serve properties. */
   get fiberCount(): number {
-    return this.#isWatching ? 1 : 0;
+    return this.#wakeups === undefined ? 0 : 1;
+  }
+
+  /** As `Wakeups.changes`. */
+  get changes(): number {
+    return this.#wakeups?.changes ?? 0;
   }
 
   /** The end of the run as it is reported. Time that only confirmed that all properties stay true is not counted. */
@@ -176,6 +185,7 @@ export class Properties {
       this.#default = undefined;
     }
     const { text, operator } = property;
+    if (this.focus !== undefined && text !== this.focus) return;
     const condition = conditionOf(property);
     const service = condition && serviceOf(condition);
     const within = limitOf(property);
@@ -260,12 +270,18 @@ export class Properties {
     this.#stated.push(stated);
     this.onStated(stated);
     if (saved === undefined && property.operator !== 'eventually') monitor.start();
-    if (this.#isWatching) return;
-    this.#isWatching = true;
+    this.#wakeups ??= this.#watch();
+    this.#wakeups.add(monitor);
+  }
+
+  #watch(): Wakeups {
+    const { swarm, fibers } = this.#host;
+    const wakeups = new Wakeups(swarm.world);
     // A watcher, because a command such as `lab crash` changes the world without resuming any fiber.
-    swarm.watch({ handled: () => this.#sample() });
+    swarm.watch({ handled: () => this.#wakeups?.sample() });
     this.exposures.watch();
-    host.fibers.start(this.#timer());
+    fibers.start(this.#timer(wakeups));
+    return wakeups;
   }
 
   /**
@@ -281,7 +297,7 @@ export class Properties {
     const open = new Set(
       candidates.filter((each) => property === undefined || isSame(each.property, property)),
     );
-    if (open.size === 0) {
+    if (open.size === 0 && this.focus === undefined) {
       const stated = candidates.map((each) => JSON.stringify(each.property.text)).join(', ');
       throw new ScenarioFailure(
         `there is no such property to end; ${stated ? `in force: ${stated}` : 'none is in force'}`,
@@ -344,7 +360,7 @@ export class Properties {
   }
 
   *#conclude({ sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
-    this.#sample();
+    this.#wakeups?.sample();
     if (this.endsRun) return;
     this.exposures.finish();
     for (const failure of this.#abandoned.values()) this.#fail(failure);
@@ -372,6 +388,7 @@ export class Properties {
 
   /** Forgets all properties and their verdicts. Call it just before the world is replaced. */
   clear(): void {
+    for (const { monitor } of this.#stated) if (monitor.isActive) monitor.stop();
     this.#stated = [];
     for (const list of [this.#held, this.#unmet, this.#failures]) list.length = 0;
     this.#results.clear();
@@ -379,29 +396,22 @@ export class Properties {
     this.#end = undefined;
   }
 
-  #sample(): void {
-    for (const { monitor } of this.#stated) monitor.sample();
-  }
-
   /** Samples when no event does: once per virtual second, and right after each deadline. */
-  *#timer(): Fiber<void> {
+  *#timer(wakeups: Wakeups): Fiber<void> {
     const { world } = this.#host.swarm;
-    const stated = () => this.#stated;
     let tick = 0;
     // An object with a getter is slow to create, so there is only one.
     const wait = {
       until: () => false,
       // Deadlines move with every event.
       get deadline() {
-        let first = tick;
-        for (const { monitor } of stated()) if (monitor.deadline < first) first = monitor.deadline + 1;
-        return first;
+        return Math.min(tick, wakeups.sleepsUntil + 1);
       },
     };
     for (;;) {
       tick = world.now - (world.now % second) + second;
       yield wait;
-      this.#sample();
+      wakeups.sample();
       if (world.now >= tick) this.exposures.recheck();
     }
   }
@@ -417,7 +427,7 @@ export class Properties {
   #enterWorld(): void {
     const previous = this.#stated;
     this.#stated = [];
-    this.#isWatching = false;
+    this.#wakeups = undefined;
     for (const each of previous) {
       const { property, monitor, statedAt, isPersistent, unknownSubject } = each;
       // A property that is stated right before the world is replaced is meant for the new one.

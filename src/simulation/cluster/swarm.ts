@@ -68,6 +68,7 @@ function isChange(note: SwarmTypes['note']): boolean {
     case 'lines':
     case 'request.sent':
     case 'request.path':
+    case 'request.hop':
     case 'request.ended':
     case 'container.connection':
     case 'container.refused':

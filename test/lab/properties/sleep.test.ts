@@ -1,4 +1,4 @@
-// A monitor of requests sleeps through most events. It must see what one that looks after every event sees.
+// A monitor sleeps through most events. It must see what one that looks after every event sees.
 
 import { expect, test } from 'vitest';
 import { parseProperty } from '../../../src/lab/properties/conditions/parse.ts';
@@ -36,6 +36,11 @@ test.each<[property: string, lines: string[], verdicts: string[]]>([
   ['web responds within 1500ms', blip, ['violated']],
   ['web.success >= 90% over 10s', blip, ['violated']],
   ['eventually web responds within 1m', ['crash worker1'], []],
+  ['web.running >= 1 within 20s', blip, []],
+  ['web.running >= 1 within 1500ms', blip, ['violated']],
+  ['web.running <= 1', ['reboot worker1', 'wait 2m'], []],
+  ['has quorum within 5s', ['reboot manager1', 'reboot manager2', 'wait 1m'], ['violated']],
+  ['never node worker1 down', ['crash worker1'], ['violated']],
   // The limit ends later than the swarm becomes quiet, so an early end would hide the violation.
   ['web responds within 70500ms', ['crash worker1'], ['violated']],
 ])('%s after %j', (text, lines, verdicts) => {

@@ -17,7 +17,7 @@ export interface Probe {
   /** Absent if it depends only on the world as it is. */
   readonly state?: ProbeState;
   /** Absent if any event may change its value. */
-  readonly inputs?: ProbeInputs;
+  readonly inputs?: ProbeInputs | undefined;
   /** Called after every event that may change it, so it is cheap. Only valid while `unavailable` gives no reason. */
   readonly holds: () => boolean;
   /** What is observed now, in words. */
@@ -48,10 +48,19 @@ export interface Probe {
 
 /** Apart from faults, all that can change `holds` and `unavailable`. A monitor sleeps through other events. */
 export interface ProbeInputs {
-  /** Increases whenever the probe learns something. */
-  version: number;
+  readonly source: ChangeSource;
   /** The last virtual time at which it need not be read, in microseconds. */
   sleepsUntil: number;
+}
+
+/** Probes that depend on the same thing share its source, which is then read only once after an event. */
+export interface ChangeSource {
+  /** Increases with every change. */
+  readonly version: number;
+}
+
+export function inputsOf(source: ChangeSource): ProbeInputs {
+  return { source, sleepsUntil: Number.POSITIVE_INFINITY };
 }
 
 export interface Measurement {

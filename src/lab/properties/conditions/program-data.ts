@@ -9,7 +9,7 @@ import { taskName } from '../../../simulation/model/task-name.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { ContainerTracker, type RunningContainer, runsOn } from '../../observe/running.ts';
 import { lossText, type Reader } from './keeps-data.ts';
-import type { Probe } from './probe.ts';
+import { inputsOf, type Probe } from './probe.ts';
 
 /** The files of one container, or a volume or directory. A volume that is created anew is another place. */
 type DataPlace =
@@ -112,6 +112,7 @@ export function programDataProbe(
   losses();
   return {
     state,
+    inputs: inputsOf(tracker),
     losses,
     unavailable: () =>
       losses().length === 0 && slots.size === 0 ? `no container of ${service} has run` : undefined,

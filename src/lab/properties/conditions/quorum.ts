@@ -3,7 +3,8 @@
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { cachedUntilChange, countReachedMembers, leaderBlocker } from '../../observe/blockers.ts';
-import type { Probe } from './probe.ts';
+import { ManagerChanges } from '../../observe/manager-changes.ts';
+import { inputsOf, type Probe } from './probe.ts';
 
 export function quorumProbe(swarm: Swarm): Probe {
   const read = (): string | undefined => leaderBlocker(swarm) ?? whyNoQuorum(swarm);
@@ -11,6 +12,7 @@ export function quorumProbe(swarm: Swarm): Probe {
   // A daemon that shuts down stops its manager before the swarm notes any change.
   const reason = () => (cached().managers === swarm.managers().length ? cached().reason : read());
   return {
+    inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => reason() === undefined,
     found: () => reason() ?? 'the leader reaches a majority',
     stuck: () => leaderBlocker(swarm),

@@ -10,15 +10,17 @@ import {
   nodeBlocker,
   pausedUpdateBlocker,
 } from '../../observe/blockers.ts';
+import { ManagerChanges } from '../../observe/manager-changes.ts';
 import type { PropertyHost } from '../host.ts';
 import type { ConditionOf } from './condition.ts';
-import type { Probe } from './probe.ts';
+import { inputsOf, type Probe } from './probe.ts';
 
 const noManager = 'no manager runs';
 
 export function nodeProbe({ node, state }: ConditionOf<'node'>, { inspector, swarm }: PropertyHost): Probe {
   const status = cachedUntilChange(swarm, () => inspector.nodes().find(({ name }) => name === node)?.status);
   return {
+    inputs: inputsOf(ManagerChanges.of(swarm)),
     unavailable: () => (swarm.state() === undefined ? noManager : undefined),
     holds: () => status() === state,
     found: () => `${node} is ${status() ?? 'not in the swarm'}`,
@@ -35,6 +37,7 @@ export function tasksProbe(
     () => inspector.running(service).filter((task) => node === undefined || task.node === node).length,
   );
   return serviceProbe(service, swarm, {
+    inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => running() === count,
     found: () =>
       `the managers count ${running()} running ${running() === 1 ? 'task' : 'tasks'}${node === undefined ? '' : ` on ${node}`}`,
@@ -48,6 +51,7 @@ export function updateProbe(
   const current = () => inspector.updateStatus(service)?.state;
   const hasEnded = () => ![undefined, 'updating', 'rollback_started'].includes(current());
   return serviceProbe(service, swarm, {
+    inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: state === 'ended' ? hasEnded : () => current() === state,
     found: () => (current() === undefined ? `${service} has no update` : `the update is ${current()}`),
     impossible: () => pausedUpdateBlocker(inspector.inspect(service), state),
@@ -60,6 +64,7 @@ export function failedProbe({ service }: ConditionOf<'failed'>, { inspector, swa
     inspector.tasks(service).find(({ state }) => state === 'failed' || state === 'rejected'),
   );
   return serviceProbe(service, swarm, {
+    inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => failed() !== undefined,
     found: () => {
       const task = failed();
@@ -77,6 +82,7 @@ export function imageProbe(
     ...new Set(inspector.running(service).map((task) => task.image)),
   ]);
   return serviceProbe(service, swarm, {
+    inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => images().length > 0 && images().every(isWanted),
     found: () => (images().length === 0 ? 'no task runs' : `the tasks run ${images().join(' and ')}`),
     stuck: () => {

@@ -14,7 +14,7 @@ import { isCertain, isPossible } from './comparison.ts';
 import { allRequests, type ConditionOf, errorBudgetOf } from './condition.ts';
 import { Disruptions, type DisruptionsState } from './disruptions.ts';
 import { FailureSeries, type FailureSeriesState } from './failure-series.ts';
-import type { Probe, ProbeInputs, ProbeUse } from './probe.ts';
+import { inputsOf, type Probe, type ProbeUse } from './probe.ts';
 import { hasRun } from './running.ts';
 import { listenToRequests, type Spread } from './service-client.ts';
 
@@ -42,10 +42,6 @@ function remember(state: RequestsState, batch: Batch, spread: Spread): void {
     [state.error, state.hop] = [failureText(batch.failure, spread), batch.failure.hop];
   // A load balancer may be added after the property.
   if (spread.problem === undefined) state.wasIdeal = spread.isIdeal === true;
-}
-
-function createInputs(): ProbeInputs {
-  return { version: 0, sleepsUntil: Number.POSITIVE_INFINITY };
 }
 
 function commonProbe(state: RequestsState, path: RequestPath, swarm: Swarm): Partial<Probe> {
@@ -98,9 +94,10 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
     untried: 0,
   };
   const pace = { interval: second, width: use === 'command' ? commandWidth : 1 };
-  const inputs = createInputs();
+  const source = { version: 0 };
+  const inputs = inputsOf(source);
   const stop = listenToRequests(swarm, path, pace, (batch, spread) => {
-    inputs.version += 1;
+    source.version += 1;
     state.untried = (batch.struck === state.last?.struck ? state.untried : spread.machines) - 1;
     remember(state, batch, spread);
     series.add(batch, spread);
@@ -168,9 +165,10 @@ export function successProbe(
     wasIdeal: false,
   };
   const { failed } = state;
-  const inputs = createInputs();
+  const source = { version: 0 };
+  const inputs = inputsOf(source);
   const stop = listenToRequests(swarm, condition, { interval, width: 1 }, (batch, spread) => {
-    inputs.version += 1;
+    source.version += 1;
     remember(state, batch, spread);
     if (batch.failure === undefined) state.countsFrom ??= batch.sentAt + gossipTime;
     else state.lastFailed = batch;
@@ -194,7 +192,7 @@ export function successProbe(
     ...commonProbe(state, condition, swarm),
     endStartup: () => {
       state.countsFrom ??= swarm.world.now;
-      inputs.version += 1;
+      source.version += 1;
     },
     found: () => {
       if (failed.length > 0)

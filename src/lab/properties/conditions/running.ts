@@ -2,12 +2,12 @@
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import { hasStarted, servicePrograms } from '../../observe/programs.ts';
+import { hasStarted, servicePrograms, startTimeOf } from '../../observe/programs.ts';
 import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
 import type { PropertyHost } from '../host.ts';
 import { isCertain, isPossible } from './comparison.ts';
 import type { ConditionOf } from './condition.ts';
-import type { Probe, ProbeUse } from './probe.ts';
+import { inputsOf, type Probe, type ProbeUse } from './probe.ts';
 
 /**
  * A container that is not healthy counts in whichever way is worse for the property. Where `within` limits an outage,
@@ -24,15 +24,16 @@ export function runningProbe(
   const compare = use === 'never' ? isPossible : isCertain;
   const awaitsStart = use === 'always' && within > 0 && servicePrograms(swarm.world).has(service);
   let allStarted: readonly RunningContainer[] | undefined;
+  const inputs = inputsOf(tracker);
   const starting = (): number => {
     if (!awaitsStart || tracker.list(service) === allStarted) return 0;
-    const { length } = tracker
-      .list(service)
-      .filter((each) => each.isHealthy && !hasStarted(each, swarm.world));
-    if (length === 0) allStarted = tracker.list(service);
-    return length;
+    const waiting = tracker.list(service).filter((each) => each.isHealthy && !hasStarted(each, swarm.world));
+    if (waiting.length === 0) allStarted = tracker.list(service);
+    inputs.sleepsUntil = Math.min(...waiting.map((each) => startTimeOf(each, swarm.world) - 1));
+    return waiting.length;
   };
   return {
+    inputs,
     holds: () => {
       const { healthy, total } = tracker.count(service);
       return compare(comparison, healthy - starting(), total, count);
@@ -80,6 +81,8 @@ export function afterStartup(
   const state = saved ?? { kind: 'startup', hasStarted: hasRun(swarm, service) };
   return {
     ...probe,
+    // Any event may complete the convergence that it waits for.
+    inputs: state.hasStarted ? probe.inputs : undefined,
     state,
     endStartup: () => {
       state.hasStarted ||= use === 'never';
