@@ -36,51 +36,66 @@ export function failedRunOf({ seed, schedule, broken: failure }: SeedOutcome): F
   return { seed, schedule: parseSchedule('schedule', schedule), failure };
 }
 
+/** Awaited before each further run, with the number of events simulated so far. False keeps the best result so far. */
+export type MayContinue = (events: number) => Promise<boolean> | boolean;
+
+export interface ShrunkCounterexample extends Counterexample {
+  /** The failing schedules that it was shrunk from, smallest first. */
+  readonly larger: readonly FaultSchedule[];
+  /** As `Properties.focus`, in the runs that shrank it. */
+  readonly focus: string | undefined;
+}
+
 /**
- * @param mayContinue awaited before each further run; false keeps the smallest schedule so far
+ * Shrinks with only the violated property, which is much faster, and confirms the result with all. If another
+ * property then fails first, or the violation depends on the others, it shrinks with all.
  * @returns undefined if the run does not fail in the same way again, as after its files have changed
  */
 export async function counterexampleOf(
   subject: Subject,
   found: FailedRun,
-  mayContinue: () => Promise<boolean> | boolean,
-): Promise<Counterexample | undefined> {
-  return (await shrinkingSteps(subject, found, mayContinue))?.[0];
+  mayContinue: MayContinue,
+): Promise<ShrunkCounterexample | undefined> {
+  const shrinkWith = async (focus: string | undefined): Promise<ShrunkCounterexample | undefined> => {
+    const failing: FaultSchedule[] = [];
+    let events = 0;
+    let limit: EventLimit | undefined;
+    const onSession = ({ properties }: Session): void => {
+      properties.focus = focus;
+    };
+    const fails = async (schedule: FaultSchedule): Promise<boolean> => {
+      const faults = fromSchedule(schedule);
+      const checked = await checkSubject(subject, { seed: found.seed, faults }, { ...limit, onSession });
+      events += checked.run.session.swarm.world.handled;
+      limit ??= eventLimitOf(checked);
+      const isSame = isSameFailure(checked.broken, found.failure);
+      if (isSame) failing.unshift(schedule);
+      return isSame;
+    };
+    if (!(await fails(found.schedule))) return undefined;
+    const schedule = await shrinkSchedule(found.schedule, fails, () => mayContinue(events));
+    const confirmed = await confirm(subject, { ...found, schedule });
+    return confirmed && { ...confirmed, larger: failing.slice(1), focus };
+  };
+  return (await shrinkWith(found.failure.promise)) ?? (await shrinkWith(undefined));
 }
 
-/** As `counterexampleOf`, followed by the larger ones that it was shrunk from. */
-export async function shrinkingSteps(
+/** Repeats a run with all properties. Undefined if it does not fail in the same way. */
+export async function confirm(
   subject: Subject,
-  found: FailedRun,
-  mayContinue: () => Promise<boolean> | boolean,
-): Promise<readonly [Counterexample, ...Counterexample[]] | undefined> {
-  const attempt = async (schedule: FaultSchedule, limit = {}): Promise<Counterexample | undefined> => {
-    let last: SwarmWorld | undefined;
-    const onSession = (session: Session): void => {
-      session.faults.onLine = (_, isRepair) => {
-        if (isRepair && outageOf(session, found.failure) !== undefined) last = session.swarm.world.fork();
-      };
+  { seed, schedule, failure }: FailedRun,
+): Promise<Counterexample | undefined> {
+  let last: SwarmWorld | undefined;
+  const onSession = (session: Session): void => {
+    session.faults.onLine = (_, isRepair) => {
+      if (isRepair && outageOf(session, failure) !== undefined) last = session.swarm.world.fork();
     };
-    const checked = await checkSubject(
-      subject,
-      { seed: found.seed, faults: fromSchedule(schedule) },
-      { ...limit, onSession },
-    );
-    const { broken, run } = checked;
-    if (broken === undefined || !isSameFailure(broken, found.failure)) return undefined;
-    const since = outageOf(run.session, broken) ?? Number.POSITIVE_INFINITY;
-    return { schedule, failure: broken, checked, ...(last && last.now >= since && { beforeRepair: last }) };
   };
-  const first = await attempt(found.schedule);
-  if (first === undefined) return undefined;
-  const steps: [Counterexample, ...Counterexample[]] = [first];
-  const fails = async (schedule: FaultSchedule): Promise<boolean> => {
-    const next = await attempt(schedule, eventLimitOf(first.checked));
-    if (next !== undefined) steps.unshift(next);
-    return next !== undefined;
-  };
-  await shrinkSchedule(found.schedule, fails, mayContinue);
-  return steps;
+  const checked = await checkSubject(subject, { seed, faults: fromSchedule(schedule) }, { onSession });
+  const { broken, run } = checked;
+  if (broken === undefined || !isSameFailure(broken, failure)) return undefined;
+  const since = outageOf(run.session, broken) ?? Number.POSITIVE_INFINITY;
+  return { schedule, failure: broken, checked, ...(last && last.now >= since && { beforeRepair: last }) };
 }
 
 /** Runs a counterexample once more, to see what its faults hit. */
@@ -95,8 +110,12 @@ export async function withMeaning(
   return hit.size === 0 ? found : { ...found, hit: Object.fromEntries(hit) };
 }
 
+interface EventLimit {
+  readonly maxEvents: number;
+}
+
 /** Under another schedule, a script may wait for a day. */
-export function eventLimitOf({ run }: CheckedRun): { readonly maxEvents: number } {
+export function eventLimitOf({ run }: CheckedRun): EventLimit {
   return { maxEvents: 4 * run.session.swarm.world.handled + 100_000 };
 }
 

@@ -10,7 +10,13 @@ import { type FaultSchedule, scheduleText } from '../../lab/session/faults/sched
 import type { Session } from '../../lab/session/session.ts';
 import type { TargetedFault } from '../../simulation/faults/inject.ts';
 import { checkSubject, type Subject } from '../run/check-test.ts';
-import { type Counterexample, eventLimitOf } from './counterexample.ts';
+import {
+  type Counterexample,
+  confirm,
+  eventLimitOf,
+  type MayContinue,
+  type ShrunkCounterexample,
+} from './counterexample.ts';
 
 const otherSeeds = 20;
 /** With how many seeds another leader is tried. */
@@ -30,41 +36,42 @@ interface Trial {
   readonly leader: string | undefined;
 }
 
-/**
- * @param steps as `shrinkingSteps` gives them
- * @param mayContinue awaited before each seed; false keeps what is known so far
- * @returns the shortest of the steps that fails in every seed in which the faults at their full length do
- */
+/** @returns the shortest step of the shrinking that fails in every seed in which the faults at their full length do */
 export async function mostReliable(
   subject: Subject,
-  steps: readonly [Counterexample, ...Counterexample[]],
-  mayContinue: () => Promise<boolean> | boolean,
+  smallest: ShrunkCounterexample,
+  mayContinue: MayContinue,
 ): Promise<ReliableCounterexample> {
-  const [smallest] = steps;
   const { seed } = smallest.checked.run.session.beginning;
   const trials = new Trials(subject, smallest);
-  const ladder = steps.filter(({ schedule }) => shapeOf(schedule) === shapeOf(smallest.schedule));
+  let { schedule } = smallest;
+  const ladder = [schedule, ...smallest.larger.filter((each) => shapeOf(each) === shapeOf(schedule))];
   const all = Array.from({ length: otherSeeds + 1 }, (_, i) => String(i + 1));
   const seeds: string[] = [];
-  let chosen = smallest;
   for (const other of all.filter((each) => each !== seed).slice(0, otherSeeds)) {
-    if (!(await mayContinue())) break;
-    const fails = async ({ schedule }: Counterexample) => (await trials.run(schedule, other)).fails;
-    if ((await trials.run(chosen.schedule, other)).seed !== other)
+    if (!(await mayContinue(trials.events))) break;
+    const fails = async (step: FaultSchedule) => (await trials.run(step, other)).fails;
+    if ((await trials.run(schedule, other)).seed !== other)
       return { ...smallest, reliability: ['The workload is a recording, so it has no other seeds.'] };
     seeds.push(other);
-    if ((await fails(chosen)) || !(await fails(ladder.at(-1) ?? chosen))) continue;
-    for (chosen of ladder.slice(ladder.indexOf(chosen))) if (await fails(chosen)) break;
+    if ((await fails(schedule)) || !(await fails(ladder.at(-1) ?? schedule))) continue;
+    for (schedule of ladder.slice(ladder.indexOf(schedule))) if (await fails(schedule)) break;
   }
+  const longer =
+    schedule === smallest.schedule ? undefined : await confirm(subject, { ...smallest, seed, schedule });
+  const chosen = longer ?? smallest;
   const results: Trial[] = [];
-  for (const other of seeds) if (await mayContinue()) results.push(await trials.run(chosen.schedule, other));
+  for (const other of seeds) {
+    if (trials.has(chosen.schedule, other) || (await mayContinue(trials.events)))
+      results.push(await trials.run(chosen.schedule, other));
+  }
   if (results.length === 0) return { ...chosen, reliability: ['It was not tried with other seeds.'] };
   const own = await trials.run(chosen.schedule, seed);
   const failing = results.filter(({ fails }) => fails);
   const reliability = [
     `It fails in ${failing.length} of ${count(results.length, 'other seed')}.`,
     ...placementSentence(own, results),
-    ...((await mayContinue()) ? await leaderSentence(chosen, [own, ...failing], trials) : []),
+    ...((await mayContinue(trials.events)) ? await leaderSentence(chosen, [own, ...failing], trials) : []),
   ];
   return { ...chosen, reliability };
 }
@@ -74,29 +81,40 @@ function shapeOf({ faults }: FaultSchedule): string {
   return JSON.stringify(faults.map(({ kind, targets }) => [kind, targets]));
 }
 
+function keyOf(schedule: FaultSchedule, seed: string): string {
+  return `${seed} ${scheduleText(schedule)}`;
+}
+
 class Trials {
   readonly #subject: Subject;
-  readonly #original: Counterexample;
+  readonly #original: ShrunkCounterexample;
   readonly #known = new Map<string, Trial>();
+  /** Of all runs so far. */
+  events = 0;
 
-  constructor(subject: Subject, original: Counterexample) {
-    // Another violation must not hide this one.
+  constructor(subject: Subject, original: ShrunkCounterexample) {
+    // A failure of the workload must not hide this one.
     this.#subject = { ...subject, keepsGoing: true };
     this.#original = original;
   }
 
+  has(schedule: FaultSchedule, seed: string): boolean {
+    return this.#known.has(keyOf(schedule, seed));
+  }
+
   async run(schedule: FaultSchedule, seed: string): Promise<Trial> {
-    const key = `${seed} ${scheduleText(schedule)}`;
+    const key = keyOf(schedule, seed);
     const trial = this.#known.get(key) ?? (await this.#make(schedule, seed));
     this.#known.set(key, trial);
     return trial;
   }
 
   async #make(schedule: FaultSchedule, seed: string): Promise<Trial> {
-    const { failure, checked } = this.#original;
+    const { failure, checked, focus } = this.#original;
     const placements = new Set<string>();
     let leader: string | undefined;
     const onSession = (session: Session): void => {
+      session.properties.focus = focus;
       session.faults.beforeFault = (fault) => {
         for (const text of placementsHit(session, fault, failure.subject)) placements.add(text);
         leader ??= fault.targets.find((name) => name === session.swarm.leader());
@@ -107,7 +125,8 @@ class Trials {
       { seed, faults: fromSchedule(schedule, { mayMiss: true }) },
       { ...eventLimitOf(checked), onSession },
     );
-    const { properties, beginning } = run.session;
+    const { properties, beginning, swarm } = run.session;
+    this.events += swarm.world.handled;
     const fails = [workloadFailure, ...properties.failures].some((each) => isSameFailure(each, failure));
     return { seed: beginning.seed, fails, placements, leader };
   }

@@ -5,7 +5,7 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
-import { shrinkingSteps, withMeaning } from '../../../tools/campaign/counterexample.ts';
+import { counterexampleOf, type MayContinue, withMeaning } from '../../../tools/campaign/counterexample.ts';
 import {
   firstFailures,
   firstOfEachCause,
@@ -28,11 +28,8 @@ import { selfTestName } from '../../../tools/self-test/self-test.ts';
 import { shrink } from '../../../tools/self-test/shrink.ts';
 import { linkToPlan, linkToRun } from '../links.ts';
 
-/** How long one counterexample is shrunk and tried with other seeds, milliseconds. */
-const shrinkTime = 60_000;
-
-/** Whether there is time left, if this share of it may be used. */
-type MayContinue = (share?: number) => Promise<boolean>;
+/** How many events it may take to shrink one counterexample, and again to try it with other seeds. */
+const eventBudget = 3_000_000;
 
 export class Findings {
   readonly #run: Pick<RunRecord, 'file' | 'test'> | undefined;
@@ -147,14 +144,13 @@ export class Findings {
     for (const outcome of firstOfEachCause(outcomes)) {
       const { run, seed, broken } = outcome;
       if (broken === undefined) continue;
-      const start = performance.now();
       const progress = new Progress();
-      const mayContinue: MayContinue = async (limit = 1) => {
+      const mayContinue: MayContinue = async (events) => {
         // Lets the event loop deliver Ctrl-C.
         await new Promise(setImmediate);
-        const share = (performance.now() - start) / shrinkTime;
+        const share = events / eventBudget;
         progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
-        return share < limit && !isInterrupted;
+        return share < 1 && !isInterrupted;
       };
       const text =
         outcome.schedule === undefined
@@ -177,13 +173,12 @@ export class Findings {
     const { run, seed } = outcome;
     const schedule = parseSchedule('schedule', outcome.schedule ?? 'none');
     const subject = this.#subject;
-    const steps =
-      subject && (await shrinkingSteps(subject, { seed, schedule, failure }, () => mayContinue(0.5)));
-    if (subject === undefined || steps === undefined) {
+    const shrunk = subject && (await counterexampleOf(subject, { seed, schedule, failure }, mayContinue));
+    if (subject === undefined || shrunk === undefined) {
       const lines = scheduleLines(schedule, this.#run?.test?.inventory?.machines ?? []);
       return briefReport(failure, lines, this.#replayOrHint(outcome));
     }
-    const found = await mostReliable(subject, steps, mayContinue);
+    const found = await mostReliable(subject, shrunk, mayContinue);
     this.#shrunk.set(run, scheduleText(found.schedule));
     this.#reliabilities.set(run, found.reliability);
     return scheduleReport(found, this.#replayOrHint(outcome), found.reliability);
@@ -191,7 +186,7 @@ export class Findings {
 
   async #planText(
     outcome: SeedOutcome & { readonly plan: Plan; readonly broken: PropertyFailure },
-    mayContinue: () => Promise<boolean>,
+    mayContinue: MayContinue,
   ): Promise<string | undefined> {
     const { plan, broken } = outcome;
     // Shrinking would remove the setup, in which a reader looks for the misspelled name. A step of a round
@@ -199,9 +194,15 @@ export class Findings {
     const keepsPlan =
       broken.verdict === 'not tested' ||
       (broken.promise === 'lab expect' && selfTestName(plan) !== undefined);
+    let events = 0;
+    const runAndCount: typeof runAndCheck = async (smaller, limit) => {
+      const result = await runAndCheck(smaller, limit);
+      events += result.events;
+      return result;
+    };
     const smallest = keepsPlan
       ? outcome
-      : await shrink({ faults: noFaults, ...outcome }, runAndCheck, mayContinue);
+      : await shrink({ faults: noFaults, ...outcome }, runAndCount, () => mayContinue(events));
     if (!keepsPlan) this.#shrunkPlans.set(outcome.run, smallest.plan);
     return await reportOf(smallest.plan, broken, 'swarmlab run');
   }
