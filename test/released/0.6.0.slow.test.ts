@@ -1,0 +1,57 @@
+// The files that release 0.6.0 wrote. Its examples of `swarmlab/testing` run against the package in `.ci/run`.
+
+import { createHash } from 'node:crypto';
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { inProcess } from '../apps/cli/in-process.ts';
+import { filesOf } from './files.ts';
+
+const { released, folder, shell } = filesOf('0.6.0');
+cpSync(released, folder, { recursive: true });
+const swarmlab = (...args: string[]) => inProcess(args, folder);
+
+function keysOf(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => keysOf(item, path));
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, item]) => [
+    `${path}.${key}`,
+    ...keysOf(item, `${path}.${key}`),
+  ]);
+}
+
+test('the check of a project passes, and its JSON has every key that it had', async () => {
+  const { code, out } = await swarmlab('check', 'site', '--json');
+  const keys = new Set(keysOf(JSON.parse(out)));
+  const before = keysOf(JSON.parse(readFileSync(join(released, 'check.json'), 'utf8')));
+  expect([code, before.filter((key) => !keys.has(key))]).toEqual([0, []]);
+});
+
+test('a session that was saved while the database rebooted goes on', () => {
+  expect(shell('rebooting.json', 'sleep 300; curl -sf http://wiki.example && echo back\n')).toContain('back');
+});
+
+test('a saved counterexample runs first, and fails', async () => {
+  const flags = ['--seeds', '1', '--regressions', 'regressions.json', '--json', '--processes', '1'];
+  const property = 'http://wiki.example responds within 2m';
+  const { code, out } = await swarmlab('campaign', 'site', '--property', property, ...flags);
+  const [saved] = JSON.parse(readFileSync(join(released, 'regressions.json'), 'utf8')).counterexamples;
+  expect([code, JSON.parse(out.split('\n')[0] ?? '')]).toMatchObject([
+    1,
+    { passed: false, run: expect.stringContaining(saved.faults) },
+  ]);
+});
+
+test('the shards of a search say that the site goes down with worker1', async () => {
+  const { out } = await swarmlab('tolerance', 'merge', 'tolerance-1.json', 'tolerance-2.json');
+  expect(out).toMatch(/wiki\.example .*down with worker1/);
+});
+
+test('the examples are still those of the release; before you change one, keep a copy that runs', () => {
+  const hash = createHash('sha256');
+  for (const name of ['deployment', 'model', 'release', 'zones']) {
+    const path = join(import.meta.dirname, `../apps/testing/examples/${name}.slow.test.ts`);
+    hash.update(readFileSync(path, 'utf8').replaceAll('\r\n', '\n'));
+  }
+  expect(hash.digest('hex').slice(0, 12)).toBe('30edf29210b4');
+});
