@@ -344,7 +344,7 @@ describe('a bind mount that machines lack', () => {
       return weaknesses.map((finding) => inEnglish(adviceFor(finding, services) ?? '')).join();
     };
     expect(await adviceWith('./themes:/app/themes:ro')).toContain('copy them to every machine');
-    expect(await adviceWith('./uploads:/app/uploads')).toMatch(/^use shared storage, or pin/);
+    expect(await adviceWith('./uploads:/app/uploads')).toMatch(/^copy the data to shared storage, or pin/);
   });
 });
 

@@ -19,11 +19,11 @@ export const advice = {
     `back up the data, and ${hasSeveral ? 'run each replica as its own service with' : `give ${name}`} a fixed hostname, pinned to the machine that has its files`,
   theDataDirectory: () => 'the data directory',
   ownVolumes: (paths: string) =>
-    `run each replica as its own service, with its own machine and its own volume at ${paths}`,
+    `back up the data, and run each replica as its own service, with its own machine and its own volume at ${paths}`,
   mountVolume: (hasSeveral: boolean, paths: string, name: string) =>
-    `back up the data, ${hasSeveral ? 'run one replica, ' : ''}and mount a volume at ${paths}, on a machine that ${name} is pinned to. Fixes never move a volume`,
+    `back up the data, ${hasSeveral ? 'run one replica, ' : ''}and mount a volume at ${paths}, on a machine that ${name} is pinned to. Restore the data into it. Fixes never move a volume`,
   separateMembers: () =>
-    'give each member its own files: set max_replicas_per_node: 1 for local storage, or put {{.Task.Slot}} in the name of the volume',
+    "give each member its own files: set max_replicas_per_node: 1 for local storage, or put {{.Task.Slot}} in the name of the volume and copy each member's data there",
   oneContainer: () => 'run one container per data directory. Fixes never lower replicas or move a volume',
   restartAlways: (name: string) =>
     `set condition: any. If ${name} is meant to run only once, give it the role job in swarmlab.yml`,
@@ -48,13 +48,13 @@ export const advice = {
   deliverFile: () => 'deliver the file as a config or a secret, or copy it to every machine',
   copyFiles: () => 'put the files into the image or on shared storage, or copy them to every machine',
   shareDirectory: () =>
-    'put the directory on shared storage. If nothing writes to it, it can also be part of the image',
+    'move the directory with its files to shared storage. If nothing writes to it, it can also be part of the image',
   pinEachMember: (what: Store) =>
     `run each member as its own service, pinned to the machine that has its ${what}`,
   pinOneReplica: () =>
     'run one replica, pinned to the machine that has the right data, or set up replication. These replicas must not share their files',
   shareOrPin: (what: Store, needsOrder: boolean) =>
-    `use shared storage, or pin every user of the ${what} to the machine that has the right data${needsOrder ? '. Either needs order: stop-first' : ''}`,
+    `copy the data to shared storage, or pin every user of the ${what} to the machine that has the right data${needsOrder ? '. Either needs order: stop-first' : ''}`,
   oneMemberAtATime: () =>
     'update one member at a time, with a delay that is longer than a member needs to rejoin. A health check hides a member from DNS until it passes, which can keep the cluster from forming',
   cannotAvoidDowntime: (name: string) =>

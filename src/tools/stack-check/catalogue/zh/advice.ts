@@ -15,11 +15,11 @@ export const advice: typeof english = {
   fixHostname: (name, hasSeveral) =>
     zh`备份数据，${hasSeveral ? '把每个副本作为单独的服务，' : `给 ${name}`}设置固定的主机名，并固定在存有其文件的机器上`,
   theDataDirectory: () => '数据目录',
-  ownVolumes: (paths) => zh`把每个副本作为单独的服务，各用一台机器，并在 ${paths} 挂载各自的卷`,
+  ownVolumes: (paths) => zh`备份数据，把每个副本作为单独的服务，各用一台机器，并在 ${paths} 挂载各自的卷`,
   mountVolume: (hasSeveral, paths, name) =>
-    zh`备份数据，${hasSeveral ? '只运行一个副本，' : ''}在 ${paths} 挂载一个卷，并把 ${name} 固定在一台机器上。自动修复不会移动卷`,
+    zh`备份数据，${hasSeveral ? '只运行一个副本，' : ''}在 ${paths} 挂载一个卷，并把 ${name} 固定在一台机器上，再把数据恢复到这个卷中。自动修复不会移动卷`,
   separateMembers: () =>
-    '让每个成员使用自己的文件：本地存储可以设置 max_replicas_per_node: 1，或者在卷名中加上 {{.Task.Slot}}',
+    '让每个成员使用自己的文件：本地存储可以设置 max_replicas_per_node: 1，或者在卷名中加上 {{.Task.Slot}}，并把各成员的数据复制过去',
   oneContainer: () => '每个数据目录只运行一个容器。自动修复不会减少副本或移动卷',
   restartAlways: (name) =>
     zh`设置 condition: any。如果 ${name} 本来只该运行一次，请在 swarmlab.yml 中把它的角色设为 job`,
@@ -41,12 +41,12 @@ export const advice: typeof english = {
   shareNetwork: () => '如果两个服务需要互相访问，就把它们连接到同一个网络',
   deliverFile: () => '用配置或密钥分发这个文件，或者把它复制到每台机器',
   copyFiles: () => '把这些文件放进镜像或共享存储，或者复制到每台机器',
-  shareDirectory: () => '把这个目录放到共享存储上。如果没有程序写入它，也可以放进镜像',
+  shareDirectory: () => '把这个目录连同其中的文件移到共享存储上。如果没有程序写入它，也可以放进镜像',
   pinEachMember: (what) =>
     zh`把每个成员作为单独的服务，固定在它的${what === 'volume' ? '卷' : '目录'}所在的机器上`,
   pinOneReplica: () => '只运行一个副本，固定在存有正确数据的机器上；或者配置数据复制。这些副本不能共用文件',
   shareOrPin: (what, needsOrder) =>
-    zh`使用共享存储，或者把用到这个${what === 'volume' ? '卷' : '目录'}的服务都固定在存有正确数据的机器上${needsOrder ? '。两种做法都需要 order: stop-first' : ''}`,
+    zh`把数据复制到共享存储，或者把用到这个${what === 'volume' ? '卷' : '目录'}的服务都固定在存有正确数据的机器上${needsOrder ? '。两种做法都需要 order: stop-first' : ''}`,
   oneMemberAtATime: () =>
     '每次只更新一个成员，间隔要长于成员重新加入所需的时间。成员通过健康检查之前不会出现在 DNS 中，所以健康检查可能让它们无法组成集群',
   cannotAvoidDowntime: (name) =>
