@@ -9,6 +9,7 @@ import { Command, CommanderError, Option } from 'commander';
 import type { CampaignFlags } from './apps/cli/campaign/campaign.ts';
 import { addProgramOptions, programOf } from './apps/cli/campaign/program-options.ts';
 import type { CheckFlags } from './apps/cli/check/check.ts';
+import { checkOutputs, OutputRefused } from './apps/cli/check-outputs.ts';
 import {
   collect,
   maxSeeds,
@@ -40,13 +41,17 @@ import {
   strictOption,
   warnAboutIgnored,
 } from './apps/cli/options.ts';
+import { OutputOption } from './apps/cli/output-option.ts';
 import type { PlayFlags } from './apps/cli/play.ts';
 import type { RunFlags } from './apps/cli/run/flags.ts';
 import type { ServeFlags } from './apps/cli/serve.ts';
 import type { ToleranceFlags } from './apps/cli/tolerance.ts';
 import type { Speed } from './apps/serve/pacer.ts';
 import { exitCodes } from './lab/base/exit-codes.ts';
+import { ScenarioFailure } from './lab/base/failure.ts';
 import { release } from './lab/base/release.ts';
+import { printError } from './tools/io/output.ts';
+import { outputKinds } from './tools/io/output-kinds.ts';
 import type { WorkerFlags } from './tools/jobs/queue/worker.ts';
 
 interface ShellFlags {
@@ -70,6 +75,7 @@ const program = new Command('swarmlab')
   )
   .version(release, '--version', 'print the version')
   .showHelpAfterError('(run swarmlab --help for usage)')
+  .hook('preAction', (_program, command) => checkOutputs(command))
   .exitOverride();
 
 let exitCode: number = exitCodes.passed;
@@ -115,9 +121,21 @@ const run = program
       .argParser(seedList)
       .conflicts(['seed', 'trace', 'explain', 'plan', 'export']),
   )
-  .option('--trace <file>', 'write every event as a line of JSON')
-  .option('--plan <file>', 'record the run as a plan, or as a script if the name ends in .sh')
-  .option('--export <file>', 'write the test as a bash script that confirms its verdicts on a real swarm')
+  .addOption(new OutputOption('--trace', outputKinds.trace, 'write every event as a line of JSON'))
+  .addOption(
+    new OutputOption(
+      '--plan',
+      outputKinds.plan,
+      'record the run as a plan, or as a script if the name ends in .sh',
+    ),
+  )
+  .addOption(
+    new OutputOption(
+      '--export',
+      outputKinds.export,
+      'write the test as a bash script that confirms its verdicts on a real swarm',
+    ),
+  )
   .option('--allow-unsafe', 'with --export: also export lines that can change the computer that runs them');
 addReplayOptions(run)
   .addOption(failOnOption())
@@ -205,11 +223,16 @@ check
     'use a real swarm, described by saved docker output; without a stack file, check the services that run there',
   )
   .option('--show <number>', 'replay this finding event by event', wholeNumber(1, 1000))
-  .option('--fixed <file>', 'write the stack file with all fixes applied')
+  .addOption(
+    new OutputOption('--fixed', outputKinds.stack, 'write the stack file with all fixes applied').updates(
+      'files',
+      'composeFile',
+    ),
+  )
   .addOption(new FlagAlias('--mended <file>', 'fixed'))
   .option('--diff', 'end the report with all fixes as a unified diff')
   .option('--markdown', 'print the report as Markdown')
-  .option('--sarif <file>', 'write a SARIF report, for code scanning')
+  .addOption(new OutputOption('--sarif', outputKinds.sarif, 'write a SARIF report, for code scanning'))
   .option('--annotations', 'also print the findings as annotations for GitHub Actions')
   .option('--write-baseline', 'add the current findings to accept: in swarmlab.yml')
   .addOption(
@@ -276,7 +299,7 @@ const tolerance = program
   .option('--require <number>', 'exit with 1 unless this many failures are tolerated', wholeNumber(0, 100))
   .option('--verbose', 'also print the sets, the slowest run and the evidence of each property')
   .option('--json', 'print the answer as one line of JSON')
-  .option('--html <file>', 'write a self-contained HTML report')
+  .addOption(new OutputOption('--html', outputKinds.html, 'write a self-contained HTML report'))
   .addOption(playgroundOption())
   .option(
     '--max-runs <number>',
@@ -325,8 +348,14 @@ program
   .option('--speed <rate>', 'virtual seconds per real second while a command waits, or max', speed, 60)
   .option('--paused', 'stop time at the prompt, where it otherwise runs at real speed on a terminal')
   .option('--load <file>', 'resume a saved session')
-  .option('--save <file>', 'save the session on exit')
-  .option('--plan <file>', 'on exit, write the commands as a plan, or as a script if the name ends in .sh')
+  .addOption(new OutputOption('--save', outputKinds.session, 'save the session on exit').updates('load'))
+  .addOption(
+    new OutputOption(
+      '--plan',
+      outputKinds.plan,
+      'on exit, write the commands as a plan, or as a script if the name ends in .sh',
+    ),
+  )
   .action(
     async (
       project: string | undefined,
@@ -352,7 +381,7 @@ program
   .option('--step <number>', 'start at this step', wholeNumber(1, 1000))
   .option('--seed <seed>', 'seed for all random choices (default: 1, or that of your next attempt)', seedText)
   .addOption(
-    new Option('--export <file>', 'write your progress and scores as JSON').conflicts([
+    new OutputOption('--export', outputKinds.progress, 'write your progress and scores as JSON').conflicts([
       'check',
       'step',
       'seed',
@@ -412,7 +441,11 @@ program
     'print the addresses, and at the end the verdicts, as lines of JSON; implies --machine-ports',
   )
   .option('--load <file>', 'resume a saved session')
-  .option('--save <file>', 'save the session when Ctrl-C stops the server')
+  .addOption(
+    new OutputOption('--save', outputKinds.session, 'save the session when Ctrl-C stops the server').updates(
+      'load',
+    ),
+  )
   .action(async (project: string | undefined, flags: ServeFlags, command: Command) => {
     warnAboutReplacedSetup(command, flags);
     const { serveCommand } = await import('./apps/cli/serve.ts');
@@ -443,11 +476,17 @@ try {
   await program.parseAsync(args.length === 0 ? ['run', tour] : args, { from: 'user' });
   process.exitCode = exitCode;
 } catch (error) {
-  if (error instanceof CommanderError) {
+  if (error instanceof OutputRefused) {
+    process.exitCode = error.exitCode;
+  } else if (error instanceof CommanderError) {
     process.exitCode = error.exitCode === 0 ? exitCodes.passed : exitCodes.usage;
+  } else if (error instanceof ScenarioFailure) {
+    // A command could not write the report of its own error.
+    printError(error.message);
+    process.exitCode = exitCodes.failed;
   } else {
     const message = error instanceof Error ? error.message : String(error);
-    process.stderr.write(`internal error, which is a bug in swarmlab: ${message}\n`);
+    printError(`internal error, which is a bug in swarmlab: ${message}`);
     process.exitCode = exitCodes.failed;
   }
 }

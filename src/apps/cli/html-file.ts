@@ -1,11 +1,11 @@
 // The file of `--html`. The code that draws a report is loaded only when one is written.
 
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
-import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { checkWritable } from '../../tools/io/session-file.ts';
+import { OutputFile } from '../../tools/io/output-file.ts';
+import { outputKinds } from '../../tools/io/output-kinds.ts';
 import type { CampaignReport } from '../../tools/report/campaign.ts';
 import type { ToleranceContext } from '../../tools/report/tolerance.ts';
 import type { ToleranceReport } from '../../tools/tolerance/result.ts';
+import { unfinished } from './junit-file.ts';
 import { reportingFailure } from './report-failure.ts';
 
 export interface HtmlFlags {
@@ -36,37 +36,30 @@ export function withHtmlFile(
 }
 
 export class HtmlFile {
-  readonly #path: string;
+  readonly #file: OutputFile;
   readonly #title: string;
 
   /**
    * Replaces the report of an earlier run at once, because the process may be killed before it has its own.
    * @param words those of the command line after `swarmlab`, without flags
    * @returns undefined without the flag
-   * @throws ScenarioFailure if the file cannot be written, or is something else: `--html stack.yml` must not
-   * replace the stack file
+   * @throws ScenarioFailure as `OutputFile` does
    */
   static async open({ html: path }: HtmlFlags, words: readonly string[]): Promise<HtmlFile | undefined> {
     if (path === undefined) return undefined;
-    if (path === '') throw new ScenarioFailure('--html is empty: name a file, such as report.html');
-    checkWritable(path, '--html');
-    const isTaken = !/\.html?$/i.test(path) && statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-    if (isTaken && !/^(?:<!doctype html>|$)/.test(readFileSync(path, 'utf8')))
-      throw new ScenarioFailure(
-        `--html ${path}: that file is not a report; name the file to write, such as report.html`,
-      );
-    const file = new HtmlFile(path, ['swarmlab', ...words].join(' '));
-    await file.writeError('The command has not finished.');
-    return file;
+    const file = new OutputFile('--html', path, outputKinds.html);
+    const title = ['swarmlab', ...words].join(' ');
+    file.writeDraft((await import('../../tools/report/page.ts')).errorHtml(title, unfinished));
+    return new HtmlFile(file, title);
   }
 
-  private constructor(path: string, title: string) {
+  private constructor(file: OutputFile, title: string) {
     this.#title = title;
-    this.#path = path;
+    this.#file = file;
   }
 
   write(text: string): void {
-    writeFileSync(this.#path, text);
+    this.#file.write(text);
   }
 
   readonly writeCampaign = async (summary: CampaignReport): Promise<void> => {

@@ -2,6 +2,7 @@
 
 import process from 'node:process';
 import { type Command, Help, Option } from 'commander';
+import { outputKinds } from '../../tools/io/output-kinds.ts';
 import {
   collect,
   engineVersion,
@@ -12,6 +13,7 @@ import {
   wholeNumber,
   wordList,
 } from './flag-values.ts';
+import { OutputOption } from './output-option.ts';
 
 /** A flag whose value is stored under another name than its own. */
 class StoredAs extends Option {
@@ -141,8 +143,8 @@ export function playgroundOption(): Option {
 export function addReportOptions(command: Command, json: string): Command {
   return command
     .option('--json', json)
-    .option('--junit <file>', 'write a JUnit XML report')
-    .option('--html <file>', 'write a self-contained HTML report')
+    .addOption(new OutputOption('--junit', outputKinds.junit, 'write a JUnit XML report'))
+    .addOption(new OutputOption('--html', outputKinds.html, 'write a self-contained HTML report'))
     .addOption(playgroundOption());
 }
 
@@ -195,7 +197,13 @@ export function addFaultOptions(command: Command): Command {
     )
     .addOption(spareOption())
     .option('--by <label>', 'hit all machines with one value of a label together, such as zone')
-    .option('--regressions <file>', 'run the counterexamples in this file first, and add new ones to it')
+    .addOption(
+      new OutputOption(
+        '--regressions',
+        outputKinds.regressions,
+        'run the counterexamples in this file first, and add new ones to it',
+      ),
+    )
     .option('--invariants', "also check the simulator's own invariants");
 }
 

@@ -9,7 +9,8 @@ import { Session } from '../../lab/session/session.ts';
 import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
 import { withEngine } from '../../lab/setup/cluster.ts';
 import { print, printError } from '../../tools/io/output.ts';
-import { checkWritable, loadSession, messageOf, saveSession } from '../../tools/io/session-file.ts';
+import type { OutputFile } from '../../tools/io/output-file.ts';
+import { loadSession, messageOf, saveSession, sessionOutput } from '../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../tools/io/swarm-file.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { caveatLines } from '../../tools/report/caveat-content.ts';
@@ -61,8 +62,9 @@ interface Addresses {
 /** Serves until SIGINT or SIGTERM, and returns the exit code. */
 export async function serveCommand(flags: ServeFlags): Promise<number> {
   let served: Served;
+  let save: OutputFile | undefined;
   try {
-    if (flags.save !== undefined) checkWritable(flags.save);
+    save = sessionOutput(flags.save);
     served = await openSession(flags);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
@@ -96,8 +98,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
   if (failure !== undefined) printBug(failure.error, session);
   // The verdicts let time pass and repair faults, so the session is saved before them.
   if (flags.save !== undefined && !json) print('');
-  const isSaved =
-    flags.save === undefined || saveSession(session, flags.save, 'serve', json ? printError : print);
+  const isSaved = save === undefined || saveSession(session, save, 'serve', json ? printError : print);
   const isPassed = failure === undefined && reportVerdicts(served, json);
   return isSaved && isPassed ? exitCodes.passed : exitCodes.failed;
 }

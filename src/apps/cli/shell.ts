@@ -12,9 +12,10 @@ import { InteractiveShell } from '../../lab/shell/shell-loop.ts';
 import { mirrorFolder } from '../../tools/io/folder.ts';
 import { HistoryFile } from '../../tools/io/history-file.ts';
 import { printError } from '../../tools/io/output.ts';
+import type { OutputFile } from '../../tools/io/output-file.ts';
 import { PipedConsole } from '../../tools/io/piped-console.ts';
 import { withRealFolder } from '../../tools/io/save-folder.ts';
-import { checkWritable, loadSession, saveSession } from '../../tools/io/session-file.ts';
+import { loadSession, saveSession, sessionOutput } from '../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../tools/io/swarm-file.ts';
 import { TerminalConsole } from '../../tools/io/terminal-console.ts';
 import { writePlan } from '../../tools/io/write-plan.ts';
@@ -42,12 +43,13 @@ export interface ShellFlags {
  * @returns the exit code
  */
 export async function runShell(beginning: Beginning, flags: ShellFlags): Promise<number> {
-  const { rate, paused = false, from, project, load, save, plan } = flags;
+  const { rate, paused = false, from, project, load, plan } = flags;
+  let save: OutputFile | undefined;
   let session: Session;
   try {
     const cluster = from === undefined ? beginning.cluster : clusterFromFile(from);
     session = new Session({ ...beginning, cluster: withEngine(cluster, flags.engine) });
-    if (save !== undefined) checkWritable(save);
+    save = sessionOutput(flags.save);
     if (load !== undefined) loadSession(session, load);
     if (project !== undefined)
       await (await import('./enter-project.ts')).enterProject(session, project, flags);
@@ -105,7 +107,7 @@ function tryWritePlan(file: string, session: Session): boolean {
 }
 
 /** Saves the session when the terminal is closed or the host shuts down. */
-function saveWhenKilled(session: Session, save: string): void {
+function saveWhenKilled(session: Session, save: OutputFile): void {
   for (const [signal, number] of [
     ['SIGHUP', 1],
     ['SIGTERM', 15],

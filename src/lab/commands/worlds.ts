@@ -19,7 +19,7 @@ export const worlds: readonly LabCommand[] = [
     flags: [{ name: 'script', kind: bool, usage: 'Print a script instead of a plan' }],
     run: ({ args: [path], flags, session: { plan }, terminal }) => {
       if (path === undefined) terminal.out(flags.on('script') ? scriptText(plan) : planText(plan));
-      else withFileErrors(() => terminal.writeFile(path, textFor(path, plan)));
+      else withFileErrors(() => terminal.writeFile(path, textFor(path, plan), 'plan'));
     },
   },
   {
@@ -29,7 +29,7 @@ export const worlds: readonly LabCommand[] = [
     arity: exactly(1),
     run: (call) => {
       const path = argument(call, 0);
-      withFileErrors(() => call.terminal.writeFile(path, call.session.save()));
+      withFileErrors(() => call.terminal.writeFile(path, call.session.save(), 'session'));
     },
   },
   {

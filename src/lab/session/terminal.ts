@@ -27,8 +27,11 @@ export interface Terminal {
   readonly readFile: (path: string) => string;
   readonly listFolder?: NonNullable<DockerHost['listFolder']>;
   readonly trees?: NonNullable<DockerHost['trees']>;
-  /** @throws FileError */
-  readonly writeFile: (path: string, text: string) => void;
+  /**
+   * @param kind what `lab` saves. On a real disk, it replaces only a file of that kind
+   * @throws FileError
+   */
+  readonly writeFile: (path: string, text: string, kind?: 'plan' | 'session') => void;
   readonly env: ReadonlyMap<string, string>;
   readonly cwd: string;
   /** Ctrl-C was pressed since the command began. */

@@ -2,7 +2,7 @@
 // for replay.
 
 import { createHash } from 'node:crypto';
-import { lstatSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -10,6 +10,8 @@ import { quoted } from '../../lab/base/shell-words.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { scriptText } from '../../lab/session/export/script-text.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import { masked } from '../io/masks.ts';
+import { replaceFile } from '../io/replace-file.ts';
 import { messageOf } from '../io/session-file.ts';
 import { checkTest } from '../run/check-test.ts';
 import { planWorkload } from '../run/plan-workload.ts';
@@ -47,7 +49,7 @@ export function saveReplay(
 ): { readonly path: string; readonly word: string; readonly remark: string } {
   try {
     const path = join(replayFolder(), `${fileName(property, text)}.${extension}`);
-    writeFileSync(path, text);
+    replaceFile(path, masked(text));
     return { path, word: quoted(path), remark: '' };
   } catch (error) {
     const path = `replay.${extension}`;

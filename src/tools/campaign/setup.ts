@@ -3,7 +3,9 @@
 import { createHash } from 'node:crypto';
 import { inFile } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
+import { masked } from '../io/masks.ts';
 import type { Assumption } from '../project/assumptions.ts';
+import { withShownValues } from '../project/hide-values.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import type { ProjectAddress } from '../project/routes/addresses.ts';
 import { openSource, optionsOf, readSource, type SourceSpec } from '../project/source.ts';
@@ -64,9 +66,13 @@ export async function prepareCampaign(
 export function sourceHash(spec: SourceSpec): string {
   const { workload, project } = spec;
   const content = workload && { ...workload, file: undefined, engine: optionsOf(spec)?.engine };
-  return hashOf(project === undefined ? content : [project, content]);
+  return hashOf(project === undefined ? content : [withShownValues(project), content]);
 }
 
+/** Hashes the data as it is printed, so that a reader can check it and cannot test guesses of a secret against it. */
 export function hashOf(data: unknown): string {
-  return createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 12);
+  return createHash('sha256')
+    .update(masked(JSON.stringify(data)))
+    .digest('hex')
+    .slice(0, 12);
 }

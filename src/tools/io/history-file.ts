@@ -1,10 +1,11 @@
 // Keeps the shell history between sessions, in a file with one command per line and the newest last.
 
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import process from 'node:process';
 import { type History, withHistoryLine } from '../../lab/shell/history.ts';
+import { replaceFile } from './replace-file.ts';
 
 /** The path of a file in the user's state directory, as in the XDG Base Directory Specification. */
 export function statePath(name: string): string {
@@ -28,7 +29,7 @@ export class HistoryFile {
     const lines = text.split('\n').filter((line) => line !== '');
     const history = lines.reduce<History>(withHistoryLine, []);
     if (lines.length > 2 * history.length) {
-      this.#try(() => writeFileSync(this.#path, `${[...history].reverse().join('\n')}\n`, { mode: 0o600 }));
+      this.#try(() => replaceFile(this.#path, `${[...history].reverse().join('\n')}\n`));
     }
     return history;
   }

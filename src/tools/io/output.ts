@@ -6,6 +6,7 @@ import type { Outcome } from '../../lab/api/scenario.ts';
 import { colourCodes, type Paint } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
+import { masked } from './masks.ts';
 
 export function painter(stream: NodeJS.WriteStream): Paint {
   const { NO_COLOR } = process.env;
@@ -52,7 +53,7 @@ export class StreamWriter {
   #write(stream: NodeJS.WriteStream, text: string): void {
     if (text === '') return;
     this.#isAtLineStart = text.endsWith('\n');
-    stream.write(bytesOfText(text));
+    stream.write(bytesOfText(masked(text)));
   }
 }
 
@@ -78,11 +79,11 @@ export class Progress {
 }
 
 export function print(text: string): void {
-  process.stdout.write(`${text}\n`);
+  process.stdout.write(`${masked(text)}\n`);
 }
 
 export function printError(text: string): void {
-  process.stderr.write(`${text}\n`);
+  process.stderr.write(`${masked(text)}\n`);
 }
 
 const printed = new Set<string>();

@@ -6,7 +6,10 @@ import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { absolute } from '../../lab/bash/files.ts';
 import type { Terminal } from '../../lab/session/terminal.ts';
 import { FileError } from '../../simulation/docker/process.ts';
-import { messageOf, readSessionFile, writeSessionFile } from './session-file.ts';
+import { OutputFile } from './output-file.ts';
+import { outputKinds } from './output-kinds.ts';
+import { errorCode } from './replace-file.ts';
+import { messageOf, readSessionFile } from './session-file.ts';
 
 /** Go's messages for system errors. */
 const goMessages: ReadonlyMap<unknown, string> = new Map([
@@ -27,11 +30,11 @@ export function withRealFolder(terminal: Terminal, folder: string): Terminal {
       const real = realPath(path);
       return real === undefined ? terminal.readFile(path) : withGoErrors(path, () => readSessionFile(real));
     },
-    writeFile: (path, text) => {
+    writeFile: (path, text, kind = 'session') => {
       const real = realPath(path);
-      terminal.writeFile(path, text);
-      if (real !== undefined) withGoErrors(path, () => writeSessionFile(real, text));
-      else
+      if (real !== undefined) new OutputFile('cannot write', real, outputKinds[kind]).write(text);
+      terminal.writeFile(path, text, kind);
+      if (real === undefined)
         terminal.err(
           `${path} is on the simulated machine and is lost when the shell exits: use a name without a folder to save it in ${folder}\n`,
         );
@@ -44,7 +47,6 @@ function withGoErrors<R>(path: string, access: () => R): R {
   try {
     return access();
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : undefined;
-    throw new FileError(`open ${path}: ${goMessages.get(code) ?? messageOf(error)}`);
+    throw new FileError(`open ${path}: ${goMessages.get(errorCode(error)) ?? messageOf(error)}`);
   }
 }

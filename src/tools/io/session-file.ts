@@ -1,12 +1,13 @@
 // Reads and writes saved sessions, for `--save` and `--load`.
 
-import { accessSync, constants, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { print, printError } from './output.ts';
+import { OutputFile } from './output-file.ts';
+import { outputKinds } from './output-kinds.ts';
 
 /** Also reads a file that was gzipped, or saved in another encoding by an editor. */
 export function readSessionFile(path: string): string {
@@ -15,33 +16,9 @@ export function readSessionFile(path: string): string {
   return fileText(isGzipped ? gunzipSync(bytes) : bytes);
 }
 
-/** Writes atomically: if the write is interrupted, the old file is unchanged. */
-export function writeSessionFile(path: string, text: string): void {
-  const unfinished = `${path}.unfinished`;
-  try {
-    writeFileSync(unfinished, text, { flush: true });
-    renameSync(unfinished, path);
-  } catch (error) {
-    rmSync(unfinished, { force: true });
-    throw error;
-  }
-}
-
-/**
- * Checks that a file can be written, so that a long run does not fail at its end.
- *
- * @param flag the flag that names the file
- * @throws ScenarioFailure if it cannot be written
- */
-export function checkWritable(path: string, flag = '--save'): void {
-  const folder = dirname(path);
-  try {
-    accessSync(folder, constants.W_OK);
-  } catch {
-    throw new ScenarioFailure(`${flag} ${path}: there is no folder ${folder} to write to`);
-  }
-  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true)
-    throw new ScenarioFailure(`${flag} ${path}: that is a folder; name a file`);
+/** @throws ScenarioFailure as `OutputFile` does */
+export function sessionOutput(path: string | undefined): OutputFile | undefined {
+  return path === undefined ? undefined : new OutputFile('--save', path, outputKinds.session);
 }
 
 /** @throws ScenarioFailure if the file is missing or is not a saved session */
@@ -68,17 +45,17 @@ export function loadSession(session: Session, path: string): void {
  */
 export function saveSession(
   session: Session,
-  path: string,
+  file: OutputFile,
   command: 'serve' | 'shell',
   say = print,
 ): boolean {
   try {
-    writeSessionFile(path, session.save());
+    file.write(session.save());
   } catch (error) {
-    printError(`--save ${path}: ${messageOf(error)}`);
+    printError(messageOf(error));
     return false;
   }
-  say(`saved to ${path}; resume with swarmlab ${command} --load ${path}`);
+  say(`saved to ${file.path}; resume with swarmlab ${command} --load ${file.path}`);
   return true;
 }
 

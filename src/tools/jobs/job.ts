@@ -2,11 +2,12 @@
 
 import { isAbsolute, relative, sep } from 'node:path';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { Project } from '../project/project.ts';
 import { isFile, scenarioHash, type WorkloadSpec } from '../run/workload-file.ts';
 import type { FilesData, WorkloadFiles } from '../run/workload-files.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 
-export interface Job<Spec = { readonly workload?: WorkloadSpec }> {
+export interface Job<Spec = { readonly workload?: WorkloadSpec; readonly project?: Project | undefined }> {
   /** What the strategy is made from. */
   readonly spec: Spec;
   /** The files that the workload has read so far. */

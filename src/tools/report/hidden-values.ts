@@ -15,9 +15,10 @@ import {
 import { emitYaml } from '../../simulation/docker/compose/yaml/emit.ts';
 import { readYaml } from '../../simulation/docker/compose/yaml/read.ts';
 import { failureText } from '../../simulation/docker/failure.ts';
-import { placeholder, resolveVariables } from '../project/load/variables.ts';
+import { secretName } from '../project/load/shown-values.ts';
+import { isPrivateUse, usesIn } from '../project/load/variable-uses.ts';
+import { placeholder } from '../project/load/variables.ts';
 
-const passwordName = /(?:PASS(?:WORD|WD|PHRASE)?|(?:^|_)PW|_PWD|SECRET|TOKEN|KEY|CREDENTIALS?|AUTH_CONFIG)$/i;
 /** A proxy routes by these, and reports show its routes. */
 const routeName = /^(?:TRAEFIK_(?:ENTRYPOINTS|PROVIDERS_(?:DOCKER|SWARM))|VIRTUAL_|CADDY_INGRESS)/;
 /** `x` is what the files of a project have. */
@@ -31,7 +32,7 @@ const token =
 
 /** Whether a link may have this value of an environment variable. */
 function isShown(name: string, value: string): boolean {
-  return emptyOfMeaning.test(value) || (routeName.test(name) && !passwordName.test(name));
+  return emptyOfMeaning.test(value) || (routeName.test(name) && !secretName.test(name));
 }
 
 function nameAndValue(entry: string): readonly [name: string, value: string] {
@@ -98,13 +99,13 @@ class Hider {
     const [, flag, rest = ''] = /^(--(?:env|env-add|build-arg|password)=|-e(?=\w+=))(.*)$/s.exec(word) ?? [];
     if (flag !== undefined) return flag + (flag === '--password=' ? this.#password(rest) : this.#entry(rest));
     const isAssignment = [...before, word].every((each) => /^(?:\w+=|export$|env$)/.test(each));
-    return isAssignment && !this.#isReadByDocker(...nameAndValue(word)) ? this.#entry(word) : word;
+    return isAssignment && !this.#isReadByDocker(nameAndValue(word)[0]) ? this.#entry(word) : word;
   }
 
-  #isReadByDocker(name: string, value: string): boolean {
-    if (passwordName.test(name)) return false;
-    const { values } = resolveVariables(this.#stacks, new Map([[name, value]]), new Set());
-    return name.startsWith('DOCKER_') || values.get(name) === value;
+  #isReadByDocker(name: string): boolean {
+    if (secretName.test(name)) return false;
+    const uses = usesIn(this.#stacks).uses.get(name) ?? [];
+    return name.startsWith('DOCKER_') || !uses.every(isPrivateUse);
   }
 
   #entry(entry: string): string {
@@ -113,7 +114,7 @@ class Hider {
   }
 
   #value(name: string, value: string): string {
-    return passwordName.test(name) && !value.startsWith('$') ? this.#password(value) : this.#standIn(value);
+    return secretName.test(name) && !value.startsWith('$') ? this.#password(value) : this.#standIn(value);
   }
 
   #password(value: string): string {

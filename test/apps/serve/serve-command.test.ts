@@ -1,13 +1,13 @@
 // `swarmlab serve` rejects bad flags with a one-line error, before it listens.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { type ServeFlags, serveCommand } from '../../../src/apps/cli/serve.ts';
-import { readSessionFile, writeSessionFile } from '../../../src/tools/io/session-file.ts';
+import { readSessionFile } from '../../../src/tools/io/session-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 writeFileSync(join(folder, 'notes'), 'hello');
@@ -42,14 +42,8 @@ test.each<[Partial<ServeFlags>, RegExp]>([
   expect(said).toMatch(sentence);
 });
 
-test('a session file may be gzipped, and is never half written', () => {
+test('a session file may be gzipped', () => {
   const path = join(folder, 'session.json');
-  writeSessionFile(path, 'first');
-  expect(readSessionFile(path)).toBe('first');
-  // The temporary file cannot be written, so the old file is unchanged.
-  mkdirSync(`${path}.unfinished`);
-  expect(() => writeSessionFile(path, 'second')).toThrow('EISDIR');
-  expect(readSessionFile(path)).toBe('first');
   writeFileSync(path, gzipSync('third'));
   expect(readSessionFile(path)).toBe('third');
 });

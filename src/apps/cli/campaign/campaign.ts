@@ -11,7 +11,6 @@ import { type PreparedCampaign, prepareCampaign, sourceHash } from '../../../too
 import { hasSource, seedResults, seedRunner, subjectOf } from '../../../tools/campaign/spec.ts';
 import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
-import { checkWritable } from '../../../tools/io/session-file.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { optionsOf } from '../../../tools/project/source.ts';
 import { earlyAssertionsHint } from '../../../tools/run/early-assertions.ts';
@@ -19,6 +18,7 @@ import { runName } from '../../../tools/sweep/run-name.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
+import { openJunit } from '../junit-file.ts';
 import { runSweep, type SweepFlags } from '../run-sweep.ts';
 import { createStopControl } from '../stop.ts';
 import { Regressions } from './regressions.ts';
@@ -44,8 +44,8 @@ export interface CampaignFlags extends ReportFlags, HtmlFlags, SweepFlags, Fault
 export function campaignCommand(file: string | undefined, flags: CampaignFlags): Promise<number> {
   const name = file ?? flags.swarm;
   return withHtmlFile(flags, name === undefined ? ['self-test'] : ['campaign', name], async (html) => {
-    const { property: properties = [], invariants = false, junit } = flags;
-    if (junit !== undefined) checkWritable(junit, '--junit');
+    const { property: properties = [], invariants = false } = flags;
+    const junitFile = openJunit(flags.junit);
     const faults = asUsageError(() => faultOptionsOf(flags));
     for (const line of properties) asUsageError(() => checkProperty('--property', line));
     if (name === undefined && (Object.keys(faults).length > 0 || flags.regressions !== undefined))
@@ -69,6 +69,7 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
       { ...flags, ...caveatOptions },
       {
         html,
+        junitFile,
         name,
         savesTo: flags.shard === undefined ? regressions : undefined,
       },
@@ -94,7 +95,10 @@ export function faultOptionsOf(flags: FaultFlags): FaultOptions {
 async function runCampaign(
   { spec: common, files, id: campaign, inventory, guesses, addresses }: PreparedCampaign,
   flags: CampaignFlags,
-  { name: file, ...outputs }: { readonly name: string | undefined } & Pick<ReportOptions, 'html' | 'savesTo'>,
+  {
+    name: file,
+    ...outputs
+  }: { readonly name: string | undefined } & Pick<ReportOptions, 'html' | 'junitFile' | 'savesTo'>,
 ): Promise<number> {
   const { shard = wholeSweep, for: time, json } = flags;
   // It is no part of the campaign's ID, so that results for other seeds can be merged with these.

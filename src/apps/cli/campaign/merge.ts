@@ -7,12 +7,12 @@ import { sourceHash } from '../../../tools/campaign/setup.ts';
 import { subjectOf } from '../../../tools/campaign/spec.ts';
 import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { printError } from '../../../tools/io/output.ts';
-import { checkWritable } from '../../../tools/io/session-file.ts';
 import { requireOwnScenario } from '../../../tools/jobs/job.ts';
 import { readSource } from '../../../tools/project/source.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
+import { openJunit } from '../junit-file.ts';
 import { readShards } from '../shard-files.ts';
 import { Regressions } from './regressions.ts';
 import { printReport, type ReportFlags } from './report.ts';
@@ -23,7 +23,7 @@ import { printReport, type ReportFlags } from './report.ts';
  */
 export function mergeCommand(paths: readonly string[], flags: ReportFlags & HtmlFlags): Promise<number> {
   return withHtmlFile(flags, ['campaign', 'merge', ...paths], async (html) => {
-    if (flags.junit !== undefined) checkWritable(flags.junit, '--junit');
+    const junitFile = openJunit(flags.junit);
     const { outcomes, records, problems } = readShards(paths, campaignFormat);
     const [first] = records;
     const run = first && {
@@ -43,6 +43,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
       ...flags,
       ...caveatOptions,
       html,
+      junitFile,
       subject,
       savesTo,
     });

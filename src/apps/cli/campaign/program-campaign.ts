@@ -1,6 +1,5 @@
 // `swarmlab campaign SETUP -- COMMAND`: runs a program of the host once for each fault at each of its requests.
 
-import { writeFileSync } from 'node:fs';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
@@ -9,7 +8,6 @@ import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
-import { checkWritable } from '../../../tools/io/session-file.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
@@ -22,6 +20,7 @@ import { programWorkload } from '../../client/program.ts';
 import { type ClientOutcome, ClientSearch, type SearchResult } from '../../client/search.ts';
 import { countsText, findingText, summaryLines } from '../../client/search-text.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
+import { openJunit } from '../junit-file.ts';
 import { reportingFailure } from '../report-failure.ts';
 import { painted, runSweep } from '../run-sweep.ts';
 import { createStopControl, type StopControl } from '../stop.ts';
@@ -49,6 +48,7 @@ export function programCampaign(
   return reportingFailure(async () => {
     const stop = createStopControl();
     try {
+      const junitFile = openJunit(flags.junit);
       const start = performance.now();
       const { search, guesses } = await prepare(file, { ...flags, command }, stop.signal);
       const options = await caveatOptionsOf(file, flags);
@@ -56,7 +56,7 @@ export function programCampaign(
       // Each run has applied `--strict` itself.
       const result = reviewed(found, caveatsOf(found, guesses), { ...options, strict: false });
       const replayOf = (outcome: ClientOutcome): string => replayLine(file, command, flags, outcome);
-      if (flags.junit !== undefined) writeFileSync(flags.junit, junitText(result, replayOf));
+      junitFile?.write(junitText(result, replayOf));
       for (const finding of flags.json === true ? [] : result.findings) {
         const isOnlyRun = result.outcomes.length === 1 || stop.signal.aborted;
         const isUnsure = !isOnlyRun && (await search.isFlaky(finding));
@@ -80,7 +80,7 @@ async function prepare(
   given: ProgramFlags & Program,
   signal: AbortSignal,
 ): Promise<{ readonly search: ClientSearch; readonly guesses: readonly Assumption[] | undefined }> {
-  const { property = [], invariants = false, strict = false, seeds, junit, queue } = given;
+  const { property = [], invariants = false, strict = false, seeds, queue } = given;
   if (queue !== undefined)
     throw new UsageError(
       'the workers of a queue never start a program: use --processes for several runs at once',
@@ -97,7 +97,6 @@ async function prepare(
   const faults = asUsageError(() => faultOptionsOf(given));
   const { faults: text } = given;
   const schedule = text === undefined ? undefined : asUsageError(() => parseSchedule('--faults', text));
-  if (junit !== undefined) checkWritable(junit, '--junit');
   const { spec, files } = readSource(file, given, { isRedeployed: true });
   const { subject, deployments } = openSource(spec, files, true);
   const { workload: setup, properties } = subject(property);

@@ -1,6 +1,6 @@
 // The file of `--regressions`: counterexamples that every later campaign runs before its seeds.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, relative, sep } from 'node:path';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { fileText } from '../../../lab/base/file-text.ts';
@@ -8,7 +8,9 @@ import { groupsOf } from '../../../lab/base/groups.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import type { SavedCounterexample } from '../../../tools/campaign/saved.ts';
-import { checkWritable, messageOf } from '../../../tools/io/session-file.ts';
+import { OutputFile } from '../../../tools/io/output-file.ts';
+import { outputKinds } from '../../../tools/io/output-kinds.ts';
+import { messageOf } from '../../../tools/io/session-file.ts';
 import { runName } from '../../../tools/sweep/run-name.ts';
 
 const format = 1;
@@ -19,14 +21,13 @@ interface Regression extends SavedCounterexample {
 }
 
 export class Regressions {
-  readonly #path: string;
+  readonly #file: OutputFile;
   readonly #workload: string;
   readonly #entries: readonly Regression[];
 
   /** @throws ScenarioFailure if the file is something else, or cannot be written */
   constructor(path: string, workload: string) {
-    checkWritable(path, '--regressions');
-    this.#path = path;
+    this.#file = new OutputFile('--regressions', path, outputKinds.regressions);
     this.#workload = relative(dirname(path), workload).replaceAll(sep, '/');
     this.#entries = existsSync(path) ? parse(fileText(readFileSync(path)), path) : [];
   }
@@ -50,7 +51,7 @@ export class Regressions {
       .map((each) => ({ file: this.#workload, ...each }));
     if (added.length === 0) return 0;
     const content = { swarmlab: 'regressions', format, counterexamples: [...this.#entries, ...added] };
-    writeFileSync(this.#path, `${JSON.stringify(content, undefined, 2)}\n`);
+    this.#file.write(`${JSON.stringify(content, undefined, 2)}\n`);
     return added.length;
   }
 }

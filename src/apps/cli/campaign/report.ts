@@ -1,6 +1,5 @@
 // Prints the report at the end of a campaign, and writes its JUnit and HTML files.
 
-import { writeFileSync } from 'node:fs';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { formatTime } from '../../../lab/base/time.ts';
 import { count } from '../../../lab/base/wording.ts';
@@ -8,6 +7,7 @@ import { junitText } from '../../../tools/campaign/junit.ts';
 import { isSaved } from '../../../tools/campaign/outcome.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
+import type { OutputFile } from '../../../tools/io/output-file.ts';
 import { campaignAddresses } from '../../../tools/report/address-content.ts';
 import {
   type CampaignContent,
@@ -36,6 +36,7 @@ export interface ReportFlags extends CaveatOptions {
 
 export interface ReportOptions extends ReportFlags {
   readonly html: HtmlFile | undefined;
+  readonly junitFile: OutputFile | undefined;
   /** The user's workload, with which counterexamples are shrunk. */
   readonly subject: Subject | undefined;
   /** Where new counterexamples are saved. A shard leaves that to `merge`. */
@@ -50,13 +51,10 @@ export interface ReportOptions extends ReportFlags {
 export async function printReport(given: CampaignSummary, options: ReportOptions): Promise<number> {
   const summary = reviewed(given, given.caveats, options);
   const { verdict, outcomes, problems, warnings, notes, run } = summary;
-  const { json, junit, html, subject, wall, skipsShrinking = false } = options;
+  const { json, junitFile, html, subject, wall, skipsShrinking = false } = options;
   const findings = new Findings(run, subject, options.playground);
-  const writeJunit = (): void => {
-    if (junit !== undefined) writeFileSync(junit, junitText(summary, findings.replayOf));
-  };
   // Shrinking takes a while, and the process may be killed meanwhile.
-  writeJunit();
+  junitFile?.writeDraft(junitText(summary, findings.replayOf));
   // Shrinking can change the cause, so these commands have all the faults of their seeds.
   const content = campaignContent(summary, findings.replayOf);
   const printed = options.verbose === true ? content : briefContent(summary, findings.replayOf);
@@ -68,9 +66,9 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
     const table = summary.failed.length > 0 ? sectionLines(campaignAddresses(summary)) : [];
     if (table.length > 0) print(`${table.join('\n')}\n`);
     await findings.print(outcomes, skipsShrinking);
-    writeJunit();
     printSummary(summary, printed, wall);
   }
+  junitFile?.write(junitText(summary, findings.replayOf));
   const added = options.savesTo?.add(await findings.unsaved(outcomes)) ?? 0;
   if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
   for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);

@@ -1,11 +1,11 @@
 // The reports of a stack check that CI systems read: JUnit XML, SARIF, and the annotations of GitHub Actions.
 
-import { writeFileSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { checkWritable } from '../../../tools/io/session-file.ts';
+import type { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { OutputFile } from '../../../tools/io/output-file.ts';
+import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import { settingsBeside } from '../../../tools/project/load/files.ts';
 import { locator } from '../../../tools/project/load/locate.ts';
 import { StackRejection } from '../../../tools/project/load/rejection.ts';
@@ -15,6 +15,7 @@ import { annotationsOf } from '../../../tools/stack-check/report/annotations.ts'
 import { errorJunit, reportJunit } from '../../../tools/stack-check/report/junit.ts';
 import { errorProblem, type Problem, problemsOf } from '../../../tools/stack-check/report/problems.ts';
 import { reportSarif } from '../../../tools/stack-check/report/sarif.ts';
+import { openJunit, unfinished } from '../junit-file.ts';
 
 export interface CiFlags {
   readonly junit?: string;
@@ -24,22 +25,24 @@ export interface CiFlags {
 
 export class CiReports {
   readonly #path: string;
-  readonly #flags: CiFlags;
+  readonly #junit: OutputFile | undefined;
+  readonly #sarif: OutputFile | undefined;
+  readonly #hasAnnotations: boolean;
   readonly #print: (line: string) => void;
 
   /**
+   * Replaces the reports of an earlier run at once, because the process may be killed before it has its own.
    * @param path that of the first stack file
    * @param print prints an annotation
    * @throws ScenarioFailure if a report cannot be written, or would replace a stack file
    */
   constructor(path: string, flags: CiFlags, print: (line: string) => void) {
-    const { junit, sarif } = flags;
-    if (junit !== undefined) checkWritable(junit, '--junit');
-    if (sarif !== undefined && /^$|\.ya?ml$/i.test(sarif))
-      throw new ScenarioFailure('--sarif needs the name of the report to write, such as stack.sarif');
-    if (sarif !== undefined) checkWritable(sarif, '--sarif');
+    const { junit, sarif, annotations = false } = flags;
+    this.#junit = openJunit(junit);
+    this.#sarif = sarif === undefined ? undefined : new OutputFile('--sarif', sarif, outputKinds.sarif);
+    this.#sarif?.writeDraft(reportSarif([errorProblem(unfinished, { file: inRepository(path) })], uriOf));
     this.#path = path;
-    this.#flags = flags;
+    this.#hasAnnotations = annotations;
     this.#print = print;
   }
 
@@ -61,11 +64,10 @@ export class CiReports {
   }
 
   #write(junitText: string, problems: readonly Problem[]): void {
-    const { junit, sarif, annotations } = this.#flags;
     const placed = problems.map((problem) => ({ ...problem, file: inRepository(problem.file) }));
-    if (junit !== undefined) writeFileSync(junit, junitText);
-    if (sarif !== undefined) writeFileSync(sarif, reportSarif(placed, uriOf));
-    if (annotations) for (const line of annotationsOf(placed)) this.#print(line);
+    this.#junit?.write(junitText);
+    this.#sarif?.write(reportSarif(placed, uriOf));
+    if (this.#hasAnnotations) for (const line of annotationsOf(placed)) this.#print(line);
   }
 }
 

@@ -1,6 +1,6 @@
 // `swarmlab check` for a stack file or a real swarm: reads the files, runs the check and prints the report.
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
@@ -11,7 +11,8 @@ import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { withEngine } from '../../../lab/setup/cluster.ts';
 import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
 import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
-import { checkWritable } from '../../../tools/io/session-file.ts';
+import { OutputFile } from '../../../tools/io/output-file.ts';
+import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import { clusterFromFile } from '../../../tools/io/swarm-file.ts';
 import {
   existingSettings,
@@ -34,6 +35,7 @@ import { fixStack, fixSwarm } from '../../../tools/stack-check/fixes/check-with-
 import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
 import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
+import { stepsBesideEdits } from '../../../tools/stack-check/report/fix-steps.ts';
 import { fenced, printable } from '../../../tools/stack-check/report/format.ts';
 import { errorJson, reportJson } from '../../../tools/stack-check/report/json.ts';
 import { reportMarkdown } from '../../../tools/stack-check/report/markdown.ts';
@@ -179,8 +181,9 @@ async function runCheck(
   try {
     if (hasReport) html = await HtmlFile.open(flags, ['check', path]);
     if (hasReport) ci = new CiReports(path, flags, json === true || markdown === true ? printError : print);
-    if (fixed !== undefined) checkWritable(fixed, '--fixed');
-    if (writeBaseline) checkWritable(settingsPath(path), '--write-baseline');
+    const fixedFile = fixed === undefined ? undefined : new OutputFile('--fixed', fixed, outputKinds.stack);
+    const baseline =
+      writeBaseline && new OutputFile('--write-baseline', settingsPath(path), outputKinds.settings);
     const subject = read();
     const settings = settingsFor(path, flags);
     const result = await subject.check({ ...settings, onTrial: progress.start('Checking') });
@@ -188,8 +191,8 @@ async function runCheck(
     warnAboutUnusedSettings(settings, result);
     if (play !== undefined) return await (await import('./playground.ts')).playFinding(result, play, flags);
     if (show !== undefined) await showFinding(result, show, painter(process.stdout), print);
-    else if (writeBaseline)
-      await saveBaseline(settingsPath(path), result, (accept) => subject.check({ ...settings, accept }));
+    else if (baseline)
+      await saveBaseline(baseline, result, (accept) => subject.check({ ...settings, accept }));
     if (!hasReport) return exitCodes.passed;
     if (progress.isSlow && result.weaknesses.length > 0 && process.stderr.isTTY)
       printError(`${findingsSummary(result)}\n`);
@@ -201,7 +204,7 @@ async function runCheck(
       original,
       edited: encodeLike(original.bytes, texts[i] ?? ''),
     }));
-    if (fixed !== undefined && edits[0] !== undefined) writeFileSync(fixed, edits[0].edited);
+    if (edits[0] !== undefined) fixedFile?.write(edits[0].edited);
     const options = textOptions(path, files, flags);
     const links =
       playground === undefined
@@ -214,6 +217,8 @@ async function runCheck(
       for (const [i, link] of links.entries())
         print(`\nFinding ${i + 1} in the playground: ${printable(linkLine(link))}`);
     ci?.write(withFixes, settings);
+    if ((diff ?? fixed) !== undefined && edits.length > 0 && json !== true)
+      printSteps(withFixes, markdown === true);
     if (diff === true && json !== true)
       for (const { original, edited } of edits) printDiff(original, edited, markdown === true);
     if (flags.failOn === 'caveat') {
@@ -270,13 +275,14 @@ function attributed(error: UnfitSetting, file: string, flags: StackFlags): Scena
 
 /**
  * Accepting a finding lets the trials behind it run, so this checks again until they show nothing new.
- * @param path that of `swarmlab.yml`
+ * @param file `swarmlab.yml`
  */
 async function saveBaseline(
-  path: string,
+  file: OutputFile,
   first: StackResult,
   recheck: (accept: Settings['accept']) => Promise<StackResult>,
 ): Promise<void> {
+  const { path } = file;
   print(findingsSummary(first));
   const original = existsSync(path) ? readBytes(path, path) : new Uint8Array();
   let text = fileText(original);
@@ -292,9 +298,15 @@ async function saveBaseline(
     print(`There is nothing to accept, so ${printable(path)} is unchanged.`);
     return;
   }
-  writeFileSync(path, encodeLike(original, text));
+  file.write(encodeLike(original, text));
   const what = findings === 0 ? 'the trials that cannot run' : count(findings, 'finding');
   print(`Accepted ${what} in ${printable(path)}. New and more severe findings still fail the check.`);
+}
+
+/** They come before a diff, where `patch` and `git apply` skip them. */
+function printSteps(result: ResultWithFixes, isMarkdown: boolean): void {
+  const text = stepsBesideEdits(result).map(printable).join('\n');
+  if (text !== '') print(`\n${isMarkdown ? fenced('sh', text) : text}`);
 }
 
 /** `patch` needs the exact bytes, so control characters are escaped only on a terminal. */

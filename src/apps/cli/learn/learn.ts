@@ -1,12 +1,15 @@
 // `swarmlab learn`: lists the course, plays a lesson or an exercise, or gives the final test.
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { languageOf } from '../../../lab/base/language.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { HistoryFile } from '../../../tools/io/history-file.ts';
 import { painter, print, printError } from '../../../tools/io/output.ts';
+import { OutputFile } from '../../../tools/io/output-file.ts';
+import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import { PipedConsole } from '../../../tools/io/piped-console.ts';
 import { TerminalConsole } from '../../../tools/io/terminal-console.ts';
 import {
@@ -62,20 +65,14 @@ export async function learnCommand(names: readonly string[], flags: LearnFlags):
     else await playLesson(name, language, flags);
     return exitCodes.passed;
   } catch (error) {
-    if (!(error instanceof LessonError)) throw error;
+    if (!(error instanceof LessonError || error instanceof ScenarioFailure)) throw error;
     printError(error.message);
     return exitCodes.failed;
   }
 }
 
 function exportProgress(file: string, language: Language): void {
-  try {
-    writeFileSync(file, progressText(readProgress()));
-  } catch {
-    throw new LessonError(
-      `--export ${file}: the file cannot be written; name a file in a folder that exists`,
-    );
-  }
+  new OutputFile('--export', file, outputKinds.progress).write(progressText(readProgress()));
   print(messages[language].exported(file));
 }
 

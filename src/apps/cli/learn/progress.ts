@@ -1,10 +1,10 @@
 // Keeps the learner's progress in the user's state directory. I/O errors are ignored: a lesson also works
 // without it.
 
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import process from 'node:process';
 import { statePath } from '../../../tools/io/history-file.ts';
+import { replaceFile } from '../../../tools/io/replace-file.ts';
 import {
   isNewerProgress,
   type Progress,
@@ -24,10 +24,8 @@ export function updateProgress(change: (progress: Progress) => Progress): void {
   if (isNewerProgress(text)) return;
   try {
     const path = statePath(fileName);
-    const temporary = `${path}.${process.pid}`;
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-    writeFileSync(temporary, progressText(change(parseProgress(text))));
-    renameSync(temporary, path);
+    replaceFile(path, progressText(change(parseProgress(text))));
   } catch {
     // The progress is not kept.
   }

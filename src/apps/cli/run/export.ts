@@ -1,12 +1,12 @@
 // `swarmlab run --export`: writes the test as a script for a real swarm.
 
-import { statSync, writeFileSync } from 'node:fs';
 import { asUsageError, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { exportTest } from '../../../tools/export/script.ts';
 import { printError } from '../../../tools/io/output.ts';
-import { checkWritable } from '../../../tools/io/session-file.ts';
+import { OutputFile } from '../../../tools/io/output-file.ts';
+import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import type { RunFlags } from './flags.ts';
 import type { Program } from './programs.ts';
 
@@ -28,9 +28,7 @@ export async function withExport(
     );
   if (program?.source === undefined)
     throw new UsageError(`--export takes a bash script or a stack file, and ${file} is neither`);
-  asUsageError(() => checkWritable(out, '--export'));
-  if (statSync(out, { throwIfNoEntry: false })?.ino === statSync(file).ino)
-    throw new UsageError(`--export ${out} would overwrite the file that it exports: give another name`);
+  const script = asUsageError(() => new OutputFile('--export', out, outputKinds.export));
   const { name, source } = program;
   const schedule = faults === undefined ? undefined : parseSchedule('--faults', faults);
   const request = {
@@ -48,7 +46,7 @@ export async function withExport(
     },
   );
   const exitCode = await run();
-  writeFileSync(out, text, { mode: 0o755 });
+  script.write(text);
   printError(`\nWrote ${out}. Not carried over:`);
   for (const note of notes) printError(`  - ${note}`);
   for (const prediction of predictions) printError(`Prediction: ${prediction}`);

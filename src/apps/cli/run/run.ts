@@ -1,7 +1,6 @@
 // `swarmlab run`: runs a script, a plan, a stack or the scenarios of a file, with one seed or many. Stdout belongs
 // to the commands of a script or plan, so its outcome goes to stderr. A scenario has its story and outcome there.
 
-import { closeSync, openSync, writeSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
@@ -17,6 +16,8 @@ import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
 import { outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
+import { OutputFile } from '../../../tools/io/output-file.ts';
+import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveat-content.ts';
@@ -73,15 +74,7 @@ async function withTrace(
   run: (options: Pick<CheckOptions, 'trace'>) => Promise<number>,
 ): Promise<number> {
   if (path === undefined) return await run({});
-  let descriptor: number;
-  try {
-    descriptor = openSync(path, 'w');
-  } catch (error) {
-    throw new ScenarioFailure(`--trace ${path}: ${messageOf(error)}`);
-  }
-  return await run({ trace: (line) => writeSync(descriptor, `${line}\n`) }).finally(() =>
-    closeSync(descriptor),
-  );
+  return await new OutputFile('--trace', path, outputKinds.trace).writeLines((trace) => run({ trace }));
 }
 
 /** @returns the exit code */

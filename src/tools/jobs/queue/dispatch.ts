@@ -7,6 +7,7 @@ import type { Queue, QueueEvents } from 'bullmq';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { release } from '../../../lab/base/release.ts';
 import type { Job, QueueResults, Work } from '../job.ts';
+import { withoutHiddenValues } from './hide-values.ts';
 import { aborted, type Link, type LinkOptions, openLink, queueName, releasesAt } from './link.ts';
 
 /**
@@ -44,9 +45,10 @@ export interface QueuedSweep<Outcome>
  * @throws ScenarioFailure when some of them have no outcome
  */
 export async function runOnQueue<Outcome>(address: string, sweep: QueuedSweep<Outcome>): Promise<void> {
+  const jobOf = await withoutHiddenValues(sweep.jobOf);
   const link = await openLink(address, sweep.onMessage, sweep);
   try {
-    await new Dispatcher(link, sweep).run();
+    await new Dispatcher(link, { ...sweep, jobOf }).run();
   } finally {
     link.close();
   }

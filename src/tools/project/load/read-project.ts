@@ -3,8 +3,10 @@
 import { relative, resolve, sep } from 'node:path';
 import { inFile, ScenarioFailure } from '../../../lab/base/failure.ts';
 import { withEngine } from '../../../lab/setup/cluster.ts';
+import { addMasks } from '../../io/masks.ts';
 import { printErrorOnce } from '../../io/output.ts';
 import { clusterFromFile } from '../../io/swarm-file.ts';
+import { masksOf } from '../hide-values.ts';
 import type { Project } from '../project.ts';
 import { folderIn } from './file-tree.ts';
 import { disk, isProject, type StackOptions } from './files.ts';
@@ -12,14 +14,16 @@ import { type LoadOptions, loadProject } from './load-project.ts';
 
 export type ReadOptions = Omit<LoadOptions, 'cluster' | 'onChoice'>;
 
-/** `loadProject` for the disk. */
+/** `loadProject` for the disk. From now on, the process prints and writes none of the project's hidden values. */
 export function readProject(paths: readonly string[], given: StackOptions, how: ReadOptions = {}): Project {
   const { swarm, engine } = given;
-  return loadProject(disk, paths, given, {
+  const project = loadProject(disk, paths, given, {
     ...how,
     ...(swarm !== undefined && { cluster: withEngine(clusterFromFile(swarm, '--swarm'), engine) }),
     onChoice: (lines) => printErrorOnce(lines.join('\n')),
   });
+  addMasks(masksOf(project));
+  return project;
 }
 
 /** A project on which the user's own commands go on. */

@@ -7,7 +7,7 @@ import { readDockerfile } from './dockerfile.ts';
 import { readEnvFile } from './env-file.ts';
 import { type FileTree, textIfFile } from './file-tree.ts';
 import type { StackOptions } from './files.ts';
-import { openStack, type StackFile } from './stack-file.ts';
+import { openStack, type StackFile, shellVariables } from './stack-file.ts';
 import { defaultStackName, isStackName } from './stack-name.ts';
 import type { Source } from './written.ts';
 
@@ -17,10 +17,7 @@ export function stackFileOf(
   [first, ...overrides]: readonly [Required<Source>, ...Source[]],
   { name, envFile = [] }: StackOptions,
 ): StackFile {
-  const env = envFile.reduce<ReadonlyMap<string, string>>(
-    (variables, path) => readEnvFile(tree.read(path, `--env-file ${path}`), path, variables),
-    tree.variables(),
-  );
+  const env = variablesOf(tree, envFile);
   if (name !== undefined && !isStackName(name))
     throw new ScenarioFailure(`--name ${quoted(name)} is not a stack name: use letters, digits, - and _`);
   const { path } = first;
@@ -35,6 +32,18 @@ export function stackFileOf(
         }
       : { ...unnamed, stack: name };
   return { ...file, builds: buildsOf(tree, file, folder) };
+}
+
+/** The user's own `HOME` or `HOSTNAME` is not that of the swarm, but one from a file is meant for it. */
+function variablesOf(tree: FileTree, envFiles: readonly string[]): ReadonlyMap<string, string> {
+  const inherited = tree.variables();
+  const all = envFiles.reduce<ReadonlyMap<string, string>>(
+    (variables, path) => readEnvFile(tree.read(path, `--env-file ${path}`), path, variables),
+    inherited,
+  );
+  return new Map(
+    [...all].filter(([name, value]) => !shellVariables.has(name) || value !== inherited.get(name)),
+  );
 }
 
 /** A Dockerfile that is not among the files, such as that of a git URL, says nothing. */

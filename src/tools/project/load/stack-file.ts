@@ -1,6 +1,4 @@
-// Parses stack files as the docker client does, without a swarm. Files that they refer to are not read, and
-// variables that only containers use get a placeholder. Neither affects the check, and so no secret can reach
-// a report.
+// Parses stack files as the docker client does, without a swarm. Files that they refer to are not read.
 
 import type { Config } from '../../../simulation/docker/compose/config.ts';
 import { convertConfigs, convertSecrets } from '../../../simulation/docker/compose/convert/file-objects.ts';
@@ -16,6 +14,7 @@ import { ParseFailure } from '../../../simulation/model/failure.ts';
 import { parseImage } from '../../../simulation/model/images/image.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { invisibleMistake, StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
+import { secretName } from './shown-values.ts';
 import { placeholder, resolveVariables, type UnsetVariable } from './variables.ts';
 import type { Source } from './written.ts';
 
@@ -52,7 +51,7 @@ export interface OpenStack extends StackFile {
 /** The folder of a project on the first manager. */
 export const folder = '/root';
 /** Variables that every shell has. The simulated shell uses its own values. */
-const shellVariables: ReadonlyMap<string, string> = new Map([
+export const shellVariables: ReadonlyMap<string, string> = new Map([
   ['HOME', folder],
   ['PWD', folder],
   ['USER', 'root'],
@@ -106,7 +105,14 @@ export function openStack(file: StackFile): OpenStack {
     const loaded = loadWith(step.value, unset);
     step = search.next(typeof loaded === 'string' ? loaded : undefined);
   }
-  throw new StackRejection(step.value, first, unset);
+  throw new StackRejection(step.value, withoutSecrets(first, values), unset);
+}
+
+/** Docker quotes the value that it rejects, and a project that does not load has no masks yet. */
+function withoutSecrets(error: string, values: ReadonlyMap<string, string>): string {
+  return [...values]
+    .filter(([name, value]) => secretName.test(name) && value.length > 3)
+    .reduce((text, [name, value]) => text.replaceAll(value, () => `$${name}`), error);
 }
 
 function contentOf(source: Source): Mapping {

@@ -1,8 +1,8 @@
 // Chooses the values of a stack file's variables. An unset variable gets a stand-in that is valid where it is
 // used, and that differs from all others where docker needs unique values.
 
-import { isMapping, isSequence, type Mapping, type Value } from '../../../simulation/docker/compose/value.ts';
-import { hostsIn } from '../services/dependencies.ts';
+import type { Mapping } from '../../../simulation/docker/compose/value.ts';
+import { isContainerOnly, settingBefore, type Use, usesIn } from './variable-uses.ts';
 import { namesIn } from './written.ts';
 
 export interface UnsetVariable {
@@ -11,22 +11,12 @@ export interface UnsetVariable {
   readonly standIn?: string;
 }
 
-/** Replaces values that only containers read, so that no secret reaches a report or a plan. */
+/** Stands for a value that is not known, or must not be shown. */
 export const placeholder = 'redacted';
-
-/** One reference to a variable. */
-interface Use {
-  /** The keys that lead to the value, without list indexes. */
-  readonly path: readonly string[];
-  /** The text of the value before and after the reference. */
-  readonly before: string;
-  readonly after: string;
-  readonly hasDefault: boolean;
-}
 
 /**
  * @param contents the files before interpolation
- * @param predefined variables that the simulated shell sets
+ * @param predefined variables that the simulated shell sets, unless `env` does
  * @param position that of the stack in its project. Each gets other ports
  */
 export function resolveVariables(
@@ -36,7 +26,6 @@ export function resolveVariables(
   position = 0,
 ): { readonly values: ReadonlyMap<string, string>; readonly unset: readonly UnsetVariable[] } {
   const { uses, text } = usesIn(contents);
-  const services = new Set(namesIn(contents, 'services'));
   const taken = new Set([text, ...[...uses.keys()].map((name) => env.get(name))].join(' ').match(/\d+/g));
   let port = 20_000 + 101 * position;
   const freePort = (): string => {
@@ -47,10 +36,10 @@ export function resolveVariables(
   const values = new Map<string, string>();
   const unset: UnsetVariable[] = [];
   for (const [name, all] of uses) {
-    if (predefined.has(name)) continue;
+    if (predefined.has(name) && !env.has(name)) continue;
     const byDocker = all.filter((use) => !isContainerOnly(use));
     const value = env.get(name);
-    if (value !== undefined) values.set(name, byDocker.length > 0 ? value : redacted(value, services));
+    if (value !== undefined) values.set(name, value);
     else if (byDocker.length > 0 && !all.every(({ hasDefault }) => hasDefault))
       unset.push({
         name,
@@ -59,30 +48,6 @@ export function resolveVariables(
     else if (!all.every(({ hasDefault }) => hasDefault)) unset.push({ name });
   }
   return { values, unset };
-}
-
-/** Keeps only what the check needs of a value: a reference to a service of the stack. */
-function redacted(value: string, services: ReadonlySet<string>): string {
-  if (value === '' || services.has(value)) return value;
-  const hosts = hostsIn(value).filter((host) => services.has(host));
-  return hosts.length === 0 ? placeholder : hosts.map((host) => `//${host}`).join(',');
-}
-
-/** The text before a variable, with the key of its mapping. */
-function settingBefore({ path, before }: Use): string {
-  return `${path.at(-1)}=${before}`.replace(/^(?:labels|command|environment)=/, '');
-}
-
-/** The labels and options by which a proxy routes. Its middlewares may hold passwords, and so may a rule for headers. */
-const routeSetting =
-  /^(?:traefik\.(?:enable|docker\.|swarm\.|constraint|frontend\.rule|http\.(?:routers|services)\.)|caddy(?:_\d+|_ingress_network)?=|VIRTUAL_HOST=|--(?:providers\.(?:docker|swarm)\.(?:network|constraints|exposed)|entrypoints\.)(?!.* --))(?!.*(?:header|query))/i;
-
-function isContainerOnly(use: Use): boolean {
-  const { path } = use;
-  if (routeSetting.test(settingBefore(use))) return false;
-  return /^(?:environment|command|entrypoint|(?:deploy\.)?labels|healthcheck\.test|logging\.options|build)(?:\.|$)/.test(
-    path.slice(2).join('.'),
-  );
 }
 
 /** Valid values of typed fields, by the end of their path. */
@@ -164,32 +129,4 @@ function typedStandIn(name: string, word: string, use: Use, freePort: () => stri
   if (/\.volumes(?:\.source)?$/.test(path) && before === '' && /^\w/.test(after)) return '';
   if (/\.volumes(?:\.source|\.target)?$|\.device$/.test(path) && /(?:^|:)$/.test(before)) return `/${word}`;
   return undefined;
-}
-
-/** The references by variable, and all text of the file. */
-function usesIn(contents: readonly Mapping[]): {
-  readonly uses: ReadonlyMap<string, readonly Use[]>;
-  readonly text: string;
-} {
-  const uses = new Map<string, Use[]>();
-  const texts: string[] = [];
-  const walk = (value: Value, path: readonly string[]): void => {
-    if (isSequence(value)) for (const item of value) walk(item, path);
-    else if (isMapping(value)) for (const [key, item] of value) walk(item, [...path, key]);
-    else if (typeof value !== 'string') texts.push(JSON.stringify(value));
-    else {
-      texts.push(value);
-      for (const match of value.matchAll(/\$\$|\$\{([a-z_]\w*)(:?-)?[^}]*\}|\$([a-z_]\w*)/gi)) {
-        const name = match[1] ?? match[3];
-        if (name === undefined) continue;
-        const [before, after] = [value.slice(0, match.index), value.slice(match.index + match[0].length)];
-        // An extension field takes effect only where an alias repeats it, but it is still interpolated.
-        const usedAt = path[0]?.startsWith('x-') ? ['services', '', 'environment'] : path;
-        const use = { path: usedAt, before, after, hasDefault: match[2] !== undefined };
-        uses.set(name, [...(uses.get(name) ?? []), use]);
-      }
-    }
-  };
-  walk(contents, []);
-  return { uses, text: texts.join(' ') };
 }

@@ -36,11 +36,11 @@ services:
     });
   });
 
-  test('of a value that only containers read, only a service name is kept', () => {
+  test('a value that only containers read is kept too', () => {
     const text =
       "services:\n  db: { image: postgres }\n  web: { image: web, environment: ['A=%URL', 'B=%KEY'] }";
     const { variables } = open(text, { URL: 'postgres://app:secret@db/app', KEY: 'secret' });
-    expect(Object.fromEntries(variables)).toEqual({ URL: '//db', KEY: 'redacted' });
+    expect(Object.fromEntries(variables)).toEqual({ URL: 'postgres://app:secret@db/app', KEY: 'secret' });
   });
 
   test('an error names the variables that are not set', () => {

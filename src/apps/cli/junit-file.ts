@@ -1,0 +1,20 @@
+// The file of `--junit`.
+
+import { suiteText } from '../../tools/io/junit.ts';
+import { OutputFile } from '../../tools/io/output-file.ts';
+import { outputKinds } from '../../tools/io/output-kinds.ts';
+
+/** What a report says until the command has a result. */
+export const unfinished = 'The command has not finished.';
+
+/**
+ * Replaces the report of an earlier run at once, because the process may be killed before it has its own.
+ * @returns undefined without the flag
+ * @throws ScenarioFailure as `OutputFile` does
+ */
+export function openJunit(path: string | undefined): OutputFile | undefined {
+  if (path === undefined) return undefined;
+  const file = new OutputFile('--junit', path, outputKinds.junit);
+  file.writeDraft(suiteText([{ name: 'swarmlab', error: unfinished }]));
+  return file;
+}

@@ -1,0 +1,34 @@
+// Replaces the hidden values of variables in any text that leaves this process, such as an error of docker that
+// quotes one. The list belongs to the process, as its streams do.
+
+export interface Mask {
+  /** What must not be shown. */
+  readonly text: string;
+  readonly replacement: string;
+}
+
+/** The longest text comes first, because it may contain another. */
+const masks: (Mask & { readonly pattern: RegExp })[] = [];
+
+export function addMasks(added: readonly Mask[]): void {
+  for (const mask of added) {
+    if (masks.some(({ text }) => text === mask.text)) continue;
+    masks.push({ ...mask, pattern: patternOf(mask.text) });
+  }
+  masks.sort((one, other) => other.text.length - one.text.length);
+}
+
+export function masked(text: string): string {
+  return masks.reduce((rest, { pattern, replacement }) => rest.replace(pattern, () => replacement), text);
+}
+
+/** Also matches the text after it was wrapped, or escaped for JSON, HTML, Markdown or a shell. */
+function patternOf(text: string): RegExp {
+  const source = text.replace(/\s+|[^\p{L}\p{N}]/gu, (sign) => {
+    if (sign.trim() === '') return String.raw`(?:\s|\\+[nrt]|&#10;)+`;
+    if (sign === "'") return String.raw`(?:'\\+''|'|&#?\w+;)`;
+    const literal = `\\u{${sign.codePointAt(0)?.toString(16)}}`;
+    return '&<>"'.includes(sign) ? `(?:&#?\\w+;|\\\\*${literal})` : `\\\\*${literal}`;
+  });
+  return new RegExp(source, 'giu');
+}

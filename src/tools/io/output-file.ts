@@ -1,0 +1,154 @@
+// The one writer for the files that a user names. It checks its target when it is created, before the work starts.
+
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  fstatSync,
+  openSync,
+  readSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import process from 'node:process';
+import { gunzipSync, constants as zlibConstants } from 'node:zlib';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { fileText } from '../../lab/base/file-text.ts';
+import { masked } from './masks.ts';
+import { mayReplace, type OutputKind } from './output-kinds.ts';
+import { errorCode, linkTarget, replaceFile } from './replace-file.ts';
+
+/** How many bytes of an existing file are read to recognize it. */
+const startLength = 256 * 1024;
+
+export class OutputFile {
+  readonly path: string;
+  /** A terminal, a pipe, a device or an open descriptor such as `/dev/stdout`. It is appended to, and not replaced. */
+  readonly isStream: boolean;
+  readonly #kind: OutputKind;
+  readonly #flag: string;
+
+  /**
+   * Changes nothing.
+   * @param flag what names the file, for messages
+   * @throws ScenarioFailure if the file cannot be written, or exists and is of another kind
+   */
+  constructor(flag: string, path: string, kind: OutputKind) {
+    if (path === '') throw new ScenarioFailure(`${flag} is empty: name a file, such as ${kind.example}`);
+    this.path = path;
+    this.#kind = kind;
+    this.#flag = flag;
+    this.isStream = this.#attempt(() => isStream(path));
+    if (!this.isStream) this.#attempt(() => this.#checkTarget());
+  }
+
+  /** Whether a path names this file, also through a link. */
+  isAt(other: string): boolean {
+    if (this.isStream) return false;
+    if (!existsSync(this.path) || !existsSync(other)) return resolve(this.path) === resolve(other);
+    return identityOf(this.path) === identityOf(other);
+  }
+
+  /**
+   * @param content a text loses the hidden values of variables. Bytes, as of a user's own file, are written as they are
+   * @throws ScenarioFailure if the write fails. The earlier file is then unchanged
+   */
+  write(content: string | Uint8Array): void {
+    const data = typeof content === 'string' ? masked(content) : content;
+    this.#attempt(() => {
+      const standard = standardStreamAt(this.path);
+      if (standard !== undefined) standard.write(data);
+      else if (this.isStream) writeFileSync(this.path, data, { flag: 'a' });
+      else replaceFile(this.path, data, this.#kind.mode);
+    });
+  }
+
+  /** Writes what the file should say if the process is killed before `write`. A stream gets only the final text. */
+  writeDraft(text: string): void {
+    if (!this.isStream) this.write(text);
+  }
+
+  /** Starts the file anew, and lets `work` add lines. Those of a run that hangs or is killed can still be read. */
+  async writeLines<R>(work: (add: (line: string) => void) => Promise<R>): Promise<R> {
+    if (standardStreamAt(this.path) !== undefined) return await work((line) => this.write(`${line}\n`));
+    this.writeDraft('');
+    const descriptor = this.#attempt(() => openSync(this.path, 'a'));
+    try {
+      return await work((line) => this.#attempt(() => writeFileSync(descriptor, `${masked(line)}\n`)));
+    } finally {
+      closeSync(descriptor);
+    }
+  }
+
+  refusal(reason: string): ScenarioFailure {
+    return new ScenarioFailure(`${this.#flag} ${this.path}: ${reason}`);
+  }
+
+  #checkTarget(): void {
+    const { path } = this;
+    const { name, example } = this.#kind;
+    const existing = statSync(path, { throwIfNoEntry: false });
+    const folder = dirname(linkTarget(path));
+    if (existing?.isDirectory() || path.endsWith('/')) throw this.refusal('that is a folder; name a file');
+    if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+      throw this.refusal(`there is no folder ${folder} to write to`);
+    if (!isWritable(folder)) throw this.refusal(`the folder ${folder} is read-only; name a file in another`);
+    if (existing === undefined) return;
+    if (!mayReplace(this.#kind, path, startOf(path)))
+      throw this.refusal(`that file is not ${name}; name the file to write, such as ${example}`);
+    if (!isWritable(path)) throw this.refusal('that file is read-only; make it writable, or name another');
+  }
+
+  /** Turns a system error into one sentence. */
+  #attempt<R>(access: () => R): R {
+    try {
+      return access();
+    } catch (error) {
+      if (!(error instanceof Error) || errorCode(error) === undefined) throw error;
+      const [reason] = error.message.split(',');
+      throw this.refusal(`it cannot be written (${reason}); correct that, or name another file`);
+    }
+  }
+}
+
+function isStream(path: string): boolean {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats === undefined || stats.isDirectory()) return false;
+  return !stats.isFile() || /^\/(?:dev\/(?:stdout$|stderr$|fd\/)|proc\/\w+\/fd\/)/.test(path);
+}
+
+/** Opening these again would write out of order, and fails for a socket. */
+function standardStreamAt(path: string): NodeJS.WriteStream | undefined {
+  if (path === '/dev/stdout' || path === '/dev/fd/1') return process.stdout;
+  if (path === '/dev/stderr' || path === '/dev/fd/2') return process.stderr;
+  return undefined;
+}
+
+function identityOf(path: string): string {
+  const { dev, ino } = statSync(path, { bigint: true });
+  return `${dev}:${ino}`;
+}
+
+function isWritable(path: string): boolean {
+  try {
+    accessSync(path, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Also reads a file that was gzipped, or saved in another encoding. */
+function startOf(path: string): string {
+  const descriptor = openSync(path, 'r');
+  try {
+    const bytes = Buffer.alloc(Math.min(fstatSync(descriptor).size, startLength));
+    readSync(descriptor, bytes);
+    const isGzipped = bytes[0] === 0x1f && bytes[1] === 0x8b;
+    return fileText(isGzipped ? gunzipSync(bytes, { finishFlush: zlibConstants.Z_SYNC_FLUSH }) : bytes);
+  } finally {
+    closeSync(descriptor);
+  }
+}

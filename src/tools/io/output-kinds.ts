@@ -1,0 +1,70 @@
+// The kinds of file that commands write, and how an earlier one is told from a user's other files.
+
+export interface OutputKind {
+  readonly name: string;
+  /** A usual name for such a file. */
+  readonly example: string;
+  /** Matches the content of such a file, from any release. */
+  readonly content: RegExp;
+  /** A file with this extension is replaced even if its content is not recognized, as that of a damaged one is not. */
+  readonly extension?: RegExp;
+  /** The mode of a new file. */
+  readonly mode?: number;
+}
+
+/** One of swarmlab's JSON formats, which name themselves. */
+function jsonFormat(format: string, name: string): OutputKind {
+  const content = new RegExp(`^\\{\\s*"swarmlab":\\s*"${format}"`);
+  return { name, example: `${format}.json`, content, extension: /\.json$/i };
+}
+
+export const outputKinds = {
+  junit: {
+    name: 'a JUnit report',
+    example: 'report.xml',
+    content: /^(?:<\?xml[^>]*>\s*)?<testsuite/,
+    extension: /\.xml$/i,
+  },
+  html: {
+    name: 'a report',
+    example: 'report.html',
+    content: /^<!doctype html>.*(?:<title>|<footer>Simulated by )swarmlab/s,
+    extension: /\.html?$/i,
+  },
+  sarif: {
+    name: 'a SARIF report',
+    example: 'stack.sarif',
+    content: /^\{.{0,200}(?:"\$schema":\s*"[^"]*sarif|"version":\s*"2\.1\.0",\s*"runs")/s,
+    extension: /\.sarif$/i,
+  },
+  trace: { name: 'a trace', example: 'trace.jsonl', content: /^\{"at":\d+,"seq":/, extension: /\.jsonl$/i },
+  session: jsonFormat('session', 'a saved session'),
+  regressions: jsonFormat('regressions', 'a file of counterexamples'),
+  progress: jsonFormat('progress', 'a file of progress'),
+  plan: {
+    name: 'a plan',
+    example: 'plan.json',
+    content: /^\{\s*"swarmlab":\s*"plan"|^#!.*\r?\n# swarmlab run FILE /,
+    extension: /\.json$/i,
+  },
+  export: {
+    name: 'an exported test',
+    example: 'confirm.sh',
+    content: /^#!.{0,200}exported by swarmlab/s,
+    mode: 0o755,
+  },
+  stack: { name: 'a stack file', example: 'fixed.yml', content: /^\{?[ \t]*["']?services["']?\s*:/m },
+  // Its name is fixed, and its content is parsed before it is changed.
+  settings: { name: 'a settings file', example: 'swarmlab.yml', content: /^/ },
+} as const satisfies Record<string, OutputKind>;
+
+/** The start of a JSON, XML, HTML or YAML document, a script, or a file of variables. */
+const otherDocument =
+  /^(?:[[{][\s[{]*"|<\?xml|<[\w:-]+[^>]*>\s*<|<!doctype.*<(?:title|body|h1)|#|[\w-]+(?::\s|=))/is;
+
+/** Whether a file of this kind may take the place of an existing one that starts with `text`. */
+export function mayReplace(kind: OutputKind, path: string, text: string): boolean {
+  const start = text.trimStart();
+  if (start === '' || kind.content.test(start)) return true;
+  return kind.extension?.test(path) === true && !otherDocument.test(start);
+}

@@ -1,0 +1,58 @@
+// Replaces a real file whole or not at all.
+
+import {
+  chmodSync,
+  chownSync,
+  lstatSync,
+  readlinkSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  type Stats,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import process from 'node:process';
+
+/**
+ * Writes a temporary file beside the target, and renames it. An existing file keeps its mode and owner, and a
+ * symbolic link stays a link.
+ * @param newMode the mode of a file that does not exist yet, before the umask
+ */
+export function replaceFile(path: string, content: string | Uint8Array, newMode = 0o666): void {
+  const existing = statSync(path, { throwIfNoEntry: false });
+  const target = linkTarget(path);
+  const temporary = join(dirname(target), `.swarmlab-${process.pid}-${process.hrtime.bigint()}`);
+  try {
+    writeFileSync(temporary, content, { flag: 'wx', flush: true, mode: existing?.mode ?? newMode });
+    if (existing !== undefined) copyAccess(existing, temporary);
+    renameSync(temporary, target);
+  } catch (error) {
+    // A single file that is mounted into a container can only be written in place.
+    if (errorCode(error) !== 'EBUSY') throw error;
+    writeFileSync(target, content);
+  } finally {
+    rmSync(temporary, { force: true });
+  }
+}
+
+/** Follows symbolic links, also to a file that does not exist yet. The caller has ruled out a loop with `statSync`. */
+export function linkTarget(path: string): string {
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return path;
+  return linkTarget(resolve(realpathSync(dirname(path)), readlinkSync(path)));
+}
+
+function copyAccess({ mode, uid, gid }: Stats, path: string): void {
+  try {
+    chmodSync(path, mode);
+    chownSync(path, uid, gid);
+  } catch {
+    // Only root may give a file away, and some file systems have no modes.
+  }
+}
+
+/** The name of a system error, such as `EACCES`. */
+export function errorCode(error: unknown): unknown {
+  return error instanceof Error && 'code' in error ? error.code : undefined;
+}

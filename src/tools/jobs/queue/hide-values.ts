@@ -1,0 +1,61 @@
+// Takes the hidden values of a project's variables out of the jobs that go to a queue.
+
+import { UsageError } from '../../../lab/base/failure.ts';
+import { listOf } from '../../../lab/base/wording.ts';
+import { Session } from '../../../lab/session/session.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import { masked } from '../../io/masks.ts';
+import { withShownValues } from '../../project/hide-values.ts';
+import type { Project } from '../../project/project.ts';
+import { Deployments } from '../../project/workload.ts';
+import type { Work } from '../job.ts';
+
+type JobOf = Work<unknown>['jobOf'];
+type Texts = readonly (readonly [path: string, text: string])[];
+
+/** Long enough for a health check with Docker's defaults to fail. */
+const comparedTime = 120 * second;
+
+/** @throws UsageError if the project behaves differently without the values, so that workers would test another system */
+export async function withoutHiddenValues(jobOf: JobOf): Promise<JobOf> {
+  const { project: real } = jobOf([]).spec;
+  if (real === undefined) return jobOf;
+  const shown = withShownValues(real);
+  const hidden = changedVariables(real, shown);
+  if (hidden.length === 0) return jobOf;
+  if ((await behaviourOf(real)) !== (await behaviourOf(shown)))
+    throw new UsageError(
+      `--queue: jobs do not carry the values of ${listOf(hidden, 5)}, and the project behaves differently without them: use --shard, or write what is no secret into the stack file`,
+    );
+  const stacks = shown.stacks.map((stack) => ({
+    ...stack,
+    ...(stack.realFiles && { realFiles: maskedTexts(stack.realFiles) }),
+  }));
+  return (runs) => {
+    const { spec, files } = jobOf(runs);
+    const project = { ...shown, stacks };
+    return { spec: { ...spec, project }, files: { ...files, texts: maskedTexts(files.texts) }, runs };
+  };
+}
+
+function changedVariables(real: Project, shown: Project): readonly string[] {
+  const names = real.stacks.flatMap(({ env }, i) => {
+    const values = new Map(shown.stacks[i]?.env);
+    return env.filter(([name, value]) => values.get(name) !== value).map(([name]) => name);
+  });
+  return [...new Set(names)];
+}
+
+/** What is concluded about its services, and how many events they cause without a fault. */
+async function behaviourOf(project: Project): Promise<string> {
+  const deployments = new Deployments(project);
+  const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
+  await deployments.enter(session, [], true);
+  const { world } = session.swarm;
+  world.runUntil(world.now + comparedTime);
+  return masked(JSON.stringify([session.plan, await deployments.defaultProperties(), world.handled]));
+}
+
+function maskedTexts(texts: Texts): Texts {
+  return texts.map(([path, text]) => [path, masked(text)]);
+}

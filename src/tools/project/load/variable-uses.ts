@@ -1,0 +1,64 @@
+// Where a stack file refers to its variables, and who reads each value there.
+
+import { isMapping, isSequence, type Mapping, type Value } from '../../../simulation/docker/compose/value.ts';
+
+/** One reference to a variable. */
+export interface Use {
+  /** The keys that lead to the value, without list indexes. */
+  readonly path: readonly string[];
+  /** The text of the value before and after the reference. */
+  readonly before: string;
+  readonly after: string;
+  readonly hasDefault: boolean;
+}
+
+/** The references by variable, and all text of the file. */
+export function usesIn(contents: readonly Mapping[]): {
+  readonly uses: ReadonlyMap<string, readonly Use[]>;
+  readonly text: string;
+} {
+  const uses = new Map<string, Use[]>();
+  const texts: string[] = [];
+  const walk = (value: Value, path: readonly string[]): void => {
+    if (isSequence(value)) for (const item of value) walk(item, path);
+    else if (isMapping(value)) for (const [key, item] of value) walk(item, [...path, key]);
+    else if (typeof value !== 'string') texts.push(JSON.stringify(value));
+    else {
+      texts.push(value);
+      for (const match of value.matchAll(/\$\$|\$\{([a-z_]\w*)(:?-)?[^}]*\}|\$([a-z_]\w*)/gi)) {
+        const name = match[1] ?? match[3];
+        if (name === undefined) continue;
+        const [before, after] = [value.slice(0, match.index), value.slice(match.index + match[0].length)];
+        // An extension field takes effect only where an alias repeats it, but it is still interpolated.
+        const usedAt = path[0]?.startsWith('x-') ? ['services', '', 'environment'] : path;
+        const use = { path: usedAt, before, after, hasDefault: match[2] !== undefined };
+        uses.set(name, [...(uses.get(name) ?? []), use]);
+      }
+    }
+  };
+  walk(contents, []);
+  return { uses, text: texts.join(' ') };
+}
+
+/** The text before a variable, with the key of its mapping. */
+export function settingBefore({ path, before }: Use): string {
+  return `${path.at(-1)}=${before}`.replace(/^(?:labels|command|environment)=/, '');
+}
+
+/** The labels and options by which a proxy routes. Its middlewares may hold passwords, and so may a rule for headers. */
+const routeSetting =
+  /^(?:traefik\.(?:enable|docker\.|swarm\.|constraint|frontend\.rule|http\.(?:routers|services)\.)|caddy(?:_\d+|_ingress_network)?=|VIRTUAL_HOST=|--(?:providers\.(?:docker|swarm)\.(?:network|constraints|exposed)|entrypoints\.)(?!.* --))(?!.*(?:header|query))/i;
+
+export function isContainerOnly(use: Use): boolean {
+  const { path } = use;
+  if (routeSetting.test(settingBefore(use))) return false;
+  return /^(?:environment|command|entrypoint|(?:deploy\.)?labels|healthcheck\.test|logging\.options|build)(?:\.|$)/.test(
+    path.slice(2).join('.'),
+  );
+}
+
+/** Whether a value may be a credential there. Elsewhere it describes the swarm, as a name, a port or a path does. */
+export function isPrivateUse(use: Use): boolean {
+  const isDriverOption = /\.(?:driver_opts\.(?!(?:type|device)$)|credential_spec\.)/.test(use.path.join('.'));
+  return isDriverOption || isContainerOnly(use);
+}

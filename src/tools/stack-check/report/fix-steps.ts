@@ -1,0 +1,16 @@
+// What an edited stack file does not say: the commands and conditions that belong to its fixes.
+
+import { inEnglish } from '../catalogue/message.ts';
+import type { ResultWithFixes } from '../fixes/fixed-result.ts';
+
+/** Lines of bash, to be printed with `--diff` and `--fixed`. Empty if the edits are all that there is to do. */
+export function stepsBesideEdits({ weaknesses, stack, isNameGuessed }: ResultWithFixes): readonly string[] {
+  const fixes = weaknesses.flatMap(({ mend }) => mend ?? []);
+  const commands = new Set(fixes.flatMap(({ commands }) => commands));
+  const prices = new Set(fixes.flatMap(({ priceMessages = [] }) => priceMessages.map(inEnglish)));
+  const lines: string[] = [];
+  if (prices.size > 0) lines.push('# With these fixes:', ...[...prices].map((price) => `# - ${price}`));
+  if (commands.size === 0) return lines;
+  const name = isNameGuessed ? ` (the stack's name is assumed to be ${stack})` : '';
+  return [...lines, `# Before you deploy them, run on a manager${name}:`, ...commands];
+}
