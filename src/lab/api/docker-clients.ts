@@ -141,7 +141,7 @@ export class DockerClients {
     if (this.#isReadOnly) return this.#readOnlyCommand(host, line, act);
     const isFrozen = () => this.swarm.world.isPaused(host);
     const { session, context } = this.#driver;
-    session.addStoryLine('command', 'operator', `on ${host}: ${line}`);
+    session.addStoryCommand(host, line);
     context.recorder?.docker(host, line, input?.stdin ?? '', input?.env ?? {});
     this.#driver.runUntil(() => false, clientStartupTime);
     try {

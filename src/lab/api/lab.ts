@@ -288,11 +288,11 @@ export class Lab extends LabAssertions {
   /**
    * Explains the causes of a state in the story, and returns the explanation as data. The run is replayed for
    * this and does not change.
-   * @param subject a task (`web.3`, or its ID), a node, a service, `election`, `election 2`, `leader`,
-   * `last`, `placement web.3` or `why-not worker2 for web.3`
+   * @param subject a task (`web.3`, or its ID), a node, a service, a stack, `election`, `election 2`, `leader`,
+   * `last`, `placement web.3` or `why-not worker2 for web.3`. Default: whatever is or was wrong
    * @throws ScenarioFailure for any other subject
    */
-  explain(subject: string): Explanation {
+  explain(subject = ''): Explanation {
     text('the subject of lab.explain', subject);
     const explanation = explain(this.#session.swarm.world, subject);
     this.say(explanationText(explanation));

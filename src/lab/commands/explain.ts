@@ -21,11 +21,12 @@ const flags: readonly Flag[] = [
 
 export const explainCommand: LabCommand = {
   name: 'explain',
-  usage: 'SUBJECT...',
+  usage: '[SUBJECT...]',
   short: 'Explain a state, back to the command, fault or image behaviour that caused it',
-  long: `Subjects:
+  long: `Without a subject, it picks what is or was wrong. Subjects:
   web.3, or a task's ID       a task
   web, worker1                a service or a node
+  shop                        a stack: the service of it that is or was wrong
   poller, or its ID           a container of docker run or of a task
   backend, app_v1             where an overlay network exists, or where a config or secret is mounted
   placement web.3             why a task is on its node, or pending; also for a global service
@@ -42,7 +43,7 @@ export const explainCommand: LabCommand = {
   overlay, what is a leader   a term of the course; "terms" lists them
 
 The rule at the end is described in full in docs/rules/, in a checkout of swarmlab or in node_modules/swarmlab/.`,
-  arity: atLeast(1),
+  arity: atLeast(0),
   flags,
   run: (call) => printExplanation(call, call.args.join(' ')),
 };

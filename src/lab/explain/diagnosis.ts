@@ -16,6 +16,8 @@ export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan'
   readonly ifQuiet?: Message | undefined;
   /** Set if nothing is wrong with the service that it is about. */
   readonly isWell?: true;
+  /** Set if that service is well, but was down, or has a setting that may not do what was meant. */
+  readonly isNoteworthy?: true;
   /** Fixes that were verified by a trial. */
   readonly youCan?: readonly Fix[];
 }
@@ -40,6 +42,7 @@ export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanatio
     ...(rule && { rule: { ...rule, text: text(rule.text) } }),
     ...(next && { next: text(next) }),
     ...(ifOnly && { ifOnly: text(ifOnly) }),
+    ...(diagnosis.others && { others: diagnosis.others }),
     ...(youCan && {
       youCan: text(msg('sentences', youCan.map(sentenceOf))),
       suggestions: youCan.map((fix) => ({ ...fix, text: text(fix.text) })),

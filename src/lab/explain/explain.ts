@@ -17,6 +17,7 @@ import { withForecast } from './future/forecast.ts';
 import { requestsOf } from './network/recorded-requests.ts';
 import { explainRequest } from './network/request.ts';
 import { explainLastRoute, explainRequestRoute } from './network/request-route.ts';
+import { explainSharedName, isShared, serviceNames, stackOf } from './network/service-names.ts';
 import { explainNode } from './nodes/node.ts';
 import { fitLine } from './phrases.ts';
 import { explainWhere, explainWhyNot } from './placement/placement-queries.ts';
@@ -34,11 +35,13 @@ import { explainStandalone, findStandalone } from './tasks/container.ts';
 import { explainHistory } from './tasks/forgotten-tasks.ts';
 import { explainTask, findTask, isIdOf } from './tasks/task.ts';
 import { explainTerm } from './terms.ts';
+import { troubledServices, troubledSubjects } from './triage.ts';
 import type { TypedCommand } from './typed-commands.ts';
 
 /**
  * Explains a subject of a run. The subjects are:
  * - a task (`web.3`, or its ID), a node (`worker1`), a service (`web`), a container, a network, a config or a secret;
+ * - a stack, or the empty string for the whole swarm: whatever is or was wrong in it;
  * - `election`, `election 2`, `leader`, `last` (the last change), or `request` (the last one that failed);
  * - `vote` (the last one that was refused), or `discarded` (the last Raft entry that was overwritten);
  * - `entry`: the newest Raft entry that a manager does not know to be committed;
@@ -143,6 +146,10 @@ export function subjects(record: RunRecord): readonly string[] {
 }
 
 function find(record: RunRecord, subject: string): Diagnosis | undefined {
+  if (subject === '')
+    return (
+      explainFirst(record, troubledSubjects(record)) ?? { ...explainLast(record), line: msg('nothingWrong') }
+    );
   if (subject === 'leader') return explainLeader(record);
   if (subject === 'last') return explainLast(record);
   if (subject === 'request') return explainRequest(record);
@@ -171,8 +178,40 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
     explainRemoved(record, subject) ??
     (subject === 'vote' ? explainRefusal(record) : undefined) ??
     explainOpenEntry(record, subject === 'entry' ? undefined : subject) ??
-    explainDiscarded(record, subject === 'discarded' ? undefined : subject)
+    explainDiscarded(record, subject === 'discarded' ? undefined : subject) ??
+    explainStack(record, subject) ??
+    explainAlias(record, subject)
   );
+}
+
+/** Explains the first subject, and names the others. */
+function explainFirst(record: RunRecord, [first, ...others]: readonly string[]): Diagnosis | undefined {
+  const found = first === undefined ? undefined : find(record, first);
+  return found && others.length > 0 ? { ...found, others } : found;
+}
+
+function explainStack(record: RunRecord, stack: string): Diagnosis | undefined {
+  const services =
+    record
+      .state()
+      ?.list('service')
+      .filter((service) => stackOf(service) === stack) ?? [];
+  const [newest] = services.toSorted((a, b) => b.meta.version - a.meta.version);
+  if (newest === undefined) return undefined;
+  const trouble = explainFirst(record, troubledServices(record, services));
+  return (
+    trouble ?? { subject: stack, line: msg('stackWell', stack), chain: explainService(record, newest).chain }
+  );
+}
+
+/** Explains a service by the name that its clients use, such as `db` for `shop_db`. */
+function explainAlias(record: RunRecord, alias: string): Diagnosis | undefined {
+  if (explainTerm(alias) !== undefined) return undefined;
+  const names = serviceNames(record).filter(({ name }) => name === alias);
+  const shared = names.find(isShared);
+  if (shared !== undefined) return explainSharedName(record, shared);
+  const [service, another] = new Set(names.flatMap(({ services }) => services));
+  return service && another === undefined ? explainService(record, service) : undefined;
 }
 
 /** Explains a container by what `docker ps` shows of it. That of a task is explained as its task. */

@@ -114,6 +114,8 @@ export interface Explanation<Text = string> {
   readonly youCan?: Text;
   /** Fixes that were verified by a trial. */
   readonly suggestions?: readonly Suggestion<Text>[];
+  /** For a stack, or without a subject: further subjects with which something is or was wrong. */
+  readonly others?: readonly string[];
 }
 
 /** The maximum length of a chain, to keep it readable. */

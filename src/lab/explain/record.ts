@@ -21,6 +21,7 @@ import { reader } from '../../simulation/store/store.ts';
 import { SplitVotes } from '../observe/raft/split-vote.ts';
 import type { SplitVote } from '../observe/view-model/view-model.ts';
 import { type ReplayableRun, replay, replayBefore, replayModified } from './replay.ts';
+import { OutageHistory } from './services/outage-history.ts';
 import { ContainerHistory } from './tasks/container-history.ts';
 import type { TypedCommand } from './typed-commands.ts';
 
@@ -93,6 +94,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
   /** By the sequence number of a container's timer. */
   readonly containers = new Map<number, ContainerState>();
   readonly standalone: ContainerHistory;
+  readonly outages: OutageHistory;
   /** The machines that each fault has hit, by its sequence number. */
   readonly hits = new Map<number, readonly string[]>();
   /** The sequence numbers of the events in which the registry went down. */
@@ -118,6 +120,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     this.typed = typed;
     this.world = world;
     this.standalone = new ContainerHistory(world);
+    this.outages = new OutageHistory(world);
     this.#skippedEvents = world.handled;
     this.since = world.handled === 0 ? undefined : world.now;
     for (const { id, description } of stateOf(world)?.list('node') ?? []) {
@@ -200,6 +203,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
   handled(event: Event): void {
     const { to, seq, at } = event;
     this.standalone.update(event);
+    this.outages.update(event);
     const split = this.#splitVotes.take(this.world);
     if (split !== undefined) this.splitVotes.push({ ...split, seq, at });
     if (to === '') return;

@@ -11,7 +11,7 @@ export function explanationText(explanation: Explanation): string {
 
 /** Like `explanationText`, with the labels of `catalogue`. */
 export function localizedText(explanation: Explanation, catalogue: Catalogue): string {
-  const { line, chain, faults, since, nodes, rule, next, ifOnly, youCan } = explanation;
+  const { line, chain, faults, since, nodes, rule, next, ifOnly, youCan, others } = explanation;
   const note = (label: (text: string) => string, text: string | undefined) =>
     text === undefined ? [] : [label(text)];
   return [
@@ -24,6 +24,7 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
     ...note(catalogue.nextLine, next),
     ...note(catalogue.ifLine, ifOnly),
     ...note(catalogue.youCanLine, youCan),
+    ...note(catalogue.othersLine, others && catalogue.list(others, 8)),
   ].join('\n');
 }
 

@@ -12,10 +12,7 @@ export interface TypedCommand {
 
 /** The docker command lines in a story, oldest first. */
 export function typedCommands(story: readonly StoryLine[]): readonly TypedCommand[] {
-  return story.flatMap(({ at, kind, text }) => {
-    const [, line] = (kind === 'command' && /^on \S+: (docker .*)$/s.exec(text)) || [];
-    return line === undefined ? [] : [{ at, line }];
-  });
+  return story.flatMap(({ at, command }) => (command === undefined ? [] : [{ at, line: command }]));
 }
 
 /** The longest time from the start of a docker client to one of its API calls. */

@@ -28,7 +28,16 @@ export const migrations: readonly Migration[] = [
   () => {},
   // Format 9 only adds, such as the programs of services.
   () => {},
+  separateCommands,
 ];
+
+/** Format 10 stores the command of a story line in a field of its own. Its other changes only add. */
+function separateCommands(session: Fields): void {
+  session.story = rowsOf(session, 'story').map((line) => {
+    const [, command] = /^on \S+: (.*)$/s.exec(textOf(line, 'text')) ?? [];
+    return line.kind === 'command' && command !== undefined ? { ...line, command } : line;
+  });
+}
 
 /**
  * Format 2 separates a world's durable state from the volatile state of its programs, and renames the `disk`

@@ -363,6 +363,11 @@ export class Session implements PropertyHost {
     this.#story.addLine(this.#swarm.world.now, kind, who, text);
   }
 
+  /** Adds a command line that the operator runs on a machine to the story. */
+  addStoryCommand(host: string, command: string): void {
+    this.#story.addCommand(this.#swarm.world.now, host, command);
+  }
+
   #onStoryLine(line: StoryLine): void {
     this.#storyLines.push(line);
     if (line.kind === 'kept') this.heldCount += 1;

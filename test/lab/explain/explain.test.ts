@@ -481,7 +481,9 @@ test('a failed bind mount suggests the command that creates its directory', () =
     lab.wait('3s');
   });
   const { youCan } = explain(swarm.world, 'p.1');
-  expect(youCan).toBe('Create the directory: mkdir -p /srv/p on worker1.');
+  expect(youCan).toBe(
+    'If the service may start without data, create the directory: mkdir -p /srv/p on worker1.',
+  );
 });
 
 test('a task that has failed a thousand times is traced to its root cause', () => {

@@ -41,6 +41,14 @@ export function render<Id extends string>(
   return Reflect.apply(catalogue[text.id], undefined, text.args.map(resolve));
 }
 
+/** The strings that a message and those inside it were given, such as the names of machines. */
+export function argumentsOf({ args }: Message): readonly string[] {
+  return args.flat().flatMap((value) => {
+    if (isMessage<keyof Catalogue>(value)) return argumentsOf(value);
+    return typeof value === 'string' ? [value] : [];
+  });
+}
+
 function isMessage<Id extends string>(value: unknown): value is Message<Id> {
   return typeof value === 'object' && value !== null && 'id' in value && 'args' in value;
 }

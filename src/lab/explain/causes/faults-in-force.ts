@@ -4,8 +4,7 @@ import { managersPort } from '../../../simulation/cluster/ports.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault, isReverse, recordOf } from '../../../simulation/faults/records.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
-import { english } from '../catalogue/english.ts';
-import { render } from '../catalogue/message.ts';
+import { argumentsOf } from '../catalogue/message.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { Focus } from '../focus.ts';
 import { hasQuorumLeader } from '../raft/election.ts';
@@ -42,7 +41,9 @@ function machinesOf(
   const needsManagers = focus !== undefined && focus.kind !== 'container' && !hasQuorumLeader(record);
   return new Set([
     ...(focus?.hosts ?? []),
-    ...sentences.flatMap((sentence) => render(sentence, english).match(/\w+(?:[.-]\w+)*/g) ?? []),
+    ...sentences.flatMap(argumentsOf),
+    ...chain.flatMap(({ event }) => record.hits.get(event) ?? []),
+    ...chain.map(({ actor }) => actor),
     ...chain.flatMap(({ event }) => record.lastEvent(event, () => true)?.to ?? []),
     ...(nodes.some(({ chosen }) => chosen) ? [] : nodes.map(({ node }) => node)),
     ...(needsManagers || focus?.kind === 'leader' ? managersOf(record) : []),

@@ -9,7 +9,6 @@ import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { NodeSpec, ServiceSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
-import { quoted } from '../../base/shell-words.ts';
 import { msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import type { Fix } from '../diagnosis.ts';
@@ -41,6 +40,19 @@ export function verifiedAdvice(
   if (advice.length === 0 || comesTrue(record, helps)) return undefined;
   const working = advice.filter((each) => comesTrue(record, helps, each));
   return working.length === 0 ? undefined : working.map(({ fix }) => fix);
+}
+
+/** Tries the steps of one fix together, and returns all of them or none. */
+export function verifiedSteps(
+  record: RunRecord,
+  candidates: readonly (Advice | undefined)[],
+  helps: (world: SwarmWorld) => boolean,
+): readonly Fix[] | undefined {
+  const steps = candidates.filter((step) => step !== undefined);
+  const [first] = steps;
+  if (first === undefined) return undefined;
+  const whole = { fix: first.fix, inputs: steps.flatMap(({ inputs }) => inputs) };
+  return verifiedAdvice(record, [whole], helps) && steps.map(({ fix }) => fix);
 }
 
 /** Whether a condition becomes true in a copy of the world: by itself, or with the fix. */
@@ -145,10 +157,10 @@ export function rejoin(record: RunRecord, host: string): Advice | undefined {
   };
 }
 
-/** Creates a directory that a task bind-mounts. */
-export function createDirectory(host: string, path: string): Advice {
+/** A fix that gives a machine the path that a task bind-mounts. */
+export function providePath(fix: Fix, host: string, path: string): Advice {
   return {
-    fix: { text: msg('createDirectory'), command: `mkdir -p ${quoted(path)}`, host },
+    fix,
     inputs: [commandInput(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
   };
 }
@@ -200,11 +212,8 @@ export function refillAdvice(record: RunRecord, task: Task, repair?: Advice): re
   const service = record.state()?.get('service', task.serviceId);
   const force = service && !isJob(service.spec.mode) ? forceUpdateAdvice(record, service) : undefined;
   if (force === undefined) return undefined;
-  const works = (advice: Advice) => verifiedAdvice(record, [advice], staysInSlot(task));
-  return (
-    works(force) ??
-    (repair && works({ ...force, inputs: [...repair.inputs, ...force.inputs] }) && [repair.fix, force.fix])
-  );
+  const helps = staysInSlot(task);
+  return verifiedAdvice(record, [force], helps) ?? (repair && verifiedSteps(record, [repair, force], helps));
 }
 
 /** Success condition: one task has been running in this task's slot for a minute. */

@@ -13,6 +13,7 @@ import { specLinks } from '../causes/origins.ts';
 import type { Step } from '../diagnosis.ts';
 import type { Note, RunRecord } from '../record.ts';
 import type { RequestSource } from './network-faults.ts';
+import { isShared, lookupLink, resolvedName } from './service-names.ts';
 
 export interface Request extends RequestSource {
   /** Its last note. */
@@ -89,7 +90,12 @@ function commandRequest(record: RunRecord, ended: Note, note: ConnectionNote): R
   const origin = (): readonly Step[] => {
     const client = record.taskNameOf(container);
     const sent = linkAt(ended, client, msg('containerConnects', client, program, name, port));
-    return [...commandLinks(record, container, session), ...(outcome === undefined ? [sent] : [])];
+    const found = resolvedName(record, name, address, ended.seq);
+    return [
+      ...commandLinks(record, container, session),
+      ...(found && isShared(found) ? [lookupLink(ended, found)] : []),
+      ...(outcome === undefined ? [sent] : []),
+    ];
   };
   const waited = outcome === undefined ? undefined : time;
   return { ended, ending: endingOf(outcome), time: waited, host: ended.host, target, origin };

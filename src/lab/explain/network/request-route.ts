@@ -8,11 +8,12 @@ import type {
   PortRequest,
 } from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { rootLink } from '../causes/links.ts';
+import { linkAt, rootLink } from '../causes/links.ts';
 import { inputBefore } from '../causes/origins.ts';
 import type { Diagnosis, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import type { Event, RunRecord } from '../record.ts';
+import { explainSharedName, isShared, lookupLink, resolvedName, sharingClause } from './service-names.ts';
 
 /** The messages of a request that are described. Connection setup is left out. */
 type TrafficMessage = PortRequest | OverlayRequest | OverlayAnswer | PortAnswer;
@@ -36,6 +37,16 @@ export function explainRequestRoute(record: RunRecord, request: string): Diagnos
   const answer = last !== undefined && 'answer' in last.body ? last.body.answer : undefined;
   const by = answer?.kind === 'response' ? answer.by : undefined;
   const links = hops.flatMap(({ event, body }) => linkOf(record, event, body));
+  const origin = rootLink(record, inputBefore(record, first.event.seq));
+  if (first.body.kind !== 'request') {
+    const outcome = by && msg('respondsOn', by.name, by.host);
+    return explainInnerRoute(
+      record,
+      request,
+      [origin, ...links],
+      outcome ?? msg(answer ? 'innerRefused' : 'innerPending'),
+    );
+  }
   const line =
     by === undefined
       ? msg('requestPending', entryHost)
@@ -45,13 +56,43 @@ export function explainRequestRoute(record: RunRecord, request: string): Diagnos
   return {
     subject: 'request',
     line,
-    chain: chainOf([rootLink(record, inputBefore(record, first.event.seq)), ...links]),
+    chain: chainOf([origin, ...links]),
     rule: {
       text: msg('ruleRoutingMesh'),
       tag: 'src',
       reference: 'R-N5',
     },
     next: msg('nextRequestElsewhere'),
+  };
+}
+
+/** The route of a request from a container to another one, which begins with a lookup and passes no published port. */
+function explainInnerRoute(
+  record: RunRecord,
+  request: string,
+  links: readonly Step[],
+  outcome: Message,
+): Diagnosis {
+  const route: Diagnosis = {
+    subject: 'request',
+    line: msg('sentence', outcome),
+    chain: chainOf(links),
+    rule: { text: msg('ruleDiscovery'), tag: 'src', reference: 'R-N12' },
+  };
+  const sent = record.notes.find(
+    ({ host, note }) => note.kind === 'container.connection' && `${host}/${note.id}` === request,
+  );
+  if (sent?.note.kind !== 'container.connection' || sent.note.name === sent.note.address) return route;
+  const { name, address } = sent.note;
+  const found = resolvedName(record, name, address, sent.seq);
+  const lookup = found ? lookupLink(sent, found) : linkAt(sent, 'DNS', msg('nameResolvesTo', name, address));
+  const chain = chainOf(links.toSpliced(1, 0, lookup));
+  if (found === undefined || !isShared(found)) return { ...route, chain };
+  return {
+    ...explainSharedName(record, found),
+    subject: 'request',
+    line: msg('but', outcome, sharingClause(found)),
+    chain,
   };
 }
 

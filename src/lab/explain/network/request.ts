@@ -40,7 +40,7 @@ export function explainRequest(record: RunRecord): Diagnosis | undefined {
 }
 
 /** A 404 is an answer, unless it comes from a proxy without a route. */
-function hasFailed(record: RunRecord, request: Request): boolean {
+export function hasFailed(record: RunRecord, request: Request): boolean {
   const { ending } = request;
   const isNotFound = ending.kind === 'response' && ending.status === 404;
   return isNotFound ? brokenHopOf(record, request) !== undefined : !isSuccess(ending);

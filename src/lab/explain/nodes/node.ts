@@ -10,6 +10,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, type Unavailability } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
+import { linkAt } from '../causes/links.ts';
 import { heartbeatSilence, timerOrigin } from '../causes/origins.ts';
 import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
@@ -25,7 +26,7 @@ import { duration, list, quantity } from '../phrases.ts';
 import { activate } from '../placement/remedies.ts';
 import { schedulerViewOf } from '../placement/scheduler-view.ts';
 import { explainLeader } from '../raft/election.ts';
-import { type Change, type Event, type RunRecord, stateOf } from '../record.ts';
+import { type Change, containerOf, type Event, type RunRecord, stateOf } from '../record.ts';
 import { explainExpiredCertificate } from './certificate.ts';
 import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
@@ -84,11 +85,21 @@ function explainUnnoticed(
   stateChange: Change<'node'>,
 ): Diagnosis {
   const grace = currentGrace(record, node);
-  const hasLeader = record.leader() !== undefined;
   const advice = restoreAdvice(record, [host]);
+  if (record.leader() === undefined) {
+    // What brings back a leader need not bring back this machine.
+    const { youCan: _, ...vacancy } = explainLeader(record);
+    return {
+      ...vacancy,
+      subject: host,
+      line: msg('outageWithoutLeader', host, textWithDuration),
+      chain: chainOf([...(cause ? [cause.link] : []), ...vacancy.chain]),
+      ...(advice !== undefined && { youCan: advice }),
+    };
+  }
   return {
     subject: host,
-    line: msg('outageUnnoticed', host, textWithDuration, hasLeader, msg('state', node.status.state)),
+    line: msg('outageUnnoticed', host, textWithDuration, msg('state', node.status.state)),
     chain: chainOf([
       ...(cause ? [cause.link] : causesOf(record, stateChange)),
       ...(grace ? graceLinks(grace, record.world.now) : []),
@@ -269,7 +280,7 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
 }
 
 /** The causes of a node's change. If the node is back from being down, they begin with why it was. */
-function returnLinks(record: RunRecord, change: Change<'node'>): readonly Step[] {
+export function returnLinks(record: RunRecord, change: Change<'node'>): readonly Step[] {
   const { event } = change;
   const links = causesOf(record, change);
   if (event.action !== 'update' || event.before.status.state !== 'down') return links;
@@ -320,10 +331,22 @@ function explainInactive(
       ) ?? stateChange;
   const active = activate(record, node);
   const advice = active && verifiedAdvice(record, [active], (world) => isUsable(world, node.id));
+  const standalone = record.standalone.all
+    .filter(({ container }) => containerOf(record.world, host, container.key)?.phase === 'running')
+    .map(({ container }) => container.config.name);
+  const keepsContainers = drained && standalone.length > 0;
+  const since = formatTime(change.at);
   return {
     subject: host,
-    line: msg('nodeInactive', host, drained, formatTime(change.at), tasks),
-    chain: chainOf(causesOf(record, change)),
+    line: keepsContainers
+      ? msg('drainedWithContainers', host, since, standalone.length)
+      : msg('nodeInactive', host, drained, since, tasks),
+    chain: chainOf([
+      ...causesOf(record, change),
+      ...(keepsContainers
+        ? [linkAt(record.last, host, msg('drainSparesContainers', host, list(standalone)))]
+        : []),
+    ]),
     rule: drained
       ? {
           text: msg('ruleDrain'),

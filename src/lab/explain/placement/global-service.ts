@@ -8,11 +8,19 @@ import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
+import { linkAt } from '../causes/links.ts';
 import type { CitedRule, Diagnosis, NodeFindings, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { type Advice, forceUpdateAdvice, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
+import {
+  type Advice,
+  forceUpdateAdvice,
+  runsMoreSlots,
+  verifiedAdvice,
+  verifiedSteps,
+} from '../future/advice.ts';
 import { fitLine, list } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
+import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
 import { activate, dropConstraints, labelNode } from './remedies.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
@@ -32,6 +40,8 @@ export function explainGlobalService(record: RunRecord, service: Service): Diagn
     without.map(({ node, nodeStatus }) => msg('withDetail', record.nodeName(node.id), nodeStatus.reason)),
   );
   const created = record.changesOf('service').find(({ event }) => event.id === service.id);
+  const slip = missedConstraint(record, service);
+  const youCan = verifiedSteps(record, [slip?.correction], runsMoreSlots(record, service.id));
   return {
     subject: name,
     line:
@@ -43,7 +53,9 @@ export function explainGlobalService(record: RunRecord, service: Service): Diagn
       ...without
         .slice(0, 4)
         .flatMap(({ node, nodeStatus }) => absenceLinks(record, service, node, nodeStatus)),
+      ...(slip ? [linkAt(record.last, 'scheduler', slip.sentence)] : []),
     ]),
+    ...(youCan && { youCan }),
     nodes: statuses.map(({ row }) => row),
     rule: ruleOf(service),
   };
@@ -160,7 +172,11 @@ function remediesOf(
 ): readonly (Advice | undefined)[] {
   switch (fixable) {
     case 'constraints':
-      return [labelNode(record, service, [node]), dropConstraints(record, service, [node])];
+      return [
+        missedConstraint(record, service)?.correction,
+        labelNode(record, service, [node]),
+        dropConstraints(record, service, [node]),
+      ];
     case 'availability':
       return [activate(record, node)];
     case 'restarts':

@@ -9,14 +9,25 @@ import { assert } from '../../../simulation/sim/assert.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { Diagnosis, Fix, Step } from '../diagnosis.ts';
+import { linkAt } from '../causes/links.ts';
+import type { Diagnosis, Fix, NodeFindings, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { comesTrue, forceUpdateAdvice, runsInSlot, runsNewTask, verifiedAdvice } from '../future/advice.ts';
+import {
+  comesTrue,
+  forceUpdateAdvice,
+  runsInSlot,
+  runsNewTask,
+  verifiedAdvice,
+  verifiedSteps,
+} from '../future/advice.ts';
 import { fitLine, list, quantity, quote } from '../phrases.ts';
-import type { RunRecord } from '../record.ts';
+import type { Event, RunRecord } from '../record.ts';
+import { isSameSlot } from '../tasks/slot.ts';
 import { findingsOf } from './filter-findings.ts';
+import { type LostNode, lostNodeOf } from './lost-node.ts';
+import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
-import { dropConstraints, remediesFor } from './remedies.ts';
+import { bringBack, dropConstraints, labelNode, remediesFor } from './remedies.ts';
 import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains why a task is waiting for a node, or for admission to its preassigned node. */
@@ -39,65 +50,89 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
   // A task of a global service can run only on its own node.
   const verdicts = task.nodeId === '' ? all : all.filter(({ nodeId }) => nodeId === task.nodeId);
   const rows = rowsOf(record, view, task, verdicts, '');
-  if (isUnqueued(view, task)) {
-    const toStop = task.desiredState > TaskState.Complete;
-    return {
-      subject: name,
-      line: toStop ? msg('pendingNotLoaded', name) : msg('pendingOutdated', name),
-      chain: chainOf(links),
-      nodes: rows,
-      rule: toStop
-        ? { text: msg('ruleNotLoaded'), tag: 'src', reference: 'R-S3' }
-        : {
-            text: msg('ruleOutdated'),
-            tag: 'src',
-            reference: 'R-S38',
-          },
-      ...(toStop
-        ? { ifQuiet: msg('removedWithHistory') }
-        : {
-            ifQuiet: msg('untilReplaced'),
-            ...forceAdvice(record, task.serviceId),
-          }),
-    };
-  }
-  const nearest = rows
-    .filter((row) => row.ifOnly !== undefined)
-    .sort((a, b) => (a.ifOnly?.changes.length ?? 0) - (b.ifOnly?.changes.length ?? 0))[0];
-  // A task that gets a node anyway needs no change.
-  const ifOnly =
-    nearest?.ifOnly &&
-    !comesTrue(record, runsInSlot(record, task)) &&
-    msg('ifOnlyTakes', remedyText(nearest.ifOnly), nearest.node, name);
-  const { err } = task.status;
-  const details = findBlockers(record, view, task, verdicts);
-  const advice = adviceFor(record, view, task, details, verdicts);
-  const at = last?.at ?? record.world.now;
-  const event = last?.seq ?? record.last.seq;
-  const line = msg('pending', name, err === '' ? msg('notScheduledYet') : err);
+  if (isUnqueued(view, task))
+    return { subject: name, chain: chainOf(links), nodes: rows, ...explainUnqueued(record, task) };
+  const service = view.store.get('service', task.serviceId);
+  const lost = lostNodeOf(record, task);
+  const slip = service && lost === undefined ? missedConstraint(record, service) : undefined;
+  const blockers = findBlockers(record, view, task, verdicts);
+  const undo =
+    lost && service
+      ? [...bringBack(record, lost.node), labelNode(record, service, [lost.node])]
+      : [slip?.correction];
+  // The user's rules are loosened only if the cause cannot be undone.
+  const advice =
+    verifiedSteps(record, undo, runsInSlot(record, task)) ??
+    adviceFor(record, view, task, blockers, verdicts);
+  const candidates = lost ? rows.filter(({ node }) => node === record.nodeName(lost.node.id)) : rows;
+  const ifOnly = slip === undefined ? smallestChange(record, task, candidates) : undefined;
+  const moment = last ?? { at: record.world.now, seq: record.last.seq };
+  const line = msg('pending', name, task.status.err || msg('notScheduledYet'));
   return {
     subject: name,
     line: fitLine(line, msg('pendingOnAllNodes', name, quantity(verdicts.length, 'node'))),
     chain: chainOf([
-      ...links,
-      ...details
-        .slice(0, 3)
-        .flatMap(({ sentence, facts, held }) =>
-          [sentence, ...(held === undefined ? [] : [held])].map(
-            (text): Step => ({ at, actor: 'scheduler', sentence: text, facts, event }),
-          ),
-        ),
+      ...(lost ? startAtLoss(record, task, lost, links) : links),
+      ...blockers.slice(0, 3).flatMap((blocker) => blockerLinks(moment, blocker)),
+      ...(slip ? [linkAt(moment, 'scheduler', slip.sentence)] : []),
     ]),
     nodes: rows,
-    rule: {
-      text: msg('rulePending'),
-      tag: 'src',
-      reference: 'R-S26',
-    },
+    rule: { text: msg('rulePending'), tag: 'src', reference: 'R-S26' },
     ifQuiet: msg('untilOneOfThese'),
     ...(ifOnly && { ifOnly }),
     ...(advice !== undefined && { youCan: advice }),
   };
+}
+
+function explainUnqueued(record: RunRecord, task: Task): Omit<Diagnosis, 'subject' | 'chain'> {
+  const name = record.taskName(task);
+  if (task.desiredState > TaskState.Complete) {
+    return {
+      line: msg('pendingNotLoaded', name),
+      rule: { text: msg('ruleNotLoaded'), tag: 'src', reference: 'R-S3' },
+      ifQuiet: msg('removedWithHistory'),
+    };
+  }
+  return {
+    line: msg('pendingOutdated', name),
+    rule: { text: msg('ruleOutdated'), tag: 'src', reference: 'R-S38' },
+    ifQuiet: msg('untilReplaced'),
+    ...forceAdvice(record, task.serviceId),
+  };
+}
+
+/**
+ * Starts a task's links at the loss of the node that it lacks. What made it replace an earlier task is left out:
+ * that only decided which slot is pending.
+ */
+function startAtLoss(
+  record: RunRecord,
+  task: Task,
+  { change }: LostNode,
+  links: readonly Step[],
+): readonly Step[] {
+  if (links.some(({ event }) => event === change.seq)) return links;
+  const isReplacement = record
+    .changesOf('task')
+    .some(({ event }) => event.action === 'create' && event.id !== task.id && isSameSlot(event.after, task));
+  return [...causesOf(record, change), ...(isReplacement ? links.slice(-1) : links)];
+}
+
+function blockerLinks(
+  moment: Pick<Event, 'at' | 'seq'>,
+  { sentence, held, facts }: Blocker,
+): readonly Step[] {
+  const sentences = held === undefined ? [sentence] : [sentence, held];
+  return sentences.map((text) => ({ ...linkAt(moment, 'scheduler', text), facts }));
+}
+
+/** The fewest changes with which one of these nodes would take the task; undefined if it gets a node anyway. */
+function smallestChange(record: RunRecord, task: Task, rows: readonly NodeFindings[]): Message | undefined {
+  const [best] = rows
+    .flatMap(({ node, ifOnly }) => (ifOnly === undefined ? [] : [{ node, ifOnly }]))
+    .sort((a, b) => a.ifOnly.changes.length - b.ifOnly.changes.length);
+  if (best === undefined || comesTrue(record, runsInSlot(record, task))) return undefined;
+  return msg('ifOnlyTakes', remedyText(best.ifOnly), best.node, record.taskName(task));
 }
 
 function adviceFor(
@@ -108,7 +143,8 @@ function adviceFor(
   verdicts: readonly NodeVerdict[],
 ): readonly Fix[] | undefined {
   const helps = runsInSlot(record, task);
-  const remedies = details.flatMap(({ filter }) => {
+  const nodesFirst = details.toSorted((a, b) => Number(b.filter === 'ready') - Number(a.filter === 'ready'));
+  const remedies = nodesFirst.flatMap(({ filter }) => {
     // Fixing one filter helps only on nodes that no other filter rejects.
     const alone = verdicts.filter(({ failing }) => failing.every((each) => each === filter));
     return remediesFor(record, view, task, filter, alone);

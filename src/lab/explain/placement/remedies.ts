@@ -28,10 +28,7 @@ export function remediesFor(
   const advice = (): readonly (Advice | undefined)[] => {
     switch (filter) {
       case 'ready':
-        return [
-          restoreHosts(record, nodes.map(({ id }) => record.nodeName(id)).slice(0, 1)),
-          ...nodes.slice(0, 1).map((node) => activate(record, node)),
-        ];
+        return nodes.slice(0, 1).flatMap((node) => bringBack(record, node));
       case 'constraints':
         return [labelNode(record, service, nodes)];
       case 'resources':
@@ -45,6 +42,11 @@ export function remediesFor(
     }
   };
   return advice().filter((each) => each !== undefined);
+}
+
+/** The steps that let a node take tasks again. */
+export function bringBack(record: RunRecord, node: Node): readonly (Advice | undefined)[] {
+  return [restoreHosts(record, [record.nodeName(node.id)]), activate(record, node)];
 }
 
 export function activate(record: RunRecord, node: Node): Advice | undefined {
@@ -71,7 +73,7 @@ function closestNode(
 export function labelNode(record: RunRecord, service: Service, nodes: readonly Node[]): Advice | undefined {
   const { node, lacking } = closestNode(service, nodes) ?? {};
   const labels = lacking && labelConstraints(lacking);
-  if (node === undefined || labels === undefined) return undefined;
+  if (node === undefined || labels === undefined || labels.length === 0) return undefined;
   const words = labels.map(({ label, operator, value }) =>
     operator === '==' ? `--label-add ${label}=${value}` : `--label-rm ${label}`,
   );
@@ -210,7 +212,7 @@ function raiseMaxReplicas(record: RunRecord, service: Service): Advice | undefin
   }));
 }
 
-function changeTask(
+export function changeTask(
   record: RunRecord,
   fix: Fix,
   service: Service,

@@ -2,6 +2,7 @@
 // election timer expired first, and who voted.
 
 import type { ManagerState } from '../../../simulation/manager/state.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import { SWARM_CONFIG } from '../../../simulation/raft/index.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { areLinked, currentOutage } from '../causes/availability.ts';
@@ -14,6 +15,7 @@ import { chainOf } from '../explanation.ts';
 import { duration, list, repeats } from '../phrases.ts';
 import { type Event, managerOn, type RunRecord } from '../record.ts';
 import { explainNoLeader } from './quorum.ts';
+import { quorumGapBefore } from './quorum-gap.ts';
 import {
   campaignsOf,
   drawBefore,
@@ -124,11 +126,13 @@ function describeElection(
   const won = elections[number - 1];
   if (won === undefined) return undefined;
   const previous = elections[number - 2];
+  const members = managerOn(record.worldAfter(won.seq), won.host)?.members.values() ?? [];
+  const managers = [...members].map(({ host }) => host);
   const election: Election = {
     subject: `election ${number}`,
     won,
     previous,
-    members: Math.max(1, managerOn(record.worldAfter(won.seq), won.host)?.members.size ?? 1),
+    members: Math.max(1, managers.length),
     voters: votersFor(record, won),
     start: rootBefore(record, won.seq),
   };
@@ -142,7 +146,30 @@ function describeElection(
     previous !== undefined && deposed !== undefined && deposed.term > previous.term
       ? [explainHigherTerm(record, election, previous, deposed), msg('electedInTerm', won.term)]
       : [explainSilence(record, election), silenceReason(record, election)];
-  return [withFailedVotes(record, election, explanation), because];
+  return [withLongOutage(record, won, managers, withFailedVotes(record, election, explanation)), because];
+}
+
+/** The longest election timeout. It alone cannot account for a longer time without a leader. */
+const maxTimeout = 2 * SWARM_CONFIG.electionTimeout * second;
+
+/** If the election has ended a longer outage, starts the chain at its cause and gives its whole length. */
+function withLongOutage(
+  record: RunRecord,
+  won: RaftNote,
+  managers: readonly string[],
+  explanation: Diagnosis,
+): Diagnosis {
+  const gap = quorumGapBefore(record, won, managers);
+  if (gap === undefined || gap.length <= maxTimeout) return explanation;
+  const start = gap.links[0]?.at ?? 0;
+  return {
+    ...explanation,
+    chain: chainOf([
+      ...gap.links,
+      ...explanation.chain.filter(({ at, root }) => at >= start || root === 'fault'),
+    ]),
+    next: msg('unavailableFor', duration(gap.length)),
+  };
 }
 
 /** Adds the refusals and the split vote that came before the win. */

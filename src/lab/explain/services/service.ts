@@ -21,6 +21,8 @@ import { explainEngineBug } from '../network/engine-bugs.ts';
 import { explainUnreachable } from '../network/network-faults.ts';
 import { fitLine, list, quantity, repeats } from '../phrases.ts';
 import { explainGlobalService } from '../placement/global-service.ts';
+import { lostNodeOf } from '../placement/lost-node.ts';
+import { missedConstraint } from '../placement/near-misses.ts';
 import { explainLeader } from '../raft/election.ts';
 import { type Change, type RunRecord, stateOf } from '../record.ts';
 import { explainRevived } from '../tasks/revived.ts';
@@ -29,6 +31,7 @@ import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-histor
 import { explainTask, findTask, isWantedTask } from '../tasks/task.ts';
 import { awaitedNetwork } from '../tasks/unattached.ts';
 import { circumstancesOf, volumeLinks } from './circumstances.ts';
+import { withHindsight } from './hindsight.ts';
 import { explainJob } from './job.ts';
 import { explainPinnedDigest } from './pinned-digest.ts';
 import { explainUpdate, isCausedByUpdate } from './update.ts';
@@ -87,14 +90,14 @@ export function explainService(record: RunRecord, service: Service): Diagnosis {
   if (wanted === 0) return explainNoTasks(record, service, summary);
   if (tasks.length < wanted || (tasks.length > wanted && duplicate === undefined))
     return explainNotReconciled(record, service, summary, wanted - tasks.length);
-  return (
+  const present =
     explainCrashLoops(record, name, summary, running) ??
     explainUnreachable(record, service, summary) ??
     (isUpToDate(service) ? explainPinnedDigest(record, service, summary, running) : undefined) ??
     (unwanted[0] && explainLeftover(record, name, summary, unwanted[0])) ??
     withLinks(update(), volumeLinks(record, running)) ??
-    explainConverged(record, service, summary, running)
-  );
+    explainConverged(record, service, summary, running);
+  return present.isWell ? withHindsight(record, service, summary, present) : present;
 }
 
 function withLinks(diagnosis: Diagnosis | undefined, links: readonly Step[]): Diagnosis | undefined {
@@ -157,7 +160,9 @@ function explainMissing(
   const [first] = largest?.tasks ?? [];
   assert(largest !== undefined && first !== undefined, 'a task is missing');
   const why = explainTask(record, findTask(record, first.id));
-  const what = largest.cause(largest.tasks.length);
+  const state = largest.cause(largest.tasks.length);
+  const reason = first.status.state === TaskState.Pending ? pendingReason(record, first) : undefined;
+  const what = reason ? msg('withDetail', state, reason) : state;
   const names = list(largest.tasks.map((task) => record.taskName(task)).sort(compareStrings), 3);
   return {
     chain: [],
@@ -168,6 +173,13 @@ function explainMissing(
       msg('because', summary, msg('about', quantity(largest.tasks.length, 'task'), what)),
     ),
   };
+}
+
+/** A lost node or a slip in a constraint, as a clause. */
+function pendingReason(record: RunRecord, task: Task): Message | undefined {
+  const service = record.state()?.get('service', task.serviceId);
+  const slip = service && missedConstraint(record, service);
+  return lostNodeOf(record, task)?.reason ?? (slip && msg('matchesNoNode', slip.written));
 }
 
 function causeOf(record: RunRecord, task: Task): Cause {

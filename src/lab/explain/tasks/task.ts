@@ -7,16 +7,9 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, runningContainers } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { lastDisruption } from '../causes/disruptions.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { Diagnosis, Fix, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import {
-  createDirectory,
-  failedUpdateAdvice,
-  refillAdvice,
-  restoreAdvice,
-  runsInSlot,
-  verifiedAdvice,
-} from '../future/advice.ts';
+import { failedUpdateAdvice, refillAdvice, restoreAdvice } from '../future/advice.ts';
 import { explainDependency } from '../network/dependencies.ts';
 import { duration, fitLine, quote, repeats } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
@@ -24,6 +17,7 @@ import { explainPlaced } from '../placement/placement.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { explainLostTask } from './forgotten-tasks.ts';
 import { explainLateJoin } from './late-join.ts';
+import { missingSourceAdvice, missingSourceOf } from './missing-source.ts';
 import { explainRevived } from './revived.ts';
 import {
   exitsText,
@@ -195,14 +189,7 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diag
     record.nodeName(task.nodeId) || msg('noNode'),
   );
   const why = err === '' ? msg('sentence', how) : msg('because', how, quote(err));
-  const [, path] =
-    /bind source path does not exist: (.*)$/.exec(err) ??
-    /local volume: mount (.*?):.*no such file or directory$/.exec(err) ??
-    [];
-  const mkdir = path === undefined ? undefined : createDirectory(record.nodeName(task.nodeId), path);
-  const advice =
-    (mkdir ? verifiedAdvice(record, [mkdir], runsInSlot(record, task)) : failedUpdateAdvice(record, task)) ??
-    (isExhausted || (isLatest && isForbiddenToRestart(task)) ? refillAdvice(record, task, mkdir) : undefined);
+  const advice = adviceAfterEnd(record, task, isExhausted || (isLatest && isForbiddenToRestart(task)));
   return {
     subject: name,
     line: isExhausted
@@ -231,6 +218,13 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diag
     ifQuiet: isExhausted ? msg('untilTaskReplaced') : whyNothingFollows(task),
     ...(advice !== undefined && { youCan: advice }),
   };
+}
+
+/** @param isFinal whether the restart policy allows no further task */
+function adviceAfterEnd(record: RunRecord, task: Task, isFinal: boolean): readonly Fix[] | undefined {
+  const path = missingSourceOf(task);
+  if (path !== undefined) return missingSourceAdvice(record, task, path, isFinal);
+  return failedUpdateAdvice(record, task) ?? (isFinal ? refillAdvice(record, task) : undefined);
 }
 
 function isForbiddenToRestart({ spec: { restart }, status }: Task): boolean {
@@ -262,7 +256,9 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
   const text = duration(delay);
   const left = delay - waited;
   const ends = previousExits(record, task);
-  const advice = failedUpdateAdvice(record, task);
+  const lastEnd = ends.at(-1);
+  const advice =
+    (lastEnd && adviceAfterEnd(record, taskOf(lastEnd), false)) ?? failedUpdateAdvice(record, task);
   const again = left > 0 ? msg('restartsIn', duration(left)) : msg('restartsAfterStop');
   return {
     subject: name,

@@ -42,6 +42,12 @@ export interface StoryLine {
   /** The actor: a machine, a leader component or the operator. */
   readonly who: string;
   readonly text: string;
+  /** The command line, if the operator has run one. */
+  readonly command?: string;
+}
+
+function commandLine(at: number, host: string, command: string): StoryLine {
+  return { at, kind: 'command', who: 'operator', text: `on ${host}: ${command}`, command };
 }
 
 /** The number of consecutive election attempts of a manager that are reported individually. */
@@ -93,8 +99,13 @@ export class Story implements Watcher<SwarmTypes> {
 
   /** Adds a line that does not come from the world, such as a script's command or comment. */
   addLine(at: number, kind: StoryKind, who: string, text: string): void {
-    if (kind === 'command') this.#hasRunCommand = true;
     this.#onLine({ at, kind, who, text });
+  }
+
+  /** Adds a command line that the operator runs on a machine. */
+  addCommand(at: number, host: string, command: string): void {
+    this.#hasRunCommand = true;
+    this.#onLine(commandLine(at, host, command));
   }
 
   /** Reads the names of the nodes and tasks that existed before this story started. */
@@ -201,9 +212,9 @@ export class Story implements Watcher<SwarmTypes> {
   /** Shows the initial `swarm init` and `swarm join`, which happen before a script runs, as commands. */
   #setupCommand(host: string, body: SwarmTypes['body']): void {
     if (this.#hasRunCommand) return;
-    if (body.kind === 'node.init') this.#line('command', 'operator', `on ${host}: docker swarm init`);
+    if (body.kind === 'node.init') this.#onLine(commandLine(this.#now, host, 'docker swarm init'));
     if (body.kind !== 'node.join') return;
-    this.#line('command', 'operator', `on ${host}: docker swarm join ${body.manager}:2377`);
+    this.#onLine(commandLine(this.#now, host, `docker swarm join ${body.manager}:2377`));
   }
 
   #raft(host: string, note: Exclude<ManagerNote, { readonly kind: 'store.changed' }>): void {

@@ -45,13 +45,9 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
     if (commandLine(args).startsWith('buildx ')) omit(session, terminal, forBuildx);
     if (terminal.rejectWrite) return yield* readOnlyDocker(args, dockerHost(session, terminal), terminal);
     yield* sleepUntil(session.swarm.world.now + clientStart);
-    session.addStoryLine(
-      'command',
-      'operator',
-      `on ${terminal.env.get('HOSTNAME')}: docker ${args.map(quoted).join(' ')}`,
-    );
-    const host = dockerHost(session, terminal);
     const machine = terminal.env.get('HOSTNAME') ?? '';
+    session.addStoryCommand(machine, `docker ${args.map(quoted).join(' ')}`);
+    const host = dockerHost(session, terminal);
     const socket: Endpoint = {
       request(request) {
         if (session.openSockets.has(machine) && session.swarm.world.hasExited(machine))

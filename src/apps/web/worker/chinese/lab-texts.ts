@@ -32,9 +32,10 @@ const conditions = `条件：
   failed SERVICE           有任务失败或被拒绝
   image SERVICE IMAGE      所有运行中的任务都使用这个镜像`;
 
-const subjects = `对象：
+const subjects = `不给出对象时，自动选择现在或曾经出问题的对象。对象：
   web.3                       一个任务，也可以写它的 ID
   web, worker1                一个服务或节点
+  shop                        一个 stack：其中现在或曾经出问题的服务
   poller                      docker run 或任务的容器，也可以写它的 ID
   backend, app_v1             overlay 网络存在于哪里，配置或密钥挂载在哪里
   placement web.3             任务为什么在这个节点上，或为什么在等待；也适用于全局服务

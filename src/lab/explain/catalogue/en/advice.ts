@@ -8,7 +8,7 @@ export const advice = {
   openPort: (port: string, hosts: string) => `Open ${port} again on ${hosts}.`,
   forceNewCluster: () => 'If the other managers are lost permanently, recover the swarm',
   joinAgain: () => 'Join the swarm again',
-  createDirectory: () => 'Create the directory',
+  createDirectory: () => 'If the service may start without data, create the directory',
   forceUpdate: () => 'Force an update',
   rollBack: () => 'Roll back to the previous version',
   attachNetwork: () => 'Attach the service to the network',
@@ -29,4 +29,10 @@ export const advice = {
     `Send data on the connection every ${minutes} minutes, for example with TCP keepalive.`,
   raiseMtu: (bytes: number, hosts: string) => `Allow packets of ${bytes} bytes between ${hosts}.`,
   stopContainer: () => 'Stop the container',
+  copySource: (path: string, from: string, to: string) =>
+    `Copy ${path} from ${from} to ${to}, or keep the service on ${from}.`,
+  provideSource: (path: string, host: string) =>
+    `Copy ${path} to ${host}. An empty directory cannot replace its content.`,
+  correctConstraint: () => 'Correct the constraint',
+  correctPreference: () => 'Correct the preference',
 };

@@ -54,4 +54,6 @@ export const common = {
   untilServiceUpdate: () => 'Nothing, until the service is updated.',
   untilLeader: () => 'Nothing, until a leader is elected.',
   more: (n: number) => `${n} more`,
+  othersLine: (subjects: string) => `Also ask about: ${subjects}`,
+  nothingWrong: () => 'No service, node or request shows a problem.',
 };

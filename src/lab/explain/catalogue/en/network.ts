@@ -119,4 +119,18 @@ export const network = {
     `${name} exits ${time} into its grace period, before it has responded`,
   ruleGracePeriod: () =>
     'A container gets SIGTERM, and SIGKILL after its stop grace period. Docker does not wait for open requests.',
+  nameResolves: (name: string, network: string, services: string) =>
+    `DNS resolves ${name} on the network ${network} to ${services}.`,
+  nameResolvesTo: (name: string, address: string) => `DNS resolves ${name} to ${address}.`,
+  nameShared: (services: string, name: string, network: string) =>
+    `${services} share the name ${name} on ${network}`,
+  respondsOn: (task: string, host: string) => `${task} on ${host} responds`,
+  ruleSharedName: () =>
+    'A name that several services share on a network resolves to all of them, in any order.',
+  ruleDiscovery: () =>
+    "Inside a network, Docker's DNS server resolves the names of services and containers. No port has to be published.",
+  eitherServiceAnswers: (name: string) =>
+    `A request to ${name} may reach any of these services, until its client uses a name that only one has.`,
+  innerRefused: () => 'The request was refused',
+  innerPending: () => 'The request has no response yet',
 };

@@ -34,8 +34,8 @@ export const nodes = {
   mustJoinAgain: (node: string) => `Nothing, until ${node} leaves the swarm and joins it again.`,
   nodeStateWithoutLeader: (node: string, state: string) =>
     `${node} was last recorded as ${state}; there is no leader to check it.`,
-  outageUnnoticed: (node: string, outage: string, hasLeader: boolean, state: string) =>
-    `${node} ${outage}; ${hasLeader ? 'the swarm still lists it as' : 'it was last recorded as'} ${state}.`,
+  outageUnnoticed: (node: string, outage: string, state: string) =>
+    `${node} ${outage}; the swarm still lists it as ${state}.`,
   certificateNotYetValid: (host: string) =>
     `${host} cannot connect: by its own clock, its certificate is not valid yet.`,
   setClockAndRestart: () =>
@@ -77,4 +77,10 @@ export const nodes = {
     `The next new task of ${service} prefers ${node}, which runs none of them.`,
   agentReconnects: (node: string, attempts: number) =>
     `The agent of ${node} is running but has lost its session. It retries ${attempts === 1 ? 'once' : `${attempts} times`} with random backoff and does not register in time.`,
+  outageWithoutLeader: (node: string, outage: string) =>
+    `${node} ${outage}; there is no leader to mark it down.`,
+  drainedWithContainers: (node: string, time: string, n: number) =>
+    `${node} is drained since ${time}: it gets no new tasks, but still runs ${n} standalone ${n === 1 ? 'container' : 'containers'}.`,
+  drainSparesContainers: (node: string, containers: string) =>
+    `${node} still runs ${containers}: a drain stops only the tasks of services.`,
 };

@@ -99,4 +99,7 @@ export const services = {
   runsWithFile: (node: string, task: string, name: string, time: string) =>
     `The agent of ${node} runs ${task} with ${name} as it was stored at ${time}.`,
   contentNeverChanges: () => 'Nothing: the content of a config or secret cannot change.',
+  recovered: (summary: string, outage: string) =>
+    `${summary}: it has converged, after an outage of ${outage}.`,
+  stackWell: (stack: string) => `No service of the stack ${stack} shows a problem.`,
 };

@@ -11,7 +11,7 @@ export const advice: typeof english = {
   openPort: (port, hosts) => zh`在 ${hosts} 上重新开放 ${port}。`,
   forceNewCluster: () => '如果其他管理节点无法恢复，就强制新建集群',
   joinAgain: () => '重新加入集群',
-  createDirectory: () => '创建目录',
+  createDirectory: () => '如果服务可以在没有数据时启动，就创建目录',
   forceUpdate: () => '强制更新',
   rollBack: () => '回滚到上一个版本',
   attachNetwork: () => '把服务连接到该网络',
@@ -31,4 +31,8 @@ export const advice: typeof english = {
   sendKeepalives: (minutes) => zh`每 ${minutes} 分钟在连接上发送数据，例如使用 TCP keepalive。`,
   raiseMtu: (bytes, hosts) => zh`让 ${bytes} 字节的数据包能在 ${hosts} 之间通过。`,
   stopContainer: () => '停止容器',
+  copySource: (path, from, to) => zh`把 ${path} 从 ${from} 复制到 ${to}，或者让服务留在 ${from} 上。`,
+  provideSource: (path, host) => zh`把 ${path} 复制到 ${host}。空目录不能代替它的内容。`,
+  correctConstraint: () => '更正约束',
+  correctPreference: () => '更正放置偏好',
 };

@@ -123,4 +123,6 @@ export const common: typeof english = {
   untilServiceUpdate: () => '在服务更新之前不会有变化。',
   untilLeader: () => '在有领导者之前不会有变化。',
   more: (n) => zh`另外 ${n} 个`,
+  othersLine: (subjects) => `还可以问：${subjects}`,
+  nothingWrong: () => '服务、节点和请求都没有显示出问题。',
 };

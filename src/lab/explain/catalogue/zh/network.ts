@@ -100,4 +100,13 @@ export const network: typeof english = {
   killedAfterGrace: (name, grace) => zh`${name} 在 ${grace}的宽限期过后被终止`,
   exitsAfterSignal: (name, time) => zh`${name} 在宽限期开始 ${time}后退出，还没有作出响应`,
   ruleGracePeriod: () => '容器先收到 SIGTERM，停止宽限期过后收到 SIGKILL。Docker 不会等待未完成的请求。',
+  nameResolves: (name, network, services) => zh`DNS 在网络 ${network} 上把 ${name} 解析为 ${services}。`,
+  nameResolvesTo: (name, address) => zh`DNS 把 ${name} 解析为 ${address}。`,
+  nameShared: (services, name, network) => zh`${services} 在 ${network} 上共用名称 ${name}`,
+  respondsOn: (task, host) => zh`${host} 上的 ${task} 作出响应`,
+  ruleSharedName: () => '同一网络上多个服务共用的名称会解析到所有这些服务，顺序不定。',
+  ruleDiscovery: () => '在网络内部，Docker 的 DNS 服务器解析服务和容器的名称，不需要发布端口。',
+  eitherServiceAnswers: (name) => zh`发往 ${name} 的请求可能到达其中任何一个服务，除非客户端改用唯一的名称。`,
+  innerRefused: () => '请求被拒绝',
+  innerPending: () => '请求还没有响应',
 };

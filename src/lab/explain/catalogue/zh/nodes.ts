@@ -31,8 +31,7 @@ export const nodes: typeof english = {
   ruleKnownManagers: () => '工作节点只能从它连得上的管理节点那里得知各管理节点的地址。',
   mustJoinAgain: (node) => zh`在 ${node} 离开集群并重新加入之前，不会有变化。`,
   nodeStateWithoutLeader: (node, state) => zh`按最后的记录，${node} ${state}；现在没有领导者，所以无从得知。`,
-  outageUnnoticed: (node, outage, hasLeader, state) =>
-    zh`${node} ${outage}；${hasLeader ? '集群仍将它列为' : '最后记录的状态为'}${state}。`,
+  outageUnnoticed: (node, outage, state) => zh`${node} ${outage}；集群仍将它列为${state}。`,
   certificateNotYetValid: (host) => zh`${host} 无法连接：按它自己的时钟，它的证书尚未生效。`,
   setClockAndRestart: () => '在校正时钟之前不会有变化。在此期间启动过的 Docker 引擎还需要重启。',
   ruleGraceAfterElection: () => '选举之后，节点有六个心跳周期的宽限期向新的领导者注册。',
@@ -65,4 +64,8 @@ export const nodes: typeof english = {
   nextTaskPrefers: (service, node) => zh`${service} 的下一个新任务会优先选择 ${node}，那里还没有它的任务。`,
   agentReconnects: (node, attempts) =>
     zh`${node} 的 agent 仍在运行，但会话已断开。它按随机退避重试了 ${attempts} 次，没能及时注册。`,
+  outageWithoutLeader: (node, outage) => zh`${node} ${outage}；没有领导者来更新它的状态。`,
+  drainedWithContainers: (node, time, n) =>
+    zh`${node} 从 ${time} 起被排空：它不再接受新任务，但仍运行着 ${n} 个独立容器。`,
+  drainSparesContainers: (node, containers) => zh`${node} 仍在运行 ${containers}：排空只停止服务的任务。`,
 };

@@ -86,4 +86,6 @@ export const services: typeof english = {
   runsWithFile: (node, task, name, time) =>
     zh`${node} 的 agent 运行 ${task}，挂载的是 ${time} 保存的 ${name}。`,
   contentNeverChanges: () => '不会再有变化：配置和密钥的内容不能修改。',
+  recovered: (summary, outage) => zh`${summary}：中断 ${outage}之后，已达到期望状态。`,
+  stackWell: (stack) => zh`${stack} 的服务都没有显示出问题。`,
 };

@@ -1,0 +1,52 @@
+// The node that a pending task lacks: its service could use it once, and it would have room for it now.
+
+import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
+import type { Node, Task } from '../../../simulation/model/objects.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Change, RunRecord } from '../record.ts';
+import { schedulerViewOf } from './scheduler-view.ts';
+
+export interface LostNode {
+  readonly node: Node;
+  /** The change that took it from the service. */
+  readonly change: Change<'node'>;
+  /** A clause, such as `worker1 is drained`. */
+  readonly reason: Message;
+}
+
+/** The node that was lost last; undefined if the task would be pending with all nodes that its service ever had. */
+export function lostNodeOf(record: RunRecord, task: Task): LostNode | undefined {
+  const leader = record.leader();
+  const view = leader && schedulerViewOf(record.world, leader[0]);
+  if (view === undefined) return undefined;
+  const withRoom = evaluateNodes(view.scheduler, task, view.store, view.now)
+    .filter(({ nodeId }) => task.nodeId === '' || nodeId === task.nodeId)
+    .filter(({ failing }) => failing.every((filter) => filter === 'ready' || filter === 'constraints'));
+  if (withRoom.some(({ failing }) => failing.length === 0)) return undefined;
+  const isEligible = (node: Node) => exclusionOf(record, node, task) === undefined;
+  const created = record.changesOf('service').find(({ event }) => event.id === task.serviceId);
+  const change = record
+    .changesOf('node')
+    .filter(
+      ({ event, index }) =>
+        index > (created?.index ?? 0) && withRoom.some(({ nodeId }) => nodeId === event.id),
+    )
+    .findLast(
+      ({ event }) => event.action === 'update' && isEligible(event.before) && !isEligible(event.after),
+    );
+  if (change === undefined) return undefined;
+  const node = view.store.get('node', change.event.id);
+  const reason = node && exclusionOf(record, node, task);
+  return node && reason && { node, change, reason };
+}
+
+function exclusionOf(record: RunRecord, node: Node, task: Task): Message | undefined {
+  const host = record.nodeName(node.id);
+  if (node.status.state === 'down') return msg('nodeIs', host, msg('state', 'down'));
+  if (node.spec.availability === 'drain') return msg('nodeIs', host, msg('state', 'drained'));
+  if (node.spec.availability === 'pause') return msg('nodeIs', host, msg('state', 'paused'));
+  return meetsConstraints(task.spec.placement.constraints, node)
+    ? undefined
+    : msg('nodeNoLongerMatches', host);
+}

@@ -1,0 +1,93 @@
+// Advice for a task whose machine lacks the source of a bind mount. An empty directory would let it start, but must
+// never take the place of data or of a file.
+
+import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import type { Mount } from '../../../simulation/model/spec.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { quoted } from '../../base/shell-words.ts';
+import { msg } from '../catalogue/message.ts';
+import type { Fix } from '../diagnosis.ts';
+import { providePath, refillAdvice, runsInSlot, verifiedAdvice, verifiedSteps } from '../future/advice.ts';
+import { bringBack } from '../placement/remedies.ts';
+import type { RunRecord } from '../record.ts';
+
+/** The path that Docker's error names. */
+export function missingSourceOf({ status: { err } }: Task): string | undefined {
+  const found =
+    /bind source path does not exist: (.*)$/.exec(err) ??
+    /local volume: mount (.*?):.*no such file or directory$/.exec(err);
+  return found?.[1];
+}
+
+/** @param isFinal whether the restart policy allows no further task */
+export function missingSourceAdvice(
+  record: RunRecord,
+  task: Task,
+  path: string,
+  isFinal: boolean,
+): readonly Fix[] | undefined {
+  const host = record.nodeName(task.nodeId);
+  const { mounts } = task.spec.container;
+  const mount = mounts.find(({ source }) => source === path);
+  const earlier = lastRunningTask(record, task);
+  const holder = holderOf(record, path, host, earlier);
+  const provide = providePath(sourceFix(path, host, holder, mount, earlier), host, path);
+  if (isFinal) return refillAdvice(record, task, provide);
+  const helps = runsInSlot(record, task);
+  const home = holder === undefined ? undefined : record.state()?.get('node', record.nodeId(holder) ?? '');
+  return (
+    (home && verifiedSteps(record, bringBack(record, home), helps)) ??
+    verifiedAdvice(record, [provide], helps)
+  );
+}
+
+function sourceFix(
+  path: string,
+  host: string,
+  holder: string | undefined,
+  mount: Mount | undefined,
+  earlier: Task | undefined,
+): Fix {
+  if (holder !== undefined) return { text: msg('copySource', path, holder, host) };
+  const hadData = earlier?.spec.container.mounts.some(({ target }) => target === mount?.target);
+  if (hadData || (mount !== undefined && needsContent(mount)))
+    return { text: msg('provideSource', path, host) };
+  return { text: msg('createDirectory'), command: `mkdir -p ${quoted(path)}`, host };
+}
+
+/** Whether a mount is only read, has the name of a file, or is where settings, sockets and devices are. */
+function needsContent({ source, target, readOnly }: Mount): boolean {
+  const isFileName = (path: string) => /(\.[^/]+|file)$/.test(path);
+  return readOnly || isFileName(source) || isFileName(target) || /^\/(etc|dev|run|var\/run)\//.test(target);
+}
+
+/** The task of the same service that ran last. */
+function lastRunningTask(record: RunRecord, { serviceId }: Task): Task | undefined {
+  return record
+    .changesOf('task')
+    .flatMap(({ event }) => (event.action === 'update' ? event.after : []))
+    .findLast((task) => task.serviceId === serviceId && task.status.state === TaskState.Running);
+}
+
+/** Another machine that has the path, preferably that of the earlier task. */
+function holderOf(
+  record: RunRecord,
+  path: string,
+  host: string,
+  earlier: Task | undefined,
+): string | undefined {
+  const { world } = record;
+  const earlierHost = earlier && record.nodeName(earlier.nodeId);
+  const holders = world.hostNames().filter((name) => {
+    if (name === host) return false;
+    const memory = world.stateOf(name);
+    if (memory?.role === 'node') return hasPath(memory, path);
+    // The machine is off, so only its past shows what it has.
+    return (
+      name === earlierHost &&
+      earlier?.spec.container.mounts.some(({ type, source }) => type === 'volume' || source === path)
+    );
+  });
+  return holders.find((name) => name === earlierHost) ?? holders[0];
+}

@@ -1,0 +1,70 @@
+// Picks the subjects with which something is or was wrong, in a stack or in the whole swarm. The most urgent is first.
+
+import { isJob } from '../../simulation/model/job.ts';
+import type { Service } from '../../simulation/model/objects.ts';
+import { compareStrings } from '../base/wording.ts';
+import { desiredTaskCount } from '../observe/converged.ts';
+import { currentOutage, runningContainers } from './causes/availability.ts';
+import { requestsOf } from './network/recorded-requests.ts';
+import { hasFailed } from './network/request.ts';
+import { electionCount, hasQuorumLeader } from './raft/election.ts';
+import type { RunRecord } from './record.ts';
+import { lastOutageOf } from './services/hindsight.ts';
+import { explainService } from './services/service.ts';
+
+/** In the order of urgency. */
+const concerns = ['lacks tasks', 'unwell', 'noteworthy'] as const;
+
+type Concern = (typeof concerns)[number];
+
+export function troubledServices(record: RunRecord, services: readonly Service[]): readonly string[] {
+  return concerns.flatMap(byConcern(record, services));
+}
+
+export function troubledSubjects(record: RunRecord): readonly string[] {
+  if (!hasQuorumLeader(record)) return ['leader'];
+  const state = record.state();
+  const servicesWith = byConcern(record, state?.list('service') ?? []);
+  const unavailable = (state?.list('node') ?? [])
+    .map(({ id }) => record.nodeName(id))
+    .filter((host) => record.world.hostNames().includes(host) && currentOutage(record, host) !== undefined);
+  const onceDown = record
+    .changesOf('node')
+    .filter(({ event }) => event.action === 'update' && event.after.status.state === 'down')
+    .map(({ event }) => record.nodeName(event.id));
+  const subjects = [
+    ...servicesWith('lacks tasks'),
+    ...servicesWith('unwell'),
+    ...unavailable.sort(compareStrings),
+    ...(requestsOf(record).some((request) => hasFailed(record, request)) ? ['request'] : []),
+    ...servicesWith('noteworthy'),
+    ...(electionCount(record) > 1 ? ['leader'] : []),
+    ...onceDown.reverse(),
+  ];
+  return [...new Set(subjects)];
+}
+
+/** Returns a function that lists the names of the services with a concern, the one with the latest outage first. */
+function byConcern(record: RunRecord, services: readonly Service[]): (wanted: Concern) => readonly string[] {
+  const rated = services
+    .map((service) => ({
+      name: service.spec.name,
+      concern: concernOf(record, service),
+      recoveredAt: lastOutageOf(record, service)?.end.event.at ?? 0,
+    }))
+    .sort((a, b) => b.recoveredAt - a.recoveredAt || compareStrings(a.name, b.name));
+  return (wanted) => rated.filter(({ concern }) => concern === wanted).map(({ name }) => name);
+}
+
+function concernOf(record: RunRecord, service: Service): Concern | undefined {
+  const state = record.state();
+  const healthy = runningContainers(record).filter(
+    ({ task, isHealthy }) => isHealthy && task.serviceId === service.id,
+  );
+  if (state && !isJob(service.spec.mode) && healthy.length < desiredTaskCount(state, service))
+    return 'lacks tasks';
+  const { line, isWell, isNoteworthy } = explainService(record, service);
+  if (line.id === 'jobDone') return undefined;
+  if (isNoteworthy || line.id === 'scaledToZero') return 'noteworthy';
+  return isWell ? undefined : 'unwell';
+}
