@@ -94,6 +94,7 @@ export class LabAssertions extends LabRaft {
   }
 
   #pass(description: string): void {
+    this.driver.session.faults.noteAssertion();
     this.driver.session.addStoryLine('kept', '', description);
   }
 }

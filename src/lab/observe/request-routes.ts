@@ -113,7 +113,7 @@ export function routesOf(path: RequestPath, entrance: Entrance | undefined, swar
   }
   if (via !== undefined)
     return none(`no load balancer ${via} has port ${port.publishedPort} among its backends`);
-  const usable = usableMachines(service, port, swarm);
+  const usable = withoutCutOff(usableMachines(service, port, swarm), entrance, swarm);
   const hosts = usable.length > 0 ? usable : swarm.machines.map(({ name }) => name);
   return {
     routes: hosts.map((host) => publishedRoute(host, port, http)),
@@ -181,4 +181,17 @@ function usableMachines(service: string, { publishMode }: PortConfig, swarm: Swa
     .map(({ name }) => name)
     .filter((name) => swarm.memoryOf(name)?.agent !== undefined && !world.isPaused(name))
     .filter((name) => isLinked(clientName, name) && serves(name));
+}
+
+/** A machine that is cut off from a service behind the entry fails its health check too, unless all machines are. */
+function withoutCutOff(machines: readonly string[], { service }: Entrance, swarm: Swarm): readonly string[] {
+  const { world } = swarm;
+  if (!world.hasCutLink()) return machines;
+  const tiers = withNeeds(swarm, [service]).map((name) => ContainerTracker.of(swarm).list(name));
+  const reachedBy = (name: string): number =>
+    tiers.filter((tier) =>
+      tier.some(({ machine }) => !world.isCut(name, machine) && !world.isCut(machine, name)),
+    ).length;
+  const most = Math.max(...machines.map(reachedBy));
+  return machines.filter((name) => reachedBy(name) === most);
 }

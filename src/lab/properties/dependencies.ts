@@ -3,6 +3,7 @@
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import { compareNames } from '../base/name-order.ts';
 import { shouldRun } from '../observe/converged.ts';
 import { servicesOnPath } from '../observe/request-routes.ts';
 import { runningContainersOn } from '../observe/running.ts';
@@ -26,8 +27,7 @@ export function dependenciesOf(
   waitedFor = 0,
 ): readonly Dependency[] | undefined {
   if (condition?.kind === 'node') return [{ hosts: [condition.node] }];
-  if (condition?.kind === 'has quorum' || condition?.kind === 'leader' || condition?.kind === 'managers')
-    return [{ hosts: [...managersOf(swarm)] }];
+  if (isAboutManagers(condition)) return [{ hosts: [...managersOf(swarm)] }];
   const services = condition && servicesBehind(condition, swarm);
   if (condition === undefined || services === undefined) return [{ hosts: swarm.world.hostNames() }];
   const client = 'from' in condition && condition.from !== undefined ? [condition.from] : [];
@@ -38,6 +38,22 @@ export function dependenciesOf(
   return found.some(({ service }) => service === services[0])
     ? [...found, { hosts: [registryHost] }]
     : undefined;
+}
+
+export function isAboutManagers(condition: Condition | undefined): boolean {
+  return condition?.kind === 'has quorum' || condition?.kind === 'leader' || condition?.kind === 'managers';
+}
+
+/** One for each service of the swarm. */
+export function serviceDependencies(swarm: Swarm): readonly Dependency[] {
+  const names =
+    swarm
+      .state()
+      ?.list('service')
+      .map(({ spec }) => spec.name) ?? [];
+  return names
+    .sort(compareNames)
+    .map((service) => ({ service, hosts: hostsOfService(service, swarm, 0) ?? [] }));
 }
 
 /** For requests, all on their route. Undefined for a condition that is not about services. */

@@ -8,6 +8,7 @@ import type { Operator } from './conditions/condition.ts';
 import type { PropertyHost } from './host.ts';
 import type { Monitor } from './monitor.ts';
 import type { StatedProperty } from './properties.ts';
+import { addCaveat, type PropertyCaveat } from './result.ts';
 
 /** In a swarm that keeps changing, the last command counts as having taken effect after this long. */
 const effectHorizon = 5 * minute;
@@ -116,6 +117,10 @@ export class EndOfRun {
     if (!hadFaults) return;
     this.#effects = new Quiescence(swarm, this.#recently);
     for (const fail of neverTrue) fail();
+    // `all settled` cannot be true before the repair.
+    for (const { result } of this.#stated.map(({ monitor }) => monitor))
+      if (result.operator === 'eventually' && result.condition?.kind !== 'all settled')
+        addCaveat(result, repairCaveat(result.text));
   }
 
   /** Simulates until each `eventually` property is true in a swarm that has stopped changing, or is violated. */
@@ -164,6 +169,14 @@ export class EndOfRun {
   }
 }
 
+function repairCaveat(property: string): PropertyCaveat {
+  return {
+    id: 'fault-repaired',
+    text: `a fault without an end was repaired before ${JSON.stringify(property)} was judged`,
+    remedy: 'give it an end, or keep it with --no-repair (`repair: false`)',
+  };
+}
+
 /** Removing a service as the last act is a teardown, which ends the properties that it has met so far. */
 export function endIfTornDown(monitor: Monitor, { subjects }: PropertyHost): void {
   const { operator, service } = monitor.result;
@@ -182,5 +195,5 @@ function isMet({ isActive, metSince, result }: Monitor): boolean {
 /** Whether a property is met, or has never been and has had its time. An outage is followed to its end. */
 export function isDecided(monitor: Monitor): boolean {
   if (monitor.metSince === undefined) return monitor.isOverdue;
-  return monitor.probe.measurement?.incomplete() === undefined;
+  return !monitor.mayRelapse && monitor.probe.measurement?.incomplete() === undefined;
 }

@@ -7,7 +7,7 @@ import { second } from '../../simulation/model/duration.ts';
 import { type Condition, conditionOf } from './conditions/condition.ts';
 import { type Dependency, dependenciesOf, managersOf, servicesBehind } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
-import { Obligations, type Target } from './obligations.ts';
+import { Obligations, type OpenTarget } from './obligations.ts';
 import type { StatedProperty } from './properties.ts';
 
 export interface Impact {
@@ -70,15 +70,16 @@ export class Exposures {
     const open = this.#dependents(this.#host.properties.inForce, 0).map(([stated, dependencies]) => ({
       stated,
       dependencies,
-      targets: this.#obligations.open(stated.monitor.result, dependencies),
+      targets: this.#obligations.open(stated, dependencies),
     }));
     return (impact) => {
       if (impact.lasts !== undefined) this.#lasting.push(impact);
       // No service starts without its managers.
       const delaysAll = impact.service === undefined && impact.hosts.some((host) => managers.has(host));
       for (const { stated, dependencies, targets } of open) {
-        if (!apply(impact, stated, dependencies, delaysAll, swarm)) continue;
-        this.#obligations.follow(stated.monitor.result, targets, impact.hosts);
+        apply(impact, stated, dependencies, delaysAll, swarm);
+        if (impact.isEvidence === false) continue;
+        this.#obligations.follow(targets, impact.hosts);
         if (impact.isEngineOnly) this.#obligations.countRestart(targets, impact.hosts);
       }
     };
@@ -94,10 +95,9 @@ export class Exposures {
       ({ monitor }) => monitor.result.exposure !== 'exposed' || monitor.isStarting,
     );
     for (const [stated, dependencies] of this.#dependents(unexposed, second)) {
-      const { result } = stated.monitor;
       for (const impact of this.#lasting)
         if (apply(impact, stated, dependencies, false, swarm))
-          this.#obligations.follow(result, this.#obligations.open(result, dependencies), impact.hosts);
+          this.#obligations.follow(this.#obligations.open(stated, dependencies), impact.hosts);
     }
   }
 
@@ -106,10 +106,13 @@ export class Exposures {
     this.#obligations.check(true);
   }
 
-  /** The obligations that need a fault, and that one could meet now. */
-  targets(): readonly Target[] {
-    return this.#dependents(this.#host.properties.inForce, 0).flatMap(([{ monitor }, dependencies]) =>
-      this.#obligations.open(monitor.result, dependencies),
+  /**
+   * The obligations that need a fault, and that one could meet now.
+   * @param mayFailTogether whether the faults of the run may hit these machines at once
+   */
+  targets(mayFailTogether: (machines: readonly string[]) => boolean): readonly OpenTarget[] {
+    return this.#dependents(this.#host.properties.inForce, 0).flatMap(([stated, dependencies]) =>
+      this.#obligations.open(stated, dependencies, mayFailTogether),
     );
   }
 

@@ -2,10 +2,12 @@
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
+import { quietPeriod } from '../observe/quiescence.ts';
 import { restsOnBootTime } from './assumed-boots.ts';
 import { isTrue, type Probe, type ProbeInputs, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
-import { beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
+import { addCaveat, beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
+import type { ServiceHistory } from './service-history.ts';
 
 /** Thrown by a probe whose condition is unusable, such as a function that returns a Promise. */
 export class InvalidCondition extends Error {}
@@ -19,6 +21,12 @@ export interface MonitorState {
   outage?: Outage;
   wasMet: boolean;
   isStartupOver: boolean;
+  /** Its services had run before it was stated, so it gets no time to start. */
+  isStatedLate?: boolean;
+  /** The service whose crash has undone a recovery from the latest outage. */
+  crashing?: string | undefined;
+  /** The limit of the latest outage, once it has been extended. */
+  extendedLimit?: number | undefined;
   wasEvaluated: boolean;
   hasFailed: boolean;
 }
@@ -33,6 +41,7 @@ export class Monitor {
   readonly state: MonitorState;
   /** As `Properties.grace`. */
   readonly #grace: number;
+  readonly #history: ServiceHistory | undefined;
   readonly #inputs: ProbeInputs | undefined;
   /** The version of the probe's inputs and the number of faults at the last evaluation. */
   #seenVersion = -1;
@@ -49,6 +58,7 @@ export class Monitor {
     onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void,
     state: MonitorState = { wasMet: false, isStartupOver: false, wasEvaluated: false, hasFailed: false },
     grace = 0,
+    history?: ServiceHistory,
   ) {
     this.state = state;
     this.result = result;
@@ -56,6 +66,7 @@ export class Monitor {
     this.#world = world;
     this.#onFailure = onFailure;
     this.#grace = grace;
+    this.#history = history;
     this.#inputs = probe.inputs;
     this.#updateDeadline();
   }
@@ -78,6 +89,12 @@ export class Monitor {
     return this.state.metSince;
   }
 
+  /** Whether it is met only since so recently that the next turn of a crash loop would continue its outage. */
+  get mayRelapse(): boolean {
+    const { crashing, metSince } = this.state;
+    return crashing !== undefined && metSince !== undefined && this.#world.now - metSince < quietPeriod;
+  }
+
   /** Whether the run says anything in favour of the property. */
   get hasEvidence(): boolean {
     return this.result.operator === 'never' ? this.state.wasEvaluated : this.state.wasMet;
@@ -89,10 +106,10 @@ export class Monitor {
   }
 
   #updateDeadline(): void {
-    const { metSince, outage } = this.state;
+    const { metSince, outage, extendedLimit: limit = this.result.within } = this.state;
     // A service has to start before it can stay up, so `always` has no outage before it is first met or a fault comes.
     const isLimited = this.isActive && metSince === undefined && outage !== undefined;
-    this.#deadline = isLimited ? outage.from + this.result.within + this.#grace : Number.POSITIVE_INFINITY;
+    this.#deadline = isLimited ? outage.from + limit + this.#grace : Number.POSITIVE_INFINITY;
     this.onChange();
   }
 
@@ -113,7 +130,7 @@ export class Monitor {
     if (!this.isStarting || !limitsOutages(this.result)) return;
     this.state.isStartupOver = true;
     this.probe.endStartup?.();
-    if (!this.state.wasMet) this.state.outage = beginOutage(this.result, this.#world.now);
+    if (!this.state.wasMet) this.state.outage ??= beginOutage(this.result, this.#world.now);
     this.#updateDeadline();
   }
 
@@ -123,7 +140,11 @@ export class Monitor {
     if (this.result.operator === 'eventually') this.state.outage = beginOutage(this.result, now);
     this.#updateDeadline();
     if (this.result.operator === 'never') this.#record(true);
+    this.state.isStatedLate = limitsOutages(this.result) && this.#history?.isPastStartup() === true;
+    if (this.state.isStatedLate) this.probe.endStartup?.();
     this.sample();
+    // A request is on its way. Any other condition that cannot be read yet is about something still to be created.
+    this.state.isStatedLate &&= this.state.wasEvaluated || this.probe.measurement !== undefined;
   }
 
   stop(): void {
@@ -135,6 +156,7 @@ export class Monitor {
     const assumption = assumes?.();
     if (assumption !== undefined) this.result.assumes = assumption;
     if (restsOnBootTime(this.#world, this.result.outages)) this.result.assumesBoot = true;
+    for (const caveat of this.#history?.caveats() ?? []) addCaveat(this.result, caveat);
   }
 
   /** Evaluates the condition if it may have changed. Call it after every event, and as soon as the deadline has passed. */
@@ -153,6 +175,7 @@ export class Monitor {
     this.#seenVersion = this.#inputs?.source.version ?? 0;
     this.#seenStruck = this.#world.struck;
     try {
+      if (this.#world.now > this.deadline) this.#extendLimit();
       // A probe that has waited for the start-up could not be read while the fault was applied.
       const isFirstLook = this.state.isStartupOver && !this.state.wasEvaluated;
       if (this.#world.now > this.deadline && !(isFirstLook && isTrue(this.probe)))
@@ -163,6 +186,8 @@ export class Monitor {
         this.state.wasEvaluated ||= isAvailable;
         this.result.wasTrue ||= value;
         this.#record(value !== (this.result.operator === 'never'));
+        const { isStatedLate, wasMet, outage } = this.state;
+        if (isStatedLate && isAvailable && !wasMet && outage === undefined) this.#beginOutage();
       }
     } catch (error) {
       if (!(error instanceof InvalidCondition)) throw error;
@@ -170,11 +195,17 @@ export class Monitor {
     }
   }
 
+  #extendLimit(): void {
+    if (this.result.extendsTo === undefined || this.probe.stuck?.() !== undefined) return;
+    this.state.extendedLimit = this.result.extendsTo;
+    this.#updateDeadline();
+  }
+
   #record(isMet: boolean): void {
     const metSince = this.state.metSince;
     if (isMet === (metSince !== undefined)) return;
     const { now } = this.#world;
-    const { operator, within } = this.result;
+    const { operator } = this.result;
     this.state.metSince = isMet ? now : undefined;
     if (metSince === undefined) {
       this.state.wasMet = true;
@@ -184,27 +215,53 @@ export class Monitor {
     } else if (operator === 'eventually') {
       delete this.state.outage?.to;
       this.#updateDeadline();
+      if (now > this.deadline) this.#extendLimit();
       if (now > this.deadline)
         this.fail('violated', `it was true at ${formatTime(metSince)}, but not for good: ${this.#found()}`);
-    } else {
-      this.state.outage = beginOutage(this.result, now);
-      this.#updateDeadline();
-      if (within + this.#grace === 0) this.#violate(now);
+    } else this.#relapse(metSince);
+  }
+
+  /** A recovery does not count if it soon ends with the crash of a new container. The outage before it then goes on. */
+  #relapse(metSince: number): void {
+    const { now } = this.#world;
+    const { outage } = this.state;
+    const wasBrief = outage !== undefined && now - metSince < quietPeriod;
+    this.state.crashing = wasBrief ? this.#history?.justCrashed(outage.from) : undefined;
+    if (this.state.crashing === undefined) {
+      this.#beginOutage();
+      return;
     }
+    delete outage?.to;
+    this.#updateDeadline();
+    if (now > this.deadline) this.#violate(now);
+  }
+
+  #beginOutage(): void {
+    const { now } = this.#world;
+    this.state.outage = beginOutage(this.result, now);
+    this.state.extendedLimit = undefined;
+    this.#updateDeadline();
+    if (this.deadline === now) this.#violate(now);
   }
 
   #found(): string {
-    return this.result.operator === 'never' ? this.probe.found() : whyFalse(this.probe);
+    const found = this.result.operator === 'never' ? this.probe.found() : whyFalse(this.probe);
+    const { crashing } = this.state;
+    return crashing === undefined ? found : `${found}; ${crashing} crashes soon after each start`;
   }
 
   #violate(at: number): void {
-    const verdict = this.state.wasEvaluated ? 'violated' : 'not tested';
-    if (this.state.wasMet || this.result.operator !== 'always') this.fail(verdict, this.#found(), { at });
-    else
-      this.fail(verdict, `it was never true: ${this.#found()}; its limit counts from the first fault`, {
-        at,
-        never: true,
-      });
+    const { wasEvaluated, wasMet, isStatedLate } = this.state;
+    const verdict = wasEvaluated ? 'violated' : 'not tested';
+    if (wasMet || this.result.operator !== 'always') {
+      this.fail(verdict, this.#found(), { at });
+      return;
+    }
+    const start = isStatedLate ? 'when it was stated' : 'the first fault';
+    this.fail(verdict, `it was never true: ${this.#found()}; its limit counts from ${start}`, {
+      at,
+      never: true,
+    });
   }
 
   /** Returns a function that fails the property for lack of evidence, with the reason of this moment. */

@@ -1,33 +1,30 @@
-// The obligations of a property: each thing that it depends on has to be off for longer than the property allows.
+// Records the obligations of each property (obligation-table.ts), and watches whether the faults of a run meet them.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
-import { isJob } from '../../simulation/model/job.ts';
-import type { Node, Service } from '../../simulation/model/objects.ts';
-import { groupsOf } from '../base/groups.ts';
+import { majority } from '../../simulation/raft/quorum.ts';
+import { shouldRun } from '../observe/converged.ts';
 import { isUpdating } from '../observe/quiescence.ts';
-import { layoutOf, zonesOf } from '../setup/layout.ts';
 import { type Dependency, managersOf } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
+import { type Target, targetsOf } from './obligation-table.ts';
+import type { StatedProperty } from './properties.ts';
 import {
   allowanceOf,
+  kindOfObligation,
   needsFault,
   type Obligation,
   obligationKey,
-  type PropertyResult,
+  reactionTime,
   restartsNeeded,
 } from './result.ts';
 
-/** An obligation, with the machines whose loss would meet it now. */
-export interface Target {
-  readonly obligation: Obligation;
-  readonly hosts: readonly string[];
+export interface OpenTarget extends Target {
+  /** A fault meets it by lasting longer than this, in microseconds. */
+  readonly outlasts: number;
 }
 
-interface Loss {
-  readonly obligation: Obligation;
-  /** All of them have to stay off. */
-  readonly hosts: readonly string[];
+/** A fault that meets an obligation if it lasts on all its hosts. */
+interface Loss extends Target {
   /** Virtual time, microseconds. */
   readonly metAt: number;
   /** That of the obligation's service at the fault. Absent if it was being updated. */
@@ -37,44 +34,58 @@ interface Loss {
 export class Obligations {
   readonly #host: PropertyHost;
   #losses: readonly Loss[] = [];
+  /** Those that a state of their service meets, each with the time at which its property was stated. */
+  readonly #awaited = new Map<Obligation, number>();
 
   constructor(host: PropertyHost) {
     this.#host = host;
     host.onWorldReplaced(() => {
       this.#losses = [];
+      this.#awaited.clear();
     });
   }
 
-  /** Adds what a property depends on now to its obligations. @returns those that need a fault */
-  open(result: PropertyResult, dependencies: readonly Dependency[]): readonly Target[] {
+  /**
+   * Adds what a property depends on now to its obligations.
+   * @param mayFailTogether the joint loss of machines becomes an obligation only if this allows it
+   * @returns those that need a fault
+   */
+  open(
+    { monitor: { result }, statedAt }: StatedProperty,
+    dependencies: readonly Dependency[],
+    mayFailTogether?: (machines: readonly string[]) => boolean,
+  ): readonly OpenTarget[] {
     if (result.operator === 'sometimes') return [];
     result.obligations ??= [];
-    const known = result.obligations;
-    const { swarm } = this.#host;
-    const all = [
-      ...dependencies.flatMap((each) => machineTargets(swarm, each)),
-      ...zoneTargets(swarm, dependencies),
-    ];
-    return all.flatMap(({ obligation: added, hosts }) => {
-      const key = obligationKey(added);
-      const obligation = known.find((each) => obligationKey(each) === key) ?? added;
-      if (obligation === added) known.push(added);
-      return needsFault(obligation) ? { obligation, hosts } : [];
-    });
+    const open: OpenTarget[] = [];
+    for (const target of targetsOf(this.#host.swarm, result, dependencies)) {
+      const { kind } = target.obligation;
+      const key = obligationKey(target.obligation);
+      const known = result.obligations.find((each) => obligationKey(each) === key);
+      if (known === undefined && kind === 'together' && !mayFailTogether?.(target.hosts)) continue;
+      const obligation = known ?? target.obligation;
+      if (known === undefined) result.obligations.push(obligation);
+      if (kind === 'update' || kind === 'attempts') this.#awaited.set(obligation, statedAt);
+      // The second container, and with it the outage, comes only once Swarm has reacted.
+      const outlasts = allowanceOf(result) + (kind === 'isolation' ? reactionTime : 0);
+      open.push({ ...target, obligation, outlasts });
+    }
+    return open.filter(isOpen);
   }
 
-  /** Follows the machines that a fault has just hit. Only one that is off takes its tasks away for certain. */
-  follow(result: PropertyResult, targets: readonly Target[], hit: readonly string[]): void {
-    const metAt = this.#host.swarm.world.now + allowanceOf(result);
-    const added = targets.flatMap(({ obligation, hosts }) => {
-      const lost = obligation.restarts === undefined ? hosts.filter((host) => hit.includes(host)) : [];
-      const specVersion = this.#settledVersion(obligation);
-      return lost.map((host) => ({
-        obligation,
-        hosts: obligation.zone === undefined ? [host] : hosts,
-        metAt,
-        specVersion,
-      }));
+  /** Follows the machines that a fault has just hit. */
+  follow(targets: readonly OpenTarget[], hit: readonly string[]): void {
+    const { now } = this.#host.swarm.world;
+    const added = targets.flatMap((target) => {
+      const loss = {
+        ...target,
+        metAt: now + target.outlasts,
+        specVersion: this.#settledVersion(target.obligation),
+      };
+      const lost = target.hosts.filter((host) => hit.includes(host));
+      const kind = kindOfObligation(target.obligation);
+      if (kind === 'loss' || kind === 'isolation') return lost.map((host) => ({ ...loss, hosts: [host] }));
+      return (kind === 'zone' || kind === 'together') && lost.length > 0 ? [loss] : [];
     });
     this.#losses = [...this.#losses, ...added];
   }
@@ -84,19 +95,25 @@ export class Obligations {
     for (const { obligation, hosts } of targets) {
       if (obligation.restarts === undefined || !hosts.some((host) => hit.includes(host))) continue;
       obligation.restarts += 1;
-      obligation.isMet = obligation.restarts >= restartsNeeded;
+      obligation.isMet = obligation.restarts >= (obligation.needed ?? restartsNeeded);
     }
   }
 
   /** Call it once per virtual second. @param isFinal no fault is repaired before its outage has been judged */
   check(isFinal = false): void {
-    const { world } = this.#host.swarm;
-    const lasting = this.#losses.filter(({ hosts }) => !hosts.some((host) => world.isUp(host)));
-    this.#losses = lasting.filter(({ metAt }) => !isFinal && world.now <= metAt);
+    const { swarm } = this.#host;
+    const lasting = this.#losses.filter((loss) => isInForce(swarm, loss));
+    this.#losses = lasting.filter(({ metAt }) => !isFinal && swarm.world.now <= metAt);
     for (const loss of lasting) if (!this.#losses.includes(loss)) this.#meet(loss);
+    for (const [obligation, statedAt] of this.#awaited)
+      obligation.isMet ||= hasComeAbout(swarm, obligation, statedAt);
   }
 
-  #meet({ obligation, specVersion }: Loss): void {
+  #meet({ obligation, specVersion, isVacant }: Loss): void {
+    if (isVacant) {
+      obligation.wasVacant = true;
+      return;
+    }
     if (specVersion !== undefined && specVersion === this.#settledVersion(obligation))
       delete obligation.isMetInUpdate;
     else if (!obligation.isMet) obligation.isMetInUpdate = true;
@@ -110,63 +127,39 @@ export class Obligations {
   }
 }
 
-/** The loss of one machine of each class, and the restart of its engine if that can leave the service stopped. */
-function machineTargets(swarm: Swarm, { service, hosts }: Dependency): readonly Target[] {
-  const managers = managersOf(swarm);
-  return classesOf(swarm, service).flatMap((machines) => {
-    const own = machines.filter((name) => hosts.includes(name));
-    if (own.length === 0) return [];
-    const costsQuorum = managers.size < 3 && own.every((name) => managers.has(name));
-    const loss = { ...(service !== undefined && { service }), machines, costsQuorum, isMet: false };
-    const obligations = mayStayStopped(swarm, service) ? [loss, { ...loss, restarts: 0 }] : [loss];
-    return obligations.map((obligation) => ({ obligation, hosts: own }));
-  });
+/** Whether a fault on its hosts would show more. */
+export function isOpen({ obligation, isVacant }: Target): boolean {
+  return isVacant ? !obligation.isMet && !obligation.wasVacant : needsFault(obligation);
 }
 
-/** An engine that shuts down ends its tasks on overlays as if they had finished, which is no failure (R-N24). */
-function mayStayStopped(swarm: Swarm, name = ''): boolean {
-  const state = swarm.state();
-  const service = state?.findByName('service', name);
-  if (service?.spec.task.restart?.condition !== 'on-failure' || isJob(service.spec.mode)) return false;
-  return state?.tasksOfService(service.id).some(({ networks }) => networks.length > 0) === true;
-}
-
-/** The class of a machine stands for a zone that has no other, and nothing survives the loss of all machines. */
-function zoneTargets(swarm: Swarm, dependencies: readonly Dependency[]): readonly Target[] {
-  const isNeeded = (name: string): boolean => dependencies.some(({ hosts }) => hosts.includes(name));
-  return zonesOf(layoutOf(swarm)).flatMap(([zone, machines]) =>
-    machines.length > 1 && machines.length < swarm.machines.length && machines.some(isNeeded)
-      ? { obligation: { zone, machines, costsQuorum: false, isMet: false }, hosts: machines }
-      : [],
+/** Only a machine that is off takes its tasks away for certain. */
+function isInForce(swarm: Swarm, { obligation, hosts }: Loss): boolean {
+  return hosts.every((host) =>
+    obligation.kind === 'isolation' ? runsCutOff(swarm, host) : !swarm.world.isUp(host),
   );
 }
 
-/** What Swarm can tell machines apart by, given these placement constraints. */
-export function placementTraits(
-  node: Node | undefined,
-  constraints: readonly (readonly string[])[],
-): unknown {
-  const { resources, platform } = node?.description ?? {};
-  return [resources, platform, node && constraints.map((each) => meetsConstraints(each, node))];
+/** Whether a machine runs and reaches no majority of the managers. */
+function runsCutOff(swarm: Swarm, host: string): boolean {
+  const { world } = swarm;
+  const managers = [...managersOf(swarm)];
+  const reached = managers.filter((manager) => manager === host || !world.isCut(host, manager));
+  return world.isUp(host) && !world.isPaused(host) && reached.length < majority(managers.length);
 }
 
-/** Whether its tasks can leave a machine without room for those of another such service. */
-function takesRoom({ spec: { task, endpoint } }: Service): boolean {
-  const { nanoCpus, memoryBytes, generic } = task.reservations;
-  const hasHostPort = endpoint?.ports.some(({ publishMode }) => publishMode === 'host') === true;
-  return nanoCpus > 0 || memoryBytes > 0 || generic.length > 0 || hasHostPort;
-}
-
-/** The machines that are alike to a service, or to all services. The loss of one stands for that of any other. */
-function classesOf(swarm: Swarm, service: string | undefined): readonly (readonly string[])[] {
+/** Whether the service has had a start-first update since a virtual time, or Swarm has given up all its tasks. */
+function hasComeAbout(swarm: Swarm, { kind, service: name = '' }: Obligation, since: number): boolean {
   const state = swarm.state();
-  const nodes = new Map(state?.list('node').map((node) => [node.description?.hostname, node]));
-  const all = state?.list('service') ?? [];
-  const own = service === undefined ? all : all.filter(({ spec }) => spec.name === service);
-  const rivals = own.some(takesRoom) ? all.filter(takesRoom) : [];
-  const constraints = [...own, ...rivals].map(({ spec }) => spec.task.placement.constraints);
-  return groupsOf(swarm.machines, ({ name, role }) => {
-    const node = nodes.get(name);
-    return [node?.role ?? role, placementTraits(node, constraints)];
-  }).map((members) => members.map(({ name }) => name));
+  const service = state?.findByName('service', name);
+  if (state === undefined || service === undefined) return false;
+  const { id, spec, updateStatus } = service;
+  if (kind === 'attempts') {
+    const tasks = state.tasksOfService(id);
+    return (
+      spec.mode.kind === 'replicated' && spec.mode.replicas > 0 && tasks.length > 0 && !tasks.some(shouldRun)
+    );
+  }
+  if (updateStatus?.startedAt === undefined || updateStatus.startedAt < since) return false;
+  const settings = updateStatus.state.startsWith('rollback') ? spec.rollback : spec.update;
+  return settings?.order === 'start-first';
 }

@@ -18,6 +18,7 @@ import type { Probe, ProbeState } from './conditions/probe.ts';
 import { createProbe } from './conditions/probes.ts';
 import { clientStates, restoreClients, type SavedClients } from './conditions/service-client.ts';
 import type { SubjectsState } from './conditions/subjects.ts';
+import { electionLimit, quorumLimit } from './default-limits.ts';
 import {
   EndOfRun,
   endIfTornDown,
@@ -33,6 +34,7 @@ import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
 import { Monitor, type MonitorState } from './monitor.ts';
 import type { PropertyResult } from './result.ts';
+import { ServiceHistory } from './service-history.ts';
 import { Wakeups } from './wakeups.ts';
 
 /** A property whose condition is a function, as `swarmlab/testing` accepts it. */
@@ -83,7 +85,7 @@ export interface FinishOptions {
 /** Defaults of `within`. A swarm of healthy services stays inside them when it loses a machine. */
 const defaultWithin: Partial<Record<Condition['kind'], number>> = {
   responds: 10 * second,
-  'has quorum': minute,
+  'has quorum': electionLimit,
   'all settled': 15 * minute,
 };
 const defaultEventually = 5 * minute;
@@ -190,11 +192,14 @@ export class Properties {
     const service = condition && serviceOf(condition);
     const within = limitOf(property);
     const budget = condition?.kind === 'success' && { errorBudget: errorBudgetOf(condition) };
+    const waitsForElection = condition?.kind === 'has quorum' && property.within === undefined && within > 0;
     const result = {
       text,
       operator,
+      ...(condition && { condition }),
       within,
       ...budget,
+      ...(waitsForElection && { extendsTo: quorumLimit }),
       ...(service && { service }),
       wasTrue: false,
       outages: [],
@@ -262,6 +267,7 @@ export class Properties {
       },
       saved?.monitor,
       this.grace,
+      new ServiceHistory(swarm, result),
     );
     this.#abandoned.delete(property.text);
     const unknownSubject = () => condition && subjects.unknownIn(condition);

@@ -1,7 +1,7 @@
 // What was observed of a property during a run, as plain data. Campaigns sum these up.
 
 import { second } from '../../simulation/model/duration.ts';
-import type { Operator } from './conditions/condition.ts';
+import type { Condition, Operator } from './conditions/condition.ts';
 
 /** A stretch of virtual time, in microseconds. */
 export interface Outage {
@@ -16,21 +16,41 @@ export interface Outage {
  */
 export type Exposure = 'exposed' | 'missed' | 'out of reach';
 
-/** It is met once one of its machines, while the property depends on it, has been off for longer than the allowance. */
+/**
+ * Something that must be tried (obligation-table.ts). Without `kind`, `zone` and `restarts`, one of its machines has to
+ * be off for longer than the allowance, while the property depends on it.
+ */
 export interface Obligation {
+  /**
+   * `together`: all its machines are off at once. `isolation`: a machine is cut off while the service runs there.
+   * `update`: the service has a start-first update. `attempts`: its tasks fail until Swarm gives them up.
+   */
+  readonly kind?: 'together' | 'isolation' | 'update' | 'attempts';
   /** The service that runs there. Absent if the property depends on the machine itself. */
   readonly service?: string;
-  /** Machines that Swarm cannot tell apart. */
+  /** Machines that Swarm cannot tell apart. Empty if it is about the service, wherever that runs. */
   readonly machines: readonly string[];
   /** They are one of one or two managers, which default faults spare. */
   readonly costsQuorum: boolean;
   /** Set if the machines are a zone or rack, and have to be off together: its label, such as `zone=a`. */
   readonly zone?: string;
-  /** Set if it is met by `restartsNeeded` orderly restarts of an engine instead: how many there have been. */
+  /** Set if it is met by orderly restarts of an engine instead: how many there have been. */
   restarts?: number;
+  /** How many faults it takes, if it takes several. */
+  readonly needed?: number;
   isMet: boolean;
+  /** Set once its machines were lost at a time when the service had no task on any of them. */
+  wasVacant?: true;
   /** Set while it was met only in updates of its service, which replace a lost task whatever the restart policy. */
   isMetInUpdate?: true;
+}
+
+export type ObligationKind = NonNullable<Obligation['kind']> | 'loss' | 'zone' | 'engine restart';
+
+export function kindOfObligation({ kind, zone, restarts }: Obligation): ObligationKind {
+  if (zone !== undefined) return 'zone';
+  if (restarts !== undefined) return 'engine restart';
+  return kind ?? 'loss';
 }
 
 /** A task that is restarted only on failure comes through about one engine restart of five, by chance (R-N24). */
@@ -42,16 +62,37 @@ export function needsFault({ isMet, isMetInUpdate }: Obligation): boolean {
 }
 
 /** What tells it from the other obligations of its property. */
-export function obligationKey({ service, machines, zone, restarts }: Obligation): string {
-  return JSON.stringify([service, machines, zone, restarts === undefined]);
+export function obligationKey(obligation: Obligation): string {
+  const { service, machines, zone } = obligation;
+  return JSON.stringify([kindOfObligation(obligation), service, machines, zone]);
+}
+
+/** Something that a verdict leaves out. If the property holds, every report has it as a caveat. */
+export interface PropertyCaveat {
+  /** Users write it under `accept:`, so it never changes. */
+  readonly id: string;
+  /** Default: the property. */
+  readonly subject?: string;
+  /** One sentence without a full stop. */
+  readonly text: string;
+  readonly remedy: string;
+}
+
+export function addCaveat(result: PropertyResult, caveat: PropertyCaveat): void {
+  result.caveats ??= [];
+  if (result.caveats.every(({ text }) => text !== caveat.text)) result.caveats.push(caveat);
 }
 
 export interface PropertyResult {
   /** As the user wrote it. */
   readonly text: string;
   readonly operator: Operator;
+  /** Absent for a condition in TypeScript. */
+  readonly condition?: Condition;
   /** The given or default limit, in microseconds. */
   readonly within: number;
+  /** The limit of an outage that has lasted for `within`, if nothing but time then keeps it from ending. */
+  readonly extendsTo?: number;
   /** Only for `success`: for how long all requests may fail before its condition is false, in microseconds. */
   readonly errorBudget?: number;
   readonly service?: string;
@@ -63,6 +104,7 @@ export interface PropertyResult {
   exposure?: Exposure;
   /** From what it depended on at each fault. Absent if none came. */
   obligations?: Obligation[];
+  caveats?: PropertyCaveat[];
   /** What its verdict takes for granted. */
   assumes?: string;
   /** An outage has lasted through a reboot whose length is assumed. */

@@ -38,7 +38,10 @@ export function openCheck(name: string, session: Session, { place, followStatus 
   session.hasAssertions ||= name !== 'wait';
   followStatus?.(check);
   return {
-    succeed: () => session.openChecks.delete(check),
+    succeed: () => {
+      session.openChecks.delete(check);
+      session.faults.noteAssertion();
+    },
     fail: (verdict, message) => Object.assign(check, { verdict, message, at: session.swarm.world.now }),
   };
 }

@@ -1,18 +1,23 @@
 // Runs rounds of faults beside a workload. Each fault is aimed at the swarm as it is at that moment, and the next
 // round waits until the swarm has recovered.
 
-import type { Obligation } from '../../lab/properties/result.ts';
+import { shouldRun } from '../../lab/observe/converged.ts';
+import { runsOn } from '../../lab/observe/running.ts';
+import { simplificationsInReach } from '../../lab/observe/simplifications/in-reach.ts';
+import { quorumLimit, replacementLimit } from '../../lab/properties/default-limits.ts';
+import { reactionTime } from '../../lab/properties/result.ts';
 import type { FaultSource, PlannedFault } from '../../lab/session/faults/injector.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { layoutOf } from '../../lab/setup/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
-import { minute, second } from '../../simulation/model/duration.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { TaskState } from '../../simulation/model/state.ts';
 import type { FaultOptions } from './fault-options.ts';
-import { type FaultPick, type FaultWindow, type Round, startOf, timingOf } from './fault-rounds.ts';
+import { type FaultPick, type FaultWindow, kindsOf, type Round, startOf, timingOf } from './fault-rounds.ts';
 import { maxFaultsOf, RoundTargets, reachOf, servicesUnderTest, taskCounts } from './fault-targets.ts';
-import { nextLoss } from './next-loss.ts';
-import { longFault, maxListedMachines } from './strata.ts';
+import { Losses } from './next-loss.ts';
+import { longFault } from './strata.ts';
 
 /** Gives the rounds for a swarm in which one round may have this many faults. */
 export type Rounds = (maxPicks: number, session: Session, window: FaultWindow) => readonly Round[];
@@ -22,6 +27,9 @@ export const afterWorkload: FaultWindow = { length: 0, commands: [] };
 
 /** systemd refuses a fourth start of Docker within a minute. */
 const restartInterval = 20 * second;
+
+/** The most rounds of a run that meets obligations, unless the user gives a number. */
+const maxRounds = 80;
 
 /** @param meetsObligations after the rounds, faults come one by one until no obligation in reach is open */
 export function fromRounds(
@@ -37,35 +45,49 @@ export function fromRounds(
       (one, other) => startOf(one, window) - startOf(other, window),
     );
     let earliest = 0;
+    let isUsingUpAttempts = false;
     let lastHit: ReadonlySet<string> | undefined;
+    let roundsLeft = (options.rounds ?? maxRounds) - inOrder.length;
+    const losses = meetsObligations ? new Losses(session, options) : undefined;
+    listSimplifications(session, options);
     for (const round of inOrder) {
       yield* recover();
       yield* play(round);
     }
-    const tries = new Map<Obligation, number>();
-    for (let i = 0; meetsObligations && i < maxListedMachines && nextLoss(session, options, tries); i++) {
-      yield* recover();
-      // Tasks may have moved meanwhile.
-      const loss = nextLoss(session, options, tries);
-      if (loss === undefined) break;
-      for (const obligation of loss.obligations) tries.set(obligation, (tries.get(obligation) ?? 0) + 1);
-      if (loss.kind !== 'crash') earliest += restartInterval;
-      yield* play(longFault(loss.kind, loss.machines));
+    if (losses === undefined) return;
+    yield* meetObligations(losses);
+    // The workload may yet create services and state properties.
+    if (!injector.isWorkloadOver) injector.afterWorkload = meetObligations(losses);
+
+    function* meetObligations(open: Losses): Fiber<void> {
+      for (; roundsLeft > 0 && !session.properties.endsRun && open.hasMore; roundsLeft--) {
+        yield* recover();
+        listSimplifications(session, options);
+        const loss = open.take();
+        if (loss === undefined) return;
+        const { kind, machines, targets } = loss;
+        isUsingUpAttempts = targets.some(({ obligation }) => obligation.kind === 'attempts');
+        if (kind === 'daemon-restart') earliest += restartInterval;
+        const length = Math.max(...targets.map(({ outlasts }) => outlasts)) + reactionTime;
+        yield* play(longFault(kind, machines, targets[0]?.obligation.service), length);
+      }
     }
 
     function* recover(): Fiber<void> {
-      if (lastHit === undefined) return;
-      yield* recovery(session, lastHit);
+      if (lastHit === undefined && injector.elapsed === 0) return;
+      yield* recovery(session, lastHit ?? new Set(), isUsingUpAttempts);
       earliest = (Math.floor(injector.elapsed / second) + 1) * second;
     }
 
-    function* play(round: Round): Fiber<void> {
+    /** @param atLeast how long a round lasts that is to outlast every limit, if that is longer */
+    function* play(round: Round, atLeast = 0): Fiber<void> {
       const picks = round.picks.slice(0, maxPicks);
       const { starts, hold } = timingOf({ ...round, picks }, options);
       const begin = Math.max(earliest, startOf(round, window));
       // The workload may state its properties only after `lab faults begin`.
       if (begin > injector.elapsed + 1) yield* sleepUntil(swarm.world.now + begin - injector.elapsed - 1);
-      const length = (starts.at(-1) ?? 0) + (hold === 'outlast' ? injector.outlastingTime : hold);
+      const length =
+        (starts.at(-1) ?? 0) + (hold === 'outlast' ? Math.max(injector.outlastingTime, atLeast) : hold);
       const targets = new RoundTargets(options);
       const hits = yield* injector.play(
         picks.map((pick, j) => ({
@@ -78,6 +100,11 @@ export function fromRounds(
       lastHit = new Set(hits.flatMap((hit) => hit?.targets ?? []));
     }
   };
+}
+
+function listSimplifications({ swarm, notSimulated }: Session, options: FaultOptions): void {
+  for (const each of simplificationsInReach(swarm, kindsOf(options)))
+    notSimulated.add({ ...each, kind: 'simplification' });
 }
 
 function aimed(
@@ -96,18 +123,35 @@ function aimed(
   return { kind, targets: machines ?? random, ...(service !== undefined && { service }) };
 }
 
-/** A service that cannot converge delays the next round by this much. */
-const recoveryTimeout = 2 * minute;
 /** A machine that has come back needs a moment to show the swarm that it was away. */
 const minRecovery = 3 * second;
 
 /** Without this wait, two rounds together could take down more machines than one may. */
-function* recovery({ swarm, inspector }: Session, hit: ReadonlySet<string>): Fiber<void> {
+function* recovery(
+  { swarm, inspector }: Session,
+  hit: ReadonlySet<string>,
+  isUsingUpAttempts: boolean,
+): Fiber<void> {
   const { world } = swarm;
-  const deadline = world.now + recoveryTimeout;
+  const since = world.now;
+  const isRecovering = (): boolean => {
+    const waited = world.now - since;
+    if (!haveRejoined(swarm, hit)) return waited < quorumLimit;
+    return (
+      waited < replacementLimit && !inspector.converged() && !(isUsingUpAttempts && runsAllItWill(swarm))
+    );
+  };
   yield* sleepUntil(world.now + minRecovery);
-  while (world.now < deadline && !(haveRejoined(swarm, hit) && inspector.converged()))
-    yield* sleepUntil(world.now + second);
+  while (isRecovering()) yield* sleepUntil(world.now + second);
+}
+
+/** A service with a task that Swarm has given up never converges, and the window of its attempts must not pass meanwhile. */
+function runsAllItWill(swarm: Swarm): boolean {
+  const state = swarm.state();
+  return (state?.list('task') ?? []).filter(shouldRun).every(({ id, nodeId, status }) => {
+    const host = state?.get('node', nodeId)?.description?.hostname;
+    return status.state === TaskState.Running && host !== undefined && runsOn(swarm.world, host, id);
+  });
 }
 
 /** Whether all managers follow one leader, which knows that these machines are back. */

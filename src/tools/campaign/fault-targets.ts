@@ -99,6 +99,17 @@ export function firstTargets(
   };
 }
 
+/** Whether one round may hit all these machines. */
+export function mayFailTogether(layout: Layout, options: FaultOptions, names: readonly string[]): boolean {
+  const machines = allowedMachines(layout, options).filter(({ name }) => names.includes(name));
+  if (machines.length < names.length) return false;
+  const most = maxPicksOf(layout.machines.filter(({ isAlive }) => isAlive).length, options);
+  if (options.by !== undefined) return groupsBy(machines, options.by).size <= most;
+  return (
+    machines.length <= most && machines.filter(isManager).length <= spareManagers(layout, options, new Set())
+  );
+}
+
 /** The machines of each zone or rack that has no more than the swarm may lose. */
 function losableDomains(
   layout: Layout,

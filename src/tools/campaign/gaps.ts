@@ -82,8 +82,7 @@ export function gapsOf(
     mostAtOnce: together.reduce((most, { size }) => Math.max(most, size), 0),
     hitQuorum:
       properties.some(
-        ({ property, verdict }) =>
-          verdict === 'violated' && /\bhas quorum\b|\bcommands are taken\b/.test(property),
+        ({ condition, verdict }) => verdict === 'violated' && condition?.kind === 'has quorum',
       ) ||
       awayTogether.some((down) => 2 * managers.filter((name) => down.has(name)).length >= managers.length),
     table: coverageTable(

@@ -1,7 +1,7 @@
 // Groups the machines that Swarm cannot tell apart. A fault on one of a class stands for that on any other.
 
 import { groupsOf } from '../../lab/base/groups.ts';
-import { placementTraits } from '../../lab/properties/obligations.ts';
+import { placementTraits } from '../../lab/properties/placement.ts';
 import { layoutOf } from '../../lab/setup/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';

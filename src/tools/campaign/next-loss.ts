@@ -1,75 +1,124 @@
 // Chooses a fault for the obligations that the rounds of a run have left open.
 
-import type { Target } from '../../lab/properties/obligations.ts';
-import { type Obligation, restartsNeeded } from '../../lab/properties/result.ts';
+import { isOpen, type OpenTarget } from '../../lab/properties/obligations.ts';
+import { kindOfObligation, type Obligation, type ObligationKind } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { layoutOf } from '../../lab/setup/layout.ts';
+import { type Layout, layoutOf } from '../../lab/setup/layout.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
-import { isMachineLoss } from '../sweep/obligations.ts';
-import type { FaultOptions } from './fault-options.ts';
+import { type FaultOptions, parseDurationRange } from './fault-options.ts';
 import { kindsOf } from './fault-rounds.ts';
-import { firstTargets } from './fault-targets.ts';
+import { firstTargets, mayFailTogether } from './fault-targets.ts';
 
 export interface Loss {
   readonly kind: FaultKind;
   readonly machines: readonly string[];
-  /** The obligations that it is to meet. */
-  readonly obligations: readonly Obligation[];
+  /** What it is to meet. */
+  readonly targets: readonly OpenTarget[];
 }
 
-/** A loss may fail to meet its obligation, as when the workload turns the machine on again or updates the service. */
-const maxLosses = 2;
+/** The faults that meet each kind of obligation, best first. Those that leave lasting damage come last. */
+const faultsFor: readonly (readonly [ObligationKind, readonly FaultKind[]])[] = [
+  ['loss', ['crash']],
+  ['isolation', ['cut', 'partition', 'one-way']],
+  ['zone', ['crash']],
+  ['together', ['crash']],
+  ['engine restart', ['daemon-restart']],
+  ['attempts', ['kill', 'restart', 'crash']],
+];
 
-/**
- * Machines are lost first, then engines restart, then zones are lost.
- * @param tries how many faults each obligation has had
- * @returns undefined if the options leave no open obligation in reach
- */
-export function nextLoss(
-  { swarm, properties }: Session,
-  options: FaultOptions,
-  tries: ReadonlyMap<Obligation, number>,
-): Loss | undefined {
-  if ((options.duration ?? options.rounds) !== undefined || properties.endsRun) return undefined;
-  const open = properties.exposures
-    .targets()
-    .filter(
-      ({ obligation }) =>
-        (tries.get(obligation) ?? 0) < (obligation.restarts === undefined ? maxLosses : restartsNeeded),
+/** A fault may fail to meet its obligation, as when the workload turns the machine on again or updates the service. */
+const spareTries = 2;
+
+/** Bounds the work in a large swarm. */
+const maxChoices = 20;
+
+export class Losses {
+  readonly #session: Session;
+  readonly #options: FaultOptions;
+  /** How many faults each obligation has had. */
+  readonly #tries = new Map<Obligation, number>();
+  /** As they were when the swarm last had no fault. */
+  #known: readonly Loss[];
+
+  constructor(session: Session, options: FaultOptions) {
+    this.#session = session;
+    this.#options = options;
+    this.#known = this.#inReach(true);
+  }
+
+  /** Whether the options leave an open obligation in reach. It may be asked before the swarm has recovered. */
+  get hasMore(): boolean {
+    return [...this.#known, ...this.#inReach(false)].some(({ targets }) =>
+      targets.some((each) => this.#isDue(each)),
     );
-  const { singles, groups } = firstTargets(layoutOf(swarm), options);
-  const units = options.by === undefined ? singles.map((name) => [name]) : groups;
-  const best = (
-    kind: FaultKind,
-    candidates: readonly (readonly string[])[],
-    meets: (target: Target, machines: readonly string[]) => boolean,
-  ): Loss | undefined => {
-    const [first] = candidates
-      .map((machines) => ({
-        machines,
-        obligations: open.flatMap((target) => (meets(target, machines) ? target.obligation : [])),
-      }))
-      .sort((one, other) => other.obligations.length - one.obligations.length);
-    return kindsOf(options).includes(kind) && first?.obligations.length ? { kind, ...first } : undefined;
-  };
-  const hitsOne = ({ hosts }: Target, machines: readonly string[]) =>
-    hosts.some((host) => machines.includes(host));
-  return (
-    best(
-      'crash',
-      units,
-      (target, machines) => isMachineLoss(target.obligation) && hitsOne(target, machines),
-    ) ??
-    best(
-      'daemon-restart',
-      units,
-      (target, machines) => target.obligation.restarts !== undefined && hitsOne(target, machines),
-    ) ??
-    best(
-      'crash',
-      groups,
-      ({ obligation, hosts }, machines) =>
-        obligation.zone !== undefined && hosts.every((host) => machines.includes(host)),
-    )
-  );
+  }
+
+  /** The next fault. Call it once the swarm has recovered. */
+  take(): Loss | undefined {
+    this.#known = this.#inReach(true);
+    const [loss] = this.#known;
+    for (const { obligation } of loss?.targets ?? [])
+      this.#tries.set(obligation, (this.#tries.get(obligation) ?? 0) + 1);
+    return loss;
+  }
+
+  #isDue(target: OpenTarget): boolean {
+    const { obligation } = target;
+    return isOpen(target) && (this.#tries.get(obligation) ?? 0) < (obligation.needed ?? 1) + spareTries;
+  }
+
+  /** Best first. @param hasRecovered until then, a service has fewer eligible machines than it really has */
+  #inReach(hasRecovered: boolean): readonly Loss[] {
+    const { swarm, properties } = this.#session;
+    const options = this.#options;
+    const layout = layoutOf(swarm);
+    const open = properties.exposures
+      .targets((machines) => hasRecovered && mayFailTogether(layout, options, machines))
+      .filter((target) => this.#isDue(target) && fitsDuration(target, options));
+    return faultsFor.flatMap(([wanted, kinds]) => {
+      const kind = kinds.find((each) => kindsOf(options).includes(each));
+      if (kind === undefined) return [];
+      const alike = open.filter(({ obligation }) => kindOfObligation(obligation) === wanted);
+      const losses = alike.flatMap((target) =>
+        choicesFor(target, layout, options).map((machines) => {
+          const targets = kind === 'kill' ? [target] : alike.filter((each) => isHitBy(each, machines));
+          return { kind, machines, targets };
+        }),
+      );
+      return losses.sort((one, other) => occupiedIn(other) - occupiedIn(one));
+    });
+  }
+}
+
+/** An obligation that counts faults does not depend on their length. */
+function fitsDuration({ obligation, outlasts }: OpenTarget, { duration }: FaultOptions): boolean {
+  if (duration === undefined || obligation.needed !== undefined) return true;
+  return parseDurationRange('duration', duration).max > outlasts;
+}
+
+/** The sets of machines that the options let one fault hit, and that work towards the target. */
+function choicesFor(
+  target: OpenTarget,
+  layout: Layout,
+  options: FaultOptions,
+): readonly (readonly string[])[] {
+  const { obligation, hosts } = target;
+  if (obligation.kind === 'together') return [hosts];
+  const { singles, groups } = firstTargets(layout, options);
+  if (obligation.zone !== undefined || options.by !== undefined)
+    return groups.filter((machines) => isHitBy(target, machines));
+  return hosts
+    .filter((host) => singles.includes(host))
+    .slice(0, maxChoices)
+    .map((host) => [host]);
+}
+
+function isHitBy({ obligation, hosts }: OpenTarget, machines: readonly string[]): boolean {
+  const isHit = (host: string): boolean => machines.includes(host);
+  const needsAll = obligation.zone !== undefined || obligation.kind === 'together';
+  return needsAll ? hosts.every(isHit) : hosts.some(isHit);
+}
+
+function occupiedIn({ targets }: Loss): number {
+  return targets.filter(({ isVacant }) => !isVacant).length;
 }

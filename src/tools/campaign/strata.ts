@@ -20,7 +20,7 @@ import { firstTargets, servicesUnderTest, taskCounts } from './fault-targets.ts'
 import { machineClasses } from './machine-classes.ts';
 
 /** In a larger swarm, one machine of each class is lost. */
-export const maxListedMachines = 50;
+const maxListedMachines = 50;
 /** The list starts again after this many seeds, or a multiple. At least half of all seeds are purely random. */
 const period = 100;
 
@@ -116,11 +116,8 @@ function leaderOrBusiest(session: Session, machines: readonly string[], service:
 }
 
 /** A fault on these machines, for longer than every limit. */
-export function longFault(kind: FaultKind, machines: readonly string[]): Round {
-  return round(
-    0,
-    pick(kind, () => machines),
-  );
+export function longFault(kind: FaultKind, machines: readonly string[], service?: string): Round {
+  return round(0, { ...pick(kind, () => machines), ...(service !== undefined && { service }) });
 }
 
 function pick(kind: FaultKind, machines: Aim): FaultPick {

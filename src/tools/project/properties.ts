@@ -5,6 +5,8 @@ import { compareNames } from '../../lab/base/name-order.ts';
 import { nearestWord } from '../../lab/base/validate.ts';
 import { type Property, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { electionLimit, replacementLimit } from '../../lab/properties/default-limits.ts';
+import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Settings } from './load/settings.ts';
 import { addressesOf, isPlainPort } from './routes/addresses.ts';
 import { dataPaths } from './services/behaviour.ts';
@@ -12,10 +14,13 @@ import { serviceCalled } from './services/names.ts';
 import type { StackService } from './services/services.ts';
 import { isLongRunning } from './services/services.ts';
 
-export const quorumProperty = 'has quorum within 1m';
+/** For machines that stay away, or restart. */
+export const quorumProperty = `has quorum within ${timeText(electionLimit)}`;
+/** For random faults, which also let a manager come back from a network fault. The default limit allows for that. */
+export const rejoinProperty = 'has quorum';
 
 export function runningProperty(service: string, count = 1): string {
-  return `${service}.running >= ${count} within 2m`;
+  return `${service}.running >= ${count} within ${timeText(replacementLimit)}`;
 }
 
 /** The managers have a quorum, each address and service comes back, and a service has its data unless the user accepts the loss. */
@@ -33,9 +38,9 @@ export function projectProperties(
     (service) => dataPaths(service, services).length > 0 && !mayLoseData(service),
   );
   return [
-    quorumProperty,
+    rejoinProperty,
     ...addressesOf(services).flatMap((each) =>
-      isPlainPort(each) ? [] : `${each.address} responds within 2m`,
+      isPlainPort(each) ? [] : `${each.address} responds within ${timeText(replacementLimit)}`,
     ),
     ...running.map(({ name }) => runningProperty(name)),
     ...withData.map(({ name }) => `${name} keeps its data`),

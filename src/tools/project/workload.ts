@@ -85,6 +85,7 @@ export class Deployments {
     const deployed = await this.#deploy(session.beginning.seed);
     const lines = [...new Set([...this.#project.settings.properties, ...given])];
     session.copy(deployed.session);
+    for (const { fullName } of deployed.services) session.subjects.state.described.add(fullName);
     const properties = userProperties(lines, deployed.services, mayGrow);
     for (const property of properties) session.properties.add(property);
     return properties;

@@ -55,6 +55,7 @@ export interface Fact {
     | 'one-copy'
     | 'pinned'
     | 'waits-for-room'
+    | 'restart-attempts'
     | 'one-machine'
     | 'one-machine-swarm'
     | 'one-manager'

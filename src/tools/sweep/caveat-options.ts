@@ -20,6 +20,6 @@ export function withSettings(
   { strict, failOn, accept = [] }: CaveatOptions,
   path: string | undefined,
 ): CaveatOptions {
-  const own = accept.map((entry, i) => caveatAcceptanceOf(`accept[${i}]`, entry));
+  const own = accept.map((entry, i) => ({ ...caveatAcceptanceOf(`accept[${i}]`, entry), isOwn: true }));
   return { strict, failOn, accept: [...own, ...acceptedCaveats(path, failOn !== undefined)] };
 }

@@ -3,10 +3,12 @@
 import { groupsOf } from '../../lab/base/groups.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { assumedTime } from '../../lab/properties/assumed-boots.ts';
+import { lateRegistration } from '../../simulation/manager/dispatcher/sessions.ts';
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import { notSimulatedIn, notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
 import type { Gap, PropertyEvidence } from './judge.ts';
+import { isMachineLoss } from './obligations.ts';
 
 /** Part of the JSON of every command, so the keys are fixed. */
 export interface Caveat {
@@ -39,7 +41,10 @@ export function caveatsMember(caveats: readonly Caveat[]): WithCaveats {
 /** The part of a judgement from which caveats arise. */
 export interface Evidence {
   readonly outcomes: readonly WithNotSimulated[];
-  readonly properties: readonly (Pick<PropertyEvidence, 'property' | 'assumes' | 'assumesBoot'> & {
+  readonly properties: readonly (Pick<
+    PropertyEvidence,
+    'property' | 'assumes' | 'assumesBoot' | 'obligations'
+  > & {
     readonly failed?: number;
   })[];
   readonly notes: readonly Gap[];
@@ -51,10 +56,15 @@ export function caveatsOf(
   guesses: readonly Assumption[] = [],
 ): readonly Caveat[] {
   const { notSimulated = [] } = notSimulatedIn(outcomes);
+  // A node that stays down is no worse than a lost machine, and only chance decides whether a run has that race.
+  const triesLosses = properties.some(({ obligations }) =>
+    obligations?.some((each) => isMachineLoss(each) && each.isMet),
+  );
+  const entries = notSimulated.filter(({ id }) => !triesLosses || id !== lateRegistration.id);
   return [
     ...guesses.map(caveatOfGuess),
     ...bootCaveats(properties),
-    ...notSimulated.map(caveatOfEntry),
+    ...entries.map(caveatOfEntry),
     ...balancerCaveats(properties),
     ...notes.map((gap) => caveatOfGap(gap, properties)),
   ];
@@ -96,7 +106,7 @@ function balancerCaveats(evidence: Evidence['properties']): readonly Caveat[] {
 }
 
 function caveatOfGap(
-  { id = 'not-exposed', subject, message, properties }: Gap,
+  { id = 'not-exposed', subject, message, remedy, properties }: Gap,
   evidence: Evidence['properties'],
 ): Caveat {
   const isProperty = evidence.some(({ property }) => property === subject);
@@ -106,5 +116,6 @@ function caveatOfGap(
     subject,
     ...((properties ?? isProperty) && { properties: properties ?? [subject] }),
     text: message,
+    ...(remedy !== undefined && { remedy }),
   };
 }

@@ -1,12 +1,19 @@
 // The judge: from the planned runs of a sweep and their outcomes to verdicts, evidence and gaps. It is a pure
 // function, and does not depend on the order of the outcomes.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Obligation } from '../../lab/properties/result.ts';
 import { addFaultCounts, type FaultCounts, noFaults } from '../run/fault-counts.ts';
 import { rounded } from './evidence-text.ts';
-import { isMachineLoss, mergedObligations, obligationText, openObligations } from './obligations.ts';
+import {
+  isMachineLoss,
+  leftOpen,
+  mergedObligations,
+  obligationText,
+  openObligations,
+} from './obligations.ts';
 import {
   hasFailed,
   type Observation,
@@ -41,6 +48,7 @@ export interface Gap {
   /** What it concerns, such as a property or `shard 2/4`: the name of its JUnit test case. */
   readonly subject: string;
   readonly message: string;
+  readonly remedy?: string;
 }
 
 /** The verdict over all runs, and in how many of them it was each of the others. */
@@ -113,6 +121,8 @@ export function judge<O extends RunOutcome>(plan: SweepPlan, given: readonly O[]
   const notes = [
     ...gapsThat(false),
     ...open,
+    ...ownCaveats(properties),
+    ...uncheckedFaultGap(outcomes),
     ...outcomes.filter(({ isStale }) => isStale).map(staleGap),
     ...waitGap(outcomes),
   ];
@@ -139,6 +149,29 @@ function whyIncomplete(
   const what =
     length === 0 ? 'no run came to its end' : `${planned - length} of ${count(planned, 'run')} are missing`;
   return [{ subject: 'the runs', message: `not tested: ${what}` }];
+}
+
+/** The caveats of the properties that held, each once. */
+export function ownCaveats(properties: readonly PropertyEvidence[]): readonly Gap[] {
+  const all = properties
+    .filter(({ verdict }) => verdict === 'held')
+    .flatMap(({ property, caveats = [] }) =>
+      caveats.map((caveat) => ({ subject: property, ...caveat, property })),
+    );
+  return groupsOf(all, ({ subject, text }) => [subject, text]).map((alike) => {
+    const [{ id, subject, text, remedy }] = alike;
+    return { id, subject, message: text, remedy, properties: alike.map(({ property }) => property) };
+  });
+}
+
+function uncheckedFaultGap(outcomes: readonly RunOutcome[]): readonly Gap[] {
+  const faults = outcomes.find(
+    (each) => each.uncheckedFaults !== undefined && !hasFailed(each),
+  )?.uncheckedFaults;
+  if (faults === undefined) return [];
+  const message = `no assertion came after the fault "${faults}"`;
+  const remedy = 'wait for the fault before the last assertion, or state a property';
+  return [{ id: 'unchecked-fault', subject: 'the workload', message, remedy }];
 }
 
 function staleGap({ run }: RunOutcome): Gap {
@@ -284,7 +317,7 @@ function evidenceOf(
   property: string,
   seen: readonly (PropertyOutcome & { readonly run: string })[],
 ): Omit<PropertyEvidence, keyof Tally> {
-  const { operator = 'always', within = 0, errorBudget } = seen[0] ?? {};
+  const { operator = 'always', within = 0, errorBudget, condition } = seen[0] ?? {};
   // The outage that violates a property has not ended, so the others of that run would pass for its longest.
   const outages = seen
     .filter(({ verdict }) => verdict !== 'violated')
@@ -294,10 +327,15 @@ function evidenceOf(
   const last = outages.at(-1);
   const assumes = seen.find((each) => each.assumes !== undefined)?.assumes;
   const obligations = mergedObligations(seen.flatMap((each) => each.obligations ?? []));
+  const caveats = groupsOf(
+    seen.flatMap((each) => each.caveats ?? []),
+    ({ text }) => text,
+  ).map(([first]) => first);
   const isRecorded = seen.every(({ sawFault, exposure }) => !sawFault || exposure !== undefined);
   return {
     property,
     operator,
+    ...(condition && { condition }),
     within,
     ...(errorBudget !== undefined && { errorBudget }),
     wasTrue: seen.some(({ wasTrue }) => wasTrue),
@@ -309,6 +347,15 @@ function evidenceOf(
       recovery: { median: percentile(0.5), p90: percentile(0.9), longest: last.time, seed: last.run },
     }),
     ...(assumes !== undefined && { assumes }),
-    ...(seen.some(({ assumesBoot }) => assumesBoot) && { assumesBoot: true }),
+    ...(restsOnBootTime(seen, obligations) && { assumesBoot: true }),
+    ...(caveats.length > 0 && { caveats }),
   };
+}
+
+/** A reboot that only some runs have is a random fault. However long it takes, it is no worse than a long loss. */
+function restsOnBootTime(seen: readonly PropertyOutcome[], obligations: readonly Obligation[]): boolean {
+  const { length } = seen.filter(({ assumesBoot }) => assumesBoot);
+  if (length === 0) return false;
+  const losses = obligations.filter((each) => isMachineLoss(each) && !each.costsQuorum);
+  return length === seen.length || losses.length === 0 || leftOpen({ obligations: losses }).length > 0;
 }

@@ -2,7 +2,14 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareStrings, listOf } from '../../lab/base/wording.ts';
-import { needsFault, type Obligation, obligationKey, restartsNeeded } from '../../lab/properties/result.ts';
+import {
+  kindOfObligation,
+  needsFault,
+  type Obligation,
+  type ObligationKind,
+  obligationKey,
+  restartsNeeded,
+} from '../../lab/properties/result.ts';
 import type { Gap, PropertyEvidence } from './judge.ts';
 
 /** Each once. It is met if any run has met it, or all of them together have made its restarts. */
@@ -14,7 +21,8 @@ export function mergedObligations(all: readonly Obligation[]): readonly Obligati
     return {
       ...first,
       ...(first.restarts !== undefined && { restarts }),
-      isMet: met.length > 0 || restarts >= restartsNeeded,
+      isMet: met.length > 0 || restarts >= (first.needed ?? restartsNeeded),
+      ...(same.some(({ wasVacant }) => wasVacant) && { wasVacant: true }),
       ...(met.length > 0 && met.every(({ isMetInUpdate }) => isMetInUpdate) && { isMetInUpdate: true }),
     };
   });
@@ -22,32 +30,55 @@ export function mergedObligations(all: readonly Obligation[]): readonly Obligati
 
 type Open = Obligation & { readonly property: string };
 
+interface GapRule {
+  /** The obligations with the same value share a caveat. */
+  readonly groupBy: (obligation: Obligation) => unknown;
+  readonly gapOf: (alike: readonly Open[]) => Gap;
+}
+
+const gapRules: Readonly<Record<ObligationKind, GapRule>> = {
+  loss: { groupBy: ({ machines }) => machines, gapOf: lossGap },
+  together: { groupBy: ({ machines }) => machines, gapOf: togetherGap },
+  isolation: { groupBy: ({ service }) => service, gapOf: isolationGap },
+  update: { groupBy: ({ service }) => service, gapOf: updateGap },
+  attempts: { groupBy: () => 'all', gapOf: attemptsGap },
+  'engine restart': { groupBy: ({ machines }) => machines, gapOf: restartGap },
+  zone: { groupBy: () => 'all', gapOf: zoneGap },
+};
+
 /** What the properties that held were never put through. One that no fault has exposed has a caveat of its own. */
 export function openObligations(properties: readonly PropertyEvidence[]): readonly Gap[] {
   const open = properties
     .filter(({ verdict, exposed }) => verdict === 'held' && exposed !== 0)
-    .flatMap(({ property, obligations = [] }) =>
-      obligations.flatMap((each) => (needsFault(each) ? { ...each, property } : [])),
-    );
-  const gapsOf = (some: readonly Open[], gapOf: (alike: readonly Open[]) => Gap): readonly Gap[] =>
-    groupsOf(some, ({ zone, machines }) => zone !== undefined || machines)
+    .flatMap((evidence) => leftOpen(evidence).map((each) => ({ ...each, property: evidence.property })));
+  return Object.entries(gapRules).flatMap(([kind, { groupBy, gapOf }]) =>
+    groupsOf(
+      open.filter((each) => kindOfObligation(each) === kind),
+      groupBy,
+    )
       .map((alike) => ({ ...gapOf(alike), properties: propertiesOf(alike) }))
-      .sort((one, other) => compareStrings(one.subject, other.subject));
-  return [
-    ...gapsOf(open.filter(isMachineLoss), lossGap),
-    ...gapsOf(
-      open.filter(({ restarts }) => restarts !== undefined),
-      restartGap,
-    ),
-    ...gapsOf(
-      open.filter(({ zone }) => zone !== undefined),
-      zoneGap,
-    ),
-  ];
+      .sort((one, other) => compareStrings(one.subject, other.subject)),
+  );
 }
 
-export function isMachineLoss({ zone, restarts }: Obligation): boolean {
-  return zone === undefined && restarts === undefined;
+export function leftOpen({
+  obligations = [],
+  condition,
+}: Pick<PropertyEvidence, 'obligations' | 'condition'>): readonly Obligation[] {
+  const lost = obligations.filter((each) => isMachineLoss(each) && each.isMet);
+  return obligations.filter(needsFault).filter(({ kind, service, zone, wasVacant }) => {
+    // A condition in TypeScript is tried as if it had an upper bound, but few have one.
+    if (kind === 'isolation') return condition !== undefined;
+    // No fault can choose where the scheduler puts a task. It is enough that the service was lost where it ran.
+    return (
+      !wasVacant ||
+      !lost.some((each) => !needsFault(each) && (zone !== undefined || each.service === service))
+    );
+  });
+}
+
+export function isMachineLoss(obligation: Obligation): boolean {
+  return kindOfObligation(obligation) === 'loss';
 }
 
 function propertiesOf(alike: readonly Open[]): readonly string[] {
@@ -64,11 +95,50 @@ function lossGap(alike: readonly Open[]): Gap {
   };
 }
 
+function togetherGap(alike: readonly Open[]): Gap {
+  const machines = alike[0]?.machines ?? [];
+  const needed = listOf(servicesOf(alike), 3) || 'the quorum';
+  return {
+    id: 'never-lost-together',
+    subject: machines.join(','),
+    message: `the long loss of ${listOf(machines)} together, which ${needed} cannot do without (the fault crash)`,
+  };
+}
+
+function isolationGap(alike: readonly Open[]): Gap {
+  const subject = servicesOf(alike).join(',');
+  return {
+    id: 'never-isolated',
+    subject,
+    message: `a machine of ${subject} that is cut off for long (the fault isolate): its container keeps running while Swarm starts another`,
+  };
+}
+
+function updateGap(alike: readonly Open[]): Gap {
+  const subject = servicesOf(alike).join(',');
+  return {
+    id: 'never-updated',
+    subject,
+    message: `an update or rollback of ${subject}: with start-first, the new container runs beside the old one`,
+    remedy: `add \`docker service update --force ${subject}\` to the test`,
+  };
+}
+
+function attemptsGap(alike: readonly Open[]): Gap {
+  const services = servicesOf(alike).toSorted(compareStrings);
+  return {
+    id: 'restart-attempts',
+    subject: services.join(','),
+    message: `more failures of ${listOf(services, 3)} than the restart policy allows attempts (the fault kill): Swarm then gives a task up`,
+  };
+}
+
 function restartGap(alike: readonly Open[]): Gap {
+  const restarts = Math.max(...alike.map(({ needed = restartsNeeded }) => needed));
   return {
     id: 'engine-never-restarted',
     subject: servicesOf(alike).join(','),
-    message: `${restartsNeeded} restarts of the engine under ${obligationText(alike)} (the fault daemon-restart): with the restart condition on-failure, one can leave a task stopped`,
+    message: `${restarts} restarts of the engine under ${obligationText(alike)} (the fault daemon-restart): with the restart condition on-failure, one can leave a task stopped`,
   };
 }
 

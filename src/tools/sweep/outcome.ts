@@ -1,13 +1,20 @@
 // What one run has shown, as plain data. Times are in microseconds of virtual time.
 
-import type { Operator } from '../../lab/properties/conditions/condition.ts';
+import type { Condition, Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
-import type { Exposure, Obligation, Outage, PropertyResult } from '../../lab/properties/result.ts';
+import type {
+  Exposure,
+  Obligation,
+  Outage,
+  PropertyCaveat,
+  PropertyResult,
+} from '../../lab/properties/result.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import type { Cause } from '../run/cause.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
+import { ignoredBy } from './ignored.ts';
 
 export interface Failure extends Cause {
   readonly verdict: FailedVerdict;
@@ -27,6 +34,8 @@ export type RunVerdict =
 export interface Observation {
   readonly property: string;
   readonly operator: Operator;
+  /** Absent for a condition in TypeScript, and in the results of releases up to 0.6.0. */
+  readonly condition?: Condition;
   readonly within: number;
   /** As in `PropertyResult`. */
   readonly errorBudget?: number;
@@ -43,6 +52,8 @@ export interface Observation {
   readonly assumes?: string;
   /** An outage has lasted through a reboot whose length is assumed. */
   readonly assumesBoot?: true;
+  /** Absent if it has none of its own. */
+  readonly caveats?: readonly PropertyCaveat[];
 }
 
 export type PropertyOutcome = Observation & RunVerdict;
@@ -61,6 +72,8 @@ export interface RunOutcome extends WithNotSimulated {
   readonly faults?: FaultCounts;
   /** The commands that failed without stopping the workload, by their lines. Absent if none did. */
   readonly failedCommands?: readonly string[];
+  /** As `FaultInjector.uncheckedFaults`. */
+  readonly uncheckedFaults?: string;
   /** Set for a saved counterexample that did not fail, but no longer touches its property. */
   readonly isStale?: true;
   /** As in `CheckedRun`. */
@@ -83,6 +96,7 @@ export function hasFailed({ properties, workload }: RunOutcome): boolean {
 
 export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
   const { run, faults, failed, broken, waitedForRepair } = checked;
+  const { uncheckedFaults } = run.session.faults;
   const commands = [...new Set(failed.map(({ location, line }) => location ?? line))];
   return {
     run: name,
@@ -90,6 +104,7 @@ export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
     properties: propertyOutcomes(checked),
     workload: workloadVerdict(checked),
     ...(broken === undefined && commands.length > 0 && { failedCommands: commands }),
+    ...(uncheckedFaults !== undefined && { uncheckedFaults }),
     ...(waitedForRepair && { waitedForRepair }),
     ...run.session.notSimulated.member,
   };
@@ -116,15 +131,20 @@ export function propertyOutcomes(checked: EndedRun): readonly PropertyOutcome[] 
 }
 
 function propertyOutcome(
-  { text, operator, within, errorBudget }: PropertyResult,
+  { text, operator, condition, within, errorBudget }: PropertyResult,
   checked: EndedRun,
 ): PropertyOutcome {
   const results = checked.run.session.properties.results.filter((each) => each.text === text);
   const exposure = exposuresByWeight.find((one) => results.some((each) => each.exposure === one));
   const assumes = results.find((each) => each.assumes !== undefined)?.assumes;
+  const caveats = results.flatMap((each) => [
+    ...(each.caveats ?? []),
+    ...ignoredBy(each, checked.run.session),
+  ]);
   return {
     property: text,
     operator,
+    ...(condition && { condition }),
     within,
     ...(errorBudget !== undefined && { errorBudget }),
     wasTrue: results.some(({ wasTrue }) => wasTrue),
@@ -136,6 +156,7 @@ function propertyOutcome(
     outages: outagesAfter(0, results),
     ...(assumes !== undefined && { assumes }),
     ...(results.some(({ assumesBoot }) => assumesBoot) && { assumesBoot: true }),
+    ...(caveats.length > 0 && { caveats }),
     ...propertyVerdict(text, results, checked),
   };
 }

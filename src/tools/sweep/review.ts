@@ -40,7 +40,7 @@ export function review<C extends Caveat>(
     caveats,
     problems: open.length === 0 ? [] : [{ subject: 'every caveat is accepted', message: pasteText(open) }],
     warnings: accept
-      .filter((entry) => !caveats.some((caveat) => accepts(entry, caveat)))
+      .filter((entry) => isLeftOver(entry, caveats))
       .map((entry) => `warning: { ${keysText(entry)} } under accept: no longer applies to this test`),
   };
 }
@@ -67,6 +67,19 @@ export function reviewed<J extends Judgement>(
 
 export function openCaveats(caveats: readonly Caveat[] = []): readonly Caveat[] {
   return caveats.filter(({ accepted }) => accepted === undefined);
+}
+
+/** The guesses that every command has, if it tests the project at all. */
+const commonGuesses = ['swarm-size', 'startup-time'];
+
+/**
+ * All commands share `swarmlab.yml`, so an entry that accepts nothing here may be needed by another. It is left over
+ * only if it is an option of this test, or if this test would have had its caveat.
+ */
+function isLeftOver(entry: CaveatAcceptance, caveats: readonly Caveat[]): boolean {
+  if (caveats.some((caveat) => accepts(entry, caveat))) return false;
+  if ('isOwn' in entry || commonGuesses.includes(entry.caveat)) return true;
+  return caveats.some(({ id, kind }) => id === entry.caveat && kind !== 'not tested');
 }
 
 function accepts({ caveat, subject }: CaveatAcceptance, given: Caveat): boolean {

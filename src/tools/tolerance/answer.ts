@@ -13,6 +13,7 @@ import {
   type Gap,
   type Judgement,
   judge,
+  ownCaveats,
   type PropertyEvidence,
   type Tally,
   type Verdict,
@@ -92,7 +93,8 @@ export function answerOf(
   );
   const given = answers.map(({ answer }) => answer);
   // A default property that the user has put out of reach does not hold back those that were exposed.
-  const isExcused = hasDefaultProperties && given.some(({ exposed = 0 }) => exposed > 0);
+  const isExcused =
+    hasDefaultProperties && !plan.hasUnlabelled && given.some(({ exposed = 0 }) => exposed > 0);
   const properties = given.map((each) =>
     each.exposed === 0 && !isExcused ? { ...each, tolerates: Math.min(each.tolerates, 0) } : each,
   );
@@ -100,10 +102,14 @@ export function answerOf(
   const closer = answers.flatMap((each) => each.closer);
   const runs = [...needed.flatMap((each) => each.runs), ...closer.flatMap((each) => each.closer)];
   const made = judgeRuns(runs, [], true).outcomes;
+  const evidence = answers.flatMap((each) => each.evidence);
   const gaps = [
     ...answers.flatMap((each) => each.gaps),
-    ...openObligations(answers.flatMap(({ evidence }) => evidence)),
+    ...openObligations(evidence),
+    ...ownCaveats(evidence),
   ];
+  // A property that fails for some sets holds for others, so what it assumes still counts.
+  const tolerated = evidence.map((each) => ({ ...each, failed: 0 }));
   const leaders = seeds[0]?.settled?.leaders ?? [];
   const placementSeeds = plan.furtherPlacements?.map(({ seed }) => seed) ?? [];
   const momentSeeds = seeds.flatMap(({ seed, moments }) => (moments === undefined ? [] : seed));
@@ -144,7 +150,7 @@ export function answerOf(
       ...failedCommandNotes(plan, made),
     ],
     ...notSimulatedIn(made),
-    ...caveatsMember(caveatsOf({ outcomes: made, properties, notes: gaps }, plan.guesses)),
+    ...caveatsMember(caveatsOf({ outcomes: made, properties: tolerated, notes: gaps }, plan.guesses)),
   };
 }
 
@@ -190,6 +196,7 @@ function propertyAnswer(
   all: readonly SetRuns[],
 ): {
   readonly answer: PropertyTolerance;
+  /** A property that tolerates some failures counts as held, so that it keeps its caveats. */
   readonly evidence: readonly PropertyEvidence[];
   /** Without the open obligations, which several properties may share. */
   readonly gaps: readonly Gap[];
@@ -305,7 +312,7 @@ function propertyAnswer(
   return {
     answer,
     closer,
-    evidence: whole.properties,
+    evidence: whole.properties.map((each) => (tolerates > 0 ? { ...each, verdict: 'held' } : each)),
     gaps,
     notes: [
       ...[...lacks, ...gaps].map(({ message }) => message),

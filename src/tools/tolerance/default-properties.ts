@@ -5,7 +5,7 @@ import { ContainerTracker } from '../../lab/observe/running.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { faultKindRecords, kindOf } from '../../simulation/faults/kinds.ts';
 import { TaskState } from '../../simulation/model/state.ts';
-import { quorumProperty, runningProperty } from '../project/properties.ts';
+import { quorumProperty, rejoinProperty, runningProperty } from '../project/properties.ts';
 import { isLongRunning, type StackService } from '../project/services/services.ts';
 import type { Deployments } from '../project/workload.ts';
 import type { ToleranceFault } from './result.ts';
@@ -15,7 +15,9 @@ export async function defaultsOfProject(
   deployments: Deployments,
   fault: ToleranceFault,
 ): Promise<readonly string[]> {
-  const defaults = await deployments.defaultProperties();
+  const defaults = (await deployments.defaultProperties()).map((text) =>
+    text === rejoinProperty ? quorumProperty : text,
+  );
   const services = (await deployments.services()).filter(isLongRunning);
   return defaults.length === 0 ? [] : [...defaults, ...requestProperties(services, fault)];
 }

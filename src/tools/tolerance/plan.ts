@@ -32,6 +32,8 @@ export interface SearchPlan
   readonly needsTypeScript?: true;
   /** For replay commands. Absent for a real swarm without a stack file. */
   readonly file?: string;
+  /** Set if machines that the user has not spared never fail, for lack of the label `by`. */
+  readonly hasUnlabelled?: true;
   readonly seeds: readonly SeedPlan[];
   /** The further seeds of a set that comes near a limit. */
   readonly closerSeeds?: readonly string[];

@@ -182,6 +182,7 @@ export async function planSearch(
     fault,
     ...(by !== undefined && { by }),
     ...(staysUp.length > 0 && { staysUp }),
+    ...(hasUnlabelled(first.settled.layout, options) && { hasUnlabelled: true }),
     ...scope,
     hasDefaultProperties,
     ...(deployments && { guesses: await deployments.guesses(), addresses: await deployments.addresses() }),
@@ -261,6 +262,11 @@ function candidatesIn(
   asUsageError(() => checkTargets(layout, { spare, ...(by !== undefined && { by }) }));
   const machines = allowedMachines(layout, { spare }).filter(({ isAlive }) => isAlive);
   return candidatesAmong(machines, by);
+}
+
+function hasUnlabelled(layout: Layout, options: SearchOptions): boolean {
+  const failing = [...candidatesIn(layout, options).values()].flat();
+  return failing.length < candidatesIn(layout, { ...options, by: undefined }).size;
 }
 
 /** The running machines that are spared, although others with their value of `by` fail. */

@@ -33,6 +33,7 @@ describe('results', () => {
     expect(always).toEqual({
       text: 'web.running >= 1 within 1m',
       operator: 'always',
+      condition: { kind: 'running', service: 'web', comparison: '>=', count: 1 },
       within: 60 * second,
       service: 'web',
       wasTrue: true,

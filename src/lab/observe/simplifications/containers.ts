@@ -154,19 +154,24 @@ function missingSubpath({ swarm, memory, container }: Site): Simplification | un
   return undefined;
 }
 
-function unreachableShare({ swarm, host, memory, container }: Site): Simplification | undefined {
-  const hasShare = container.mounts.some(
+export const isolatedFileServer: Simplification = {
+  id: 'isolated-file-server',
+  isIncidental: true,
+  what: 'an isolated machine still reaches its NFS or CIFS server, where real reads and writes would hang',
+};
+
+export function mountsShare({ memory, container }: Pick<Site, 'memory' | 'container'>): boolean {
+  return container.mounts.some(
     ({ type, source }) => type === 'volume' && backingAt(memory, source).kind === 'share',
   );
-  if (!hasShare) return undefined;
+}
+
+function unreachableShare(site: Site): Simplification | undefined {
+  if (!mountsShare(site)) return undefined;
+  const { swarm, host } = site;
   const others = swarm.machines.filter(({ name }) => name !== host);
-  return others.length > 0 && others.every(({ name }) => swarm.world.isCut(host, name))
-    ? {
-        id: 'isolated-file-server',
-        isIncidental: true,
-        what: 'an isolated machine still reaches its NFS or CIFS server, where real reads and writes would hang',
-      }
-    : undefined;
+  const isIsolated = others.length > 0 && others.every(({ name }) => swarm.world.isCut(host, name));
+  return isIsolated ? isolatedFileServer : undefined;
 }
 
 function filteredEncryption(site: Site): Simplification | undefined {

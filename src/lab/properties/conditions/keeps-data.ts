@@ -4,6 +4,7 @@ import { volumeEntries } from '../../../simulation/cluster/daemon/volume-files.t
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';
 import { sideVolumes, unmountedData } from '../../../simulation/model/images/known-images.ts';
+import type { ServiceProgram } from '../../../simulation/model/images/service-program.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Mount, ServiceMode } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
@@ -21,78 +22,62 @@ const syncTime = 100 * millisecond;
 /** A task and its machine. */
 export type Reader = Pick<RunningContainer, 'task' | 'machine'>;
 
+/** What the first container of a slot has written to one of its volumes. */
+interface Marker {
+  readonly slot: string;
+  readonly target: string;
+  readonly volume: string;
+  /** The task that last had it. */
+  reader: Reader;
+  /** Virtual time, microseconds. */
+  readonly writtenAt: number;
+  /** When its volume was created. Undefined if that was so recently that a crash may lose the volume too. */
+  readonly volumeCreatedAt: number | undefined;
+  /** Its volume is anonymous or in memory, so no later container can find it. */
+  readonly endsWithContainer: boolean;
+  /** Its container has ended before it could reach the disk. */
+  isUnsynced?: boolean;
+}
+
 export interface MarkerState {
   readonly kind: 'markers';
-  /** When each marker was written. */
-  readonly markers: Map<string, number>;
-  /** The task that last had each marker. */
-  readonly readers: Map<string, Reader>;
-  /** The markers whose container ended before they could reach the disk. */
-  readonly unsynced: Set<string>;
+  /** By their keys in the volumes. */
+  readonly markers: Map<string, Marker>;
   /** The first task of each slot whose data is in no mount. */
   readonly unmounted: Map<string, string>;
   mode?: ServiceMode | undefined;
   loss?: string | undefined;
 }
 
+/** The paths that `lab program` has named. */
+export function describedData(program: ServiceProgram | undefined): readonly string[] {
+  return program === undefined ? [] : [...program.data, ...program.sharedData];
+}
+
 /** For a property: the first container of each slot writes a marker to its volumes, and every later one must find it. */
 export function dataMarkerProbe(service: string, swarm: Swarm, saved?: MarkerState): Probe {
-  const { world } = swarm;
   const tracker = ContainerTracker.of(swarm);
-  const memory: MarkerState = saved ?? {
-    kind: 'markers',
-    markers: new Map(),
-    readers: new Map(),
-    unsynced: new Set(),
-    unmounted: new Map(),
-  };
-  const { markers, readers, unsynced, unmounted } = memory;
+  const memory: MarkerState = saved ?? { kind: 'markers', markers: new Map(), unmounted: new Map() };
+  const { markers } = memory;
   let checked = saved === undefined ? [] : tracker.list(service);
   const isRunning = ({ task }: Reader): boolean =>
     tracker.list(service).some((each) => each.task.id === task.id);
-  const hasMarker = (machine: string): boolean => {
+  const isStillOn = (machine: string, key: string): boolean => {
     const volumes = swarm.memoryOf(machine)?.volumes;
-    return (
-      volumes === undefined ||
-      [...volumes.values()].some((entries) => [...markers.keys()].some((key) => entries.has(key)))
-    );
-  };
-
-  const check = (running: RunningContainer, { source, target }: Mount): void => {
-    const { task, machine } = running;
-    const key = `promised/${taskName(task, machine)}:${target}`;
-    // A crash in the moment of the write has lost the marker, and no data of the service.
-    if (unsynced.delete(key) && readers.get(key)?.machine === machine) markers.delete(key);
-    readers.set(key, { task, machine });
-    if (volumeEntries(world, machine, source)?.has(key) === true) markers.set(key, 0);
-    else if (!markers.has(key)) {
-      const body = { kind: 'node.write', volume: source, key, value: 'kept' } as const;
-      world.inject({ kind: 'command', host: machine, body });
-      markers.set(key, world.now);
-    } else if (markers.get(key) !== world.now) memory.loss ??= lossText(running, target);
+    return volumes === undefined || [...volumes.values()].some((entries) => entries.has(key));
   };
   const holds = (): boolean => {
     if (tracker.list(service) !== checked) {
       checked = tracker.list(service);
       memory.mode = swarm.state()?.findByName('service', service)?.spec.mode ?? memory.mode;
-      memory.loss = undefined;
-      for (const [key, reader] of readers) {
-        const writtenAt = markers.get(key) ?? 0;
-        if (writtenAt > 0 && world.now - writtenAt < syncTime && !isRunning(reader)) unsynced.add(key);
-      }
-      for (const running of checked) for (const mount of localVolumes(running)) check(running, mount);
-      for (const running of checked) {
-        const path = ownDataDirectory(running);
-        const slot = taskName(running.task, running.machine);
-        if (path === undefined) continue;
-        if (!unmounted.has(slot)) unmounted.set(slot, running.task.id);
-        if (unmounted.get(slot) !== running.task.id) memory.loss ??= lossText(running, path);
-      }
+      for (const marker of markers.values())
+        marker.isUnsynced ||= swarm.world.now - marker.writtenAt < syncTime && !isRunning(marker.reader);
+      [memory.loss] = checked.flatMap((running) =>
+        lostPaths(running, memory, swarm).map((path) => lossText(running, path)),
+      );
     }
     return markers.size > 0 && memory.loss === undefined;
   };
-  // An `eventually` property is evaluated only at the end, and needs its markers from the start.
-  swarm.watch({ handled: holds });
   holds();
   return {
     state: memory,
@@ -104,17 +89,84 @@ export function dataMarkerProbe(service: string, swarm: Swarm, saved?: MarkerSta
       const state = swarm.state();
       const current = state === undefined ? memory.mode : state.findByName('service', service)?.spec.mode;
       const running = tracker.list(service);
-      const lost = [...readers.values()].find(
-        (each) => !isRunning(each) && isMissed(each, current, running.length, swarm),
-      );
-      // A service that waits for its machine is down, and its data is still there.
-      if (
-        lost === undefined ||
-        awaitedMachines(swarm, service).some((name) => name === lost.machine && hasMarker(name))
-      )
-        return undefined;
-      return `${taskName(lost.task, lost.machine)} does not run again, so the data that it had on ${lost.machine} cannot be read`;
+      for (const [key, { slot, reader, endsWithContainer }] of markers) {
+        if (isRunning(reader) || !isMissed(reader, current, running.length, swarm)) continue;
+        const { machine } = reader;
+        // A service that waits for its machine is down, and its data is still there.
+        const isWaiting = awaitedMachines(swarm, service).includes(machine) && isStillOn(machine, key);
+        if (!isWaiting)
+          return `${slot} does not run again, so the data that it had on ${machine} cannot be read`;
+        if (endsWithContainer || memory.unmounted.has(slot))
+          return `the data of ${slot} on ${machine} is lost with its container`;
+      }
+      return undefined;
     },
+  };
+}
+
+/** Writes the markers that the slot of a container lacks. @returns the paths at which it misses what the slot had */
+function lostPaths(
+  running: RunningContainer,
+  { markers, unmounted }: MarkerState,
+  swarm: Swarm,
+): readonly string[] {
+  const { task, machine } = running;
+  const slot = taskName(task, machine);
+  const volumes = localVolumes(running);
+  for (const mount of volumes) {
+    const key = `promised/${slot}:${mount.target}`;
+    const marker = markers.get(key);
+    if (marker === undefined || wasOnlyMarkerLost(marker, machine, mount, swarm))
+      markers.set(key, writeMarker(key, running, mount, swarm));
+  }
+  const lost: string[] = [];
+  for (const [key, marker] of markers) {
+    if (marker.slot !== slot) continue;
+    const isOnItsWay = marker.writtenAt === swarm.world.now;
+    marker.reader = { task, machine };
+    marker.isUnsynced = false;
+    // An update may have moved the volume to another path.
+    const inPlace = volumes.filter(({ target }) => target === marker.target);
+    const searched = inPlace.length > 0 ? inPlace : volumes;
+    if (searched.some(({ source }) => volumeEntries(swarm.world, machine, source)?.has(key))) continue;
+    if (!isOnItsWay) lost.push(marker.target);
+  }
+  const path = ownDataDirectory(running);
+  if (path === undefined) return lost;
+  if (!unmounted.has(slot)) unmounted.set(slot, task.id);
+  return unmounted.get(slot) === task.id ? lost : [...lost, path];
+}
+
+/** A crash in the moment of the write loses the marker. The data of the service is still there, if its volume is. */
+function wasOnlyMarkerLost(marker: Marker, machine: string, { source }: Mount, swarm: Swarm): boolean {
+  if (!marker.isUnsynced || marker.endsWithContainer) return false;
+  const createdAt = swarm.memoryOf(machine)?.volumeInfo.get(source)?.createdAt;
+  return (
+    marker.reader.machine === machine &&
+    marker.volume === source &&
+    (marker.volumeCreatedAt ?? createdAt) === createdAt
+  );
+}
+
+function writeMarker(key: string, { task, machine }: Reader, mount: Mount, swarm: Swarm): Marker {
+  const { world } = swarm;
+  const { source: volume, target } = mount;
+  if (volumeEntries(world, machine, volume)?.has(key) !== true)
+    world.inject({
+      kind: 'command',
+      host: machine,
+      body: { kind: 'node.write', volume, key, value: 'kept' },
+    });
+  const info = swarm.memoryOf(machine)?.volumeInfo.get(volume);
+  const isOnDisk = info !== undefined && world.now - info.createdAt >= syncTime;
+  return {
+    slot: taskName(task, machine),
+    target,
+    volume,
+    reader: { task, machine },
+    writtenAt: world.now,
+    volumeCreatedAt: isOnDisk ? info.createdAt : undefined,
+    endsWithContainer: !usesVolume(task, mount) || backingOf(info ?? mount).kind === 'tmpfs',
   };
 }
 
@@ -214,7 +266,7 @@ function localVolumes({ container: { mounts, image, config } }: RunningContainer
 function ownDataDirectory({ task, container: { mounts, config } }: RunningContainer): string | undefined {
   const { image, configs } = task.spec.container;
   if (configs.length > 0 || mounts.some(({ type }) => type === 'bind')) return undefined;
-  const targets = mounts.map(({ target }) => target);
+  const targets = mounts.filter(({ type }) => type !== 'tmpfs').map(({ target }) => target);
   return unmountedData(image, [...config.cmd, ...config.env], targets);
 }
 

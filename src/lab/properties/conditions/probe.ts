@@ -15,7 +15,7 @@ export type ProbeState = RespondsState | SuccessState | MarkerState | ProgramDat
 
 export interface Probe {
   /** Absent if it depends only on the world as it is. */
-  readonly state?: ProbeState;
+  readonly state?: ProbeState | undefined;
   /** Absent if any event may change its value. */
   readonly inputs?: ProbeInputs | undefined;
   /** Called after every event that may change it, so it is cheap. Only valid while `unavailable` gives no reason. */

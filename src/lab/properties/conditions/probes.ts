@@ -8,11 +8,13 @@ import {
   convergenceBlocker,
   leaderBlocker,
 } from '../../observe/blockers.ts';
+import { ManagerChanges } from '../../observe/manager-changes.ts';
 import { servicePrograms } from '../../observe/programs.ts';
+import { ContainerTracker } from '../../observe/running.ts';
 import type { PropertyHost } from '../host.ts';
 import type { Condition } from './condition.ts';
-import { dataHistoryProbe, dataMarkerProbe } from './keeps-data.ts';
-import type { Probe, ProbeState, ProbeUse } from './probe.ts';
+import { dataHistoryProbe, dataMarkerProbe, describedData } from './keeps-data.ts';
+import { inputsOf, type Probe, type ProbeState, type ProbeUse } from './probe.ts';
 import { programDataProbe } from './program-data.ts';
 import { quorumProbe } from './quorum.ts';
 import { failedProbe, imageProbe, nodeProbe, serviceProbe, tasksProbe, updateProbe } from './recorded.ts';
@@ -66,10 +68,39 @@ export function createProbe(
 
 function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeState | undefined): Probe {
   if (use === 'command') return dataHistoryProbe(service, swarm);
-  const program = servicePrograms(swarm.world).get(service);
-  return program === undefined || program.data.length + program.sharedData.length === 0
-    ? dataMarkerProbe(service, swarm, saved?.kind === 'markers' ? saved : undefined)
-    : programDataProbe(service, program, swarm, saved?.kind === 'program data' ? saved : undefined);
+  const tracker = ContainerTracker.of(swarm);
+  let described: Probe | undefined;
+  let marked: Probe | undefined;
+  // `lab program` may say where the data is only after the property was stated.
+  const current = (): Probe => {
+    if (described !== undefined) return described;
+    const program = servicePrograms(swarm.world).get(service);
+    if (program !== undefined && describedData(program).length > 0) {
+      described = programDataProbe(
+        service,
+        program,
+        swarm,
+        saved?.kind === 'program data' ? saved : undefined,
+      );
+      return described;
+    }
+    marked ??= dataMarkerProbe(service, swarm, saved?.kind === 'markers' ? saved : undefined);
+    return marked;
+  };
+  const holds = (): boolean => current().holds();
+  holds();
+  // Such a property is evaluated only at the end, and has to know where the data was from the start.
+  if (use === 'eventually') swarm.watch({ handled: holds });
+  return {
+    get state() {
+      return current().state;
+    },
+    inputs: inputsOf(tracker),
+    holds,
+    found: () => current().found(),
+    unavailable: () => current().unavailable?.(),
+    unconfirmed: () => current().unconfirmed?.(),
+  };
 }
 
 function convergedProbe(service: string | undefined, host: PropertyHost): Probe {
@@ -107,6 +138,7 @@ function allConvergedProbe(host: PropertyHost): Probe {
 
 function leaderProbe(node: string | undefined, swarm: Swarm): Probe {
   return {
+    inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => swarm.leader() !== undefined && (node === undefined || swarm.leader() === node),
     found: () => (swarm.leader() === undefined ? 'there is no leader' : `the leader is ${swarm.leader()}`),
     stuck: () => leaderBlocker(swarm),
@@ -117,6 +149,7 @@ function managersProbe(count: number, swarm: Swarm): Probe {
   const running = () => swarm.managers().length;
   const found = () => `${running()} ${running() === 1 ? 'manager runs' : 'managers run'}`;
   return {
+    inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => running() === count,
     found,
     stuck: () => (areRolesChanging(swarm) ? undefined : found()),

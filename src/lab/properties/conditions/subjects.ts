@@ -2,6 +2,7 @@
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
+import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import { nearestWord } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
@@ -14,14 +15,17 @@ const maxListed = 10;
 
 export interface SubjectsState {
   readonly services: Set<string>;
-  readonly removed: Set<string>;
+  /** With the last spec of each. */
+  readonly removed: Map<string, ServiceSpec>;
+  /** The services of a project, which has inferred their needs and data. */
+  readonly described: Set<string>;
 }
 
 /** Remembers the names of all services of a world, including removed ones. */
 export class Subjects implements Watcher<SwarmTypes> {
   readonly noteKinds = ['store.changed'] as const;
   readonly #swarm: Swarm;
-  state: SubjectsState = { services: new Set(), removed: new Set() };
+  state: SubjectsState = { services: new Set(), removed: new Map(), described: new Set() };
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
@@ -34,8 +38,15 @@ export class Subjects implements Watcher<SwarmTypes> {
     for (const event of note.events) {
       if (event.kind !== 'service') continue;
       if (event.action === 'create') this.state.services.add(event.after.spec.name);
-      if (event.action === 'remove') this.state.removed.add(event.before.spec.name);
+      if (event.action === 'remove') this.state.removed.set(event.before.spec.name, event.before.spec);
     }
+  }
+
+  /** Those of the current services, and of the removed ones. */
+  get specs(): readonly ServiceSpec[] {
+    const specs = new Map(this.state.removed);
+    for (const { spec } of this.#swarm.state()?.list('service') ?? []) specs.set(spec.name, spec);
+    return [...specs.values()];
   }
 
   /** Whether a service was removed, and no other has taken its name. */

@@ -55,6 +55,7 @@ export function fromSchedule(
   return function* (injector, { swarm, properties }) {
     const { requests } = injector;
     requests.plan(requestFaults);
+    injector.isGivenSchedule = !mayMiss;
     if (slowJoinsAt !== undefined) injector.slowJoins(slowJoinsAt);
     const hits = yield* injector.play(
       faults.map((fault) => plannedFault(fault, swarm)),
@@ -127,6 +128,14 @@ export class FaultInjector {
   /** Whether they began by `lab faults begin`, and not at the end of the workload. */
   isDuringWorkload = false;
   isWorkloadOver = false;
+  /** What a source that has ended still has to do when the workload ends. */
+  afterWorkload: Fiber<void> | undefined;
+  /** Whether the user has chosen each fault and its time. */
+  isGivenSchedule = false;
+  /** The faults since the last assertion, or since the end of a workload that has none, while no property applied. */
+  #unasserted: ScheduledFault[] = [];
+  #hasAssertions = false;
+
   /** True while the injector itself changes the world. */
   isActing = false;
   /** What the injector has done so far. It does nothing more once a property is violated. */
@@ -149,6 +158,8 @@ export class FaultInjector {
       this.requests = this.#newRequests();
       [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
       this.#slowJoinsAt = undefined;
+      this.#unasserted = [];
+      this.afterWorkload = undefined;
       [this.#injected, this.#leaders, this.#active, this.steps] = [[], [], [], []];
     });
   }
@@ -163,6 +174,19 @@ export class FaultInjector {
       ...(this.#slowJoinsAt !== undefined && { slowJoinsAt: this.#slowJoinsAt }),
       ...(this.#until !== undefined && { until: this.#until }),
     };
+  }
+
+  /** Call it for each assertion of the workload. */
+  noteAssertion(): void {
+    this.#hasAssertions ||= this.beganAt !== undefined;
+    this.#unasserted = [];
+  }
+
+  /** The faults of a given schedule that neither an assertion nor a property has seen, as text; undefined if none. */
+  get uncheckedFaults(): string | undefined {
+    if (!this.isGivenSchedule || !this.isDuringWorkload || this.requests.seen.length > 0) return undefined;
+    const faults = this.#unasserted;
+    return faults.length === 0 ? undefined : scheduleText({ faults });
   }
 
   /** Whether a fault has hit a machine or a request. */
@@ -237,16 +261,17 @@ export class FaultInjector {
     this.#runner = session.fibers.start(fibers.asFiber());
   }
 
+  #wake(): void {
+    if (this.#fibers === undefined) return;
+    this.#fibers.poll();
+    // The session has to learn the new deadlines.
+    this.#runner?.cancel();
+    this.#runner = this.#session.fibers.start(this.#fibers.asFiber());
+  }
+
   #newRequests(): ClientRequests {
-    const wake = (): void => {
-      if (this.#fibers === undefined) return;
-      this.#fibers.poll();
-      // The session has to learn the new deadlines.
-      this.#runner?.cancel();
-      this.#runner = this.#session.fibers.start(this.#fibers.asFiber());
-    };
     return new ClientRequests(this.#session, {
-      wake,
+      wake: () => this.#wake(),
       onFault: (comment, requests) => this.#addStep(comment, false, requests),
     });
   }
@@ -258,6 +283,10 @@ export class FaultInjector {
     this.isWorkloadOver = true;
     properties.endTornDown();
     this.begin(false);
+    if (this.afterWorkload !== undefined) {
+      this.#start(this.afterWorkload);
+      this.#wake();
+    }
     this.requests.end();
     while (this.isRunning && !properties.endsRun) fibers.step(Number.POSITIVE_INFINITY);
   }
@@ -352,6 +381,8 @@ export class FaultInjector {
       ...(duration !== undefined && lasts(kind) && { duration }),
     };
     this.#injected.push(fault);
+    const isLate = this.#hasAssertions || this.isWorkloadOver;
+    if (isLate && properties.inForce.length === 0) this.#unasserted.push(fault);
     const isAway = () => hit.targets.some((name) => faultKindRecords[kind].isAway?.(swarm, name));
     expose({
       hosts: hit.targets,

@@ -61,7 +61,7 @@ const pollInterval = 100 * millisecond;
 export const bootTime = 30 * second;
 
 /** The daemon exits at about the moment at which it deletes its overlays (R-N25). A reboot clears the device. */
-const leftoverDevice: NotSimulatedNote = {
+export const leftoverDevice: NotSimulatedNote = {
   kind: 'not-simulated',
   id: 'leftover-vxlan',
   isIncidental: true,

@@ -1,6 +1,12 @@
 // Notes on deliberate choices, such as a single replica, and what they cost. They are not findings.
 
-import { canOverlap, hasHealthCheck, type StackService } from '../../project/services/services.ts';
+import { canRunOutOfAttempts } from '../../../lab/properties/obligation-table.ts';
+import {
+  canOverlap,
+  hasHealthCheck,
+  isLongRunning,
+  type StackService,
+} from '../../project/services/services.ts';
 import { inEnglish, list, type Message, msg } from '../catalogue/message.ts';
 import type { Cell, Fact, TrialGroup } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
@@ -38,6 +44,7 @@ export function factsOf(
     ...singleReplica(single, cells, down),
     ...pinned(services.filter(({ name }) => waiting.has(name))),
     ...note('waits-for-room', namesOf(passing.filter(isShort)), msg('waitsForRoom')),
+    ...note('restart-attempts', namesOf(services.filter(hasLimitedAttempts)), msg('limitedAttempts')),
     ...note(
       'one-machine',
       namesOf(
@@ -51,6 +58,10 @@ export function factsOf(
       msg('badRelease'),
     ),
   ];
+}
+
+function hasLimitedAttempts(service: StackService): boolean {
+  return isLongRunning(service) && canRunOutOfAttempts(service.spec);
 }
 
 function namesOf(services: readonly StackService[]): readonly string[] {

@@ -40,6 +40,8 @@ export const trials = {
   asIfRepaired: (findings: string) =>
     `the trials that ${findings} prevents were judged as if it were repaired`,
   waitsForRoom: () => 'fewer replicas while a machine is down, because the others have no room',
+  limitedAttempts: () =>
+    'a replica stays down once it has used up max_attempts. A lost machine counts as an attempt, and without a window they add up until the next update',
   togetherOnOne: () =>
     'all replicas can end up on one machine, because swarm does not rebalance tasks, and are then lost together (max_replicas_per_node: 1 prevents that)',
   badRelease: () =>

@@ -1,0 +1,48 @@
+// What a property demands of the number of containers, whichever operator and comparison it is written with.
+
+import type { ConditionOf } from './conditions/condition.ts';
+import type { PropertyResult } from './result.ts';
+
+export interface Bounds {
+  /** The fewest containers with which it is met; 0 if it needs none. */
+  readonly atLeast: number;
+  readonly hasUpperBound: boolean;
+}
+
+const unbounded: Bounds = { atLeast: 0, hasUpperBound: false };
+const needsOne: Bounds = { atLeast: 1, hasUpperBound: false };
+const upperOnly: Bounds = { atLeast: 0, hasUpperBound: true };
+
+/** A condition in TypeScript may have both bounds. */
+export function boundsOf({ operator, condition }: Pick<PropertyResult, 'operator' | 'condition'>): Bounds {
+  const isNegated = operator === 'never';
+  switch (condition?.kind) {
+    case undefined:
+      return { atLeast: 1, hasUpperBound: true };
+    case 'running':
+      return isNegated ? boundsOfNever(condition) : boundsOfCount(condition);
+    case 'tasks':
+      return { atLeast: isNegated ? 1 : condition.count, hasUpperBound: false };
+    case 'success':
+      return needsOne;
+    case 'responds':
+    case 'image':
+    case 'converged':
+    case 'all converged':
+      return isNegated ? unbounded : needsOne;
+    default:
+      return unbounded;
+  }
+}
+
+function boundsOfCount({ comparison, count }: ConditionOf<'running'>): Bounds {
+  if (comparison === '<' || comparison === '<=') return upperOnly;
+  return { atLeast: comparison === '>' ? count + 1 : count, hasUpperBound: comparison === '=' };
+}
+
+function boundsOfNever({ comparison, count }: ConditionOf<'running'>): Bounds {
+  if (comparison === '>' || comparison === '>=') return upperOnly;
+  // A forbidden count can be reached from both sides.
+  if (comparison === '=') return { atLeast: 1, hasUpperBound: count > 0 };
+  return { atLeast: comparison === '<' ? count : count + 1, hasUpperBound: false };
+}

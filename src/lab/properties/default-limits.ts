@@ -1,0 +1,26 @@
+// The limits of default properties, from Docker's timers. All are in microseconds, and rounded up to whole minutes.
+
+import { maxReconnectDelay } from '../../simulation/manager/connection.ts';
+import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
+
+/** A follower asks for votes after 10 to 19 ticks of 1 s (R-R3). */
+const electionRound = 20 * second;
+/** A new leader waits twice the grace period of three heartbeats, each of up to 5.5 s, for a node to register. */
+const registrationGrace = 33 * second;
+
+/** After the loss of a leader. A split vote costs a round. */
+export const electionLimit = wholeMinutes(3 * electionRound);
+
+/**
+ * After a manager has come back from a network fault. It disrupts the others until TCP has reconnected it. Then each
+ * candidate with an outdated log costs a round, and among five managers most may have one.
+ */
+export const quorumLimit = wholeMinutes(maxReconnectDelay + 6 * electionRound);
+
+/** For a task that is lost together with the leader. */
+export const replacementLimit = wholeMinutes(electionLimit + registrationGrace + defaultRestartDelay);
+
+function wholeMinutes(time: number): number {
+  return Math.ceil(time / minute) * minute;
+}

@@ -1,0 +1,183 @@
+// What must be tried before a property counts as held. It follows from the property and from the services as they are
+// deployed, and not from where their tasks happen to run (docs/reference/properties.md, "Obligations").
+
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
+import { isJob } from '../../simulation/model/job.ts';
+import type { Service } from '../../simulation/model/objects.ts';
+import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import { majority } from '../../simulation/raft/quorum.ts';
+import { allowedMachinesOf } from '../observe/allowed-machines.ts';
+import { desiredTaskCount, shouldRun } from '../observe/converged.ts';
+import { layoutOf, zonesOf } from '../setup/layout.ts';
+import { type Bounds, boundsOf } from './bounds.ts';
+import { type Dependency, isAboutManagers, managersOf, serviceDependencies } from './dependencies.ts';
+import { classesOf, eligibleMachines, fatalSet } from './placement.ts';
+import { limitsOutages, type Obligation, type PropertyResult, restartsNeeded } from './result.ts';
+
+/** An obligation, with the machines on which a fault would work towards it now. */
+export interface Target {
+  readonly obligation: Obligation;
+  readonly hosts: readonly string[];
+  /** The service may run on these machines, and has no task there now. */
+  readonly isVacant?: boolean;
+}
+
+/** A long-running service that a property depends on. */
+interface Subject {
+  readonly swarm: Swarm;
+  readonly result: PropertyResult;
+  readonly bounds: Bounds;
+  readonly service: Service;
+  readonly replicas: number;
+  /** The machines of its tasks, in the order of their slots. */
+  readonly hosts: readonly string[];
+  /** What its obligations have in common. */
+  readonly base: Obligation;
+}
+
+const serviceRows: readonly ((subject: Subject) => Target | undefined)[] = [
+  isolation,
+  startFirstUpdate,
+  lossOfAllEligible,
+  restartAttempts,
+  engineRestarts,
+];
+
+const unmet = { costsQuorum: false, isMet: false } as const;
+
+export function targetsOf(
+  swarm: Swarm,
+  result: PropertyResult,
+  dependencies: readonly Dependency[],
+): readonly Target[] {
+  const { atLeast, hasUpperBound } = boundsOf(result);
+  const isAboutAll = atLeast > 0 && dependencies.every(({ service }) => service === undefined);
+  const unnamed = isAboutAll ? serviceDependencies(swarm) : [];
+  const ofServices = [...dependencies, ...unnamed]
+    .flatMap((each) => subjectOf(swarm, result, each) ?? [])
+    .flatMap((subject) => serviceRows.flatMap((row) => row(subject) ?? []));
+  // The loss of a machine never adds a container.
+  if (hasUpperBound && atLeast === 0) return ofServices;
+  const lost = limitsOutages(result) ? [...dependencies, ...unnamed] : dependencies;
+  return [
+    ...lost.flatMap((each) => machineLosses(swarm, each)),
+    ...zoneLosses(swarm, dependencies),
+    ...lossOfMajority(swarm, result),
+    ...ofServices,
+  ];
+}
+
+function subjectOf(swarm: Swarm, result: PropertyResult, dependency: Dependency): Subject | undefined {
+  const state = swarm.state();
+  const service = state?.findByName('service', dependency.service ?? '');
+  if (state === undefined || service === undefined) return undefined;
+  if (isJob(service.spec.mode) || dependency.hosts.length === 0) return undefined;
+  const hosts = state
+    .tasksOfService(service.id)
+    .filter(shouldRun)
+    .sort((one, other) => one.slot - other.slot)
+    .flatMap(({ nodeId }) => state.get('node', nodeId)?.description?.hostname ?? []);
+  const base = { service: service.spec.name, machines: [], ...unmet };
+  return {
+    swarm,
+    result,
+    bounds: boundsOf(result),
+    service,
+    replicas: desiredTaskCount(state, service),
+    hosts,
+    base,
+  };
+}
+
+/** Where its service runs, or may run next. */
+function possibleHosts(swarm: Swarm, { service, hosts }: Dependency): ReadonlySet<string> {
+  const mayMove = service !== undefined && hosts.length > 0;
+  return new Set(mayMove ? [...hosts, ...eligibleMachines(swarm, service)] : hosts);
+}
+
+/** One machine of each class. */
+function machineLosses(swarm: Swarm, dependency: Dependency): readonly Target[] {
+  const { service, hosts } = dependency;
+  const managers = managersOf(swarm);
+  const possible = possibleHosts(swarm, dependency);
+  return classesOf(swarm, service).flatMap((machines) => {
+    const candidates = machines.filter((name) => possible.has(name));
+    if (candidates.length === 0) return [];
+    const costsQuorum = managers.size < 3 && candidates.every((name) => managers.has(name));
+    const obligation = { ...(service !== undefined && { service }), machines, costsQuorum, isMet: false };
+    const occupied = candidates.filter((name) => hosts.includes(name));
+    return occupied.length > 0
+      ? { obligation, hosts: occupied }
+      : { obligation, hosts: candidates, isVacant: true };
+  });
+}
+
+/** The class of a machine stands for a zone that has no other, and nothing survives the loss of all machines. */
+function zoneLosses(swarm: Swarm, dependencies: readonly Dependency[]): readonly Target[] {
+  const possible = new Set(dependencies.flatMap((each) => [...possibleHosts(swarm, each)]));
+  const occupied = new Set(dependencies.flatMap(({ hosts }) => hosts));
+  return zonesOf(layoutOf(swarm)).flatMap(([zone, machines]) => {
+    if (machines.length === 1 || machines.length === swarm.machines.length) return [];
+    if (!machines.some((name) => possible.has(name))) return [];
+    const isVacant = !machines.some((name) => occupied.has(name));
+    return { obligation: { zone, machines, ...unmet }, hosts: machines, isVacant };
+  });
+}
+
+function lossOfMajority(swarm: Swarm, { condition }: PropertyResult): readonly Target[] {
+  if (!isAboutManagers(condition)) return [];
+  const managers = managersOf(swarm);
+  const inOrder = swarm.machines.map(({ name }) => name).filter((name) => managers.has(name));
+  const machines = inOrder.slice(majority(inOrder.length) - 1);
+  return machines.length < 2
+    ? []
+    : [{ obligation: { kind: 'together', machines, ...unmet }, hosts: machines }];
+}
+
+/** Swarm replaces the tasks of a machine that is cut off, while their containers keep running. */
+function isolation({ result, bounds, base, hosts }: Subject): Target | undefined {
+  if (!bounds.hasUpperBound || !limitsOutages(result)) return undefined;
+  return { obligation: { ...base, kind: 'isolation' }, hosts };
+}
+
+function startFirstUpdate({ result, bounds, base, service: { spec } }: Subject): Target | undefined {
+  if (!bounds.hasUpperBound || !limitsOutages(result)) return undefined;
+  if (result.condition === undefined) return undefined;
+  if (spec.update?.order !== 'start-first' && spec.rollback?.order !== 'start-first') return undefined;
+  return { obligation: { ...base, kind: 'update' }, hosts: [] };
+}
+
+function lossOfAllEligible({ swarm, result, bounds, base, service, replicas }: Subject): Target | undefined {
+  if (bounds.atLeast === 0 || !limitsOutages(result)) return undefined;
+  const needsAll = result.condition?.kind === 'converged' && service.spec.mode.kind === 'replicated';
+  const machines = fatalSet(swarm, service, needsAll ? replicas : bounds.atLeast);
+  if (machines.length < 2) return undefined;
+  return { obligation: { ...base, kind: 'together', machines }, hosts: machines };
+}
+
+/** One failure more than the limit, in each slot. The condition `none` allows no attempt at all. */
+function restartAttempts({ bounds, base, hosts, service, replicas }: Subject): Target | undefined {
+  const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
+  if (bounds.atLeast === 0 || (condition !== 'none' && !canRunOutOfAttempts(service.spec))) return undefined;
+  const perSlot = condition === 'none' ? 1 : maxAttempts + 1;
+  return { obligation: { ...base, kind: 'attempts', needed: perSlot * replicas }, hosts };
+}
+
+/** Attempts count within their window, which may be too short to hold them all. */
+export function canRunOutOfAttempts({ task }: ServiceSpec): boolean {
+  const { maxAttempts = 0, window = 0, delay = defaultRestartDelay } = task.restart ?? {};
+  return maxAttempts > 0 && (window === 0 || maxAttempts * delay < window);
+}
+
+/** An engine that shuts down ends its tasks on overlays as if they had finished, which is no failure (R-N24). */
+function engineRestarts({ swarm, bounds, base, hosts, service, replicas }: Subject): Target | undefined {
+  if (service.spec.task.restart?.condition !== 'on-failure') return undefined;
+  if (bounds.hasUpperBound && bounds.atLeast === 0) return undefined;
+  const tasks = swarm.state()?.tasksOfService(service.id) ?? [];
+  if (tasks.every(({ networks }) => networks.length === 0)) return undefined;
+  const machines = allowedMachinesOf(swarm, service.spec.name);
+  // Each further machine with a task has to stop its own.
+  const needed = restartsNeeded + 2 * (Math.min(replicas, machines.length) - 1);
+  return { obligation: { ...base, machines, restarts: 0, needed }, hosts };
+}

@@ -1,0 +1,84 @@
+// Where the tasks of a service can go.
+
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
+import type { Node, Service } from '../../simulation/model/objects.ts';
+import { groupsOf } from '../base/groups.ts';
+import { compareNames } from '../base/name-order.ts';
+import { eligibleNodesOf } from '../observe/converged.ts';
+
+interface Room {
+  readonly machine: string;
+  /** How many tasks of the service fit there, if it has the machine to itself. */
+  readonly tasks: number;
+}
+
+/** The machines that could take a new task of a service. */
+export function eligibleMachines(swarm: Swarm, name: string): readonly string[] {
+  const service = swarm.state()?.findByName('service', name);
+  return service === undefined ? [] : roomFor(swarm, service).map(({ machine }) => machine);
+}
+
+/** The fewest machines without which the others have no room for `count` tasks. */
+export function fatalSet(swarm: Swarm, service: Service, count: number): readonly string[] {
+  const lost: string[] = [];
+  let room = 0;
+  for (const { machine, tasks } of roomFor(swarm, service)) {
+    room += tasks;
+    if (room >= count) lost.push(machine);
+  }
+  return lost;
+}
+
+/** The smallest first. */
+function roomFor(swarm: Swarm, service: Service): readonly Room[] {
+  const state = swarm.state();
+  if (state === undefined) return [];
+  return eligibleNodesOf(state, service)
+    .filter(({ spec }) => spec.availability === 'active')
+    .map((node) => ({ machine: node.description?.hostname ?? '', tasks: tasksThatFit(node, service) }))
+    .filter(({ tasks }) => tasks > 0)
+    .sort((one, other) => one.tasks - other.tasks || compareNames(one.machine, other.machine));
+}
+
+function tasksThatFit({ description }: Node, { spec: { mode, task, endpoint } }: Service): number {
+  if (description === undefined) return 0;
+  const limits = [mode.kind === 'replicated' ? mode.replicas : 1];
+  if (task.placement.maxReplicas > 0) limits.push(task.placement.maxReplicas);
+  if (endpoint?.ports.some(({ publishMode, publishedPort }) => publishMode === 'host' && publishedPort > 0))
+    limits.push(1);
+  for (const resource of ['nanoCpus', 'memoryBytes'] as const)
+    if (task.reservations[resource] > 0)
+      limits.push(Math.floor(description.resources[resource] / task.reservations[resource]));
+  return Math.min(...limits);
+}
+
+/** What Swarm can tell machines apart by, given these placement constraints. */
+export function placementTraits(
+  node: Node | undefined,
+  constraints: readonly (readonly string[])[],
+): unknown {
+  const { resources, platform } = node?.description ?? {};
+  return [resources, platform, node && constraints.map((each) => meetsConstraints(each, node))];
+}
+
+/** Whether its tasks can leave a machine without room for those of another such service. */
+function takesRoom({ spec: { task, endpoint } }: Service): boolean {
+  const { nanoCpus, memoryBytes, generic } = task.reservations;
+  const hasHostPort = endpoint?.ports.some(({ publishMode }) => publishMode === 'host') === true;
+  return nanoCpus > 0 || memoryBytes > 0 || generic.length > 0 || hasHostPort;
+}
+
+/** The machines that are alike to a service, or to all services. The loss of one stands for that of any other. */
+export function classesOf(swarm: Swarm, service: string | undefined): readonly (readonly string[])[] {
+  const state = swarm.state();
+  const nodes = new Map(state?.list('node').map((node) => [node.description?.hostname, node]));
+  const all = state?.list('service') ?? [];
+  const own = service === undefined ? all : all.filter(({ spec }) => spec.name === service);
+  const rivals = own.some(takesRoom) ? all.filter(takesRoom) : [];
+  const constraints = [...own, ...rivals].map(({ spec }) => spec.task.placement.constraints);
+  return groupsOf(swarm.machines, ({ name, role }) => {
+    const node = nodes.get(name);
+    return [node?.role ?? role, placementTraits(node, constraints)];
+  }).map((members) => members.map(({ name }) => name));
+}

@@ -1,0 +1,133 @@
+// What has happened to the services behind a property, which the value of its condition does not show.
+
+import { type Container, ownerOf } from '../../simulation/agent/container.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isRestarting } from '../../simulation/faults/actions.ts';
+import { hasFaults } from '../../simulation/faults/repair.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { isJob } from '../../simulation/model/job.ts';
+import type { Service, Task } from '../../simulation/model/objects.ts';
+import { TaskState } from '../../simulation/model/state.ts';
+import { readClock } from '../../simulation/sim/clock.ts';
+import { firstTaskLike } from '../observe/first-tasks.ts';
+import { ContainerTracker } from '../observe/running.ts';
+import { boundsOf } from './bounds.ts';
+import { type Condition, isAboutRequests } from './conditions/condition.ts';
+import { servicesBehind } from './dependencies.ts';
+import type { PropertyCaveat, PropertyResult } from './result.ts';
+
+/** The managers learn of the end of a container within this time. */
+const reportTime = 2 * second;
+/** This many crashes of one spec are a loop. */
+const loopLength = 3;
+
+/** A container that has exited or turned unhealthy by itself. Times are in microseconds. */
+interface Crash {
+  readonly container: Container;
+  readonly startedAgo: number;
+  readonly endedAgo: number;
+}
+
+export class ServiceHistory {
+  readonly #swarm: Swarm;
+  readonly #result: PropertyResult;
+
+  constructor(swarm: Swarm, result: PropertyResult) {
+    this.#swarm = swarm;
+    this.#result = result;
+  }
+
+  /** Whether a condition that is false now is in an outage, and not in its first start. */
+  isPastStartup(): boolean {
+    const swarm = this.#swarm;
+    const { condition } = this.#result;
+    if (condition !== undefined && isAboutHealthyMachines(condition)) return isDisturbed(swarm);
+    const { atLeast, hasUpperBound } = boundsOf(this.#result);
+    if ((atLeast === 0 && !hasUpperBound) || condition?.kind === 'image') return false;
+    const state = swarm.state();
+    if (state === undefined) return isDisturbed(swarm);
+    const tasks = this.#services().map(({ id }) =>
+      state.tasksOfService(id).filter((task) => hasSlotRun(swarm, task)),
+    );
+    if (tasks.length === 0 || tasks.some(({ length }) => length === 0)) return false;
+    return isDisturbed(swarm) || tasks.flat().some((task) => !isHealthy(swarm, task));
+  }
+
+  /** The service of a container that has started since a virtual time, and has just crashed. */
+  justCrashed(since: number): string | undefined {
+    const { condition } = this.#result;
+    // Requests have their own rule for failures that keep coming back (conditions/failure-series.ts).
+    if (condition !== undefined && isAboutRequests(condition)) return undefined;
+    const isFresh = ({ startedAgo, endedAgo }: Crash): boolean =>
+      endedAgo <= reportTime && startedAgo <= this.#swarm.world.now - since;
+    return this.#services().find((service) => this.#crashesOf(service).some(isFresh))?.spec.name;
+  }
+
+  /** For each service in a crash loop that is too slow to violate the property, or that other replicas hide. */
+  caveats(): readonly PropertyCaveat[] {
+    const state = this.#swarm.state();
+    return this.#services().flatMap((service) => {
+      const crashes = this.#crashesOf(service).filter(
+        ({ container: { taskId, lacks } }) =>
+          lacks === undefined && state?.get('task', taskId)?.specVersion === service.specVersion,
+      );
+      if (crashes.length < loopLength) return [];
+      const { name } = service.spec;
+      return {
+        id: 'crash-loop',
+        subject: name,
+        text: `whether ${name} stays up: its containers keep ending by themselves, and each restart came in time`,
+        remedy: `state "eventually converged ${name}"`,
+      };
+    });
+  }
+
+  /** All of them for a condition that names none. Jobs are meant to end. */
+  #services(): readonly Service[] {
+    const { condition } = this.#result;
+    const names = condition && servicesBehind(condition, this.#swarm);
+    const all = this.#swarm.state()?.list('service') ?? [];
+    return all.filter(({ spec }) => !isJob(spec.mode) && (names?.includes(spec.name) ?? true));
+  }
+
+  #crashesOf({ spec }: Service): readonly Crash[] {
+    if (boundsOf(this.#result).atLeast === 0) return [];
+    const { world, machines } = this.#swarm;
+    const crashes: Crash[] = [];
+    for (const { name } of machines)
+      for (const container of this.#swarm.memoryOf(name)?.daemon.containers.values() ?? []) {
+        if (!hasCrashed(container) || ownerOf(container) !== spec.name) continue;
+        const now = readClock(world.hostOf(name).clock, world.now);
+        const endedAgo = container.phase === 'exited' ? now - container.finishedAt : 0;
+        crashes.push({ container, startedAgo: now - container.startedAt, endedAgo });
+      }
+    return crashes;
+  }
+}
+
+function isAboutHealthyMachines(condition: Condition): boolean {
+  if (condition.kind === 'leader') return condition.node === undefined;
+  return condition.kind === 'has quorum' || (condition.kind === 'node' && condition.state === 'ready');
+}
+
+function isDisturbed(swarm: Swarm): boolean {
+  return hasFaults(swarm) || swarm.machines.some(({ name }) => isRestarting(swarm, name));
+}
+
+/** Whether the task has run, or an earlier one of its slot that the managers may have forgotten. */
+function hasSlotRun(swarm: Swarm, task: Task): boolean {
+  const { state, container } = task.status;
+  if (state === TaskState.Running || (state > TaskState.Running && container !== undefined)) return true;
+  return firstTaskLike(swarm, task)?.task.serviceId === task.serviceId;
+}
+
+function isHealthy(swarm: Swarm, { id, serviceAnnotations }: Task): boolean {
+  const running = ContainerTracker.of(swarm).list(serviceAnnotations.name);
+  return running.some((each) => each.task.id === id && each.isHealthy);
+}
+
+function hasCrashed({ phase, health, stopped, signals, startedAt }: Container): boolean {
+  if (health.status === 'unhealthy') return health.hungAt === undefined;
+  // A container that the daemon has found after a crash of its machine has no time of start.
+  return phase === 'exited' && startedAt > 0 && !stopped && signals.length === 0;
+}

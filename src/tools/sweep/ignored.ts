@@ -1,0 +1,112 @@
+// The needs and the data that the spec of a service shows, and that a verdict leaves out. A project gives each service a
+// program that has them. A service that a script or scenario deploys has only what the user has described.
+
+import { literalOf } from '../../lab/base/literal.ts';
+import { quoted } from '../../lab/base/shell-words.ts';
+import { withNeeds } from '../../lab/observe/addresses.ts';
+import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
+import { servicePrograms } from '../../lab/observe/programs.ts';
+import { boundsOf } from '../../lab/properties/bounds.ts';
+import { isAboutRequests } from '../../lab/properties/conditions/condition.ts';
+import { describedData } from '../../lab/properties/conditions/keeps-data.ts';
+import { servicesBehind } from '../../lab/properties/dependencies.ts';
+import type { PropertyCaveat, PropertyResult } from '../../lab/properties/result.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { isJob } from '../../simulation/model/job.ts';
+import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import { dependencyFinder } from '../project/services/dependencies.ts';
+import { type ImageProfile, profileOf } from '../project/services/images.ts';
+import { isIn, type Storage, storageOf } from '../project/services/storage.ts';
+
+export function ignoredBy(result: PropertyResult, session: Session): readonly PropertyCaveat[] {
+  const { swarm, subjects, faults } = session;
+  const { condition } = result;
+  if (condition === undefined || result.operator === 'sometimes') return [];
+  const names = servicesBehind(condition, swarm);
+  const specs = subjects.specs.filter(
+    ({ name, mode }) =>
+      (names?.includes(name) ?? true) && !isJob(mode) && !subjects.state.described.has(name),
+  );
+  if (condition.kind === 'keeps its data') return specs.flatMap((spec) => unmarkedData(spec, session));
+  if (boundsOf(result).atLeast === 0) return [];
+  return specs.flatMap((spec) => [
+    ...(isAboutRequests(condition) ? ignoredNeeds(spec, session) : []),
+    ...(faults.hasInjected ? unwatchedData(spec, session) : []),
+  ]);
+}
+
+function ignoredNeeds(spec: ServiceSpec, { swarm, subjects }: Session): readonly PropertyCaveat[] {
+  const { name } = spec;
+  if (servicePrograms(swarm.world).get(name)?.needs !== undefined) return [];
+  const withNames = (each: ServiceSpec) => ({
+    name: each.name,
+    key: each.name,
+    fullName: each.name,
+    spec: each,
+  });
+  const servers = subjects.specs.filter(({ mode }) => !isJob(mode));
+  const named = dependencyFinder(servers.map(withNames))(withNames(spec), []).map(({ service }) => service);
+  const described = withNeeds(swarm, [name]);
+  const ignored = named.filter((service) => !described.includes(service));
+  if (ignored.length === 0) return [];
+  const text = `${name} responds without ${ignored.join(' and ')} here, although its spec names ${ignored.length === 1 ? 'it' : 'them'}`;
+  return [{ id: 'ignored-need', subject: name, text, remedy: programRemedy(name, 'needs', named) }];
+}
+
+/** The markers of `keeps its data` are only written to volumes of the `local` driver. */
+function unmarkedData(spec: ServiceSpec, { swarm }: Session): readonly PropertyCaveat[] {
+  const { name, task } = spec;
+  const described = describedData(servicePrograms(swarm.world).get(name));
+  const isCovered = ({ type, target }: Storage): boolean => {
+    if (described.length > 0) return described.some((path) => isIn(path, target));
+    const driver = task.container.mounts.find((mount) => mount.target === target)?.driver;
+    return type === 'volume' && (driver === '' || driver === 'local');
+  };
+  const local = dataOf(spec).filter(({ type, scope }) => type === 'bind' || scope === 'local');
+  const ignored = local.filter((each) => !isCovered(each)).map(({ target }) => target);
+  if (ignored.length === 0) return [];
+  const text = `"${name} keeps its data" leaves out what is mounted at ${ignored.join(' and ')}`;
+  const remedy = programRemedy(
+    name,
+    'data',
+    local.map(({ target }) => target),
+  );
+  return [{ id: 'ignored-data', subject: name, text, remedy }];
+}
+
+/** A task that starts without its data counts as running. */
+function unwatchedData(spec: ServiceSpec, { swarm, properties }: Session): readonly PropertyCaveat[] {
+  const { name, mode } = spec;
+  if (
+    properties.results.some(
+      ({ condition, service }) => condition?.kind === 'keeps its data' && service === name,
+    )
+  )
+    return [];
+  const data = dataOf(spec);
+  const canMove = mode.kind === 'replicated' && allowedMachinesOf(swarm, name).length > 1;
+  const isLeftBehind = canMove && data.some(({ scope }) => scope === 'local');
+  const endsWithContainer = data.length === 0 && profileOfSpec(spec).needsVolume;
+  if (!isLeftBehind && !endsWithContainer) return [];
+  const text = `${name} counts as running also if a new task starts without its data`;
+  return [{ id: 'ignored-data', subject: name, text, remedy: `state the property "${name} keeps its data"` }];
+}
+
+function profileOfSpec({ task }: ServiceSpec): ImageProfile {
+  return profileOf(task.container.image.replace(/@.*$/, ''));
+}
+
+function dataOf(spec: ServiceSpec): readonly Storage[] {
+  return spec.task.container.mounts
+    .flatMap(
+      (mount) =>
+        storageOf(mount, { name: mount.source, isExternal: false }, profileOfSpec(spec), new Map()) ?? [],
+    )
+    .filter(({ holdsData }) => holdsData);
+}
+
+function programRemedy(service: string, option: 'needs' | 'data', values: readonly string[]): string {
+  const flags = values.map((value) => `--${option} ${quoted(value)}`).join(' ');
+  const call = `lab.program(${literalOf(service)}, ${literalOf({ [option]: values })})`;
+  return `before it is deployed, add \`lab program ${service} ${flags}\`, or \`${call}\``;
+}

@@ -1,0 +1,227 @@
+// Flawed systems that must fail or have a caveat, each beside a sound one that must not.
+
+import { describe, expect, test } from 'vitest';
+import type { Caveat } from '../../../src/tools/sweep/caveats.ts';
+import { review } from '../../../src/tools/sweep/review.ts';
+import { commandsOnScripts } from './commands.ts';
+
+const commands = commandsOnScripts();
+
+/** `failed`, or the IDs of the caveats of a pass. */
+function answerOf({
+  code,
+  out,
+  text,
+}: {
+  code: number;
+  out: string;
+  text: string;
+}): 'failed' | readonly string[] {
+  expect(out, text).toMatch(/\}\s*$/);
+  if (code !== 0) return 'failed';
+  const result = JSON.parse(out.slice(out.lastIndexOf('\n{') + 1));
+  const caveats: readonly Caveat[] = (result.files?.[0] ?? result).caveats ?? [];
+  return caveats.map(({ id }) => id);
+}
+
+type Lines = readonly string[];
+const run = async (lines: Lines, flags = {}) => answerOf(await commands.run(lines, { json: true, ...flags }));
+const campaign = async (lines: Lines, flags = {}) =>
+  answerOf(await commands.campaign(lines, { json: true, seeds: ['any'], ...flags }));
+const search = async (lines: Lines, flags = {}) =>
+  answerOf(await commands.search(lines, { json: true, require: 1, spare: ['managers'], ...flags }));
+
+const small = 'lab cluster --managers 1 --workers 2';
+const create = (flags = '', image = 'app:1') =>
+  `docker service create -q --name web --constraint node.role==worker ${flags} ${image}`;
+const onWorker1 = '--constraint node.hostname==worker1';
+const property = (text: string) => `lab property '${text}'`;
+const runs = property('web.running >= 1 within 2m');
+
+describe('a crash loop', () => {
+  const loop = (behaviour: string, text: string) =>
+    run([small, `lab image app:1 ${behaviour}`, property(text), create('-d')]);
+
+  test.each([
+    'web.running >= 1 within 1m',
+    'web.running >= 1 within 8m',
+    'never web.running < 1 within 1m',
+    'converged web within 1m',
+    'tasks web 1 within 1m',
+  ])('violates "%s"', async (text) => {
+    expect(await loop('--exit 1 --after 8s', text)).toBe('failed');
+  });
+
+  test('is a caveat if each container stays up for a while', async () => {
+    expect(await loop('--exit 1 --after 50s', 'web.running >= 1 within 1m')).toEqual(['crash-loop']);
+  });
+
+  test('is not made by kills', async () => {
+    const kills = 'for i in 1 2 3 4; do lab kill web worker1; sleep 10; done';
+    expect(await run([small, create(onWorker1), property('web.running >= 1 within 9s'), kills])).toEqual([]);
+  });
+});
+
+describe('the time to start', () => {
+  const late = (fault: string, text: string) =>
+    run([small, create(`-p 80:80 ${onWorker1}`), 'sleep 5', fault, property(text), 'sleep 20; lab repair']);
+
+  test.each([
+    ['lab crash worker1', 'web.running >= 1 within 3s'],
+    ['lab kill web worker1', 'web.running >= 1 within 3s'],
+    ['lab kill web worker1; sleep 1', 'converged web within 3s'],
+    ['lab crash worker1', 'web responds within 3s'],
+    ['lab pause manager1', 'has quorum within 3s'],
+  ])('is over after `%s`, for "%s"', async (fault, text) => {
+    expect(await late(fault, text)).toBe('failed');
+    expect(await late(fault, text.replace('3s', '1m'))).not.toBe('failed');
+  });
+
+  test('is given to a service that has never run', async () => {
+    expect(await run([small, create('-d'), property('web.running >= 1')])).toEqual([]);
+  });
+});
+
+test('the default limit of the quorum waits for a long election, and not for a lost majority', async () => {
+  const five = 'lab cluster --managers 5 --workers 3';
+  const rejoin = { seed: '42', faults: 'one-way manager5 at 6s for 1m30s' };
+  expect(await run([five, property('has quorum within 1m')], rejoin)).toBe('failed');
+  expect(await run([five, property('has quorum')], rejoin)).not.toBe('failed');
+  const faults = 'crash manager1,manager2,manager3 for 70s';
+  expect(await run([five, property('has quorum')], { faults })).toBe('failed');
+});
+
+describe('a fault', () => {
+  test('without an end is not repaired in silence', async () => {
+    const lines = [small, create(onWorker1), property('eventually web.running = 1')];
+    expect(await run(lines, { faults: 'crash worker1' })).toEqual(['fault-repaired']);
+    expect(await run([...lines, 'lab crash worker1'])).toEqual(['fault-repaired']);
+    expect(await run(lines, { faults: 'crash worker1 for 1m' })).toEqual([]);
+  });
+
+  test('after the last assertion is a caveat', async () => {
+    const lines = [small, create(onWorker1), 'lab faults begin; sleep 10; lab expect has quorum; sleep 10'];
+    for (const at of ['15s', '1m'])
+      expect(await run(lines, { faults: `crash worker1 at ${at}` })).toEqual(['unchecked-fault']);
+    expect(await run(lines, { faults: 'crash worker1 at 5s' })).toEqual([]);
+  });
+});
+
+describe('`keeps its data`', () => {
+  const keeps = property('web keeps its data');
+  const named = '--mount source=rows,target=/data';
+  const returns = 'lab crash worker1; sleep 30; lab restart worker1';
+
+  test.each([
+    ['a new anonymous volume', '--mount target=/data', returns],
+    ['an anonymous volume on a lost machine', '--mount target=/data', 'sleep 1; lab crash worker1'],
+    ['an update that drops the mount', named, 'docker service update -q --mount-rm /data web'],
+  ])('is violated by %s', async (_, mount, fault) => {
+    expect(await run([small, create(`${onWorker1} ${mount}`), keeps, fault])).toBe('failed');
+  });
+
+  test.each([returns, 'lab crash worker1'])('holds for a named volume after `%s`', async (fault) => {
+    expect(await run([small, create(`${onWorker1} ${named}`), keeps, fault])).toEqual([]);
+  });
+
+  test('names a bind mount that it leaves out, and follows it after `lab program`', async () => {
+    const share =
+      '--mount source=rows,target=/data,volume-opt=type=nfs,volume-opt=o=addr=192.0.2.1,volume-opt=device=:/rows';
+    const lines = [
+      'for m in worker1 worker2; do ssh $m mkdir -p /srv/files; done',
+      create(`${share} --mount type=bind,source=/srv/files,target=/files`),
+      'lab crash $(docker service ps web --format {{.Node}})',
+    ];
+    expect(await run([small, keeps, ...lines])).toEqual(['ignored-data']);
+    expect(await run([small, keeps, 'lab program web --data /files', ...lines])).toBe('failed');
+  });
+
+  test('is asked for if a service can move away from its volume', async () => {
+    expect(await search([small, create(named), runs])).toEqual(['ignored-data']);
+  });
+});
+
+test('a need that only the spec shows is a caveat, whose remedy includes it', async () => {
+  const lines = [
+    'docker network create -d overlay net',
+    `docker service create -q --name db --network net ${onWorker1} nginx`,
+    create('--mode global --network net -p 80:80 -e DB_HOST=db'),
+    property('web responds within 20s'),
+    'lab crash worker1; sleep 40; docker service rm web db',
+  ];
+  expect(await run([small, ...lines])).toContain('ignored-need');
+  expect(await run([small, 'lab program web --needs db', ...lines])).toBe('failed');
+});
+
+describe('an obligation', () => {
+  test.each(['web.running <= 1', 'never web.running > 1 within 2m'])(
+    'of "%s" is an isolation',
+    async (text) => {
+      const lines = [small, create(), property(text)];
+      expect(await campaign(lines)).toBe('failed');
+      expect(await search(lines)).toEqual(['never-isolated']);
+    },
+  );
+
+  test('of an upper bound is a start-first update', async () => {
+    const lines = [small, create('--update-order start-first'), property('web.running <= 3')];
+    expect(await campaign(lines)).toEqual(['never-updated']);
+    expect(await campaign([...lines, 'docker service update -q --force web'])).toEqual([]);
+  });
+
+  test.each([
+    ['', 1, 3],
+    ['--replicas 2 --replicas-max-per-node 1', 2, 2],
+  ])('is the loss of all room for a service with "%s"', async (flags, count, concurrent) => {
+    const lines = [
+      'lab cluster --managers 1 --workers 7 --label worker2:ssd=1,worker5:ssd=1,worker7:ssd=1',
+      create(`--constraint node.labels.ssd==1 ${flags}`),
+      property(`web.running >= ${count} within 1m`),
+    ];
+    expect(await campaign(lines, { concurrent, spare: ['managers'] })).toBe('failed');
+    expect(await campaign(lines, { concurrent: concurrent - 1, spare: ['managers'] })).toEqual([]);
+  });
+
+  test.each([
+    '--restart-max-attempts 5',
+    '--restart-max-attempts 3 --restart-window 2m --replicas 2',
+    '--restart-condition none --replicas 2',
+  ])('is one failure more than %s allows', async (flags) => {
+    expect(await campaign([small, create(flags), runs])).toBe('failed');
+    expect(await search([small, create(flags), runs])).toEqual(['restart-attempts']);
+  });
+
+  test('is met also for a service that the workload creates after all random faults', async () => {
+    expect(await campaign([small, runs, 'lab faults begin; sleep 20m', create(`-d ${onWorker1}`)])).toBe(
+      'failed',
+    );
+  });
+
+  test('is the same wherever the task runs', async () => {
+    const lines = [small, 'docker service create -q --name web -p 80:80 nginx', runs];
+    for (const seed of ['61', '62', '63', '64', '65', '66'])
+      expect(await campaign(lines, { seeds: [seed, '1', '2'] }), seed).toEqual([
+        'leftover-vxlan',
+        'only-manager',
+      ]);
+  });
+});
+
+test('a search by zones excuses a machine without a zone only if it is spared', async () => {
+  const lines = [
+    'lab cluster --managers 3 --workers 1 --label manager1:zone=a,manager2:zone=b,manager3:zone=c',
+    create(),
+  ];
+  expect(await search(lines, { by: 'zone', spare: [] })).toBe('failed');
+  expect(await search(lines, { by: 'zone', spare: ['worker1'] })).toEqual(['not-exposed']);
+});
+
+test('an entry of swarmlab.yml that another command may need gets no warning', () => {
+  const accept = ['only-manager', 'ideal-load-balancer', 'swarm-size'].map((caveat) => ({
+    caveat,
+    reason: 'known',
+  }));
+  expect(review([], { failOn: 'caveat', accept }, true).warnings).toEqual([
+    expect.stringContaining('swarm-size'),
+  ]);
+});
