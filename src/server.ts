@@ -4,6 +4,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
 import { SwarmServer } from './apps/serve/swarm-server.ts';
+import { type StartRequest, swarmStart } from './apps/serve/swarm-start.ts';
 import { ScenarioFailure } from './lab/base/failure.ts';
 import {
   boolean,
@@ -14,11 +15,11 @@ import {
   type Seed,
   text,
 } from './lab/base/validate.ts';
-import { parseProperty } from './lab/properties/conditions/parse.ts';
 import { propertyFailureText } from './lab/properties/failure.ts';
 import { openSession } from './lab/session/saved-session.ts';
 import { Session } from './lab/session/session.ts';
 import type { ClusterRequest } from './lab/setup/cluster.ts';
+import { type SystemOptions, systemChecks } from './tools/project/system.ts';
 import type { ServedSwarm } from './tools/run/client.ts';
 import { checkSpeed } from './tools/run/client.ts';
 import { caveatChecks, withSettings } from './tools/sweep/caveat-options.ts';
@@ -51,7 +52,7 @@ interface Settings extends CaveatOptions {
 }
 
 /** Default: 3 managers and 3 workers. */
-export interface SwarmOptions extends Settings, Partial<ClusterRequest> {}
+export interface SwarmOptions extends Settings, Omit<SystemOptions, 'engine'>, Partial<ClusterRequest> {}
 
 export interface Swarm extends ServedSwarm, AsyncDisposable {
   /** The state of the world, for `reset` and the option `state`. */
@@ -69,7 +70,8 @@ export interface Swarm extends ServedSwarm, AsyncDisposable {
   readonly caveats: () => readonly Caveat[];
 }
 
-const checkSettings = options<Settings>({
+const checkSettings = options<Settings & SystemOptions>({
+  ...systemChecks,
   seed: checkSeed,
   fresh: boolean,
   speed: checkSpeed,
@@ -79,21 +81,46 @@ const checkSettings = options<Settings>({
   ...caveatChecks,
 });
 
+/** @throws ScenarioFailure for an unknown option or an invalid value */
+function requestOf(given: SwarmOptions): StartRequest {
+  const { seed = '1', fresh = false, speed, backToBack, properties = [], state, ...rest } = given;
+  const { strict, failOn, accept, project, name, envFile, swarm, cluster, engine, ...machines } = rest;
+  const stack = { project, name, envFile, swarm, engine: engine?.toString() };
+  const settings = {
+    seed,
+    fresh,
+    speed,
+    backToBack,
+    properties,
+    state,
+    strict,
+    failOn,
+    accept,
+    cluster,
+    ...stack,
+  };
+  rejectMisspelt('startSwarm', machines, [...Object.keys(settings), 'names', 'nodes']);
+  checkSettings('startSwarm', settings);
+  return {
+    seed: String(seed),
+    fresh,
+    state,
+    properties,
+    machines,
+    system: { ...stack, ...(cluster && { cluster }) },
+  };
+}
+
 /** Starts a swarm in this process, with a free port of the loopback interface for each machine. */
 export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
-  const { seed = '1', fresh = false, speed, backToBack, properties = [], state: first, ...rest } = given;
-  const { strict, failOn, accept, ...machines } = rest;
-  const settings = { seed, fresh, speed, backToBack, properties, state: first, strict, failOn, accept };
-  rejectMisspelt('startSwarm', machines, Object.keys(settings));
-  checkSettings('startSwarm', settings);
-  const caveatOptions = withSettings(settings, undefined);
-  const parsed = properties.map((line) => parseProperty(line));
-  const { managers = 3, workers = 3 } = machines;
-  const setup = { seed: String(seed), cluster: { ...machines, managers, workers }, fresh };
-  const session = new Session({ ...setup, fresh: fresh || first !== undefined });
+  const { setup, state: first, properties, described = [], guesses } = await swarmStart(requestOf(given));
+  const { speed, backToBack } = given;
+  const caveatOptions = withSettings(given, given.project);
+  const session = new Session({ ...setup, fresh: setup.fresh || first !== undefined });
   if (first !== undefined) session.load(first);
   const stateProperties = (): void => {
-    for (const property of parsed) session.properties.add(property, true);
+    for (const service of described) session.subjects.state.described.add(service);
+    for (const property of properties) session.properties.add(property, true);
   };
   stateProperties();
   const server = new SwarmServer(session, {
@@ -108,7 +135,7 @@ export async function startSwarm(given: SwarmOptions = {}): Promise<Swarm> {
   let caveats: readonly Caveat[] = [];
   /** Gives the verdicts now. The returned function returns them, or throws unless they pass. */
   const judge = (): (() => readonly Verdict[]) => {
-    const result = judgeSession(session, caveatOptions);
+    const result = judgeSession(session, caveatOptions, guesses);
     const failures = session.properties.failures.map(propertyFailureText);
     caveats = result.caveats;
     return () => {

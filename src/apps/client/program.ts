@@ -99,7 +99,7 @@ class ProgramRun implements ClientRun {
       if (found === undefined) continue;
       const text = JSON.stringify(condition.text);
       if (!condition.wasUndoneByFault)
-        return this.#failure(`it reports success, but ${text} is false: ${found}`);
+        return this.#failure(`it reports success, but ${text} is false: ${found}`, condition.text);
       this.#remarks.add(`${text} was true until a fault came after the program's work, which is accepted`);
     }
     return undefined;
@@ -115,7 +115,7 @@ class ProgramRun implements ClientRun {
     const found = await firstFailing(verify, this.#session);
     if (found === undefined) return undefined;
     const claim = duration === undefined ? 'it reports success' : 'it has run for its duration';
-    return this.#failure(`${claim}, but ${found}`);
+    return this.#failure(`${claim}, but ${JSON.stringify(found.line)} ${found.problem}`, found.line);
   }
 
   output(): readonly string[] {
@@ -280,9 +280,9 @@ class ProgramRun implements ClientRun {
     return { ...this.#failure(message), exitCode: Number(end) || 1, at: this.#session.swarm.world.now };
   }
 
-  #failure(text: string): WorkloadFailure {
-    const message = this.#isRerun ? `run again after the repair, ${text}` : text;
-    return { exitCode: 1, location: this.name, message };
+  #failure(text: string, check = text): WorkloadFailure {
+    const when = this.#isRerun ? 'run again after the repair, ' : '';
+    return { exitCode: 1, location: this.name, message: when + text, check: when + check };
   }
 }
 

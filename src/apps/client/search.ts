@@ -65,6 +65,8 @@ export class ClientSearch implements Strategy<ClientOutcome> {
   readonly #findings = new Map<string, Omit<Finding, 'others'>>();
   /** The way in which each run has failed. */
   readonly #ways = new Map<string, string>();
+  /** The runs in which nothing was injected. */
+  readonly #withoutFault = new Set<string>();
   /** The first run is made alone, because it shows whether the client talks to the simulator at all. */
   #first: { readonly name: string; readonly checked: CheckedRun } | undefined;
 
@@ -89,13 +91,8 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     if (seen.every(isPing)) throw noRequest();
     const layout = layoutOf(run.session.swarm);
     asUsageError(() => checkTargets(layout, faults));
-    for (const { schedule, request } of faultsAt(
-      seen,
-      layout,
-      faults,
-      isPaced,
-      subject.workload.isRestartable,
-    ))
+    const aimed = faultsAt(seen, layout, faults, isPaced, subject.workload.isRestartable);
+    for (const { schedule, request } of aimed)
       search.#planned.set(scheduleText(schedule, usualName), { seed, schedule, request });
     for (const each of randomSeeds) search.#planned.set(`random faults of seed ${each}`, { seed: each });
     return search;
@@ -129,16 +126,21 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     const checked = name === this.#first?.name ? this.#first.checked : await this.#check(planned);
     const { broken, run } = checked;
     const outcome = {
-      ...{ seed: planned.seed, passed: broken === undefined, remarks: run.remarks },
+      seed: planned.seed,
+      passed: broken === undefined,
+      remarks: run.remarks,
       schedule: scheduleText(run.session.faults.schedule, usualName),
       ...outcomeOf(name, checked),
       ...(broken && { broken, requests: run.requests, output: run.output }),
     };
+    if (!run.session.faults.hasInjected) this.#withoutFault.add(name);
     if (broken === undefined) return outcome;
     const position = this.runs().indexOf(name) + 1;
     const way = wayOf(checked);
     this.#ways.set(name, way);
-    if (position < (this.#findings.get(way)?.position ?? Number.POSITIVE_INFINITY))
+    // Runs may end in any order.
+    const known = this.#findings.get(way);
+    if (known === undefined || position < known.position)
       this.#findings.set(way, { outcome, failure: broken, checked, position });
     return outcome;
   }
@@ -158,43 +160,51 @@ export class ClientSearch implements Strategy<ClientOutcome> {
   /** @param problems why runs are missing */
   result(outcomes: readonly ClientOutcome[], problems: readonly Gap[] = []): SearchResult {
     const planned = [...this.#planned.values()];
-    const isUnderFaults = planned.some(
-      ({ schedule }) => schedule === undefined || scheduleText(schedule) !== 'none',
-    );
-    const missed = outcomes.filter(
-      ({ run, passed, schedule }) => passed && schedule === 'none' && this.#planned.get(run)?.request,
-    );
-    const isAtWrite = ({ run }: RunOutcome): boolean => {
-      const request = this.#planned.get(run)?.request;
-      return request !== undefined && isWrite(request);
-    };
+    const isUnderFaults = planned.some(({ schedule }) => schedule === undefined || hasFaults(schedule));
     // The number of polls may vary from run to run. A write that does not come again leaves a hole.
-    const holes = missedGap(missed.filter(isAtWrite), 'not tested: ');
+    const holes = missedGap(this.#missed(outcomes, isWrite), 'not tested: ');
+    const missedReads = missedGap(this.#missed(outcomes, (request) => !isWrite(request)));
     const judgement = judge(
       { runs: this.runs(), isUnderFaults, problems: [...problems, ...holes] },
       outcomes,
     );
-    const seen =
-      this.#first?.name === baselineName ? this.#first.checked.run.session.faults.requests.seen : undefined;
-    const tried = new Set(planned.flatMap(({ request }) => request ?? []));
-    const notes = [
-      ...judgement.notes,
-      ...(tried.size > 0 && seen !== undefined ? leftOut(seen) : []),
-      ...missedGap(missed.filter((outcome) => !isAtWrite(outcome))),
-    ];
+
+    const seen = this.#baselineRequests;
+    const tried = new Set(planned.flatMap(({ request }) => request ?? [])).size;
+    const untried = tried > 0 && seen !== undefined ? leftOut(seen) : [];
     return {
       ...judgement,
-      notes,
-      findings: judgement.failed.flatMap((outcome) => {
-        const way = this.#ways.get(outcome.run) ?? '';
-        const first = this.#findings.get(way);
-        const same = judgement.failed.filter(
-          (other) => other !== outcome && this.#ways.get(other.run) === way,
-        );
-        return first?.outcome === outcome ? { ...first, others: same.map(({ run }) => run) } : [];
-      }),
-      requests: seen && { sent: seen.length, writes: seen.filter(isWrite).length, tried: tried.size },
+      notes: [...judgement.notes, ...untried, ...missedReads],
+      findings: this.#findingsAmong(judgement.failed),
+      requests: seen && { sent: seen.length, writes: seen.filter(isWrite).length, tried },
     };
+  }
+
+  /** Undefined if there was no run without faults. */
+  get #baselineRequests(): readonly SeenRequest[] | undefined {
+    if (this.#first?.name !== baselineName) return undefined;
+    return this.#first.checked.run.session.faults.requests.seen;
+  }
+
+  /** The runs that have passed without a fault, although one was aimed at a request of this kind. */
+  #missed(
+    outcomes: readonly ClientOutcome[],
+    isOfKind: (request: SeenRequest) => boolean,
+  ): readonly ClientOutcome[] {
+    return outcomes.filter(({ run, passed }) => {
+      const request = this.#planned.get(run)?.request;
+      return passed && this.#withoutFault.has(run) && request !== undefined && isOfKind(request);
+    });
+  }
+
+  #findingsAmong(failed: readonly ClientOutcome[]): readonly Finding[] {
+    const findings: Finding[] = [];
+    for (const [way, first] of this.#findings) {
+      if (!failed.includes(first.outcome)) continue;
+      const others = failed.filter((other) => other !== first.outcome && this.#ways.get(other.run) === way);
+      findings.push({ ...first, others: others.map(({ run }) => run) });
+    }
+    return findings.sort((a, b) => a.position - b.position);
   }
 
   /** @throws ScenarioFailure if a command of the setup fails, or the program cannot be started */
@@ -213,12 +223,14 @@ export class ClientSearch implements Strategy<ClientOutcome> {
 
 const baselineName = 'no fault';
 
+function hasFaults({ faults, requestFaults = [] }: FaultSchedule): boolean {
+  return faults.length + requestFaults.length > 0;
+}
+
 /** Runs fail in the same way if this is equal: the property, and the client's line, exit status, false condition or failed check. */
 function wayOf({ broken, run: { failure } }: CheckedRun): string {
-  const own =
-    failure?.cause === undefined
-      ? failure?.message.replace(/(?<=" (?:is false|fails)): .*/s, '')
-      : failure.location;
+  const hasThrown = failure?.cause !== undefined;
+  const own = hasThrown ? failure.location : (failure?.check ?? failure?.message);
   return [broken?.promise, broken?.location, own].join('\n');
 }
 
@@ -234,19 +246,16 @@ function missedGap(missed: readonly RunOutcome[], prefix = ''): readonly Gap[] {
 
 function leftOut(seen: readonly SeenRequest[]): readonly Gap[] {
   const { chosen, folded } = placesAmong(seen);
-  const routes = listOf([...new Set(folded.map(({ route }) => route))]);
-  const gapIf = (isOpen: boolean, id: string, message: string): readonly Gap[] =>
-    isOpen ? [{ id, subject: 'the requests', message }] : [];
-  return [
-    ...gapIf(
-      folded.length > 0,
-      'repeated-polls',
-      `${count(folded.length, 'repeated poll')} (${routes}): of identical reads between two writes, the first two and the last get faults`,
-    ),
-    ...gapIf(
-      chosen.every(({ machine, leader }) => machine === leader),
-      'only-the-leader',
-      'a manager that does not lead: every request went to the leader',
-    ),
-  ];
+  const subject = 'the requests';
+  const gaps: Gap[] = [];
+  if (folded.length > 0) {
+    const routes = listOf([...new Set(folded.map(({ route }) => route))]);
+    const message = `${count(folded.length, 'repeated poll')} (${routes}): of identical reads between two writes, the first two and the last get faults`;
+    gaps.push({ id: 'repeated-polls', subject, message });
+  }
+  if (chosen.every(({ machine, leader }) => machine === leader)) {
+    const message = 'a manager that does not lead: every request went to the leader';
+    gaps.push({ id: 'only-the-leader', subject, message });
+  }
+  return gaps;
 }

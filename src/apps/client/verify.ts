@@ -11,14 +11,17 @@ import { untilSteadyLeader } from './repair.ts';
  * Repairs all faults, and runs the lines once the swarm has a steady leader.
  * @returns the first that fails and why; undefined if none does
  */
-export async function firstFailing(lines: readonly string[], session: Session): Promise<string | undefined> {
+export async function firstFailing(
+  lines: readonly string[],
+  session: Session,
+): Promise<{ readonly line: string; readonly problem: string } | undefined> {
   if (lines.length === 0) return undefined;
   clearFaults(session.swarm);
   const waiting = session.fibers.start(untilSteadyLeader(session.swarm));
   session.fibers.runUntil(() => waiting.end !== undefined, hour);
   for (const text of lines) {
     const problem = await problemOf(text, session);
-    if (problem !== undefined) return `${JSON.stringify(text)} ${problem}`;
+    if (problem !== undefined) return { line: text, problem };
   }
   return undefined;
 }

@@ -2,16 +2,17 @@
 
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
-import type { Scenario } from '../../lab/api/scenario.ts';
+import type { TestScenario } from '../../lab/api/scenario.ts';
 import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
 import { literalOf } from '../../lab/base/literal.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import type { Seed } from '../../lab/base/validate.ts';
-import { boolean, checkedLater, seed as checkSeed, list, options, text } from '../../lab/base/validate.ts';
+import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { choices } from '../../tools/campaign/fault-options.ts';
 import { eventSections } from '../../tools/campaign/report-text.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
+import { requireProjectFor, type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import { checkTest } from '../../tools/run/check-test.ts';
 import { scenarioWorkload } from '../../tools/run/scenario-workload.ts';
@@ -22,15 +23,12 @@ import { judge } from '../../tools/sweep/judge.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
-import { fromProject } from './from-project.ts';
+import { type AbortOptions, checkSignal, openSystem } from './open-system.ts';
 import { printCaveats, problemsText } from './review-text.ts';
 import type { Schedule } from './schedule.ts';
 import { readSchedule } from './schedule.ts';
 
-export interface ScenarioOptions extends CaveatOptions {
-  /** A stack file, a folder or its `swarmlab.yml`. It is deployed first, on its own swarm. */
-  readonly project?: string;
-
+export interface ScenarioOptions extends SystemOptions, CaveatOptions, AbortOptions {
   /** The scenario runs once with each. Default: 1. */
   readonly seeds?: readonly Seed[];
   /** They apply from the start, in addition to those that the script states. */
@@ -53,7 +51,8 @@ const checkOptions = options<ScenarioOptions>({
   }),
   properties: list(checkedLater),
   faults: checkedLater,
-  project: text,
+  ...systemChecks,
+  signal: checkSignal,
   repair: boolean,
   keepGoing: boolean,
   ...caveatChecks,
@@ -64,10 +63,14 @@ const checkOptions = options<ScenarioOptions>({
  * Runs a scenario with each seed, until one fails. It rejects with the error that the script has thrown, or with the
  * violation of a property. The message also has the seed, the last events, and how to repeat the run.
  */
-export async function assertScenario(scenario: Scenario, given: ScenarioOptions = {}): Promise<void> {
+export async function assertScenario<Result = void>(
+  scenario: TestScenario<Result>,
+  given: ScenarioOptions = {},
+): Promise<void> {
   // Created before the first `await`, so that its stack has the line of the caller.
   const verdictError = new ScenarioFailure();
   checkOptions('assertScenario', given);
+  requireProjectFor('assertScenario', given);
   const { seeds = [1], repair = true, keepGoing = false, strict = false, invariants = false } = given;
   const schedule =
     given.faults === undefined ? undefined : readSchedule('assertScenario.faults', given.faults);
@@ -76,11 +79,9 @@ export async function assertScenario(scenario: Scenario, given: ScenarioOptions 
     typeof each === 'string' ? each : Lab.propertyOf(each),
   );
   const caveatOptions = withSettings(given, given.project);
-  const { guesses, ...subject } =
-    given.project === undefined
-      ? { workload, properties, guesses: undefined }
-      : await fromProject(given.project, workload, properties);
-  const test = { ...subject, faults: schedule && fromSchedule(schedule) };
+  const { source } = openSystem(workload, given);
+  const guesses = await source.deployments?.guesses();
+  const test = { ...source.subject(properties), faults: schedule && fromSchedule(schedule) };
   const isUnderFaults = schedule !== undefined && schedule.faults.length > 0;
   const settings = { strict, invariants, keepsGoing: keepGoing, skipsRepair: !repair, sharesSometimes: true };
   const runs = [...new Set(seeds.map(String))];
@@ -102,7 +103,7 @@ export async function assertScenario(scenario: Scenario, given: ScenarioOptions 
   printCaveats(scenario.title, result);
 }
 
-function errorOf({ title }: Scenario, seed: string, { run }: CheckedRun, verdictError: Error): Error {
+function errorOf({ title }: TestScenario, seed: string, { run }: CheckedRun, verdictError: Error): Error {
   const { session } = run;
   const thrown = run.error ?? run.failure?.cause;
   const [violation] = session.properties.failures.filter(({ verdict }) => verdict === 'violated');

@@ -3,33 +3,29 @@
 import fc from 'fast-check';
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
-import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { boolean, options, rejectMisspelt } from '../../lab/base/validate.ts';
+import { boolean, options } from '../../lab/base/validate.ts';
 import { count } from '../../lab/base/wording.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
-import { needsFault } from '../../lab/properties/result.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { areDefaults } from '../../tools/campaign/fault-options.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
+import { stackOptionsIn } from '../../tools/project/system.ts';
+import type { Deployments } from '../../tools/project/workload.ts';
 import { caveatLines } from '../../tools/report/caveat-content.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
 import { type Caveat, caveatsOf } from '../../tools/sweep/caveats.ts';
 import { evidenceText } from '../../tools/sweep/evidence-text.ts';
-import {
-  type Gap,
-  type Judgement,
-  judge,
-  type PropertyEvidence,
-  type Verdict,
-} from '../../tools/sweep/judge.ts';
+import { type Gap, type Judgement, judge, type Verdict } from '../../tools/sweep/judge.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
 import { countsText, summaryLines } from '../client/search-text.ts';
-import { hasGeneratedFaults, lossPlanOf } from './generators.ts';
+import type { AbortOptions } from './open-system.ts';
+import { hasGeneratedFaults } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
-import { hasClient } from './plan-subject.ts';
-import { testEveryRequest, testPlan } from './plan-test.ts';
+import { type AssertParameters, searchPlans } from './plan-search.ts';
+import { type Expectations, hasClient } from './plan-subject.ts';
+import { type PlanVerdict, testEveryRequest, testPlan } from './plan-test.ts';
 import { printCaveats, problemsText } from './review-text.ts';
 
 /**
@@ -52,17 +48,21 @@ export interface PlanPredicate {
   /** What the verdict rests on, and the runs have not shown. */
   readonly caveats: readonly Caveat[];
   /**
-   * Runs `fc.assert` with this predicate as one campaign, and then meets the obligations that its plans have left
-   * open. It also rejects if a property is not tested, and a
+   * Runs `fc.assert` with this predicate as one campaign, and then meets the obligations of each swarm and setup
+   * among its plans. It also rejects if a property is not tested, and a
    * `sometimes` property needs only one plan that satisfies it. Called directly, the predicate sees one plan at a time.
    */
-  assert(plans: fc.Arbitrary<TestPlan>, parameters?: fc.Parameters<[TestPlan]>): Promise<void>;
+  assert(plans: fc.Arbitrary<TestPlan>, parameters?: AssertParameters): Promise<void>;
   /**
    * Takes one plan with a client or a program, and runs it once for each fault at each of its requests. It rejects
    * with a report of each way in which a run has failed.
    * @param parameters `seed` picks the plan. Default: 1
    */
-  assertEveryRequest(plans: fc.Arbitrary<TestPlan>, parameters?: { readonly seed?: number }): Promise<void>;
+  assertEveryRequest(plans: fc.Arbitrary<TestPlan>, parameters?: EveryRequestOptions): Promise<void>;
+}
+
+interface EveryRequestOptions extends AbortOptions {
+  readonly seed?: number;
 }
 
 export interface HoldsOptions extends CaveatOptions {
@@ -88,76 +88,82 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   for (const each of settings) checkOptions('holds', each);
   const custom = objects.flatMap((each) => (isOptions(each) ? [] : Lab.propertyOf(each)));
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
-  const outcomes: RunOutcome[] = [];
-  let isUnderFaults = false;
-  const chosen: CaveatOptions = Object.assign({}, ...settings);
-  let caveatOptions = withSettings(chosen, undefined);
-  const guesses = new Map<string, Assumption>();
-  const addProject = ({ project, file }: TestPlan, own: readonly Assumption[] = []): void => {
-    caveatOptions = withSettings(chosen, project ?? file);
-    for (const guess of own) guesses.set(guess.text, guess);
-  };
-  const withCaveats = <J extends Judgement>(judgement: J): J & Review =>
-    reviewed(judgement, caveatsOf(judgement, [...guesses.values()]), caveatOptions);
-  const run = async (plan: TestPlan): Promise<RunOutcome> => {
-    const { checked, report, cause, guesses: own } = await testPlan(plan, expectations);
-    addProject(plan, own);
-    const { options } = (lossPlanOf(plan) ?? plan).faults ?? {};
-    const outcome: RunOutcome = {
-      ...outcomeOf(String(outcomes.length + 1), checked),
-      ...(options && areDefaults(options) && !hasClient(plan) && { hasDefaultFaults: true }),
-    };
-    outcomes.push(outcome);
-    isUnderFaults ||= hasGeneratedFaults(plan);
-    if (report !== undefined) throw new Error(report, cause === undefined ? {} : { cause });
-    return outcome;
-  };
-  let lossRuns = 0;
-  /** Rejects as `fc.assert` does, with the report as the cause. */
-  const runLosses = (plan: TestPlan): Promise<RunOutcome> => {
-    lossRuns += 1;
-    return run(plan).catch((cause: unknown) => {
-      throw new Error('Property failed after the loss of a machine that it depends on', { cause });
-    });
-  };
-  const predicate = async (plan: TestPlan): Promise<void> => {
-    const judgement = judgeRuns([await run(plan)], false);
+  const tests = new PlanTests(expectations, Object.assign({}, ...settings));
+  const predicate = Object.assign((plan: TestPlan) => tests.assertOne(plan), {
+    assert: tests.assert.bind(tests),
+    assertEveryRequest: tests.assertEveryRequest.bind(tests),
+  });
+  const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
+  return Object.defineProperties(Object.assign(predicate, figures), {
+    runs: { get: () => tests.runs },
+    faults: { get: () => tests.judgeAll().faults },
+    verdict: { get: () => tests.judgeAll().verdict },
+    summary: { get: () => summaryText(tests.judgeAll(), tests.leftOut.problems) },
+    caveats: { get: () => tests.judgeAll().caveats },
+  });
+}
+
+/** All that one predicate has run. */
+class PlanTests {
+  /** Without the runs that only meet obligations. */
+  runs = 0;
+  /** What the latest search at every request has left out. */
+  leftOut: Pick<Judgement, 'problems' | 'notes'> = { problems: [], notes: [] };
+  readonly #expectations: Expectations;
+  readonly #chosen: CaveatOptions;
+  /** With the entries of `swarmlab.yml`. */
+  #caveatOptions: CaveatOptions;
+  readonly #outcomes: RunOutcome[] = [];
+  #isUnderFaults = false;
+  /** By project and its options. Finding them takes a deployment. */
+  readonly #guesses = new Map<string, readonly Assumption[]>();
+
+  constructor(expectations: Expectations, chosen: CaveatOptions) {
+    this.#expectations = expectations;
+    this.#chosen = chosen;
+    this.#caveatOptions = withSettings(chosen, undefined);
+  }
+
+  async assertOne(plan: TestPlan): Promise<void> {
+    const { outcome, describe } = await this.#run(plan, undefined);
+    if (describe !== undefined) throw await describe();
+    const judgement = judgeRuns([outcome], false);
     const remedy = '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).';
     // An entry that this plan does not need may apply to another.
-    requireEvidence({ ...withCaveats(judgement), warnings: [] }, judgement.problems.length > 0 ? remedy : '');
-  };
-  const assert: PlanPredicate['assert'] = async (plans, parameters) => {
-    checkParameters(parameters ?? {});
+    requireEvidence(
+      { ...this.#withCaveats(judgement), warnings: [] },
+      judgement.problems.length > 0 ? remedy : '',
+    );
+  }
+
+  async assert(plans: fc.Arbitrary<TestPlan>, parameters: AssertParameters = {}): Promise<void> {
     const own: RunOutcome[] = [];
     let hasFaults = false;
-    /** For each size of swarm, from its first plan. */
-    const lossPlans = new Map<string, TestPlan>();
-    const property = fc.asyncProperty(plans, async (plan) => {
+    await searchPlans(plans, parameters, async (plan) => {
       hasFaults ||= hasGeneratedFaults(plan);
-      const [size, lossPlan] = [JSON.stringify(plan.cluster), lossPlanOf(plan)];
-      if (lossPlan !== undefined && !lossPlans.has(size)) lossPlans.set(size, lossPlan);
-      own.push(await run(plan));
+      const verdict = await this.#run(plan, parameters.signal);
+      if (verdict.describe === undefined) own.push(verdict.outcome);
+      return verdict;
     });
-    await fc.assert(property, parameters);
-    for (const plan of lossPlans.values())
-      if (judgeRuns(own, hasFaults).properties.some(hasOpenObligation)) own.push(await runLosses(plan));
-    requireEvidence(withCaveats(judgeRuns(own, hasFaults)));
-  };
-  /** What the latest search has left out. */
-  let leftOut: Pick<Judgement, 'problems' | 'notes'> = { problems: [], notes: [] };
-  const judgeAll = (): Judgement & Review => {
-    const judgement = judgeRuns(outcomes, isUnderFaults);
-    const notes = [...judgement.notes, ...leftOut.notes].map((note) => [note.message, note] as const);
-    return withCaveats({ ...judgement, notes: [...new Map(notes).values()] });
-  };
-  const assertEveryRequest: PlanPredicate['assertEveryRequest'] = async (plans, { seed = 1 } = {}) => {
+    requireEvidence(this.#withCaveats(judgeRuns(own, hasFaults)));
+  }
+
+  async assertEveryRequest(
+    plans: fc.Arbitrary<TestPlan>,
+    { seed = 1, signal }: EveryRequestOptions = {},
+  ): Promise<void> {
     for (const plan of fc.sample(plans, { seed, numRuns: 1 })) {
-      const { result: found, findings, guesses: own } = await testEveryRequest(plan, expectations);
-      addProject(plan, own);
-      const result = withCaveats(found);
-      for (const outcome of result.outcomes) outcomes.push({ ...outcome, run: String(outcomes.length + 1) });
-      isUnderFaults = true;
-      leftOut = found;
+      const {
+        result: found,
+        findings,
+        deployments,
+      } = await testEveryRequest(plan, { ...this.#expectations, signal });
+      await this.#addProject(plan, deployments);
+      const result = this.#withCaveats(found);
+      for (const outcome of result.outcomes) this.#outcomes.push({ ...outcome, run: this.#nextName });
+      this.runs += result.outcomes.length;
+      this.#isUnderFaults = true;
+      this.leftOut = found;
       const [first] = findings;
       if (first === undefined) return requireEvidence(result);
       const summary = [
@@ -167,37 +173,46 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
       const report = [...findings.map((each) => each.report), summary.join('\n')].join('\n\n');
       throw new Error(report, first.cause === undefined ? {} : { cause: first.cause });
     }
-  };
-  const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
-  return Object.defineProperties(Object.assign(predicate, figures, { assert, assertEveryRequest }), {
-    runs: { get: () => outcomes.length - lossRuns },
-    faults: { get: () => judgeAll().faults },
-    verdict: { get: () => judgeAll().verdict },
-    summary: { get: () => summaryText(judgeAll(), leftOut.problems) },
-    caveats: { get: () => judgeAll().caveats },
-  });
-}
+  }
 
-/** fast-check ignores the keys that it does not know, and each of its versions has others. */
-function checkParameters(parameters: object): void {
-  const misplaced = [
-    'properties',
-    'invariants',
-    'faults',
-    'replay',
-    'setup',
-    'runs',
-    ...Object.keys(caveatChecks),
-  ].find((key) => key in parameters);
-  if (misplaced !== undefined)
-    throw new ScenarioFailure(
-      `assert has no option ${misplaced}: it takes those of fc.assert, such as numRuns and seed`,
-    );
-  rejectMisspelt('assert', parameters, ['numRuns', 'seed', 'endOnFailure']);
-}
+  judgeAll(): Judgement & Review {
+    const judgement = judgeRuns(this.#outcomes, this.#isUnderFaults);
+    const notes = [...judgement.notes, ...this.leftOut.notes].map((note) => [note.message, note] as const);
+    return this.#withCaveats({ ...judgement, notes: [...new Map(notes).values()] });
+  }
 
-function hasOpenObligation({ obligations = [] }: PropertyEvidence): boolean {
-  return obligations.some(needsFault);
+  get #nextName(): string {
+    return String(this.#outcomes.length + 1);
+  }
+
+  async #run(
+    plan: TestPlan,
+    signal: AbortSignal | undefined,
+  ): Promise<PlanVerdict & { readonly outcome: RunOutcome }> {
+    const verdict = await testPlan(plan, { ...this.#expectations, signal });
+    await this.#addProject(plan, verdict.deployments);
+    const { options, meetsObligations } = plan.faults ?? plan.faultLines ?? {};
+    const outcome: RunOutcome = {
+      ...outcomeOf(this.#nextName, verdict.checked),
+      ...(options && areDefaults(options) && !hasClient(plan) && { hasDefaultFaults: true }),
+    };
+    this.#outcomes.push(outcome);
+    if (!meetsObligations) this.runs += 1;
+    this.#isUnderFaults ||= hasGeneratedFaults(plan);
+    return { ...verdict, outcome };
+  }
+
+  async #addProject(plan: TestPlan, deployments: Deployments | undefined): Promise<void> {
+    this.#caveatOptions = withSettings(this.#chosen, plan.project ?? plan.file);
+    const key = JSON.stringify([stackOptionsIn(plan), plan.projectSwarm]);
+    if (deployments !== undefined && !this.#guesses.has(key))
+      this.#guesses.set(key, await deployments.guesses());
+  }
+
+  #withCaveats<J extends Judgement>(judgement: J): J & Review {
+    const byText = new Map([...this.#guesses.values()].flat().map((guess) => [guess.text, guess]));
+    return reviewed(judgement, caveatsOf(judgement, [...byText.values()]), this.#caveatOptions);
+  }
 }
 
 function judgeRuns(outcomes: readonly RunOutcome[], isUnderFaults: boolean): Judgement {

@@ -1,7 +1,6 @@
 // The options of `plans`, their checks, and the plan that it generates.
 
-import type { Lab } from '../../lab/api/lab.ts';
-import type { Scenario } from '../../lab/api/scenario.ts';
+import type { Script, TestScenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { boolean, callback, list, options, text } from '../../lab/base/validate.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
@@ -14,6 +13,9 @@ import {
   wholeNumber,
 } from '../../tools/campaign/fault-options.ts';
 import type { Round } from '../../tools/campaign/fault-rounds.ts';
+import type { StackOptions } from '../../tools/project/load/files.ts';
+import type { ChosenSwarm } from '../../tools/project/project.ts';
+import { anObject, type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import {
   type Client,
   type ClientOptions,
@@ -36,23 +38,21 @@ export interface ClusterOptions {
   readonly cluster?: ClusterRequest;
 }
 
-export interface PlanOptions extends ClusterOptions, ClientOptions {
+export interface PlanOptions<Result = void> extends SystemOptions, ClusterOptions, ClientOptions {
   /**
    * What runs before the first fault: a function, like the script of a scenario, or command lines. They can read the
    * files of the current folder.
    */
-  readonly setup?: readonly string[] | ((lab: Lab) => void);
+  readonly setup?: readonly string[] | Script<Result>;
   /** In place of `setup`. It keeps its own cluster, except for what the options of the swarm say. */
-  readonly scenario?: Scenario;
+  readonly scenario?: TestScenario<Result>;
   /** @deprecated Use `setup`. */
   readonly begin?: readonly string[];
   /**
-   * A stack file is deployed after `setup`, under the name of the file. A script, scenario,
+   * A stack file is a project that is deployed after `setup`, under the name of the file. A script, scenario,
    * plan or saved session takes the place of `setup`.
    */
   readonly file?: string;
-  /** A stack file, a folder or its `swarmlab.yml`. It is deployed first, on its own swarm. */
-  readonly project?: string;
   /** A function that talks to the swarm through the Docker Engine API, after the setup. Faults begin when it starts. */
   readonly client?: Client;
   /** A program of this computer, in place of `client`. */
@@ -64,43 +64,48 @@ export interface PlanOptions extends ClusterOptions, ClientOptions {
   readonly trouble?: FaultOptions;
 }
 
-/** A plan, which may have faults that run beside its lines or its file, and that only `holds` injects. */
-export interface TestPlan extends Plan, ClientOptions {
-  readonly project?: string;
+export interface GeneratedFaults {
+  readonly options: FaultOptions;
+  readonly rounds: readonly Round[];
+  /** After the rounds, further faults meet the obligations of the properties. Default: false. */
+  readonly meetsObligations?: boolean;
+}
+
+/** A plan with all that `holds` needs to know about it, so that a copy is the same test. */
+export interface TestPlan extends Plan, StackOptions, ClientOptions {
+  /** What the user has asked of the swarm of the project, which takes the place of `cluster`. */
+  readonly projectSwarm?: ChosenSwarm;
+  /** The lines or the scenario deploy the project, in `cluster`. */
+  readonly deploysProject?: true;
   /** A workload that runs in place of the lines. */
   readonly file?: string;
   /** The same, in the plan's cluster. */
-  readonly scenario?: Omit<Scenario, 'cluster'>;
+  readonly scenario?: TestScenario;
   /** What the user has asked of the swarm of `file`. */
   readonly machines?: Partial<ClusterRequest>;
   /** It runs after the lines or the file. */
   readonly client?: Client;
   readonly program?: Program;
-  readonly faults?: {
-    readonly options: FaultOptions;
-    readonly rounds: readonly Round[];
-    readonly meetsObligations?: boolean;
-  };
+  /** Faults that `holds` injects beside the workload. */
+  readonly faults?: GeneratedFaults;
+  /** In place of `faults`: faults that are among the lines, and the lines that were printed from them. */
+  readonly faultLines?: GeneratedFaults & { readonly lines: readonly string[] };
+  /** The user's values from which `chain` has made the plan, as code. Set by `holds(...).assert`. */
+  readonly chainedValues?: readonly string[];
   /** A fault schedule, in place of `faults`. */
   readonly schedule?: string;
-}
-
-/** `clusterShape` checks the content. */
-function anObject(what: string, value: unknown): void {
-  if (!isRecord(value)) throw new ScenarioFailure(`${what} must be an object`);
 }
 
 export const checkPlanOptions = options<PlanOptions>({
   managers: choices(wholeNumber(1)),
   workers: choices(wholeNumber(0)),
   nodes: anObject,
-  cluster: anObject,
+  ...systemChecks,
   file: (what, value) => {
     if (isRecord(value))
       throw new ScenarioFailure(`${what} must be a path: give a scenario object as \`scenario\``);
     text(what, value);
   },
-  project: text,
   client: callback,
   program: options<Program>({
     command: list(text),

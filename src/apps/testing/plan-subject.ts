@@ -4,19 +4,22 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { withMachines } from '../../lab/setup/cluster.ts';
+import { assert } from '../../simulation/sim/assert.ts';
 import { readFolder } from '../../tools/io/folder.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
-import type { Assumption } from '../../tools/project/assumptions.ts';
+import type { Source } from '../../tools/project/source.ts';
+import { stackOptionsIn } from '../../tools/project/system.ts';
+import type { Deployments } from '../../tools/project/workload.ts';
 import type { Subject } from '../../tools/run/check-test.ts';
 import { planWorkload } from '../../tools/run/plan-workload.ts';
 import { scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import type { Workload } from '../../tools/run/workload.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../tools/run/workload-file.ts';
 import { WorkloadFiles } from '../../tools/run/workload-files.ts';
-import { fromProject } from './from-project.ts';
+import { type AbortOptions, aroundRun, openSystem } from './open-system.ts';
 import type { TestPlan } from './plan-options.ts';
 
-export interface Expectations {
+export interface Expectations extends AbortOptions {
   readonly lines: readonly string[];
   readonly custom: readonly CustomProperty[];
   readonly invariants: boolean;
@@ -30,32 +33,50 @@ export interface PlanSubject extends Subject {
   /** Whether a part of it exists only in the user's test, so that no command can repeat it. */
   readonly needsTypeScript: boolean;
   /** Only with a project. */
-  readonly guesses?: readonly Assumption[] | undefined;
+  readonly deployments?: Deployments | undefined;
 }
 
 export function hasClient({ client, program }: TestPlan): boolean {
   return (client ?? program) !== undefined;
 }
 
+/** Whether the workload starts from a project that runs already. */
+export function isDeployedFirst({
+  project,
+  deploysProject,
+}: Pick<TestPlan, 'project' | 'deploysProject'>): boolean {
+  return project !== undefined && !deploysProject;
+}
+
 export async function subjectOf(
   plan: TestPlan,
-  { lines, custom, invariants }: Expectations,
+  { lines, custom, invariants, signal }: Expectations,
 ): Promise<PlanSubject> {
   const { workload: own, needsTypeScript, ...rest } = setupOf(plan);
-  const all = [...lines, ...custom];
-  const { workload, properties, guesses } =
-    plan.project === undefined
-      ? { workload: own, properties: all, guesses: undefined }
-      : await fromProject(plan.project, plan.file ?? own, all);
+  const { subject, deployments } = sourceOf(plan, own, signal);
+  const { workload, properties } = subject([...lines, ...custom]);
+  const hasStackOptions = (plan.project ?? plan.engine) !== undefined;
   return {
     ...rest,
     workload: await withClient(workload, plan),
     properties,
-    guesses,
-    needsProperty: plan.project === undefined,
+    deployments,
+    needsProperty: !isDeployedFirst(plan),
     invariants,
-    needsTypeScript: needsTypeScript || hasClient(plan) || custom.length > 0 || plan.project !== undefined,
+    needsTypeScript: needsTypeScript || hasClient(plan) || custom.length > 0 || hasStackOptions,
   };
+}
+
+function sourceOf(plan: TestPlan, own: Workload, signal: AbortSignal | undefined): Source {
+  const { project, file, cluster, engine, name, projectSwarm } = plan;
+  if (project === undefined) return openSystem(own, { engine, signal }).source;
+  if (isDeployedFirst(plan))
+    return openSystem(file ?? own, { ...stackOptionsIn(plan), ...projectSwarm, signal }).source;
+
+  const { deployments } = openSystem(project, { name, cluster }).source;
+  assert(deployments !== undefined, 'a stack file is a project');
+  const prepared = aroundRun(own, (run, session) => deployments.prepare(session).then(run));
+  return { ...openSystem(prepared, { engine, signal }).source, deployments };
 }
 
 function setupOf(plan: TestPlan): PlanSubject {
@@ -68,7 +89,8 @@ function setupOf(plan: TestPlan): PlanSubject {
       throw new ScenarioFailure(
         'a plan with a function or a scenario runs no lines: make those calls in the function',
       );
-    return { files, workload: scenarioWorkload({ ...scenario, cluster }, inUserCode), needsTypeScript: true };
+    const placed = isDeployedFirst(plan) ? scenario : { ...scenario, cluster };
+    return { files, workload: scenarioWorkload(placed, inUserCode), needsTypeScript: true };
   }
   const [spec, files] = [readWorkload(file), filesBeside(file)];
   if (spec.kind === 'script')

@@ -4,8 +4,6 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { verdictText } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule, parseSchedule } from '../../lab/session/faults/schedule.ts';
-import { clusterShape, withMachines } from '../../lab/setup/cluster.ts';
-import { equalData } from '../../simulation/model/equal.ts';
 import { runUnderFaults } from '../../tools/campaign/random-run.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
@@ -13,6 +11,8 @@ import { Sweep } from '../../tools/sweep/sweep.ts';
 import { type ClientTest, runClientUnderFaults } from '../client/random-run.ts';
 import { ClientSearch, type SearchResult } from '../client/search.ts';
 import { findingText } from '../client/search-text.ts';
+import { hasMachines } from './open-system.ts';
+import { withFaultsBeside } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 import type { PlanFailure } from './plan-report.ts';
 import { describeFailure, isPaced } from './plan-report.ts';
@@ -20,21 +20,30 @@ import type { Expectations, PlanSubject } from './plan-subject.ts';
 import { hasClient, subjectOf } from './plan-subject.ts';
 import { replayText } from './replay.ts';
 
-/** It has no report if the plan has passed. */
-export interface PlanVerdict extends PlanFailure, Pick<PlanSubject, 'guesses'> {
+export interface PlanVerdict extends Pick<PlanSubject, 'deployments'> {
   readonly checked: CheckedRun;
+  /** Absent if the plan has passed. It shrinks the faults, which takes many runs. */
+  readonly describe?: () => Promise<Error>;
 }
 
 export async function testPlan(plan: TestPlan, given: Expectations): Promise<PlanVerdict> {
   const subject = await subjectOf(plan, given);
-  const { guesses } = subject;
+  const { deployments } = subject;
   const checked = await runPlanOnce(plan, subject);
+  // Fault lines come too late for a setup that calls `lab faults begin`, which only a run shows.
+  const beside = withFaultsBeside(plan);
+  if (beside !== plan && checked.run.session.faults.isRequested) return testPlan(beside, given);
+
   const problem = await whyNotTested(plan, subject, checked);
-  if (problem !== undefined) return { checked, guesses, report: `The plan was not tested: ${problem}.` };
+  if (problem !== undefined)
+    return { checked, deployments, describe: async () => new Error(`The plan was not tested: ${problem}.`) };
   const { broken } = checked;
-  if (broken === undefined) return { checked, guesses, report: undefined };
-  const { report = verdictText(broken), cause } = await describeFailure(plan, subject, checked, broken);
-  return { checked, guesses, report, cause };
+  if (broken === undefined) return { checked, deployments };
+  const describe = async (): Promise<Error> => {
+    const { report = verdictText(broken), cause } = await describeFailure(plan, subject, checked, broken);
+    return new Error(report, cause === undefined ? {} : { cause });
+  };
+  return { checked, deployments, describe };
 }
 
 function runPlanOnce(plan: TestPlan, subject: Subject): Promise<CheckedRun> {
@@ -42,9 +51,10 @@ function runPlanOnce(plan: TestPlan, subject: Subject): Promise<CheckedRun> {
   if (schedule !== undefined)
     return checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule)) });
   if (hasClient(plan)) return runClientUnderFaults(clientTestOf(plan, subject), faults?.rounds);
-  return faults === undefined
-    ? checkSubject(subject, { seed })
-    : runUnderFaults(subject, seed, faults.options, faults);
+  if (faults !== undefined) return runUnderFaults(subject, seed, faults.options, faults);
+  if (withFaultsBeside(plan) === plan) return checkSubject(subject, { seed });
+  // `testPlan` has no use for the rest of such a run.
+  return checkSubject({ ...subject, isOverdue: (session) => session.faults.isRequested }, { seed });
 }
 
 async function whyNotTested(
@@ -52,11 +62,7 @@ async function whyNotTested(
   { workload }: Subject,
   { run: { session }, failed }: CheckedRun,
 ): Promise<string | undefined> {
-  const { cluster } = session.beginning;
-  if (
-    machines !== undefined &&
-    !equalData(clusterShape(withMachines(cluster, machines)), clusterShape(cluster))
-  )
+  if (machines !== undefined && !hasMachines(session, machines))
     return `${file} makes a swarm of its own: remove that, or the options managers, workers, nodes and cluster`;
   const faults = session.faults.hasSource ? fromSchedule(emptySchedule) : undefined;
   const command = await firstUnexplained({ workload, seed, faults }, failed);
@@ -71,7 +77,10 @@ export async function testEveryRequest(
   plan: TestPlan,
   given: Expectations,
 ): Promise<
-  { readonly result: SearchResult; readonly findings: readonly PlanFailure[] } & Pick<PlanSubject, 'guesses'>
+  { readonly result: SearchResult; readonly findings: readonly PlanFailure[] } & Pick<
+    PlanSubject,
+    'deployments'
+  >
 > {
   if (!hasClient(plan) || plan.schedule !== undefined)
     throw new ScenarioFailure(
@@ -85,7 +94,7 @@ export async function testEveryRequest(
     const replay = replayText(plan, finding.outcome.schedule, await search.isFlaky(finding));
     findings.push({ report: findingText(finding, replay), cause: finding.checked.run.failure?.cause });
   }
-  return { result, findings, guesses: subject.guesses };
+  return { result, findings, deployments: subject.deployments };
 }
 
 function clientTestOf(plan: TestPlan, subject: Subject): ClientTest {

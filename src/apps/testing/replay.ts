@@ -15,6 +15,7 @@ import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { wholeNumber } from '../../tools/campaign/fault-options.ts';
+import type { TestPlan } from './plan-options.ts';
 
 /** A run whose faults came beside its workload. */
 export interface Replay {
@@ -68,11 +69,7 @@ export function planOfReplay({ seed, lines, ...rest }: LinesReplay): Plan {
 }
 
 /** @param isFlaky whether the same seed and schedule gave another result the second time */
-export function replayText(
-  { seed, cluster: { managers, workers = 0 } }: Plan,
-  faults: string,
-  isFlaky: boolean,
-): string {
+export function replayText(plan: TestPlan, faults: string, isFlaky: boolean): string {
   return [
     ...(isFlaky
       ? [
@@ -80,9 +77,16 @@ export function replayText(
           '// concurrent requests, or state from an earlier run?',
         ]
       : []),
+    ...(plan.chainedValues ?? []).map((value) => `// Call chain on fc.constant(${value}).`),
     '// Add this to the options of plans():',
-    `replay: ${literalOf({ seed, managers, workers, faults })},`,
+    `replay: ${literalOf({ seed: plan.seed, ...sizeOf(plan), faults })},`,
   ].join('\n');
+}
+
+/** What was generated of the size of its swarm. */
+function sizeOf({ cluster: { managers, workers = 0 }, projectSwarm }: TestPlan): Partial<Replay> {
+  if (projectSwarm === undefined || projectSwarm.cluster !== undefined) return { managers, workers };
+  return projectSwarm.size ?? {};
 }
 
 export function linesReplayText({ seed, cluster, fresh, until, lines: all }: Plan): string {

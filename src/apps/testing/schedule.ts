@@ -6,7 +6,7 @@ import type { FaultSchedule, ScheduledFault } from '../../lab/session/faults/sch
 import { parseFaultKind, parseSchedule, parseTime } from '../../lab/session/faults/schedule.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
-import type { FaultName } from '../../simulation/faults/kinds.ts';
+import type { FaultKind, FaultName } from '../../simulation/faults/kinds.ts';
 import { choices } from '../../tools/campaign/fault-options.ts';
 
 /** One fault of a schedule. Its time counts from the end of the script, or from `lab.faults.begin()`. */
@@ -42,17 +42,10 @@ export function readSchedule(what: string, schedule: Schedule): FaultSchedule {
   return { faults: schedule.map((entry, i) => faultOf(`${what}[${i}]`, entry)) };
 }
 
-function faultOf(
-  what: string,
-  { kind: name, targets, service, at = '0s', for: length }: FaultEntry,
-): ScheduledFault {
-  const kind = parseFaultKind(`${what}.kind`, name);
-  const misfit = (key: string, isGiven: boolean): ScenarioFailure =>
-    new ScenarioFailure(`${what}: the kind ${name} ${isGiven ? 'takes no' : 'needs'} \`${key}\``);
-  if ((kind === 'kill') === (service === undefined)) throw misfit('service', service !== undefined);
-  if (kind !== 'kill' && (kind === 'registry') !== (targets === undefined))
-    throw misfit('targets', targets !== undefined);
-  if (length !== undefined && !lasts(kind)) throw misfit('for', true);
+function faultOf(what: string, entry: FaultEntry): ScheduledFault {
+  const { targets, service, at = '0s', for: length } = entry;
+  const kind = parseFaultKind(`${what}.kind`, entry.kind);
+  checkKeys(what, kind, entry);
   return {
     kind,
     targets: kind === 'registry' ? [registryHost] : (targets ?? []),
@@ -60,4 +53,28 @@ function faultOf(
     start: parseTime(what, at),
     ...(length !== undefined && { duration: parseTime(what, length) }),
   };
+}
+
+function checkKeys(what: string, kind: FaultKind, entry: FaultEntry): void {
+  const need = (key: keyof FaultEntry): void => {
+    if (entry[key] === undefined)
+      throw new ScenarioFailure(`${what}: the kind ${entry.kind} needs \`${key}\``);
+  };
+  const forbid = (key: keyof FaultEntry): void => {
+    if (entry[key] !== undefined)
+      throw new ScenarioFailure(`${what}: the kind ${entry.kind} takes no \`${key}\``);
+  };
+  switch (kind) {
+    case 'kill':
+      need('service');
+      break;
+    case 'registry':
+      forbid('service');
+      forbid('targets');
+      break;
+    default:
+      forbid('service');
+      need('targets');
+  }
+  if (!lasts(kind)) forbid('for');
 }

@@ -2,22 +2,21 @@
 
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
-import type { Scenario } from '../../lab/api/scenario.ts';
+import type { TestScenario } from '../../lab/api/scenario.ts';
 import { inFile, ScenarioFailure } from '../../lab/base/failure.ts';
 import { boolean, type Check, checkedLater, list, options, seed, text } from '../../lab/base/validate.ts';
 import { parseFaultKind, timeText } from '../../lab/session/faults/schedule.ts';
-import { checkEngine } from '../../lab/setup/cluster.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { eventSections } from '../../tools/campaign/report-text.ts';
-import { printError } from '../../tools/io/output.ts';
+import { yieldToTimers } from '../../tools/io/event-loop.ts';
+import { printError, printErrorOnce } from '../../tools/io/output.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
-import { rejectStackOptions } from '../../tools/project/load/files.ts';
-import type { Source, SourceSpec } from '../../tools/project/source.ts';
-import { openSource, readSource, sourceOfWorkload } from '../../tools/project/source.ts';
+import { requireProjectFor, type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import { caveatLines } from '../../tools/report/caveat-content.ts';
 import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
+import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
@@ -27,10 +26,15 @@ import type { FileTolerance, ToleranceReport } from '../../tools/tolerance/resul
 import { reviewedReport } from '../../tools/tolerance/review.ts';
 import type { Runner } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
+import { type AbortOptions, checkSignal, openSystem } from './open-system.ts';
 import type { Replay } from './replay.ts';
 import { checkReplay } from './replay.ts';
 
-export interface ToleranceOptions extends Omit<SearchOptions, 'properties'>, CaveatOptions {
+export interface ToleranceOptions
+  extends Omit<SearchOptions, 'properties'>,
+    SystemOptions,
+    CaveatOptions,
+    AbortOptions {
   /** Strings, or conditions in TypeScript. Default: the workload's own; without those, the default ones. */
   readonly properties?: readonly (string | LabProperty)[] | undefined;
   /** A run of a report, which is repeated before the search. If it fails, the call rejects with its last events. */
@@ -55,11 +59,8 @@ const checkOptions = options<ToleranceOptions>({
   seeds: list(seed),
   momentSeeds: wholeNumber(0),
   maxRuns: wholeNumber(1),
-  swarm: text,
-  project: text,
-  name: text,
-  envFile: list(text),
-  engine: checkEngine,
+  signal: checkSignal,
+  ...systemChecks,
   ...caveatChecks,
 });
 
@@ -70,11 +71,11 @@ const checkOptions = options<ToleranceOptions>({
  * @throws Error for a file or an option with which the search would test nothing, or take too long; and for a
  * caveat that `strict` or `failOn` does not allow
  */
-export async function tolerance(
-  targets: string | Scenario | readonly (string | Scenario)[],
+export async function tolerance<Result = void>(
+  targets: string | TestScenario<Result> | readonly (string | TestScenario)[],
   given: ToleranceOptions = {},
 ): Promise<ToleranceReport> {
-  const all = [targets].flat();
+  const all: readonly (string | TestScenario)[] = [targets].flat();
   for (const each of all) (isRecord(each) ? checkScenario : text)('tolerance: a file or scenario', each);
   checkOptions('tolerance', given);
   if (given.seeds?.length === 0)
@@ -97,35 +98,39 @@ export async function tolerance(
     const caveats = report.files.flatMap((file) => caveatLines(file.caveats ?? []));
     throw new ScenarioFailure([...problems, ...caveats, ...warnings].join('\n'));
   }
+  for (const file of report.files) printCaveatsOf(file);
   for (const line of warnings) printError(line);
   return report;
 }
 
+function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {
+  const lines = caveatLines(caveats);
+  if (lines.length > 0)
+    printErrorOnce([withCaveatCount(`swarmlab: ${file}: searched`, caveats), ...lines].join('\n'));
+}
+
 async function search(
-  target: string | Scenario | undefined,
+  target: string | TestScenario | undefined,
   name: string,
   { properties = [], replay, ...rest }: ToleranceOptions,
 ): Promise<FileTolerance> {
   const settings = { ...rest, properties: properties.filter((each) => typeof each === 'string') };
   const custom = properties.flatMap((each) => (typeof each === 'string' ? [] : Lab.propertyOf(each)));
-  const { source, spec } = open(target, settings);
+  const isObject = typeof target === 'object';
+  if (isObject) requireProjectFor('tolerance', settings);
+  const { source, spec } = openSystem(isObject ? scenarioWorkload(target, inUserCode) : target, settings);
   const { plan: unnamed, runner } = await planSearch(source, spec, settings, custom);
-  const mark = (typeof target === 'object' || custom.length > 0) && ({ needsTypeScript: true } as const);
+  const needsTypeScript = isObject || custom.length > 0 || settings.cluster !== undefined;
+  const mark = needsTypeScript && { needsTypeScript };
   const plan = { ...unnamed, ...mark, name, ...(typeof target === 'string' && { file: target }) };
   if (replay !== undefined) await repeat(runner, replay);
-  return { ...answerOf(plan, await new Sweep(new EverySet({ plan, runner })).runAll()), ...mark };
-}
-
-function open(
-  target: string | Scenario | undefined,
-  settings: SearchOptions,
-): { readonly source: Source; readonly spec: Partial<SourceSpec> } {
-  if (typeof target === 'object') {
-    if (settings.project === undefined) rejectStackOptions(settings);
-    return { source: sourceOfWorkload(scenarioWorkload(target, inUserCode), settings), spec: {} };
+  const sweep = new Sweep(new EverySet({ plan, runner }));
+  // Most of these runs continue in a copy of a world, and do not start the workload.
+  for await (const _ of sweep.steps()) {
+    await yieldToTimers();
+    settings.signal?.throwIfAborted();
   }
-  const { spec, files } = readSource(target, settings);
-  return { source: openSource(spec, files, false), spec };
+  return { ...answerOf(plan, sweep.outcomes), ...mark };
 }
 
 /** @throws ScenarioFailure if the run fails. Otherwise it prints the outages */

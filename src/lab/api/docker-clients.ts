@@ -195,6 +195,7 @@ export class DockerClients {
     let stdout = '';
     let stderr = '';
     let both = '';
+    this.#driver.session.faults.ownChanges.beforeDocker(words);
     const exitCode = this.#drive(
       docker(words, {
         endpoint: this.engine(host),

@@ -5,6 +5,7 @@ import * as machine from '../operations/machine-faults.ts';
 import * as network from '../operations/network-faults.ts';
 import { outlast } from '../operations/wait.ts';
 import type { LinkOptions } from '../setup/link.ts';
+import type { Duration } from './options.ts';
 import { Waiter } from './waiter.ts';
 
 export class LabFaults extends Waiter {
@@ -19,7 +20,7 @@ export class LabFaults extends Waiter {
   }
 
   /** Powers machines on after a boot time: `lab.boot('40s', 'worker1')`. Returns without advancing time. */
-  boot(time: string, ...hosts: string[]): void {
+  boot<T extends string>(time: Duration<T>, ...hosts: string[]): void {
     this.driver.call(machine.restart, hosts, time);
   }
 
@@ -67,7 +68,7 @@ export class LabFaults extends Waiter {
   }
 
   /** Sets how long each sync of a machine's disk takes: `lab.slowDisk('manager1', '500ms')`. Normal is `1ms`. */
-  slowDisk(host: string, latency: string): void {
+  slowDisk<T extends string>(host: string, latency: Duration<T>): void {
     this.driver.call(machine.slowDisk, [host], latency);
   }
 
@@ -80,7 +81,7 @@ export class LabFaults extends Waiter {
    * Waits until a machine writes to its disk, and cuts the power in the middle of that write.
    * @throws ScenarioFailure if it writes nothing within `limit`
    */
-  tearWrite(host: string, limit = '1m'): void {
+  tearWrite<T extends string>(host: string, limit: Duration<T> | '1m' = '1m'): void {
     this.driver.run(machine.tearWrite, host, { timeout: limit, caller: this.driver });
   }
 

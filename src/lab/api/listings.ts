@@ -15,12 +15,13 @@ import { taskStateNames } from '../../simulation/model/state.ts';
 import { availabilities, type NodeView, nodeStates, type TaskView } from '../observe/views.ts';
 import type { VolumeView } from '../setup/cluster-volume.ts';
 
+const modes = ['replicated', 'global', 'replicated job', 'global job'] as const;
+
 /** A service as `docker service ls` shows it (R-O72). */
 export interface ServiceView {
   readonly name: string;
   readonly id: string;
-  /** `replicated`, `global`, `replicated job` or `global job`. */
-  readonly mode: string;
+  readonly mode: (typeof modes)[number];
   /** `2/3`, `2/3 (max 1 per node)`, or for a job `0/2 (3/5 completed)`. */
   readonly replicas: string;
   readonly image: string;
@@ -32,7 +33,7 @@ export function* services(client: ApiClient): Fiber<readonly ServiceView[]> {
     .map((service) => ({
       name: service.Spec.Name ?? '',
       id: service.ID,
-      mode: modeText(service),
+      mode: expectOneOf(modes, modeText(service)),
       replicas: replicasText(service),
       image: shortImage(service.Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
     }))

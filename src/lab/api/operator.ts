@@ -12,7 +12,7 @@ import { type VolumeOptions, type VolumeView, volumeFlags } from '../setup/clust
 import type { DockerClients, Input } from './docker-clients.ts';
 import * as listings from './listings.ts';
 import { type LogOptions, logFlags } from './logs.ts';
-import type { ServiceOptions } from './options.ts';
+import type { CreateOptions, ServiceOptions } from './options.ts';
 import { emptyServiceSpec, serviceFlags } from './service-flags.ts';
 
 export interface NodeOptions {
@@ -84,7 +84,7 @@ export class Operator {
 
   readonly service = {
     /** `docker service create --detach --name NAME ...`. Returns the service's ID. */
-    create: (name: string, given: ServiceOptions): string => {
+    create: <Key extends keyof ServiceOptions>(name: string, given: CreateOptions<Key>): string => {
       const flags = serviceFlags('service.create', given, undefined);
       const { image } = given;
       if (image === undefined) throw new ScenarioFailure(`service ${name} needs an image`);
@@ -101,7 +101,9 @@ export class Operator {
       ]);
     },
     /** `docker service update --detach NAME ...`. Omitted options keep their values. */
-    update: (name: string, given: ServiceOptions): void => {
+    update: (name: string, changes: Omit<ServiceOptions, 'mode' | 'networks'>): void => {
+      // No compiler checks JavaScript.
+      const given: ServiceOptions = changes;
       const before = this.#clients.swarm.state()?.findByName('service', name)?.spec ?? emptyServiceSpec;
       const flags = serviceFlags('service.update', given, before);
       if (given.mode !== undefined) {

@@ -81,3 +81,17 @@ export interface ServiceOptions {
   /** Replaces all tasks even when nothing else has changed. */
   readonly force?: boolean;
 }
+
+/** The options of `create`, with these keys. They do not compile without `image`, unless their type leaves it open. */
+export type CreateOptions<Key extends keyof ServiceOptions> = ServiceOptions & {
+  readonly [K in Key]?: unknown;
+} & ('image' extends Key ? unknown : { readonly image: string });
+
+/** A duration such as `90s` or `1m30s`. A literal such as `'5 minutes'` or `'30'` does not compile. */
+export type Duration<Text extends string> = Text extends '0'
+  ? Text
+  : Text extends
+        | `${string} ${string}`
+        | `${number}${'' | 'd' | `sec${string}` | `min${string}` | `hour${string}`}`
+    ? `${number}${'ms' | 's' | 'm' | 'h'}`
+    : Text;

@@ -17,6 +17,21 @@ export interface Scenario {
   readonly limits?: { readonly time?: string; readonly events?: number };
 }
 
+/** A scenario in a test, whose options or project may give the machines. Default: 3 managers and 3 workers. */
+export interface TestScenario<Result = void> extends Omit<Scenario, 'cluster' | 'script'> {
+  readonly cluster?: ClusterRequest;
+  readonly script: Script<Result>;
+}
+
+/** A function of the lab object. An async one does not compile. */
+export type Script<Result = void> = ((lab: Lab) => Result) & RejectAsync<Result>;
+
+type RejectAsync<Result> = [Result] extends [never]
+  ? unknown
+  : Result extends PromiseLike<unknown>
+    ? 'must not be async: virtual time passes inside the calls to lab'
+    : unknown;
+
 export interface Outcome {
   readonly passed: boolean;
   /** Why it did not pass, in one or a few lines. */

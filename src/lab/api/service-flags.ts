@@ -111,7 +111,7 @@ const serviceOptions: Options<ServiceOptions> = {
     read: portFlag,
   }),
   stopGracePeriod: flag('--stop-grace-period', time),
-  health: group(healthOptions, '--health-cmd', 'check'),
+  health: healthCheck(),
   restart: group(restartOptions),
   update: group(updateOptions('update')),
   rollback: group(updateOptions('rollback')),
@@ -178,11 +178,21 @@ function flag(name: string, check: Check): Option {
   return { check, words: (value) => [name, String(value)] };
 }
 
-/** A nested options object. The `always` arguments are added whenever the object is given. */
-function group<T>(options: Options<T>, ...always: readonly string[]): Option {
+/** A nested options object. */
+function group<T>(options: Options<T>): Option {
+  return { check: checkOf(options), words: (value, before) => wordsOf(options, value, before) };
+}
+
+/** A service keeps the command of its health check. Without a check it gets a stand-in. */
+function healthCheck(): Option {
+  const { check, words } = group(healthOptions);
   return {
-    check: checkOf(options),
-    words: (value, before) => [...always, ...wordsOf(options, value, before)],
+    check,
+    words: (value, before) => {
+      const current = before?.task.container.healthCheck;
+      const hasCheck = current !== undefined && current.test[0] !== 'NONE';
+      return [...(hasCheck ? [] : ['--health-cmd', 'check']), ...words(value, before)];
+    },
   };
 }
 

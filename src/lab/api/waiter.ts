@@ -14,13 +14,16 @@ import {
   pausedUpdateBlocker,
 } from '../observe/blockers.ts';
 import { Inspector } from '../observe/inspector.ts';
+import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
-import { nodeStates, updateStates } from '../observe/views.ts';
+import { noteStaleNodes, noteStaleTasks } from '../observe/stale-records.ts';
+import { type NodeView, nodeStates, type TaskView, updateStates } from '../observe/views.ts';
 import { waitForCondition } from '../operations/conditions.ts';
 import type { Session } from '../session/session.ts';
 import { DockerClients } from './docker-clients.ts';
 import type { LabContext } from './driver.ts';
 import { Driver } from './driver.ts';
+import type { Duration } from './options.ts';
 
 const checkNodeState = oneOf(...nodeStates);
 const checkUpdateState = oneOf(...updateStates);
@@ -31,6 +34,8 @@ interface WaitDiagnostics {
   readonly never?: () => string | undefined;
   /** What was still missing when the wait timed out. */
   readonly lacking?: () => string | undefined;
+  /** The wait goes on while it gives a reason. */
+  readonly restart?: PendingRestart;
 }
 
 export class Waiter extends Inspector {
@@ -38,6 +43,8 @@ export class Waiter extends Inspector {
   protected readonly driver: Driver;
   /** @internal */
   protected readonly clients: DockerClients;
+  /** True while a wait tries its condition. Only the value that ends the wait matters to a verdict. */
+  #isPolling = false;
 
   /** @internal */
   constructor(session: Session, context: LabContext = {}) {
@@ -50,8 +57,20 @@ export class Waiter extends Inspector {
     return this.driver.session.swarm;
   }
 
+  override tasks(service: string): readonly TaskView[] {
+    const tasks = super.tasks(service);
+    if (!this.#isPolling) noteStaleTasks(this.driver.session, service, tasks);
+    return tasks;
+  }
+
+  override nodes(): readonly NodeView[] {
+    const nodes = super.nodes();
+    if (!this.#isPolling) noteStaleNodes(this.driver.session, nodes);
+    return nodes;
+  }
+
   /** Advances virtual time: `lab.wait('10s')`. */
-  wait(time: string): void {
+  wait<T extends string>(time: Duration<T>): void {
     this.driver.runUntil(() => false, duration('wait', time));
   }
 
@@ -60,13 +79,13 @@ export class Waiter extends Inspector {
    * @param limit default: `5m`
    * @throws ScenarioFailure after `limit`, or as soon as it can no longer become true
    */
-  until(condition: string, limit?: string): void;
+  until<T extends string>(condition: string, limit?: Duration<T>): void;
   /**
    * Waits until a function returns true. It is evaluated after every event and must be read-only.
    * @param limit default: `2m`
    * @throws ScenarioFailure if it is still false after `limit`
    */
-  until(what: string, condition: () => boolean, limit?: string): void;
+  until<T extends string>(what: string, condition: () => boolean, limit?: Duration<T>): void;
   until(what: string, second: string | (() => boolean) = '5m', limit = '2m'): void {
     text('the first argument of lab.until', what);
     if (typeof second === 'string') {
@@ -90,23 +109,33 @@ export class Waiter extends Inspector {
     what: string,
     condition: () => boolean,
     limit: string,
-    { never, lacking }: WaitDiagnostics = {},
+    { never, lacking, restart = noRestart }: WaitDiagnostics = {},
   ): void {
     const cached = cachedUntilChange(this.#swarm, () => never?.());
     // A fault schedule repairs its faults by itself.
     const blocker = () => (this.driver.session.faults.isRunning ? undefined : cached());
-    const isOver = () => condition() || blocker() !== undefined;
+    const isOver = () => restart() === undefined && (this.#poll(condition) || blocker() !== undefined);
     this.clients.readOnly(() => this.driver.runUntil(isOver, duration('until', limit)));
+    if (restart() !== undefined) throw new WaitFailure(this.time, what, limit, restart());
     if (this.clients.readOnly(condition)) return;
     const early = blocker();
     throw new WaitFailure(this.time, what, early === undefined ? limit : undefined, early ?? lacking?.());
+  }
+
+  #poll(condition: () => boolean): boolean {
+    this.#isPolling = true;
+    try {
+      return condition();
+    } finally {
+      this.#isPolling = false;
+    }
   }
 
   /**
    * Waits until there is a leader, and returns its name. The default limit allows 30 s for managers to
    * reconnect after an outage (R-R232), and 60 s for the election.
    */
-  untilLeader(limit = '2m'): string {
+  untilLeader<T extends string>(limit: Duration<T> | '2m' = '2m'): string {
     const never = () => leaderBlocker(this.#swarm);
     this.#waitUntil('a leader', () => this.leader() !== undefined, limit, { never });
     return this.leader() ?? '';
@@ -116,33 +145,41 @@ export class Waiter extends Inspector {
    * Waits until a leader has a quorum and knows the state of every node, and no manager is catching up, joining,
    * leaving or restarting. Returns its name.
    */
-  untilStableLeader(limit = '5m'): string {
+  untilStableLeader<T extends string>(limit: Duration<T> | '5m' = '5m'): string {
     const never = () => leaderBlocker(this.#swarm);
     this.#waitUntil('a stable leader', () => stableLeader(this.#swarm) !== undefined, limit, { never });
     return this.leader() ?? '';
   }
 
-  /** Waits until a service, or every service, has converged: see {@link Lab.converged}. */
-  untilConverged(service?: string, limit = '5m'): void {
+  /** Waits until a service, or every service, has converged ({@link Lab.converged}), and none of its machines restarts. */
+  untilConverged<T extends string>(service?: string, limit: Duration<T> | '5m' = '5m'): void {
     const is = () => this.converged(service);
     this.#waitUntil(`${service ?? 'every service'} to converge`, is, limit, {
+      restart: restartUnder(this.#swarm, service),
       never: () => convergenceBlocker(this.#swarm, service),
       lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
     });
     this.driver.context.recorder?.converged(service, limit);
   }
 
-  /** Waits until the managers report a node with this status. */
-  untilNode(name: string, status: NodeState, limit = '2m'): void {
+  /** Waits until the managers report a node with this status. One that restarts is `ready` only when it is back. */
+  untilNode<T extends string>(name: string, status: NodeState, limit: Duration<T> | '2m' = '2m'): void {
     this.check([name]);
     checkNodeState('the state of a node', status);
     const is = () => this.nodes().find((node) => node.name === name)?.status === status;
     const never = () => nodeBlocker(this.#swarm, name, status);
-    this.#waitUntil(`node ${name} to be ${status}`, is, limit, { never });
+    this.#waitUntil(`node ${name} to be ${status}`, is, limit, {
+      never,
+      restart: restartOfNode(this.#swarm, name, status),
+    });
   }
 
   /** Waits until the update status of a service has this state. */
-  untilUpdate(service: string, state: UpdateState, limit = '10m'): void {
+  untilUpdate<T extends string>(
+    service: string,
+    state: UpdateState,
+    limit: Duration<T> | '10m' = '10m',
+  ): void {
     checkUpdateState('the state of an update', state);
     const now = () => this.updateStatus(service)?.state;
     const never = () =>

@@ -71,7 +71,18 @@ function isSettled(world: SwarmWorld, state: Reader, service: Service, task: Tas
   // A paused update leaves old tasks in place. Otherwise every task must match the current spec.
   const update = service.updateStatus?.state;
   const paused = update === 'paused' || update === 'rollback_paused';
-  return (paused || !isDirty(state, service, task)) && runsOn(world, host, task.id);
+  return (
+    (paused || !isDirty(state, service, task)) &&
+    runsOn(world, host, task.id) &&
+    !isStopping(world, host, task.id)
+  );
+}
+
+/** A container that has been told to stop can run for its whole grace period. */
+function isStopping(world: SwarmWorld, host: string, taskId: string): boolean {
+  const state = world.stateOf(host);
+  if (state?.role !== 'node') return false;
+  return state.shutdown !== undefined || state.agent?.containers.get(taskId)?.stopping !== undefined;
 }
 
 /** The desired number of tasks of a replicated or global service. */

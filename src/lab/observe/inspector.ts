@@ -6,6 +6,7 @@ import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { second } from '../../simulation/model/duration.ts';
 import type { Service, UpdateStatus } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import { taskName } from '../../simulation/model/task-name.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
@@ -13,6 +14,7 @@ import { number, options, text } from '../base/validate.ts';
 import { areAllConverged, ConvergenceCache, isConverged } from './converged.ts';
 import { NodeViews } from './node-views.ts';
 import { type LogEntryView, raftLog } from './raft/log.ts';
+import { ContainerTracker } from './running.ts';
 import type { SwarmSource } from './views.ts';
 import {
   type ContainerView,
@@ -26,6 +28,8 @@ import { Volume } from './volume.ts';
 
 /** More queries than this at one instant mean that the script is in a busy loop. */
 const maxQueries = 200_000;
+
+type AliveTask = Pick<TaskView, 'name' | 'id' | 'slot' | 'node' | 'image'>;
 
 export class Inspector {
   readonly #source: SwarmSource;
@@ -103,7 +107,29 @@ export class Inspector {
       .map((task) => taskView(state, task));
   }
 
-  /** The tasks of a service whose state and desired state are both running. */
+  /**
+   * The tasks of a service whose containers really run now, and are healthy if they have a check, by slot. It
+   * needs no manager.
+   */
+  alive(service: string): readonly AliveTask[] {
+    const { swarm } = this.#source;
+    this.#countQuery();
+    const containers = ContainerTracker.of(swarm).list(service);
+    // Refuses a misspelled name.
+    if (containers.length === 0 && swarm.state() !== undefined) this.#service(service);
+    return containers
+      .filter(({ isHealthy }) => isHealthy)
+      .map(({ task, machine }) => {
+        const image = shortImage(task.spec.container.image);
+        return { name: taskName(task), id: task.id, slot: task.slot, node: machine, image };
+      })
+      .sort((a, b) => a.slot - b.slot);
+  }
+
+  /**
+   * The tasks of a service that the managers list as running, in state and desired state. That includes those of a
+   * lost machine until it is marked down, and for ever without a quorum. `alive` has what really runs.
+   */
   running(service: string): readonly TaskView[] {
     return this.tasks(service).filter((task) => task.state === 'running' && task.desired === 'running');
   }

@@ -5,8 +5,10 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { cachedUntilChange } from '../observe/blockers.ts';
+import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
+import type { Condition } from '../properties/conditions/condition.ts';
 import { commandProbe } from '../properties/conditions/in-command.ts';
-import { parseProperty } from '../properties/conditions/parse.ts';
+import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
 import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
 import { propertyFailureText } from '../properties/failure.ts';
 import type { Session } from '../session/session.ts';
@@ -26,6 +28,7 @@ export function* expectCondition(
   { isNegated, description: given }: Expectation,
   caller: Caller,
 ): Fiber<string> {
+  session.unmetExpectation = { words, isNegated };
   const probe = commandProbe(words, session);
   const { measurement } = probe;
   try {
@@ -36,8 +39,13 @@ export function* expectCondition(
   }
   const description = given || `${isNegated ? 'not ' : ''}${words.join(' ')}`;
   const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
-  if (unavailable === undefined && probe.holds() !== isNegated) return description;
-  const message = `at ${formatTime(session.swarm.world.now)}: expected ${description}, but ${unavailable ?? probe.found()}`;
+  if (unavailable === undefined && probe.holds() !== isNegated) {
+    session.unmetExpectation = undefined;
+    return description;
+  }
+  const found = unavailable ?? probe.found();
+  session.unmetExpectation = { words, isNegated, found };
+  const message = `at ${formatTime(session.swarm.world.now)}: expected ${description}, but ${found}`;
   throw unavailable === undefined ? new ScenarioFailure(message) : new NotTested(message);
 }
 
@@ -52,14 +60,32 @@ export function* waitForCondition(session: Session, words: readonly string[], li
   // Another terminal or a background job may still step in.
   const isAlone = () => caller.isShared !== true && fibers.size - properties.fiberCount === 1;
   const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
+  const restart = restartBefore(parseCondition(words), session);
+  const isOver = () => restart() === undefined && (isTrue(probe) || isHopeless());
   try {
-    yield { until: () => isTrue(probe) || caller.interrupted() || isHopeless(), deadline };
+    yield { until: () => isOver() || caller.interrupted(), deadline };
   } finally {
     probe.measurement?.stop();
   }
-  if (isTrue(probe) || caller.interrupted()) return;
+  if (caller.interrupted()) return;
+  const what = `"${words.join(' ')}"`;
+  if (restart() !== undefined) throw new WaitFailure(inspector.time, what, timeout, restart());
+  if (isTrue(probe)) return;
   const reason = impossible() ?? stuck() ?? whyFalse(probe);
-  throw new WaitFailure(inspector.time, `"${words.join(' ')}"`, isHopeless() ? undefined : timeout, reason);
+  throw new WaitFailure(inspector.time, what, isHopeless() ? undefined : timeout, reason);
+}
+
+function restartBefore(condition: Condition, { swarm }: Session): PendingRestart {
+  switch (condition.kind) {
+    case 'node':
+      return restartOfNode(swarm, condition.node, condition.state);
+    case 'converged':
+      return restartUnder(swarm, condition.service);
+    case 'all converged':
+      return restartUnder(swarm, undefined);
+    default:
+      return noRestart;
+  }
 }
 
 /** A malformed property fails the run, even if the caller handles the error. */

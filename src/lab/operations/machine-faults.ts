@@ -24,12 +24,31 @@ export function restart(session: Session, hosts: readonly string[], boot?: strin
   for (const host of session.hosts(hosts)) session.swarm.faultLater({ kind: 'restart', host }, delay);
 }
 
+/** Scenarios pick machines at random, so one that is off is a caveat and no error. */
 export function pause(session: Session, hosts: readonly string[]): void {
-  injectOnEach(session, 'pause', hosts);
+  for (const host of session.hosts(hosts)) {
+    if (!isOff(session, host)) {
+      session.swarm.fault({ kind: 'pause', host });
+      continue;
+    }
+    const what = `${host} was off, so lab.pause did nothing`;
+    session.notSimulated.add({
+      kind: 'simplification',
+      id: 'fault-hit-nothing',
+      isIncidental: true,
+      subject: host,
+      what,
+    });
+  }
 }
 
 export function resume(session: Session, hosts: readonly string[]): void {
-  injectOnEach(session, 'resume', hosts);
+  const on = session.hosts(hosts).filter((host) => !isOff(session, host));
+  injectOnEach(session, 'resume', on);
+}
+
+function isOff({ swarm: { world } }: Session, host: string): boolean {
+  return !world.isUp(host) && !world.hasExited(host);
 }
 
 export function wipe(session: Session, hosts: readonly string[]): void {
@@ -40,7 +59,7 @@ export function wipe(session: Session, hosts: readonly string[]): void {
 
 function injectOnEach(
   session: Session,
-  kind: 'crash' | 'restart' | 'pause' | 'resume' | 'wipe',
+  kind: 'crash' | 'restart' | 'resume' | 'wipe',
   hosts: readonly string[],
 ): void {
   for (const host of session.hosts(hosts)) session.swarm.fault({ kind, host });
@@ -132,7 +151,7 @@ export function clock(session: Session, host: string, given: ClockOptions): void
 
 export function registry(session: Session, state: string): void {
   oneOf('up', 'down')('the registry state', state);
-  session.swarm.setRegistryDown(state === 'down');
+  session.faults.ownChanges.setRegistryDown(state === 'down');
 }
 
 /** Clears all faults, those of the network too. */

@@ -3,6 +3,7 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Fibers } from '../base/fibers.ts';
 import type { Inspector } from '../observe/inspector.ts';
+import type { NotSimulatedList } from '../observe/not-simulated.ts';
 import type { StoryKind } from '../observe/story/story.ts';
 import type { Subjects } from './conditions/subjects.ts';
 import type { Properties } from './properties.ts';
@@ -10,6 +11,7 @@ import type { Properties } from './properties.ts';
 export interface PropertyHost {
   readonly swarm: Swarm;
   readonly inspector: Inspector;
+  readonly notSimulated: NotSimulatedList;
   readonly fibers: Fibers;
   readonly subjects: Subjects;
   readonly properties: Properties;

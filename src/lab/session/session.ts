@@ -330,6 +330,10 @@ export class Session implements PropertyHost {
 
   /** How many assertions and properties held, in all worlds of the session. */
   heldCount = 0;
+  /** The latest `lab expect`, unless it has held. It has found nothing if it is malformed, or has an unknown name. */
+  unmetExpectation:
+    | { readonly words: readonly string[]; readonly isNegated: boolean; readonly found?: string }
+    | undefined;
   /** Whether a script has made an assertion. */
   hasAssertions = false;
   /** The assertions that have not succeeded, and the waits that have failed, in all worlds of the session. */

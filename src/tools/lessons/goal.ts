@@ -2,6 +2,7 @@
 
 import { minute, second } from '../../simulation/model/duration.ts';
 import type { Section, SourceLine } from './lesson.ts';
+import type { Observation } from './observation.ts';
 import { type Damage, isPermanent, type Safeguard } from './safeguard.ts';
 import type { Sandbox } from './sandbox.ts';
 
@@ -9,6 +10,8 @@ export interface FailedCondition {
   readonly expected: SourceLine;
   /** The condition's error message, or the output that it tests. May be empty, or have several lines. */
   readonly found: string;
+  /** The same as a sentence, for a `lab expect`. */
+  readonly observation?: Observation | undefined;
   /** The condition is a mistake in the lesson. */
   readonly isInvalid: boolean;
   /** The goal holds now, and this is how it fails soon after. */
@@ -117,8 +120,8 @@ export class Goal {
 
   #failureNow(): FailedCondition | undefined {
     for (const expected of this.#conditions) {
-      const { succeeded, error, isInvalid } = this.#sandbox.condition(expected.text);
-      if (!succeeded) return { expected, found: error, isInvalid };
+      const { succeeded, error, isInvalid, observation } = this.#sandbox.condition(expected.text);
+      if (!succeeded) return { expected, found: error, isInvalid, observation };
     }
     return undefined;
   }

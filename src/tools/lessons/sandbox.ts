@@ -14,6 +14,7 @@ import { commandLine } from '../../lab/shell/programs/docker.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
+import { type Observation, observationIn } from './observation.ts';
 
 export interface CommandResult {
   readonly succeeded: boolean;
@@ -22,6 +23,8 @@ export interface CommandResult {
   readonly error: string;
   /** The command can never succeed: it is unknown, malformed or not read-only. */
   readonly isInvalid: boolean;
+  /** Set if the error is that of a `lab expect`. */
+  readonly observation?: Observation | undefined;
 }
 
 /** The virtual time that a condition may take. `curl`, `docker service logs` and `responds` need some. */
@@ -35,8 +38,8 @@ const probes: ReadonlyMap<string, RegExp> = new Map([
   ['docker', /^(?:container )?(?:exec|run --rm) /],
 ]);
 
-/** Errors that do not depend on the swarm. Those of `lab expect` that do start with the time or a missing name. */
-const invalidCommand = /command not found|syntax error|^Usage: |^lab expect: (?!at \d|there is no )/m;
+/** Errors that do not depend on the swarm. */
+const invalidCommand = /command not found|syntax error|^Usage: /m;
 
 export class Sandbox {
   readonly #original: Session;
@@ -139,6 +142,7 @@ export class Sandbox {
 
   #run(command: string, system: System, timeout: number): CommandResult {
     const [output, errors] = [new Capture(), new Capture()];
+    this.#session.unmetExpectation = undefined;
     const main = system.processes.start((proc) => {
       const host = this.#host;
       const shell = createShell(system, proc, {
@@ -169,7 +173,15 @@ export class Sandbox {
     system.processes.advance();
     const error =
       status === undefined ? 'the command does not end' : errors.text.replace(/^bash: line \d+: /gm, '');
-    const isInvalid = status === 127 || invalidCommand.test(error);
-    return { succeeded: status === 0 && !isInvalid, output: output.text, error: error.trim(), isInvalid };
+    const observation = observationIn(this.#session);
+    const isInvalid = status === 127 || observation === 'malformed' || invalidCommand.test(error);
+    const result = {
+      succeeded: status === 0 && !isInvalid,
+      output: output.text,
+      error: error.trim(),
+      isInvalid,
+    };
+    const isOnlyError = result.error !== '' && !result.error.includes('\n');
+    return isOnlyError && !isInvalid ? { ...result, observation } : result;
   }
 }

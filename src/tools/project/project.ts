@@ -1,8 +1,10 @@
 // A project: a user's stacks and settings, on one swarm. One stack file is the smallest, and an imported swarm another.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { type ClusterRequest, withEngine } from '../../lab/setup/cluster.ts';
 import { type ClusterSetup, generateSetup, setupInSwarm } from './cluster/cluster.ts';
+import type { Size } from './cluster/machines.ts';
+import { inSwarm } from './load/existing-swarm.ts';
 import type { StackOptions } from './load/files.ts';
 import { withRepository } from './load/repository.ts';
 import type { Acceptance, Settings } from './load/settings.ts';
@@ -19,6 +21,8 @@ export interface Project {
   readonly stacks: readonly StackText[];
   /** The user's real swarm. Default: one that is generated for the stacks. */
   readonly cluster?: ClusterRequest;
+  /** The size of the generated swarm, in place of that in the settings. */
+  readonly size?: Partial<Size>;
   /** The folder, on the first manager, of a scenario that starts from it. */
   readonly cwd?: string;
 }
@@ -30,6 +34,21 @@ export interface StackText extends Omit<StackFile, 'env'> {
 
 export function stackFilesOf({ stacks }: Pick<Project, 'stacks'>): readonly StackFile[] {
   return stacks.map((stack) => ({ ...stack, env: new Map(stack.env) }));
+}
+
+/** What a test in TypeScript asks of the swarm of a project: all its machines, or only how many are generated. */
+export type ChosenSwarm = Pick<Project, 'cluster' | 'size'>;
+
+/** @throws ScenarioFailure if the project has a real swarm too */
+export function onSwarm(project: Project, { cluster, size }: ChosenSwarm): Project {
+  if (project.cluster !== undefined && (cluster ?? size) !== undefined)
+    throw new ScenarioFailure(
+      '`swarm` has the machines: remove `cluster`, `managers`, `workers` and `nodes`',
+    );
+  if (cluster === undefined) return { ...project, ...(size && { size }) };
+  let swarm = withEngine(cluster, project.options.engine);
+  for (const file of stackFilesOf(project)) swarm = inSwarm(file, swarm).cluster;
+  return { ...project, cluster: swarm };
 }
 
 /** A project with its files parsed, and its swarm chosen. */

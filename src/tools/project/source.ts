@@ -10,7 +10,7 @@ import { WorkloadFiles } from '../run/workload-files.ts';
 import { isProject, rejectStackOptions, type StackOptions } from './load/files.ts';
 import { commonFolder, type ReadOptions, readProject, readStart } from './load/read-project.ts';
 import { folder } from './load/stack-file.ts';
-import type { Project } from './project.ts';
+import { type ChosenSwarm, onSwarm, type Project } from './project.ts';
 import { Deployments } from './workload.ts';
 
 /** Plain data, which a job can carry. With both, the workload starts from the project. */
@@ -85,14 +85,12 @@ export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boo
 }
 
 /** For a workload that has no file, and reads those of the current folder. */
-export function sourceOfWorkload(workload: Workload, options: StackOptions): Source {
+export function sourceOfWorkload(workload: Workload, options: StackOptions, swarm: ChosenSwarm = {}): Source {
   if (options.project === undefined)
     return { subject: (properties) => ({ workload: onEngine(workload, options.engine), properties }) };
   const { root, path } = commonFolder('.', options.project);
-  return sourceOfProject(
-    { ...readStart(options.project, options, root), cwd: path === '' ? folder : `${folder}/${path}` },
-    workload,
-  );
+  const project = onSwarm(readStart(options.project, options, root), swarm);
+  return sourceOfProject({ ...project, cwd: path === '' ? folder : `${folder}/${path}` }, workload);
 }
 
 function sourceOfProject(project: Project, next: Workload | undefined): Source {

@@ -5,9 +5,11 @@ import type { Property } from '../../lab/properties/conditions/condition.ts';
 import { propertyLine } from '../../lab/properties/lines.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import type { Session } from '../../lab/session/session.ts';
+import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { equalData } from '../../simulation/model/equal.ts';
 import type { Execution, Workload } from '../run/workload.ts';
 import { type Assumption, assumptionInEnglish } from './assumptions.ts';
-import { deploy, describeServices } from './deploy/deploy.ts';
+import { definePrograms, deploy, describeServices } from './deploy/deploy.ts';
 import type { SettledSwarm } from './deploy/settle.ts';
 import { guessesOf } from './guesses.ts';
 import { readSettings } from './load/settings.ts';
@@ -30,7 +32,11 @@ export class Deployments {
   constructor(project: Project) {
     this.#cwd = project.cwd;
     const { engine } = project.options;
-    const settings = { ...readSettings(...project.settings), ...(engine !== undefined && { engine }) };
+    const settings = {
+      ...readSettings(...project.settings),
+      ...project.size,
+      ...(engine !== undefined && { engine }),
+    };
     this.#project = openProject(stackFilesOf(project), settings, project.cluster);
   }
 
@@ -65,6 +71,7 @@ export class Deployments {
             const { swarm, history } = session;
             for (const property of stated)
               history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', propertyLine(fullText(property)));
+            if (next?.statedCluster !== undefined) noteIfReplaced(next.statedCluster, session);
             execution = next?.start(session, { ...io, cwd: this.#cwd });
             const failure = await execution?.run();
             if (session.swarm === swarm) return failure;
@@ -82,13 +89,27 @@ export class Deployments {
    * @param mayGrow a property may be about a service that is created later
    */
   async enter(session: Session, given: readonly string[], mayGrow: boolean): Promise<readonly Property[]> {
+    const properties = await this.copyInto(session, given, mayGrow);
+    for (const property of properties) session.properties.add(property);
+    return properties;
+  }
+
+  /** As `enter`, but it only returns the properties. */
+  async copyInto(session: Session, given: readonly string[], mayGrow: boolean): Promise<readonly Property[]> {
     const deployed = await this.#deploy(session.beginning.seed);
     const lines = [...new Set([...this.#project.settings.properties, ...given])];
     session.copy(deployed.session);
     for (const { fullName } of deployed.services) session.subjects.state.described.add(fullName);
-    const properties = userProperties(lines, deployed.services, mayGrow);
-    for (const property of properties) session.properties.add(property);
-    return properties;
+    return userProperties(lines, deployed.services, mayGrow);
+  }
+
+  /** For a workload that deploys the stacks itself: gives their services their programs, and states the properties of `swarmlab.yml`. */
+  async prepare(session: Session): Promise<void> {
+    const services = await this.services();
+    definePrograms(session, services);
+    for (const { fullName } of services) session.subjects.state.described.add(fullName);
+    for (const property of userProperties(this.#project.settings.properties, services, true))
+      session.properties.add(property);
   }
 
   /** Empty if `swarmlab.yml` has properties. */
@@ -118,4 +139,17 @@ export class Deployments {
     for (const old of [...this.#bySeed.keys()].slice(0, -maxKept)) this.#bySeed.delete(old);
     return deployed;
   }
+}
+
+/** A scenario had to have a cluster even beside a project, so another one than the project's is no error. */
+function noteIfReplaced(stated: ClusterRequest, { beginning, notSimulated }: Session): void {
+  const actual = new Map<string, unknown>(Object.entries({ workers: 0, ...beginning.cluster }));
+  if (Object.entries(stated).every(([key, value]) => equalData(value, actual.get(key)))) return;
+  notSimulated.add({
+    kind: 'simplification',
+    id: 'cluster-replaced',
+    isIncidental: true,
+    what: 'the scenario ran on the swarm of the project, which differs from its `cluster`',
+    remedy: 'describe the machines in swarmlab.yml, or move `cluster` to the options of the test',
+  });
 }

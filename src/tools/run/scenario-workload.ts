@@ -2,7 +2,7 @@
 
 import { diffOf, NotEqual } from '../../lab/api/equality.ts';
 import { Lab } from '../../lab/api/lab.ts';
-import type { Scenario } from '../../lab/api/scenario.ts';
+import type { TestScenario } from '../../lab/api/scenario.ts';
 import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Limits } from '../../lab/base/fibers.ts';
 import { formatTime } from '../../lab/base/time.ts';
@@ -14,6 +14,7 @@ import {
   rejectMisspelt,
   time,
 } from '../../lab/base/validate.ts';
+import { defaultCluster } from '../../lab/session/plan/read.ts';
 import { ScenarioRecorder } from '../../lab/session/plan/scenario-recorder.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { isSimulatorError } from '../../lab/session/simulator-error.ts';
@@ -40,10 +41,11 @@ class Violation extends Error {}
 const stackDepth = 30;
 
 /** @throws ScenarioFailure if the scenario is malformed */
-export function scenarioWorkload(scenario: Scenario, place: ScenarioSettings): Workload {
+export function scenarioWorkload(scenario: TestScenario, place: ScenarioSettings): Workload {
   checkScenario('the scenario', scenario);
   return {
-    setup: { cluster: scenario.cluster, fresh: false },
+    setup: { cluster: scenario.cluster ?? defaultCluster, fresh: false },
+    statedCluster: scenario.cluster,
     start: (session, io) => ({
       location: () => place.locate(undefined),
       run: () => runScript(scenario, place, session, io),
@@ -52,7 +54,7 @@ export function scenarioWorkload(scenario: Scenario, place: ScenarioSettings): W
 }
 
 function runScript(
-  scenario: Scenario,
+  scenario: TestScenario,
   { locate, folder, recordsWaits, staysOpen }: ScenarioSettings,
   session: Session,
   io: WorkloadIo,
@@ -112,7 +114,7 @@ function checkResult(result: unknown): void {
     throw new ScenarioFailure('the script returned a command line: run it with lab.docker');
 }
 
-const checkLimits = options<NonNullable<Scenario['limits']>>({ time, events: number });
+const checkLimits = options<NonNullable<TestScenario['limits']>>({ time, events: number });
 
 /** Other keys are the author's own data, unless they look like something that would have to be checked. */
 export function checkScenario(what: string, value: unknown): void {
@@ -124,7 +126,7 @@ export function checkScenario(what: string, value: unknown): void {
   checkLimits('limits', value.limits ?? {});
 }
 
-function limitsOf({ limits }: Scenario): Limits {
+function limitsOf({ limits }: TestScenario): Limits {
   return { time: duration('limits.time', limits?.time ?? '24h'), events: limits?.events ?? 20_000_000 };
 }
 

@@ -9,6 +9,8 @@ import type { WorldSetup } from '../../lab/setup/world-setup.ts';
 export interface Workload {
   /** The world in which it starts. */
   readonly setup: Omit<WorldSetup, 'seed'>;
+  /** The swarm that its author has asked for, if any. */
+  readonly statedCluster?: WorldSetup['cluster'] | undefined;
   /** Whether it replaces that world before it uses it, so that no swarm has to be formed there. */
   readonly replacesWorld?: boolean;
   /** Set for a recording, which fits only the seed that it was made with. */
@@ -97,6 +99,8 @@ export interface Execution {
 export interface WorkloadFailure {
   readonly exitCode: number;
   readonly message: string;
+  /** What has failed, without the values that differ from run to run. Default: the message. */
+  readonly check?: string;
   /** Default: that of the execution. */
   readonly location?: string;
   /** When the command failed that ended the workload, in microseconds. Default: at its end. */

@@ -46,6 +46,8 @@ export interface Finding extends Place {
   readonly try: string;
   /** Reproduces the finding. */
   readonly plan: Plan;
+  /** When the trial begins in the plan, in microseconds. Not in the JSON. */
+  readonly trialStart: number;
   /** The failed requests, if they were measured. */
   readonly measured?: RequestStats;
   /** The names of other trials with the same finding. */

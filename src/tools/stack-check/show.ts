@@ -2,13 +2,15 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Paint } from '../../lab/base/screen.ts';
-import type { StoryLine } from '../../lab/observe/story/story.ts';
+import { Story } from '../../lab/observe/story/story.ts';
 import { storyFormatter } from '../../lab/observe/story/story-text.ts';
 import { propertyLine } from '../../lab/properties/lines.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { parseDuration } from '../../simulation/model/duration.ts';
+import type { StoreEvent } from '../../simulation/store/event.ts';
 import { planToVerdict, play } from '../run/plan.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Finding } from './finding.ts';
@@ -36,30 +38,51 @@ export async function showFinding(
   print: (line: string) => void,
   t: Catalogue = english,
 ): Promise<void> {
-  const { stack } = result;
-  const { plan, breaks, when, why, service } = localizeFinding(numberedFinding(result, '--show', number), t);
+  const { plan, breaks, when, why, service, trialStart } = localizeFinding(
+    numberedFinding(result, '--show', number),
+    t,
+  );
   print(`${paint('bold', printable(breaks))}\n${t.when([when], 0)}\n`);
-  const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false });
-  // Skip the events of the deployment.
-  const deployed = plan.lines.findLastIndex(({ type }) => type.startsWith('docker stack deploy'));
-  const from = parseDuration(plan.lines[deployed + 1]?.at ?? '0s');
+  const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false }, { hasStory: false });
+  // A trial without a command is about the deployment itself.
+  const from = plan.lines.some(({ at }) => parseDuration(at) >= trialStart) ? trialStart : 0;
   const format = storyFormatter(paint);
-  // Skip the events of other services.
-  const isOther = ({ who, text }: StoryLine): boolean => {
-    const all = `${who} ${text}`;
-    return service !== '' && all.includes(`${stack}_`) && !all.includes(`${stack}_${service}`);
-  };
-  session.listen((line) => {
-    if (line.at >= from && !isOther(line)) print(format(line));
+  const story = new Story((line) => {
+    if (line.at >= from) print(format(line));
   });
+  session.listen(({ at, kind, who, text }) => story.addLine(at, kind, who, text));
+  follow(session.swarm, story, result.services.find(({ name }) => name === service)?.fullName);
   await play(plan, session, new Terminals({ session, print: () => {} }));
   print(`\n${t.sentence(printable(why))}`);
 }
 
+/** Passes the events of a swarm to a story, without those of other services. @param service default: all */
+function follow(swarm: Swarm, story: Story, service: string | undefined): void {
+  const isShown = (event: StoreEvent): boolean =>
+    service === undefined || (serviceOf(event) ?? service) === service;
+  story.resume(swarm);
+  swarm.watch({
+    event: (event) => story.event(event),
+    handled: (event, state) => story.handled(event, state),
+    note: (host, note) =>
+      story.note(
+        host,
+        note.kind === 'store.changed' ? { ...note, events: note.events.filter(isShown) } : note,
+      ),
+  });
+}
+
+function serviceOf(event: StoreEvent): string | undefined {
+  if (event.kind === 'service') return (event.action === 'remove' ? event.before : event.after).spec.name;
+  if (event.kind === 'task')
+    return (event.action === 'remove' ? event.before : event.after).serviceAnnotations.name;
+  return undefined;
+}
+
 /** Its plan, with the first property that its trial violates. Some findings have none, such as two writers of one volume. */
 export async function findingPlan(finding: Finding, result: Pick<StackResult, 'services'>): Promise<Plan> {
-  const { plan } = finding;
-  const first = plan.lines.findLastIndex(({ type }) => type.startsWith('docker stack deploy')) + 1;
+  const { plan, trialStart } = finding;
+  const first = plan.lines.filter(({ at }) => parseDuration(at) < trialStart).length;
   const at = plan.lines[first]?.at ?? plan.until ?? '0s';
   for (const text of findingProperties(finding, result)) {
     const lines = plan.lines.toSpliced(first, 0, { at, type: propertyLine(text) });

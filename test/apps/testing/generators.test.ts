@@ -77,7 +77,8 @@ test.each([
 test('the two names of an option generate the same plans', () => {
   const setup = ['docker node ls'];
   const usual = sample(plans({ setup, faults: { kinds: ['cut'], concurrent: 4 } }), 10);
-  expect(sample(plans({ begin: setup, trouble: { kinds: ['cut'], atOnce: 4 } }), 10)).toEqual(usual);
+  const released = sample(plans({ begin: setup, trouble: { kinds: ['cut'], atOnce: 4 } }), 10);
+  expect(released).toMatchObject(usual.map(({ seed, cluster, lines }) => ({ seed, cluster, lines })));
   for (const { lines } of usual)
     expect(lines.map(({ type }) => type).join('\n')).toMatch(/^docker node ls\nlab isolate /);
 });

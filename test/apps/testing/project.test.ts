@@ -42,13 +42,13 @@ test('`lab load --max-failed` is an assertion, also after a fault', async () => 
   expect(await messageOf(holds('has quorum')(plan))).toMatch(/^lab load: violated/);
 });
 
-test('a stack file runs on labelled machines, and its counterexample replays anywhere', async () => {
+test('a stack file that a line deploys runs on labelled machines, and its counterexample replays anywhere', async () => {
   const stack = 'test/apps/testing/shop.yml';
   const swarms = plans({
     managers: [1],
     workers: [2],
     nodes: { worker2: { labels: { disk: 'ssd' }, cpus: 16 } },
-    file: stack,
+    setup: [`docker stack deploy -c ${stack} shop`, 'lab wait converged'],
     faults: { kinds: ['crash'] },
   });
   const report = await messageOf(holds('shop_db.running >= 1 within 1m').assert(swarms, few));

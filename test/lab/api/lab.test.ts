@@ -393,8 +393,10 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
     },
     'at 00:02.005: no manager runs, so there is no swarm state to read',
   ],
+  // @ts-expect-error
   ['a duration without unit', (lab) => lab.wait('5'), 'wait: time: missing unit in duration "5"'],
   ['time that goes back', (lab) => lab.wait('-5s'), 'at 00:02.005: time does not go backwards'],
+  // @ts-expect-error
   ['a service without image', (lab) => lab.service.create('web', {}), 'service web needs an image'],
   [
     'a port that is none',
@@ -413,6 +415,7 @@ test.each<[what: string, script: (lab: Lab) => void, failure: string | RegExp]>(
   ],
   [
     'a mode that changes',
+    // @ts-expect-error
     (lab) => lab.service.update('web', { mode: 'global' }),
     'service web: docker service update cannot change the mode',
   ],

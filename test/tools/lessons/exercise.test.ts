@@ -261,7 +261,9 @@ describe('shortcuts', () => {
       { kind: 'code', text: 'web' },
       { kind: 'text', text: ' is up on worker1.' },
     ]);
-    const found = 'lab expect: there is no service web; no service was created';
-    expect(unmet && unmetText({ ...unmet, found }, true, 'en').found.text).toBe('There is no service web.');
+    player.sandbox.script('docker service rm web');
+    expect(player.sandbox.condition('lab expect tasks web 1').observation?.en).toBe(
+      'There is no service web.',
+    );
   });
 });

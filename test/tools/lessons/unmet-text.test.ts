@@ -28,7 +28,8 @@ test('every finding is a sentence in the language of the lesson', async () => {
   const found = (condition: string): string[] => {
     const expected = { line: 1, text: `lab expect ${condition}` };
     player.sandbox.refresh();
-    const unmet = { expected, found: player.sandbox.condition(expected.text).error, isInvalid: false };
+    const result = player.sandbox.condition(expected.text);
+    const unmet = { ...result, expected, found: result.error };
     return (['en', 'zh'] as const).map((language) => unmetText(unmet, true, language).found.text);
   };
   const expectTranslated = (...conditions: string[]): void => {

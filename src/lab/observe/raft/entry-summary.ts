@@ -8,40 +8,47 @@ import type { Entry } from '../../../simulation/raft/index.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import { stackOf } from '../view-model/service-view.ts';
+import type { EntrySummary } from '../view-model/view-model.ts';
 import { commandOfEntry } from './entry-command.ts';
 
-/** @param hostOf the machine of a node, by its ID */
-export function summarizeEntry(entry: Entry<EntryData>, hostOf: (id: string) => string): string {
-  if (entry.kind === 'configuration') {
-    const member = entry.change?.context;
-    return member?.kind === 'member' ? `${member.member.host}: member` : 'members';
-  }
-  const { data } = entry;
-  if (data === null) return 'new leader';
-  const [action] = data.kind === 'transaction' ? data.actions : [];
-  return action === undefined ? 'nothing' : summarizeAction(action, hostOf);
+function summary(change: string, subject?: string, prefix = ''): EntrySummary {
+  if (subject === undefined) return { change, text: change };
+  return { subject, change, text: `${prefix}${subject}: ${change}` };
 }
 
-function summarizeAction(action: StoreEvent, hostOf: (id: string) => string): string {
+/** @param hostOf the machine of a node, by its ID */
+export function summarizeEntry(entry: Entry<EntryData>, hostOf: (id: string) => string): EntrySummary {
+  if (entry.kind === 'configuration') {
+    const member = entry.change?.context;
+    return member?.kind === 'member' ? summary('member', member.member.host) : summary('members');
+  }
+  const { data } = entry;
+  if (data === null) return summary('new leader');
+  const [action] = data.kind === 'transaction' ? data.actions : [];
+  return action === undefined ? summary('nothing') : summarizeAction(action, hostOf);
+}
+
+function summarizeAction(action: StoreEvent, hostOf: (id: string) => string): EntrySummary {
   const verb = `${action.action}d`;
   switch (action.kind) {
     case 'task': {
       const task = action.action === 'remove' ? action.before : action.after;
       const name = withoutStack(taskName(task, hostOf(task.nodeId)), task.serviceAnnotations);
-      return `task ${name}: ${action.action === 'update' ? summarizeTaskUpdate(action.before, action.after) : verb}`;
+      const change = action.action === 'update' ? summarizeTaskUpdate(action.before, action.after) : verb;
+      return summary(change, name, 'task ');
     }
     case 'node': {
       const node = action.action === 'remove' ? action.before : action.after;
       const name = node.description?.hostname ?? hostOf(node.id);
-      if (action.action !== 'update') return `${name}: ${verb}`;
+      if (action.action !== 'update') return summary(verb, name);
       const { before, after } = action;
-      if (before.status.state !== after.status.state) return `${name}: ${after.status.state}`;
+      if (before.status.state !== after.status.state) return summary(after.status.state, name);
       const { availability } = after.spec;
-      return `${name}: ${before.spec.availability === availability ? verb : availability}`;
+      return summary(before.spec.availability === availability ? verb : availability, name);
     }
     default: {
       const record = action.action === 'remove' ? action.before : action.after;
-      return `${withoutStack(record.spec.name, record.spec)}: ${verb}`;
+      return summary(verb, withoutStack(record.spec.name, record.spec));
     }
   }
 }
@@ -80,6 +87,6 @@ export function summarizeDiscarded(
     last: first.index + entries.length - 1,
     term: first.term,
     commands: entries.flatMap((entry) => commandOfEntry(entry) ?? []),
-    text: summarizeEntry(first, hostOf),
+    text: summarizeEntry(first, hostOf).text,
   };
 }

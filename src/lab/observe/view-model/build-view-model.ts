@@ -256,9 +256,9 @@ export class ViewModelBuilder {
   #meaning(entry: Entry<EntryData>, state: Reader): EntryMeaning {
     let meaning = this.#meanings.get(entry);
     if (meaning === undefined) {
-      const text = summarizeEntry(entry, (id) => state.get('node', id)?.description?.hostname ?? 'node');
+      const summary = summarizeEntry(entry, (id) => state.get('node', id)?.description?.hostname ?? 'node');
       const command = commandOfEntry(entry);
-      meaning = { text, ...(command !== undefined && { command }) };
+      meaning = { ...summary, ...(command !== undefined && { command }) };
       this.#meanings.set(entry, meaning);
     }
     return meaning;

@@ -146,9 +146,16 @@ export type LogCopy =
   /** It differs from the log that prevails, and is discarded unless that changes. */
   | ({ readonly state: 'conflict'; readonly term: number } & EntryMeaning);
 
-export interface EntryMeaning {
-  /** A summary such as `task web.1: running`. */
+export interface EntrySummary {
+  /** The name of what it changes, such as `web.1`. Absent if it changes no single object. */
+  readonly subject?: string;
+  /** Such as `running` or `new leader`. */
+  readonly change: string;
+  /** Both, as in `task web.1: running`. */
   readonly text: string;
+}
+
+export interface EntryMeaning extends EntrySummary {
   /** The docker command that it came from. */
   readonly command?: string;
 }

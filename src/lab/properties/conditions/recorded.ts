@@ -11,14 +11,27 @@ import {
   pausedUpdateBlocker,
 } from '../../observe/blockers.ts';
 import { ManagerChanges } from '../../observe/manager-changes.ts';
+import { noteStaleNodes, noteStaleTasks } from '../../observe/stale-records.ts';
 import type { PropertyHost } from '../host.ts';
-import type { ConditionOf } from './condition.ts';
+import { type Condition, type ConditionOf, conditionOf } from './condition.ts';
 import { inputsOf, type Probe } from './probe.ts';
 
 const noManager = 'no manager runs';
 
-export function nodeProbe({ node, state }: ConditionOf<'node'>, { inspector, swarm }: PropertyHost): Probe {
-  const status = cachedUntilChange(swarm, () => inspector.nodes().find(({ name }) => name === node)?.status);
+/** Whether a property reads records that cannot change, whatever happens to the machines. */
+function readsFrozenRecords(condition: Condition, { swarm, properties }: PropertyHost): boolean {
+  if (leaderBlocker(swarm) === undefined) return false;
+  return properties.inForce.some(({ property }) => conditionOf(property) === condition);
+}
+
+export function nodeProbe(condition: ConditionOf<'node'>, host: PropertyHost): Probe {
+  const { node, state } = condition;
+  const { inspector, swarm } = host;
+  const status = cachedUntilChange(swarm, () => {
+    const records = inspector.nodes().filter(({ name }) => name === node);
+    if (readsFrozenRecords(condition, host)) noteStaleNodes(host, records);
+    return records[0]?.status;
+  });
   return {
     inputs: inputsOf(ManagerChanges.of(swarm)),
     unavailable: () => (swarm.state() === undefined ? noManager : undefined),
@@ -28,14 +41,14 @@ export function nodeProbe({ node, state }: ConditionOf<'node'>, { inspector, swa
   };
 }
 
-export function tasksProbe(
-  { service, count, node }: ConditionOf<'tasks'>,
-  { inspector, swarm }: PropertyHost,
-): Probe {
-  const running = cachedUntilChange(
-    swarm,
-    () => inspector.running(service).filter((task) => node === undefined || task.node === node).length,
-  );
+export function tasksProbe(condition: ConditionOf<'tasks'>, host: PropertyHost): Probe {
+  const { service, count, node } = condition;
+  const { inspector, swarm } = host;
+  const running = cachedUntilChange(swarm, () => {
+    const tasks = inspector.running(service).filter((task) => node === undefined || task.node === node);
+    if (readsFrozenRecords(condition, host)) noteStaleTasks(host, service, tasks);
+    return tasks.length;
+  });
   return serviceProbe(service, swarm, {
     inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => running() === count,

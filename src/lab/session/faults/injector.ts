@@ -108,7 +108,7 @@ export interface SavedInjector {
 export class FaultInjector {
   readonly #session: Session;
   readonly #source: FaultSource | undefined;
-  readonly #ownChanges: OwnChanges;
+  readonly ownChanges: OwnChanges;
   /** The source and each fault. They share one fiber of the session, so their order among its others is fixed. */
   #fibers: Fibers | undefined;
   /** That fiber of the session. */
@@ -127,6 +127,8 @@ export class FaultInjector {
   beganAt: number | undefined;
   /** Whether they began by `lab faults begin`, and not at the end of the workload. */
   isDuringWorkload = false;
+  /** Whether the workload has called `lab faults begin`, also in a run without a source. */
+  isRequested = false;
   isWorkloadOver = false;
   /** What a source that has ended still has to do when the workload ends. */
   afterWorkload: Fiber<void> | undefined;
@@ -151,7 +153,7 @@ export class FaultInjector {
   constructor(session: Session, source: FaultSource | undefined) {
     this.#session = session;
     this.#source = source;
-    this.#ownChanges = new OwnChanges(session);
+    this.ownChanges = new OwnChanges(session);
     this.requests = this.#newRequests();
     // Faults begin again in the new world.
     session.onWorldReplaced(() => {
@@ -239,17 +241,18 @@ export class FaultInjector {
   /** Call it while no fault waits for its repair. */
   save(): SavedInjector {
     const { beganAt = 0, schedule } = this;
-    return copyPlain({ beganAt, schedule, inputs: this.#ownChanges.injectedPositions });
+    return copyPlain({ beganAt, schedule, inputs: this.ownChanges.injectedPositions });
   }
 
   /** In a copy of the world in which it was saved, faults continue with that time and schedule when they begin. */
   restore({ beganAt, schedule: { faults, leaders = [] }, inputs }: SavedInjector): void {
     [this.#resumesAt, this.#injected, this.#leaders] = [beganAt, [...faults], [...leaders]];
-    this.#ownChanges.injectedPositions = inputs;
+    this.ownChanges.injectedPositions = inputs;
   }
 
   /** Starts the faults. Does nothing if they have begun, or if there is no source. */
   begin(isDuringWorkload = true): void {
+    this.isRequested ||= isDuringWorkload;
     const session = this.#session;
     if (this.#source === undefined || this.beganAt !== undefined) return;
     this.beganAt = this.#resumesAt ?? session.swarm.world.now;
@@ -416,10 +419,10 @@ export class FaultInjector {
     const deadline = swarm.world.now + repairTimeout;
     const left = (): TargetedFault => ({
       kind: fault.kind,
-      targets: this.#ownChanges.unclaimed(fault, position),
+      targets: this.ownChanges.unclaimed(fault, position),
     });
     if (left().targets.length === 0) return;
-    const links = this.#ownChanges.linkChanges(fault);
+    const links = this.ownChanges.linkChanges(fault);
     this.#record(repairLine(left(), this.#machines, this.#active, links), true, fault.kind);
     while (!this.#act(() => repairFault(swarm, left(), this.#active, links)) && swarm.world.now < deadline)
       yield* sleepUntil(swarm.world.now + second);
@@ -428,7 +431,7 @@ export class FaultInjector {
   #act<R>(action: () => R): R {
     this.isActing = true;
     try {
-      return this.#ownChanges.inject(action);
+      return this.ownChanges.inject(action);
     } finally {
       this.isActing = false;
     }

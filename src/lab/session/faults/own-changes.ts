@@ -16,6 +16,10 @@ export class OwnChanges {
   readonly #session: Session;
   /** The entries of the journal that are the injector's. */
   readonly #injected = new WeakSet<Entry>();
+  /** Those with which the workload has turned the registry on or off. Others, such as a push, carry its state too. */
+  readonly #registrySwitches = new WeakSet<Entry>();
+  /** For each `docker node update`, the entry before it, and whether it has the flag `--availability`. */
+  readonly #nodeUpdates = new WeakMap<Entry, boolean>();
 
   constructor(session: Session) {
     this.#session = session;
@@ -32,10 +36,28 @@ export class OwnChanges {
 
   /** Calls an action of the injector, whose inputs are not the workload's. */
   inject<R>(action: () => R): R {
+    return this.#mark(this.#injected, action);
+  }
+
+  setRegistryDown(isDown: boolean): void {
+    this.#mark(this.#registrySwitches, () => this.#session.swarm.setRegistryDown(isDown));
+  }
+
+  /** Call it before each docker command of the workload. Its requests do not show which flags it had. */
+  beforeDocker(args: readonly string[]): void {
+    const last = this.#session.swarm.world.journal.at(-1);
+    if (last === undefined || !args.includes('node') || !args.includes('update')) return;
+    this.#nodeUpdates.set(
+      last,
+      args.some((word) => word.split('=')[0] === '--availability'),
+    );
+  }
+
+  #mark<R>(entries: WeakSet<Entry>, action: () => R): R {
     const { journal } = this.#session.swarm.world;
     const { length } = journal;
     const result = action();
-    for (const entry of journal.slice(length)) this.#injected.add(entry);
+    for (const entry of journal.slice(length)) entries.add(entry);
     return result;
   }
 
@@ -47,7 +69,7 @@ export class OwnChanges {
     const { swarm } = this.#session;
     const entries = swarm.world.journal.slice(position).filter(({ at }) => at <= swarm.world.now);
     if (kind === 'drain') return targets.filter((host) => !this.#hasSetAvailability(host, entries));
-    if (kind === 'registry') return this.#hasSetRegistry(entries) ? [] : targets;
+    if (kind === 'registry') return entries.some((entry) => this.#registrySwitches.has(entry)) ? [] : targets;
     const { injection, repair } = faultKindRecords[kind];
     const own = this.#faultsIn(entries);
     return targets.filter((host) => {
@@ -79,39 +101,28 @@ export class OwnChanges {
     });
   }
 
-  /** Other changes to the registry, such as a push, carry its state too. Only a line that names it counts. */
-  #hasSetRegistry([first]: readonly Entry[]): boolean {
-    const { history, swarm } = this.#session;
-    const lines = history?.until(swarm.world.now).slice(history.until(first?.at ?? 0).length) ?? [];
-    return lines.some(({ type }) => /^lab registry down\b/.test(type));
-  }
-
   /** An update of a node always carries its availability, so one that changes only labels does not count. */
   #hasSetAvailability(host: string, entries: readonly Entry[]): boolean {
-    const { swarm, history } = this.#session;
     let before: NodeSpec | undefined;
-    let injectedAt = 0;
+    let hasFlag = false;
     for (const entry of entries) {
-      const { at, input } = entry;
-      if (input.kind !== 'command' || input.body.kind !== 'node.call') continue;
-      const { call } = input.body;
-      if (
-        call.method !== 'node.update' ||
-        swarm.state()?.get('node', call.nodeId)?.description?.hostname !== host
-      )
-        continue;
-      if (this.#injected.has(entry)) injectedAt = at;
-      else {
-        const lines = history?.until(at) ?? [];
-        const isNamed =
-          lines.length > (history?.until(injectedAt).length ?? 0) &&
-          lines.at(-1)?.type.includes('--availability');
-        if (isNamed || call.spec.availability !== before?.availability || equalData(call.spec, before))
-          return true;
-      }
-      before = call.spec;
+      const spec = this.#newSpecOf(host, entry);
+      const isOwn = spec !== undefined && !this.#injected.has(entry);
+      if (isOwn && (hasFlag || spec.availability !== before?.availability || equalData(spec, before)))
+        return true;
+      before = spec ?? before;
+      hasFlag = this.#nodeUpdates.get(entry) ?? hasFlag;
     }
     return false;
+  }
+
+  /** Undefined unless the entry updates the node of this machine. */
+  #newSpecOf(host: string, { input }: Entry): NodeSpec | undefined {
+    if (input.kind !== 'command' || input.body.kind !== 'node.call') return undefined;
+    const { call } = input.body;
+    if (call.method !== 'node.update') return undefined;
+    const node = this.#session.swarm.state()?.get('node', call.nodeId);
+    return node?.description?.hostname === host ? call.spec : undefined;
   }
 }
 

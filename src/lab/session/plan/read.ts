@@ -22,10 +22,10 @@ const maxLenientLength = 1024 * 1024;
 export const maxPlanTime = 24 * 60 * minute;
 
 /** The same default as for scripts. */
-const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
+export const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 
 /** A plan before validation: fields may be omitted, and the seed may be a number. */
-type RawPlan = { readonly [K in keyof Plan]?: unknown };
+type RawPlan = { readonly [K in keyof Plan | 'faultLines']?: unknown };
 
 const acceptAny = () => {};
 const shape: Shape<RawPlan> = {
@@ -37,6 +37,8 @@ const shape: Shape<RawPlan> = {
   fresh: boolean,
   lines: list(options<PlanLine>({ at: time, on: text, type: text })),
   until: time,
+  // In a plan of `plans()`, the data from which some of the lines were printed.
+  faultLines: acceptAny,
 };
 const check = options<RawPlan>(shape);
 

@@ -59,6 +59,7 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
       emptyLogs.explaining(withFolders(endpoint, system), (omission) =>
         terminal.err(`swarmlab: ${omit(session, terminal, omission)}\n`),
       );
+    session.faults.ownChanges.beforeDocker(args);
     const running = docker(args, {
       ...host,
       endpoint: wrap(socket),

@@ -1,21 +1,25 @@
 // Deploys a project with docker commands, and waits until it has settled.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import type { CommandFailure } from '../../../lab/bash/shell.ts';
+import { defineProgram } from '../../../lab/operations/setup.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
 import { Session } from '../../../lab/session/session.ts';
+import { programLine } from '../../../lab/setup/program.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import { mappingsAt, pairsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { emitYaml } from '../../../simulation/docker/compose/yaml/emit.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { StackRejection, searchCause } from '../load/rejection.ts';
+import { ShownValues } from '../load/shown-values.ts';
 import { type OpenStack, sourcesOf, withTexts } from '../load/stack-file.ts';
 import type { OpenProject } from '../project.ts';
 import { routedServices } from '../routes/routes.ts';
-import { serviceNamesIn } from '../services/names.ts';
+import { programOf } from '../services/behaviour.ts';
 import type { StackService } from '../services/services.ts';
 import { boundDevice, type Storage } from '../services/storage.ts';
-import { type Directories, setUpLines, stackLines } from './lines.ts';
+import { type Directories, deployLine, directoryLines, objectLines, pushLine, stackLines } from './lines.ts';
 import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
 
 /**
@@ -116,12 +120,11 @@ async function typeDeployment(
   const { setup, stacks } = project;
   const session = new Session({ seed, cluster: setup.cluster, fresh: false });
   const { world, machines } = session.swarm;
-  let printed = '';
+  const failures: CommandFailure[] = [];
   const terminals = new Terminals({
     session,
-    print: (_machine, text, isTyped) => {
-      printed = isTyped ? '' : printed + text;
-    },
+    print: () => {},
+    onFailure: (_machine, failure) => failures.push(failure),
     fill: (files) => {
       for (const [path, text] of stacks.flatMap(({ realFiles = [] }) => realFiles)) {
         files.makeFolder(path.slice(0, path.lastIndexOf('/')), true);
@@ -130,29 +133,41 @@ async function typeDeployment(
     },
   });
   const type = async (line: Pick<PlanLine, 'on' | 'type'>): Promise<void> => {
+    failures.length = 0;
     terminals.type(line.on ?? machines[0]?.name ?? '', line.type);
     await terminals.advance(world.now + startupTimeout, () => terminals.isBusy);
   };
   const directories: Directories = new Map(machines.map(({ name }) => [name, pathsOn(name)]));
-  for (const line of setUpLines(project, services, directories)) await type(line);
+  for (const line of directoryLines(directories)) await type(line);
+  for (const image of new Set(services.map(({ image }) => image))) await type({ type: pushLine(image) });
+  definePrograms(session, services);
+  for (const line of objectLines(project)) await type({ type: line });
+  const shown = new ShownValues(stacks);
   for (const [i, stack] of stacks.entries()) {
-    for (const line of stackLines(stack, stacks[i - 1])) await type({ type: line });
-    const error = errorIn(printed);
-    const wanted = serviceNamesIn([stack]);
-    // The search for the cause of an error also tries files without services.
-    const hasFailed =
-      wanted.length === 0
-        ? error !== ''
-        : wanted.some(({ fullName }) => session.swarm.state()?.findByName('service', fullName) === undefined);
-    if (hasFailed) return { session, terminals, rejected: { stack, before: stacks.slice(0, i), error } };
+    for (const line of stackLines(stack, stacks[i - 1], shown.of(stack.stack))) await type({ type: line });
+    // The real values stay out of the plan.
+    const shell = terminals.shellAt(machines[0]?.name ?? '');
+    for (const [name, value] of stack.variables) shell?.variables.set(name, value);
+    await type({ type: deployLine(stack) });
+    const [failure] = failures;
+    if (failure !== undefined)
+      return { session, terminals, rejected: { stack, before: stacks.slice(0, i), error: errorOf(failure) } };
   }
   return { session, terminals };
 }
 
-/** The output of `docker stack deploy` without its progress lines and warnings. */
-function errorIn(printed: string): string {
-  const lines = printed
-    .split('\n')
-    .filter((line) => !/^(?:Creating|Updating|Ignoring) |^Since --detach|^In a future|^time="/.test(line));
+/** The plan of the session gets the lines that do the same. */
+export function definePrograms(session: Session, services: readonly StackService[]): void {
+  const { world, machines } = session.swarm;
+  for (const service of services) {
+    const program = programOf(service, services);
+    defineProgram(session, service.fullName, program);
+    session.history?.add(world.now, machines[0]?.name ?? '', programLine(service.fullName, program));
+  }
+}
+
+/** Docker writes its warnings to standard error too. */
+function errorOf({ status, message = `exit status ${status}` }: CommandFailure): string {
+  const lines = message.split('\n').filter((line) => !/^Ignoring |^time="/.test(line));
   return lines.join('\n').trim();
 }

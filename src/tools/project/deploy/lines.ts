@@ -2,35 +2,24 @@
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
-import { programLine } from '../../../lab/setup/program.ts';
 import type { Settings } from '../load/settings.ts';
 import { folder, type OpenStack, sourcesOf } from '../load/stack-file.ts';
 import type { OpenProject } from '../project.ts';
-import { programOf } from '../services/behaviour.ts';
-import type { StackService } from '../services/services.ts';
 
 /** Directory paths by machine. */
 export type Directories = ReadonlyMap<string, readonly string[]>;
 
 type Line = Pick<PlanLine, 'on' | 'type'>;
 
-/** What comes before the first stack. @param services as a first deployment has shown them */
-export function setUpLines(
-  { setup, settings, stacks }: OpenProject,
-  services: readonly StackService[],
-  directories: Directories,
-): readonly Line[] {
-  const made = [...directories].filter(([, paths]) => paths.length > 0);
-  const commands = [
-    ...new Set(services.map(({ image }) => pushLine(image))),
-    ...services.map((service) => programLine(service.fullName, programOf(service, services))),
-    ...(stacks.length > 0 ? ingressLines(settings) : []),
-    ...setup.lines,
-  ];
-  return [
-    ...made.map(([on, paths]) => ({ on, type: `mkdir -p ${paths.map(quoted).join(' ')}` })),
-    ...commands.map((type) => ({ type })),
-  ];
+export function directoryLines(directories: Directories): readonly Line[] {
+  return [...directories]
+    .filter(([, paths]) => paths.length > 0)
+    .map(([on, paths]) => ({ on, type: `mkdir -p ${paths.map(quoted).join(' ')}` }));
+}
+
+/** Creates the networks, secrets and configs that must exist before the first stack. */
+export function objectLines({ setup, settings, stacks }: OpenProject): readonly string[] {
+  return [...(stacks.length > 0 ? ingressLines(settings) : []), ...setup.lines];
 }
 
 /** Puts an image into its registry. */
@@ -38,9 +27,17 @@ export function pushLine(image: string): string {
   return `lab image ${quoted(image)}`;
 }
 
-/** Writes the files of a stack, and deploys it. @param previous the stack before it, whose variables it must not see */
-export function stackLines(stack: OpenStack, previous: OpenStack | undefined): readonly string[] {
-  const { folder: own = folder, variables, files } = stack;
+/**
+ * Writes the files of a stack, and exports its variables.
+ * @param previous the stack before it, whose variables it must not see
+ * @param variables with the values that a plan may show
+ */
+export function stackLines(
+  stack: OpenStack,
+  previous: OpenStack | undefined,
+  variables: ReadonlyMap<string, string>,
+): readonly string[] {
+  const { folder: own = folder, files } = stack;
   const stale = [...(previous?.variables.keys() ?? [])];
   return [
     own === folder ? `cd ${folder}` : `mkdir -p ${quoted(own)}; cd ${quoted(own)}`,
@@ -52,7 +49,6 @@ export function stackLines(stack: OpenStack, previous: OpenStack | undefined): r
         : `[ -f ${quoted(path)} ] || { ${fileLine(path, own)}; }`,
     ),
     ...sourcesOf(stack).map(({ text }, i) => fileText(text, i)),
-    deployLine(stack),
   ];
 }
 
@@ -64,7 +60,7 @@ function ingressLines({ ingress }: Settings): readonly string[] {
   ];
 }
 
-function deployLine(stack: OpenStack): string {
+export function deployLine(stack: OpenStack): string {
   const files = sourcesOf(stack).map((_, i) => `-c ${fileName(i)}`);
   return `docker stack deploy -d ${files.join(' ')} ${quoted(stack.stack)}`;
 }

@@ -1,6 +1,7 @@
 // Judges every service in every trial. The cells of the table and the findings are two views of those
 // judgements: by trial group, and by cause.
 
+import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { findingNames } from '../../project/load/finding-names.ts';
@@ -270,7 +271,7 @@ function keyOf({ name, breaks, cause }: Violation): string {
 function findingOf(
   { guesses = [], ...violation }: Violation,
   service: string,
-  { trial, observed: { plan } }: TrialResult,
+  { trial, observed: { plan, took } }: TrialResult,
 ): Finding {
   const { breaks, alsoBreaks, why } = violation;
   return {
@@ -285,6 +286,7 @@ function findingOf(
     when: trial.name,
     try: trial.name,
     plan,
+    trialStart: parseDuration(plan.until ?? '0s') - Math.round(took * second),
     also: [],
     sameCause: [],
     messages: { breaks, alsoBreaks, when: trial.message, why, also: [] },

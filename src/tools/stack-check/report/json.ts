@@ -38,7 +38,13 @@ function withoutMessage({ message: _, ...rest }: { readonly message?: Message })
   return rest;
 }
 
-function withoutMessages({ messages, holdsMessage, adviceMessage, ...finding }: FindingWithFix): object {
+function withoutMessages({
+  messages,
+  holdsMessage,
+  adviceMessage,
+  trialStart,
+  ...finding
+}: FindingWithFix): object {
   return {
     ...finding,
     guesses: finding.guesses.map(withoutMessage),

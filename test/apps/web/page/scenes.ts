@@ -116,7 +116,10 @@ function follower(
 }
 
 function entries(from: number, texts: readonly string[]) {
-  return texts.map((text, i) => ({ index: from + i, text }));
+  return texts.map((text, i) => {
+    const [change = '', subject] = text.replace('task ', '').split(': ').reverse();
+    return { index: from + i, text, change, ...(subject !== undefined && { subject }) };
+  });
 }
 
 function flight(

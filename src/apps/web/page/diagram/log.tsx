@@ -3,6 +3,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type {
+  EntrySummary,
   LogCopy,
   ManagerState,
   ManagerViewModel,
@@ -88,18 +89,18 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
                   <span title={t.commitMore}>{t.commit}</span>
                 </span>
               </th>
-              {log.map(({ index, text, command }, i) => (
+              {log.map(({ index, command, ...summary }, i) => (
                 <th
                   key={index}
                   scope="col"
                   class={`${index === focus ? 'in-focus' : ''} ${(log[i - 1]?.index ?? index) < index - 1 ? 'gap' : ''}`}
-                  title={command ?? text}
+                  title={command ?? summary.text}
                 >
                   <b>
                     {index}
                     {command !== undefined && <code> $ docker</code>}
                   </b>
-                  {summaryLines(text).map((line) => (
+                  {summaryLines(summary).map((line) => (
                     <span key={line} class="entry">
                       {line}
                     </span>
@@ -175,7 +176,7 @@ function Cell({ copy, terms, isReplaced }: CellProps): JSX.Element {
       >
         {term}
         {copy.state === 'unconfirmed' && <span aria-hidden="true"> ✓</span>}
-        {own && ` ✕ ${summaryLines(own.text)[0]}`}
+        {own && ` ✕ ${summaryLines(own)[0]}`}
         {isReplaced && ` ${t.replaced}`}
         {copy.state === 'compacted' || copy.state === 'unknown' ? (
           t.copyStates[copy.state]
@@ -187,12 +188,12 @@ function Cell({ copy, terms, isReplaced }: CellProps): JSX.Element {
   );
 }
 
-/** `task web.1: running` as `web.1` and `running`, in the page's language. */
-function summaryLines(text: string): readonly string[] {
+/** Such as `web.1` and `running`, in the page's language. */
+function summaryLines({ subject, change }: EntrySummary): readonly string[] {
   const { logWords, taskStates } = texts.value;
-  const [, name, word = ''] = /^(?:task )?(.+): (\S+)$/.exec(text) ?? [];
   const states: Readonly<Record<string, string>> = taskStates;
-  return name === undefined ? [logWords[text] ?? text] : [name, logWords[word] ?? states[word] ?? word];
+  const word = logWords[change] ?? states[change] ?? change;
+  return subject === undefined ? [word] : [subject, word];
 }
 
 /** One sentence about what is worth seeing here now. */

@@ -1,0 +1,104 @@
+// Opens what a test of `swarmlab/testing` runs: a file or a workload, with its project and its machines.
+
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { type ClusterRequest, clusterShape, withEngine, withMachines } from '../../lab/setup/cluster.ts';
+import { equalData } from '../../simulation/model/equal.ts';
+import { yieldToTimers } from '../../tools/io/event-loop.ts';
+import { type ChosenSwarm, onSwarm } from '../../tools/project/project.ts';
+import {
+  openSource,
+  readSource,
+  type Source,
+  type SourceSpec,
+  sourceOfWorkload,
+} from '../../tools/project/source.ts';
+import { type SystemOptions, stackOptionsIn } from '../../tools/project/system.ts';
+import type { Execution, Workload } from '../../tools/run/workload.ts';
+
+export interface AbortOptions {
+  /** Ends the test before its next run. The call then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export function checkSignal(what: string, value: unknown): void {
+  if (typeof value !== 'object' || value === null || !('throwIfAborted' in value))
+    throw new ScenarioFailure(`${what} must be an AbortSignal`);
+}
+
+interface OpenSystem {
+  readonly source: Source;
+  /** Empty for a workload without a file. */
+  readonly spec: Partial<SourceSpec>;
+}
+
+/** @param target a file, or a workload that reads the files of the current folder; undefined for the services of `given.swarm` */
+export function openSystem(
+  target: string | Workload | undefined,
+  given: SystemOptions & ChosenSwarm & AbortOptions,
+): OpenSystem {
+  const { source, spec } = open(target, given);
+  const { cluster, engine, signal } = given;
+  const subject: Source['subject'] = (properties) => {
+    const own = source.subject(properties);
+    const needsMachines = cluster !== undefined && source.deployments === undefined;
+    const workload = needsMachines ? inCluster(own.workload, withEngine(cluster, engine)) : own.workload;
+    return { ...own, workload: abortable(workload, signal) };
+  };
+  return { source: { ...source, subject }, spec };
+}
+
+function open(target: string | Workload | undefined, given: SystemOptions & ChosenSwarm): OpenSystem {
+  const options = stackOptionsIn(given);
+  if (typeof target === 'object') return { source: sourceOfWorkload(target, options, given), spec: {} };
+  const { spec: read, files } = readSource(target, options);
+  const spec = read.project === undefined ? read : { ...read, project: onSwarm(read.project, given) };
+  return { source: openSource(spec, files, false), spec };
+}
+
+function inCluster(workload: Workload, cluster: ClusterRequest): Workload {
+  const machines = { workers: 0, ...cluster };
+  const setup = { ...workload.setup, cluster: withMachines(workload.setup.cluster, machines) };
+  return aroundRun({ ...workload, setup }, async (run, session) => {
+    const failure = await run();
+    if (hasMachines(session, machines)) return failure;
+    throw new ScenarioFailure('it makes a swarm of its own: remove that, or the option `cluster`');
+  });
+}
+
+export function hasMachines({ beginning: { cluster } }: Session, machines: Partial<ClusterRequest>): boolean {
+  return equalData(clusterShape(withMachines(cluster, machines)), clusterShape(cluster));
+}
+
+/** A test runner's timeout is a timer, so timers get their turn in each run. */
+function abortable(workload: Workload, signal: AbortSignal | undefined): Workload {
+  const yielding = aroundRun(workload, async (run) => {
+    const failure = await run();
+    await yieldToTimers();
+    return failure;
+  });
+  return {
+    ...yielding,
+    start: (session, io) => {
+      signal?.throwIfAborted();
+      return yielding.start(session, io);
+    },
+  };
+}
+
+type Run = Execution['run'];
+
+export function aroundRun(
+  workload: Workload,
+  around: (run: Run, session: Session) => ReturnType<Run>,
+): Workload {
+  return {
+    ...workload,
+    start: (session, io) => {
+      const execution = workload.start(session, io);
+      const run = execution.run.bind(execution);
+      // A copy would lose its getters.
+      return Object.assign(execution, { run: () => around(run, session) });
+    },
+  };
+}

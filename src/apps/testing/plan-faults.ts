@@ -1,0 +1,43 @@
+// The two forms of a plan's generated faults: among its lines, or beside its workload.
+
+import { isRepairLine } from '../../tools/self-test/shrink-passes.ts';
+import { faultLines } from './fault-lines.ts';
+import type { GeneratedFaults, TestPlan } from './plan-options.ts';
+import { hasClient } from './plan-subject.ts';
+
+export function withFaultLines(plan: TestPlan, faults: GeneratedFaults): TestPlan {
+  const lines = faultLines(plan.cluster, faults.rounds, faults.options);
+  return {
+    ...plan,
+    lines: [...plan.lines, ...lines.map((type) => ({ at: '0s', type }))],
+    faultLines: { ...faults, lines },
+  };
+}
+
+/** Undoes `withFaultLines`, and keeps the lines that a user has added. A plan stays as it is if its fault lines were edited. */
+export function withFaultsBeside(plan: TestPlan): TestPlan {
+  const { faultLines: printed, ...rest } = plan;
+  if (printed === undefined) return plan;
+  const lines = [...plan.lines];
+  for (const line of printed.lines) {
+    const index = lines.findLastIndex(({ type }) => type === line);
+    if (index < 0) return plan;
+    lines.splice(index, 1);
+  }
+  return { ...rest, lines, faults: { options: printed.options, rounds: printed.rounds } };
+}
+
+/** The same setup, with only the faults that meet its obligations. Undefined for a client, and if the user has chosen the faults. */
+export function obligationPlanOf(plan: TestPlan): TestPlan | undefined {
+  const beside = withFaultsBeside(plan);
+  if (beside.faults === undefined || beside.schedule !== undefined || hasClient(plan)) return undefined;
+  return { ...beside, faults: { options: beside.faults.options, rounds: [], meetsObligations: true } };
+}
+
+/** Whether a plan is a test under faults. One whose lines a user has written is not. */
+export function hasGeneratedFaults(plan: TestPlan): boolean {
+  const { faults, schedule, lines } = withFaultsBeside(plan);
+  if ((faults ?? schedule) !== undefined) return true;
+  // `faults()` gives bare strings for `planOf`, which can carry nothing else.
+  return lines.some(({ type }) => isRepairLine(type));
+}

@@ -1,0 +1,107 @@
+// `holds(...).assert`: fast-check's plans, and then the obligations of each system among them.
+
+import fc from 'fast-check';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { rejectMisspelt } from '../../lab/base/validate.ts';
+import { systemChecks } from '../../tools/project/system.ts';
+import { caveatChecks } from '../../tools/sweep/caveat-options.ts';
+import { WithChainedValues } from './chained-values.ts';
+import { type AbortOptions, checkSignal } from './open-system.ts';
+import { obligationPlanOf } from './plan-faults.ts';
+import type { TestPlan } from './plan-options.ts';
+import type { PlanVerdict } from './plan-test.ts';
+
+export interface AssertParameters extends fc.Parameters<[TestPlan]>, AbortOptions {}
+
+type RunPlan = (plan: TestPlan) => Promise<PlanVerdict>;
+type Describe = NonNullable<PlanVerdict['describe']>;
+
+/** Only the last plan that fails while fast-check shrinks needs its report. */
+class FailedPlan extends Error {
+  readonly describe: Describe;
+
+  constructor(describe: Describe) {
+    super('the plan has failed');
+    this.describe = describe;
+  }
+}
+
+/** Rejects as `fc.assert` does, with the report as the cause. */
+export async function searchPlans(
+  given: fc.Arbitrary<TestPlan>,
+  { signal, ...parameters }: AssertParameters,
+  run: RunPlan,
+): Promise<void> {
+  checkParameters(parameters);
+  if (signal !== undefined) checkSignal('assert.signal', signal);
+  const plans = new WithChainedValues(given);
+  const systems = new Systems();
+  const property = fc.asyncProperty(plans, async (plan) => {
+    // Interrupts fast-check, which would shrink any other error.
+    if (signal?.aborted) throw new fc.PreconditionFailure(true);
+    const { describe } = await run(plan);
+    if (describe !== undefined) throw new FailedPlan(describe);
+    systems.add(plan);
+  });
+  const details = await fc.check(property, parameters);
+  signal?.throwIfAborted();
+  await report(details, parameters);
+  for (const plan of systems.firstPlans.values()) await meetObligations(plan, plans, run);
+}
+
+/** Plans that differ only in their seeds and faults test one system. */
+class Systems {
+  readonly firstPlans = new Map<string, TestPlan>();
+  /** Numbers the setup functions, which JSON leaves out. */
+  readonly #scripts = new Map<unknown, number>();
+
+  add(plan: TestPlan): void {
+    const script = plan.scenario?.script;
+    if (!this.#scripts.has(script)) this.#scripts.set(script, this.#scripts.size);
+    const key = JSON.stringify({
+      ...obligationPlanOf(plan),
+      seed: undefined,
+      script: this.#scripts.get(script),
+    });
+    if (!this.firstPlans.has(key)) this.firstPlans.set(key, plan);
+  }
+}
+
+async function report(
+  details: fc.RunDetails<[TestPlan]>,
+  { reporter, asyncReporter }: AssertParameters,
+): Promise<void> {
+  if (details.errorInstance instanceof FailedPlan)
+    details.errorInstance = await details.errorInstance.describe();
+  const ownReporter = asyncReporter ?? reporter;
+  if (ownReporter !== undefined) return ownReporter(details);
+  if (details.failed)
+    throw new Error(await fc.asyncDefaultReportMessage(details), { cause: details.errorInstance });
+}
+
+/** If that fails, it rejects with the smallest values of the user that fail too. */
+async function meetObligations(plan: TestPlan, plans: WithChainedValues, run: RunPlan): Promise<void> {
+  const obligations = obligationPlanOf(plan);
+  if (obligations === undefined) return;
+  const { describe } = await run(obligations);
+  if (describe === undefined) return;
+  for (const smaller of plans.withSmallerValues(plan)) await meetObligations(smaller, plans, run);
+  const lines = ['Property failed after the loss of a machine that it depends on'];
+  if (plan.chainedValues !== undefined) lines.push(`Counterexample: ${fc.stringify([obligations])}`);
+  throw new Error(lines.join('\n'), { cause: await describe() });
+}
+
+const optionsOfOthers = [
+  ...['properties', 'invariants', 'faults', 'replay', 'setup', 'runs'],
+  ...Object.keys({ ...caveatChecks, ...systemChecks }),
+];
+
+/** fast-check ignores the keys that it does not know, and each of its versions has others. */
+function checkParameters(parameters: object): void {
+  const misplaced = optionsOfOthers.find((key) => key in parameters);
+  if (misplaced !== undefined)
+    throw new ScenarioFailure(
+      `assert has no option ${misplaced}: it takes those of fc.assert, such as numRuns and seed`,
+    );
+  rejectMisspelt('assert', parameters, ['numRuns', 'seed', 'endOnFailure', 'signal']);
+}

@@ -1,0 +1,155 @@
+// `plans`: the fast-check generator of whole tests.
+
+import fc from 'fast-check';
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { optionOrAlias } from '../../lab/base/option-alias.ts';
+import type { Seed } from '../../lab/base/validate.ts';
+import { defaultCluster } from '../../lab/session/plan/read.ts';
+import { type ClusterRequest, clusterShape, withEngine, withMachines } from '../../lab/setup/cluster.ts';
+import { concurrentOf, type FaultOptions } from '../../tools/campaign/fault-options.ts';
+import { isWholeProject } from '../../tools/project/load/files.ts';
+import type { ChosenSwarm } from '../../tools/project/project.ts';
+import { FromPlanStream } from './chained-values.ts';
+import { clusters, planOf, roundsOf, sizesOf } from './generators.ts';
+import { withFaultLines } from './plan-faults.ts';
+import { type ClusterOptions, checkPlanOptions, type PlanOptions, type TestPlan } from './plan-options.ts';
+import { clientOf, type Setup, setupOf } from './plan-setup.ts';
+import { isDeployedFirst } from './plan-subject.ts';
+import { type LinesReplay, planOfReplay, type Replay } from './replay.ts';
+
+/** Whole plans: a swarm, its setup, and at least one fault. */
+export function plans<Result = void>(given: PlanOptions<Result> = {}): fc.Arbitrary<TestPlan> {
+  checkPlanOptions('plans', given);
+  const faultOptions = optionOrAlias('plans', given, 'faults', 'trouble') ?? {};
+  const setup = { ...clientOf(given), ...setupOf(given) };
+  const { replay } = given;
+  if (replay === undefined) return new FromPlanStream(randomPlans(given, setup, faultOptions));
+  if ('lines' in replay) return fc.constant(replayOfLines(replay, given, setup));
+  return replayOfSchedule(replay, given, setup);
+}
+
+function randomPlans(given: PlanOptions, setup: Setup, options: FaultOptions): fc.Arbitrary<TestPlan> {
+  const parts = fc.record({
+    cluster: clusters(given),
+    seed: fc.nat(1_000_000).map(String),
+    rounds: roundsOf(mostMachines(given, setup, options), options),
+  });
+  // Programs read and extend the lines of a plan. So faults are lines, unless they depend on the run.
+  if (isOnlyLines(setup) && !dependOnRun(options))
+    return parts.map(({ cluster, seed, rounds }) => ({
+      ...withFaultLines(planIn(cluster, seed, given, setup), { options, rounds }),
+      [fc.toStringMethod]: planText,
+    }));
+  // `holds` shrinks the schedule that these rounds have led to.
+  return fc.noShrink(parts).map(({ cluster, seed, rounds }) => ({
+    ...planIn(cluster, seed, given, setup),
+    faults: { options, rounds },
+    [fc.toStringMethod]: planText,
+  }));
+}
+
+function isOnlyLines(setup: Setup): boolean {
+  return Object.keys(setup).every((key) => key === 'lines');
+}
+
+/** Whether the machines that the faults hit are known only once the swarm runs. */
+function dependOnRun({ targets, spare, by, kinds = [] }: FaultOptions): boolean {
+  return kinds.includes('kill') || (targets ?? spare ?? by) !== undefined;
+}
+
+/** fast-check would print the rounds before they are shrunk, and the source of each function. */
+function planText(this: TestPlan): string {
+  const { seed, cluster, lines, faultLines, chainedValues = [] } = this;
+  const plan =
+    faultLines === undefined ? `the plan with seed ${seed}` : JSON.stringify({ seed, cluster, lines });
+  return [...chainedValues, plan].join(', ');
+}
+
+/** The size of the largest swarm for which rounds are needed. */
+function mostMachines(given: PlanOptions, { file, project }: Setup, options: FaultOptions): number {
+  const { managers, workers } = sizesOf(given);
+  const sizeOf = (cluster: ClusterRequest): number => clusterShape(cluster).machines.length;
+  const generated = given.cluster ? sizeOf(given.cluster) : Math.max(...managers) + Math.max(...workers);
+  if (given.scenario?.cluster !== undefined) return Math.max(generated, sizeOf(given.scenario.cluster));
+  // A file may bring a swarm of any size.
+  if ((file ?? project) !== undefined) return Math.max(generated, concurrentOf(options) ?? 0);
+  return generated;
+}
+
+/** A plan without faults. A workload that has a swarm takes only those parts of `generated` that the user has asked for. */
+function planIn(
+  generated: ClusterRequest,
+  seed: Seed,
+  given: PlanOptions,
+  { lines, ...workload }: Setup,
+): TestPlan {
+  const machines = chosenMachines(given, generated);
+  const planOn = (own: ClusterRequest): TestPlan => ({
+    ...planOf(withEngine(withMachines(own, machines ?? {}), given.engine), seed, lines),
+    ...workload,
+  });
+  if (isDeployedFirst(workload)) {
+    const plan = planOn(defaultCluster);
+    return { ...plan, projectSwarm: projectSwarmOf(given, plan.cluster, machines) };
+  }
+  const plan = planOn(given.scenario?.cluster ?? generated);
+  return workload.file === undefined || machines === undefined ? plan : { ...plan, machines };
+}
+
+/** The parts of a generated cluster that the user has asked for; undefined if all are defaults. */
+function chosenMachines(
+  given: ClusterOptions,
+  { managers, workers = 0 }: ClusterRequest,
+): Partial<ClusterRequest> | undefined {
+  if (given.cluster !== undefined) return { workers, ...given.cluster };
+  const { nodes } = given;
+  const chosen = {
+    ...(given.managers && { managers }),
+    ...(given.workers && { workers }),
+    ...(nodes && { nodes }),
+  };
+  return Object.keys(chosen).length === 0 ? undefined : chosen;
+}
+
+/** Once the user describes the machines, the project adds no labels or resources to them. */
+function projectSwarmOf(
+  given: ClusterOptions,
+  cluster: ClusterRequest,
+  size: ChosenSwarm['size'],
+): ChosenSwarm {
+  if ((given.cluster ?? given.nodes) !== undefined) return { cluster };
+  return size === undefined ? {} : { size };
+}
+
+function isOfStackFile({ file }: PlanOptions, { project }: Setup): boolean {
+  return file !== undefined && file === project && !isWholeProject(file);
+}
+
+function replayOfLines(replay: LinesReplay, given: PlanOptions, setup: Setup): TestPlan {
+  // The lines of a replay may deploy a stack file, and may end before the setup does.
+  const fitsInLines = isOnlyLines(setup) || (isOfStackFile(given, setup) && setup.scenario === undefined);
+  if (fitsInLines && setup.lines.every((line, i) => line === (replay.lines[i] ?? line)))
+    return planOfReplay(replay);
+  throw new ScenarioFailure(
+    'plans.replay has another setup in its lines: change it there too, or remove the replay',
+  );
+}
+
+function replayOfSchedule(replay: Replay, given: PlanOptions, setup: Setup): fc.Arbitrary<TestPlan> {
+  const { seed, managers, workers, faults: schedule } = replay;
+  const needsSize = given.cluster === undefined && !isDeployedFirst(setup);
+  if (needsSize && (managers === undefined || workers === undefined))
+    throw new ScenarioFailure('plans.replay needs `managers` and `workers`: copy the line from the report');
+  const size = {
+    ...(managers !== undefined && { managers: [managers] }),
+    ...(workers !== undefined && { workers: [workers] }),
+  };
+  const sized = given.cluster === undefined ? { ...given, ...size } : given;
+  // Up to 0.6.0 a stack file ran in generated swarms, whose machines its replays name.
+  const chosen = isOfStackFile(given, setup) ? sized : given;
+  return fc.noShrink(clusters(sized)).map((cluster) => ({
+    ...planIn(cluster, seed, chosen, setup),
+    schedule,
+    [fc.toStringMethod]: planText,
+  }));
+}

@@ -1,0 +1,56 @@
+// The caveat of a test that has relied on the managers' records while they were out of date.
+
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { hasDaemon } from '../../simulation/faults/actions.ts';
+import { leaderBlocker } from './blockers.ts';
+import type { NotSimulatedList } from './not-simulated.ts';
+import { runsOn } from './running.ts';
+import type { NodeView, TaskView } from './views.ts';
+
+interface Run {
+  readonly swarm: Swarm;
+  readonly notSimulated: NotSimulatedList;
+}
+
+/** A report that is on its way to a leader does not count. */
+export function noteStaleTasks(
+  { swarm, notSimulated }: Run,
+  service: string,
+  tasks: readonly TaskView[],
+): void {
+  const leader = swarm.leader();
+  const canReport = (machine: string): boolean =>
+    leader !== undefined && hasDaemon(swarm, machine) && !swarm.world.isCut(machine, leader);
+  for (const { id, node, state, desired } of tasks) {
+    if (state !== 'running' || desired !== 'running' || !isMachine(swarm, node)) continue;
+    if (runsOn(swarm.world, node, id) || canReport(node)) continue;
+    notSimulated.add({
+      ...staleRecords,
+      subject: service,
+      locations: [node],
+      what: `the test read the managers' tasks of ${service} while they listed a dead one as running`,
+      remedy: `count what really runs, with lab.alive('${service}') or the condition ${service}.running`,
+    });
+  }
+}
+
+/** With a quorum, the time until a node is marked down is what a test of its status is about. */
+export function noteStaleNodes({ swarm, notSimulated }: Run, nodes: readonly NodeView[]): void {
+  if (leaderBlocker(swarm) === undefined) return;
+  for (const { name, status } of nodes) {
+    if (status !== 'ready' || !isMachine(swarm, name) || hasDaemon(swarm, name)) continue;
+    notSimulated.add({
+      ...staleRecords,
+      locations: [name],
+      what: 'the test read the status of nodes without a quorum, when a lost machine stays ready',
+      remedy: 'also require `has quorum`',
+    });
+  }
+}
+
+const staleRecords = { kind: 'simplification', id: 'stale-records', isIncidental: true } as const;
+
+/** The view of a removed node has its ID as the name. */
+function isMachine(swarm: Swarm, name: string): boolean {
+  return swarm.machines.some((machine) => machine.name === name);
+}

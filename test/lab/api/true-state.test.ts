@@ -1,0 +1,129 @@
+// Waits, queries and updates of the lab object follow what really happens.
+
+import { assertScenario, type Lab, type ScenarioOptions } from 'swarmlab/testing';
+import { describe, expect, expectTypeOf, test } from 'vitest';
+import type { ServiceOptions } from '../../../src/lab/api/options.ts';
+
+/** With a global service on a manager and a worker. */
+function withAgent(steps: (lab: Lab) => void, options: ScenarioOptions = {}): Promise<void> {
+  const script = (lab: Lab): void => {
+    lab.service.create('agent', { image: 'nginx', mode: 'global' });
+    lab.untilConverged();
+    steps(lab);
+  };
+  return assertScenario({ title: 't', cluster: { managers: 1, workers: 1 }, script }, options);
+}
+
+describe.each(['reboot', 'daemonRestart'] as const)('after %s', (restart) => {
+  test.each<[string, (lab: Lab) => void]>([
+    ['untilConverged()', (lab) => lab.untilConverged()],
+    ['untilConverged(service)', (lab) => lab.untilConverged('agent')],
+    ['converged agent', (lab) => lab.until('converged agent')],
+    ['all converged', (lab) => lab.until('all converged')],
+  ])('%s waits for the new task', (_, wait) =>
+    withAgent((lab) => {
+      for (const machine of ['worker1', 'manager1']) {
+        const before = lab.alive('agent').map(({ id }) => id);
+        lab[restart](machine);
+        expect(lab.converged()).toBe(false);
+        wait(lab);
+        expect(lab.alive('agent').filter(({ id }) => !before.includes(id))).toMatchObject([
+          { node: machine },
+        ]);
+      }
+    }),
+  );
+
+  test.each<[string, (lab: Lab, machine: string) => void]>([
+    ['untilNode', (lab, machine) => lab.untilNode(machine, 'ready')],
+    ['node ready', (lab, machine) => lab.until(`node ${machine} ready`)],
+  ])('%s waits for the engine', (_, wait) =>
+    withAgent((lab) => {
+      for (const machine of ['worker1', 'manager1']) {
+        lab[restart](machine);
+        wait(lab, machine);
+        // It is refused while the engine is not running.
+        expect(() => lab[restart](machine)).not.toThrow();
+      }
+    }),
+  );
+});
+
+test('a wait ignores the reboot of a machine that its service does not use, and else names it', () =>
+  withAgent((lab) => {
+    lab.docker('service create --name web --constraint node.role==manager nginx');
+    lab.reboot('worker1');
+    lab.untilConverged('web', '1s');
+    expect(() => lab.untilConverged('agent', '1s')).toThrow('worker1 is still stopping');
+  }));
+
+describe('a dead task that the managers list', () => {
+  const afterCrash = (steps: (lab: Lab) => void) =>
+    withAgent(
+      (lab) => {
+        lab.crash('worker1');
+        steps(lab);
+      },
+      { failOn: 'caveat' },
+    );
+
+  test('is a caveat of a test that has counted it', async () => {
+    await expect(afterCrash((lab) => expect(lab.running('agent')).toHaveLength(2))).rejects.toThrow(
+      'stale-records',
+    );
+  });
+
+  test('is not alive, and a wait for its end has no caveat', () =>
+    afterCrash((lab) => {
+      expect(lab.alive('agent')).toMatchObject([{ node: 'manager1' }]);
+      expect(() => lab.alive('agnet')).toThrow('no service agnet');
+      lab.until('it is noticed', () => lab.running('agent').length === 1);
+    }));
+
+  test('cannot be frozen', async () => {
+    await expect(afterCrash((lab) => lab.pause('worker1'))).rejects.toThrow('worker1 was off');
+  });
+});
+
+test.each(['tasks agent 2', 'node manager2 ready'])(
+  '`%s` has a caveat without a quorum',
+  async (property) => {
+    const steps = (lab: Lab): void => {
+      lab.property(property);
+      lab.crash('manager2');
+      lab.wait('1m');
+    };
+    await expect(withAgent(steps, { cluster: { managers: 2 }, failOn: 'caveat' })).rejects.toThrow(
+      'stale-records',
+    );
+  },
+);
+
+test('an update of a health check keeps its command', () =>
+  withAgent((lab) => {
+    lab.docker('service create -d --name web --health-cmd "exit 1" nginx');
+    lab.service.update('web', { health: { retries: 5 } });
+    expect(lab.inspect('web').spec.task.container.healthCheck).toMatchObject({
+      test: ['CMD-SHELL', 'exit 1'],
+      retries: 5,
+    });
+  }));
+
+test('what is refused does not compile, unless its type is wider', () =>
+  withAgent((lab) => {
+    // @ts-expect-error
+    expect(() => lab.service.create('web', { replicas: 2 })).toThrow('needs an image');
+    // @ts-expect-error
+    expect(() => lab.service.create('web', { image: 'nginx', replica: 2 })).toThrow('no option');
+    // @ts-expect-error
+    expect(() => lab.service.update('agent', { force: true, networks: ['a'] })).toThrow('networks');
+    // @ts-expect-error
+    expect(() => lab.wait('5 minutes')).toThrow('5 minutes');
+    // @ts-expect-error
+    expect(() => lab.untilConverged('agent', '30')).toThrow('30');
+    expectTypeOf(lab.service.ls()).items.toHaveProperty('mode').not.toEqualTypeOf<string>();
+    const options: ServiceOptions = { image: 'nginx' };
+    lab.service.create('web', options);
+    lab.wait(`${lab.nodes().length}s`);
+    lab.service.update('web', options);
+  }));
