@@ -141,6 +141,7 @@ addReplayOptions(run)
   .addOption(failOnOption())
   .option('--explain <subject>', 'after the run, explain the state of a task, node, service or election')
   .option('--json', 'print the outcome as a line of JSON, after those of the story of a scenario')
+  .option('--verbose', 'after a failure, also print the last events, their explanation and all caveats')
   .option('--quiet', 'print only the outcome')
   .action(async (file: string | undefined, flags: RunFlags, command: Command) => {
     if ((file ?? flags.swarm) === undefined) command.error("error: missing required argument 'file'");
@@ -164,7 +165,7 @@ const campaign = program
   .addOption(failOnOption())
   .option(
     '--verbose',
-    'also print every property, the faults by machine and kind, and those that were not tried',
+    'also print the events before each failure, every property and caveat, and which faults were tried',
   )
   .action(async (file: string | undefined, flags: CampaignFlags, command: Command) => {
     const given = programOf(command, args);
@@ -206,7 +207,7 @@ addReportOptions(check, 'print the report as JSON')
       'the lowest severity that fails the check; without the flag, warning. caveat also fails for each caveat that accept: does not list',
     ).choices(['caveat', 'warning', 'error']),
   )
-  .option('--verbose', 'print the whole report, however long it gets');
+  .option('--verbose', 'print every finding with its fix, the result of each service, and all caveats');
 const sharedWithCampaigns = new Set(check.options);
 check
   .option('-c, --compose-file <file>', 'a stack file, as for docker stack deploy; repeatable', collect)
@@ -256,7 +257,7 @@ check
     const isStack = isStackCheck(file, given);
     if (!isStack && files.length > 1) command.error('error: too many arguments: a campaign takes one file');
     const flags = files.length > 1 ? { ...given, composeFile: files } : given;
-    if (isStack) warnAboutIgnored(command, (option) => !documented.has(option), 'applies only to campaigns');
+    if (isStack) warnAboutCampaignFlags(command);
     else
       warnAboutIgnored(
         command,
@@ -266,6 +267,20 @@ check
     await judged(() => checkCommand(file, flags));
   });
 addCampaignMerge(check, '--fail-on', '--verbose', '--regressions');
+
+/** `--workers` is the old name of `--processes`, but a user of the stack check means the size of the swarm. */
+function warnAboutCampaignFlags(command: Command): void {
+  const hasWorkers = args.some((word) => word.split('=')[0] === '--workers');
+  if (hasWorkers) {
+    const setting = `workers: ${command.getOptionValue('workers')}`;
+    process.stderr.write(
+      `warning: --workers is ignored: to set the size of the swarm, write "${setting}" in swarmlab.yml\n`,
+    );
+  }
+  const isIgnored = (option: Option): boolean =>
+    !documented.has(option) && !(hasWorkers && option.long === '--processes');
+  warnAboutIgnored(command, isIgnored, 'applies only to campaigns');
+}
 
 const tolerance = program
   .command('tolerance')

@@ -26,6 +26,7 @@ test('the command line is read without the lab', () => {
     'commander',
     'package.json',
     'src/apps/cli/campaign/program-options.ts',
+    'src/apps/cli/flag-groups.ts',
     'src/apps/cli/flag-values.ts',
     'src/apps/cli/help.ts',
     'src/apps/cli/options.ts',

@@ -65,7 +65,7 @@ test('the results of a shard are merged, and its failure is reproduced', () => {
 });
 
 test('a stack file is checked with the swarmlab.yml beside it', () => {
-  const { status, stdout } = swarmlab(['check', 'shop.yml']);
+  const { status, stdout } = swarmlab(['check', 'shop.yml', '--verbose']);
   expect(stdout).toContain('3 managers and 2 workers');
   expect(stdout).toMatch(/\bapi .*\(update-loses\)/);
   expect(stdout).toContain('responds only after 12s');

@@ -1,6 +1,7 @@
 // `swarmlab --help`: the commands by use, each with an example.
 
 import { type Command, Help } from 'commander';
+import { groupFlags } from './flag-groups.ts';
 
 interface Entry {
   readonly command: string;
@@ -76,6 +77,7 @@ export function arrangeHelp(program: Command): void {
   for (const command of program.commands) {
     const entry = entries[rank(command)];
     if (entry === undefined) throw new Error(`the help has no entry for ${command.name()}`);
+    groupFlags(command);
     const example = `$ swarmlab ${entry.command} ${entry.example}`.trimEnd();
     command
       .helpGroup(entry.use)

@@ -3,10 +3,12 @@
 import process from 'node:process';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
+import { layoutOf } from '../../tools/brief/terminal.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { type CauseLink, linkLine } from '../../tools/report/playground-link.ts';
 import { sectionLines } from '../../tools/report/text.ts';
-import { toleranceHints, toleranceText } from '../../tools/report/tolerance-content.ts';
+import { briefsText, diagnosed, type SearchContext } from '../../tools/report/tolerance-brief.ts';
+import { toleranceDetails, toleranceHints } from '../../tools/report/tolerance-content.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { answerOf, verdictOf } from '../../tools/tolerance/answer.ts';
@@ -76,16 +78,14 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
       ]),
     );
     const { report } = reviewed;
-    printReport(report, flags, shard && shardJson(shard, id, searches));
+    const isDiagnosed = stop.received() === undefined && (flags.json !== true || html !== undefined);
+    const failures = await failuresOf(report, isDiagnosed ? prepared : []);
+    const context = { required: flags.require, problems: reviewed.problems, failures };
+    printReport(report, context, flags, shard && shardJson(shard, id, searches));
     const subjects = prepared.map(({ runner }) => runner.subject);
     const links = flags.playground === undefined ? [] : await causeLinks(flags.playground, report, subjects);
     if (flags.json !== true) printLinks(links);
-    await html?.writeTolerance(report, {
-      subjects,
-      links,
-      required: flags.require,
-      problems: reviewed.problems,
-    });
+    await html?.writeTolerance(report, { ...context, subjects, links });
     // The answer of a shard is never complete, so it is `merge` that passes or fails.
     if (shard === undefined) return exitCodeOf(reviewed, flags);
     return searches.every(({ problems }) => problems.length === 0) ? exitCodes.passed : exitCodes.failed;
@@ -111,12 +111,9 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
     });
     const reviewed = reviewedReport(await Promise.all(answers));
     const { report } = reviewed;
-    printReport(report, flags);
-    await html?.writeTolerance(report, {
-      subjects: [],
-      required: flags.require,
-      problems: reviewed.problems,
-    });
+    const context = { required: flags.require, problems: reviewed.problems };
+    printReport(report, context, flags);
+    await html?.writeTolerance(report, { ...context, subjects: [] });
     return exitCodeOf(reviewed, flags);
   });
 }
@@ -124,7 +121,7 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
 type SearchRuns = SweepRuns<RunOutcome> & Pick<PreparedSearch, 'plan'>;
 
 /** The least time between two lines of progress in a log, in milliseconds. */
-const progressInterval = 10_000;
+const progressInterval = 60_000;
 
 async function runSearch(
   prepared: PreparedSearch,
@@ -146,18 +143,31 @@ async function runSearch(
   return { plan, ...(await runSweep(strategy, { ...flags, jobs, stop, size, onOutcome })) };
 }
 
+async function failuresOf(
+  { files }: ToleranceReport,
+  searches: readonly PreparedSearch[],
+): Promise<NonNullable<SearchContext['failures']>> {
+  const found = [];
+  for (const [i, file] of files.entries()) {
+    const search = searches[i];
+    if (search !== undefined) found.push(...(await diagnosed(file, search.runner)));
+  }
+  return new Map(found);
+}
+
 function printReport(
   report: ToleranceReport,
-  { json, verbose = false }: ToleranceFlags,
+  context: SearchContext,
+  { json, verbose }: ToleranceFlags,
   shard?: ShardJson,
 ): void {
-  if (json === true) print(JSON.stringify({ ...report, ...(shard && { shard }) }));
-  else {
-    const more = verbose ? [] : ['--verbose and --html have the details of each property.'];
-    print(
-      [toleranceText(report, { verbose }), '', ...more].concat(toleranceHints(report)).join('\n').trimEnd(),
-    );
+  if (json === true) {
+    print(JSON.stringify({ ...report, ...(shard && { shard }) }));
+    return;
   }
+  print(briefsText(report, { ...context, hasDetails: verbose }, layoutOf(process.stdout)));
+  if (verbose === true)
+    print(['', toleranceDetails(report), '', ...toleranceHints(report)].join('\n').trimEnd());
 }
 
 function printLinks(links: readonly CauseLink[]): void {

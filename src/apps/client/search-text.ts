@@ -2,7 +2,11 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
+import { type Brief, numbered, verdictTags } from '../../tools/brief/brief.ts';
+import { caveatRows, footerOf } from '../../tools/brief/caveat-rows.ts';
+import { failureEntry } from '../../tools/brief/failure-entry.ts';
 import { scheduleReport } from '../../tools/campaign/report-text.ts';
+import { heldRows } from '../../tools/report/campaign-brief.ts';
 import { propertySection } from '../../tools/report/campaign-content.ts';
 import { caveatSections } from '../../tools/report/caveat-content.ts';
 import { listed } from '../../tools/report/content.ts';
@@ -24,6 +28,30 @@ export function findingText({ checked, failure, position, others }: Finding, rep
   return `${text}\n\nIt fails in the same way under:\n\n${lines.join('\n')}`;
 }
 
+/**
+ * @param name that of the client
+ * @param replays how to repeat each finding
+ * @param more how to see the details
+ */
+export function searchBrief(
+  name: string,
+  result: SearchResult & Review,
+  replays: readonly string[],
+  more: string,
+): Brief {
+  const { verdict, outcomes, failed, findings, properties, caveats } = result;
+  const runs = count(outcomes.length, 'run');
+  const hasFailed = findings.length > 0;
+  const failures = `${failed.length} of ${runs}, ${count(findings.length, 'cause')}`;
+  return {
+    verdict: verdictTags[verdict],
+    headline: `${name}: ${hasFailed ? failures : runs}`,
+    entries: numbered(findings.map((finding, i) => failureEntry(finding, replays[i]))),
+    notes: [...(hasFailed ? [] : heldRows(properties)), ...caveatRows(caveats, hasFailed)],
+    footer: footerOf(`${runs}: ${countsText(result)}`, caveats, more),
+  };
+}
+
 /** Such as `98 passed, 2 failed`. */
 export function countsText({ outcomes, failed, problems }: SearchResult): string {
   return `${outcomes.length - failed.length} passed, ${failed.length} failed${problems.length > 0 ? ', INCOMPLETE' : ''}`;
@@ -39,7 +67,7 @@ export function summaryLines({
 }: SearchResult & Review): readonly string[] {
   const remarks = outcomes.flatMap((outcome) => outcome.remarks);
   const accepted = groupsOf(remarks, String).map((same) => `${same[0]} (${count(same.length, 'run')})`);
-  const evidence = properties.map((each) => numbered(each, outcomes));
+  const evidence = properties.map((each) => withRunNumber(each, outcomes));
   return [
     ...(requests === undefined
       ? []
@@ -54,7 +82,7 @@ export function summaryLines({
 }
 
 /** Reports call a run by its number. */
-function numbered(evidence: PropertyEvidence, outcomes: SearchResult['outcomes']): PropertyEvidence {
+function withRunNumber(evidence: PropertyEvidence, outcomes: SearchResult['outcomes']): PropertyEvidence {
   const { recovery } = evidence;
   if (recovery === undefined) return evidence;
   const seed = String(outcomes.findIndex(({ run }) => run === recovery.seed) + 1);

@@ -9,6 +9,8 @@ import { formatTime } from '../../lab/base/time.ts';
 import type { Seed } from '../../lab/base/validate.ts';
 import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { assert } from '../../simulation/sim/assert.ts';
+import { row } from '../../tools/brief/brief.ts';
 import { choices } from '../../tools/campaign/fault-options.ts';
 import { eventSections } from '../../tools/campaign/report-text.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
@@ -23,6 +25,7 @@ import { judge } from '../../tools/sweep/judge.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
+import { errorText, runBrief } from './error-text.ts';
 import { type AbortOptions, checkSignal, openSystem } from './open-system.ts';
 import { printCaveats, problemsText } from './review-text.ts';
 import type { Schedule } from './schedule.ts';
@@ -103,19 +106,20 @@ export async function assertScenario<Result = void>(
   printCaveats(scenario.title, result);
 }
 
-function errorOf({ title }: TestScenario, seed: string, { run }: CheckedRun, verdictError: Error): Error {
+function errorOf({ title }: TestScenario, seed: string, checked: CheckedRun, verdictError: Error): Error {
+  const { run, broken } = checked;
+  assert(broken !== undefined, 'the run has failed');
   const { session } = run;
   const thrown = run.error ?? run.failure?.cause;
   const [violation] = session.properties.failures.filter(({ verdict }) => verdict === 'violated');
-  const details = [
-    `${JSON.stringify(title)} failed with seed ${seed} at ${formatTime(session.swarm.world.now)}.`,
-    ...eventSections(session, violation?.subject),
-    `To repeat this run, call assertScenario with seeds: ${literalOf([seed])}.`,
-  ];
+  const headline = `${JSON.stringify(title)} with seed ${seed} at ${formatTime(session.swarm.world.now)}`;
+  const repeat = `seeds: ${literalOf([seed])}, // an option of assertScenario()`;
+  const hint = row('hint', thrown instanceof Rejection && thrown.remedy);
+  const brief = runBrief(headline, { failure: violation ?? broken, checked }, repeat, hint);
+  const details = (): string => eventSections(session, violation?.subject).join('\n\n');
   if (!(thrown instanceof Error) || Object.isFrozen(thrown) || violation !== undefined)
-    return extended(verdictError, [problemLines(run).join('\n'), ...details].join('\n\n'));
-  const remedy = thrown instanceof Rejection ? (thrown.remedy ?? []) : [];
-  return extended(thrown, ['', remedy, details].flat().join('\n\n'));
+    return extended(verdictError, errorText(problemLines(run).join('\n'), brief, details));
+  return extended(thrown, errorText('', brief, details));
 }
 
 /** Adds to the message of an error. Some test runners print only the stack, which has its own copy. */

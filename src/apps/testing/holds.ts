@@ -4,7 +4,6 @@ import fc from 'fast-check';
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
 import { boolean, options } from '../../lab/base/validate.ts';
-import { count } from '../../lab/base/wording.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { areDefaults } from '../../tools/campaign/fault-options.ts';
@@ -19,10 +18,10 @@ import { evidenceText } from '../../tools/sweep/evidence-text.ts';
 import { type Gap, type Judgement, judge, type Verdict } from '../../tools/sweep/judge.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
-import { countsText, summaryLines } from '../client/search-text.ts';
 import type { AbortOptions } from './open-system.ts';
 import { hasGeneratedFaults } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
+import { searchError } from './plan-report.ts';
 import { type AssertParameters, searchPlans } from './plan-search.ts';
 import { type Expectations, hasClient } from './plan-subject.ts';
 import { type PlanVerdict, testEveryRequest, testPlan } from './plan-test.ts';
@@ -155,7 +154,7 @@ class PlanTests {
     for (const plan of fc.sample(plans, { seed, numRuns: 1 })) {
       const {
         result: found,
-        findings,
+        replays,
         deployments,
       } = await testEveryRequest(plan, { ...this.#expectations, signal });
       await this.#addProject(plan, deployments);
@@ -164,14 +163,8 @@ class PlanTests {
       this.runs += result.outcomes.length;
       this.#isUnderFaults = true;
       this.leftOut = found;
-      const [first] = findings;
-      if (first === undefined) return requireEvidence(result);
-      const summary = [
-        `${count(result.outcomes.length, 'run')}: ${countsText(result)}`,
-        ...summaryLines(result),
-      ];
-      const report = [...findings.map((each) => each.report), summary.join('\n')].join('\n\n');
-      throw new Error(report, first.cause === undefined ? {} : { cause: first.cause });
+      if (result.findings.length === 0) return requireEvidence(result);
+      throw searchError(result, replays);
     }
   }
 

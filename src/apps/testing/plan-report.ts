@@ -6,13 +6,20 @@ import { linesThatWrite } from '../../lab/session/plan/input.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { planText } from '../../lab/session/plan/read.ts';
 import { withProperties } from '../../lab/session/plan/with-properties.ts';
+import { codeRow, lastOf } from '../../tools/brief/brief.ts';
+import { failureLine } from '../../tools/brief/failure-entry.ts';
 import type { Counterexample } from '../../tools/campaign/counterexample.ts';
 import { counterexampleOf } from '../../tools/campaign/counterexample.ts';
-import { reportOf, saveReplay } from '../../tools/campaign/report.ts';
+import { replayOfPlan, saveReplay } from '../../tools/campaign/report.ts';
 import { scheduleReport } from '../../tools/campaign/report-text.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import { runCommandLine } from '../../tools/run/command-line.ts';
+import { findCulprit } from '../../tools/run/diagnosis/culprit.ts';
 import type { WorkloadFiles } from '../../tools/run/workload-files.ts';
+import type { Review } from '../../tools/sweep/review.ts';
+import type { SearchResult } from '../client/search.ts';
+import { findingText, searchBrief, summaryLines } from '../client/search-text.ts';
+import { errorText, runBrief, verboseHint } from './error-text.ts';
 import type { TestPlan } from './plan-options.ts';
 import type { PlanSubject } from './plan-subject.ts';
 import { linesReplayText, replayText } from './replay.ts';
@@ -42,7 +49,29 @@ export async function describeFailure(
   const replay = subject.needsTypeScript
     ? replayText(plan, scheduleText(found.schedule), shrunk === undefined)
     : replayCommand(plan, subject, found);
-  return { report: scheduleReport(found, replay), cause: found.checked.run.failure?.cause };
+  const culprit = isPaced(plan) ? undefined : await findCulprit(subject, found.checked, found.failure);
+  const brief = runBrief(`${plan.file ?? 'the plan'}, seed ${plan.seed}`, { ...found, culprit }, replay);
+  return {
+    report: errorText(failureLine(found.failure), brief, () => scheduleReport(found, replay)),
+    cause: found.checked.run.failure?.cause,
+  };
+}
+
+/** @param replays one for each finding of a search at every request */
+export function searchError(result: SearchResult & Review, replays: readonly string[]): Error {
+  const { findings } = result;
+  const observed = findings.map(({ position, failure }) => `run ${position}: ${failureLine(failure)}`);
+  const details = (): string =>
+    [...findings.map((each, i) => findingText(each, replays[i] ?? '')), summaryLines(result).join('\n')].join(
+      '\n\n',
+    );
+  const text = errorText(
+    observed.join('\n'),
+    searchBrief('the client', result, replays, verboseHint),
+    details,
+  );
+  const cause = findings[0]?.checked.run.failure?.cause;
+  return new Error(text, cause === undefined ? {} : { cause });
 }
 
 /** A limit in time would make the report depend on the computer. In paced time, a run takes real seconds. */
@@ -86,8 +115,8 @@ async function linesReport(
 ): Promise<string | undefined> {
   const { history, swarm } = run.session;
   const custom = subject.properties?.filter((each) => typeof each !== 'string');
-  const report = (shown: Plan) =>
-    reportOf(
+  const replay = (shown: Plan) =>
+    replayOfPlan(
       withFiles(withProperties(shown, run.addedProperties), subject.files),
       failure,
       'npx swarmlab run',
@@ -95,8 +124,20 @@ async function linesReport(
     );
   // Lines that never ran are left out of the report, unless the failure needs them.
   const typed = (history?.until(swarm.world.now).length ?? 0) - run.addedProperties.length;
-  return (await report({ ...plan, lines: plan.lines.slice(0, Math.max(0, typed)) })) ?? (await report(plan));
+  const found =
+    (await replay({ ...plan, lines: plan.lines.slice(0, Math.max(0, typed)) })) ?? (await replay(plan));
+  if (found === undefined) return undefined;
+  const lines = found.plan.lines
+    .map(({ type }) => type)
+    .join('\n')
+    .split('\n');
+  const script = codeRow('script', lastOf(maxScriptLines, lines).join('\n'));
+  const brief = runBrief(`the plan, seed ${plan.seed}`, found, found.replay, script);
+  return errorText(failureLine(found.failure), brief, found.details);
 }
+
+/** The faults of a plan are at its end. */
+const maxScriptLines = 8;
 
 /** The plan first writes the files that it has read, so that it can be replayed in any folder. */
 function withFiles(plan: Plan, files: WorkloadFiles): Plan {

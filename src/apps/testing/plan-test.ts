@@ -10,11 +10,9 @@ import { failedCommandText, firstUnexplained } from '../../tools/run/failed-comm
 import { Sweep } from '../../tools/sweep/sweep.ts';
 import { type ClientTest, runClientUnderFaults } from '../client/random-run.ts';
 import { ClientSearch, type SearchResult } from '../client/search.ts';
-import { findingText } from '../client/search-text.ts';
 import { hasMachines } from './open-system.ts';
 import { withFaultsBeside } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
-import type { PlanFailure } from './plan-report.ts';
 import { describeFailure, isPaced } from './plan-report.ts';
 import type { Expectations, PlanSubject } from './plan-subject.ts';
 import { hasClient, subjectOf } from './plan-subject.ts';
@@ -71,16 +69,13 @@ async function whyNotTested(
 
 /**
  * Runs the client of a plan once for each fault at each of its requests.
- * @returns the result, and the report of each way in which it has failed
+ * @returns the result, and how to repeat each way in which it has failed
  */
 export async function testEveryRequest(
   plan: TestPlan,
   given: Expectations,
 ): Promise<
-  { readonly result: SearchResult; readonly findings: readonly PlanFailure[] } & Pick<
-    PlanSubject,
-    'deployments'
-  >
+  { readonly result: SearchResult; readonly replays: readonly string[] } & Pick<PlanSubject, 'deployments'>
 > {
   if (!hasClient(plan) || plan.schedule !== undefined)
     throw new ScenarioFailure(
@@ -89,12 +84,10 @@ export async function testEveryRequest(
   const subject = await subjectOf(plan, given);
   const search = await ClientSearch.atEveryRequest(clientTestOf(plan, subject));
   const result = search.result(await new Sweep(search).runAll());
-  const findings: PlanFailure[] = [];
-  for (const finding of result.findings) {
-    const replay = replayText(plan, finding.outcome.schedule, await search.isFlaky(finding));
-    findings.push({ report: findingText(finding, replay), cause: finding.checked.run.failure?.cause });
-  }
-  return { result, findings, deployments: subject.deployments };
+  const replays: string[] = [];
+  for (const finding of result.findings)
+    replays.push(replayText(plan, finding.outcome.schedule, await search.isFlaky(finding)));
+  return { result, replays, deployments: subject.deployments };
 }
 
 function clientTestOf(plan: TestPlan, subject: Subject): ClientTest {

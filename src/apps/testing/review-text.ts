@@ -1,5 +1,6 @@
 // The caveats of a test, in the error that fails it or beside its pass.
 
+import { masked } from '../../tools/io/masks.ts';
 import { printErrorOnce } from '../../tools/io/output.ts';
 import { caveatLines } from '../../tools/report/caveat-content.ts';
 import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
@@ -8,7 +9,7 @@ import type { Review } from '../../tools/sweep/review.ts';
 /** @param remedy follows the problems */
 export function problemsText({ problems, caveats, warnings }: Review, remedy = ''): string {
   const messages = problems.map(({ message }) => (message.includes('\n') ? message : `${message}.`));
-  return [messages.join('\n') + remedy, ...caveatLines(caveats), ...warnings].join('\n');
+  return masked([messages.join('\n') + remedy, ...caveatLines(caveats), ...warnings].join('\n'));
 }
 
 /** Tests often share their caveats, so the same text is printed once. */

@@ -26,6 +26,7 @@ import type { FileTolerance, ToleranceReport } from '../../tools/tolerance/resul
 import { reviewedReport } from '../../tools/tolerance/review.ts';
 import type { Runner } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
+import { errorText, runBrief } from './error-text.ts';
 import { type AbortOptions, checkSignal, openSystem } from './open-system.ts';
 import type { Replay } from './replay.ts';
 import { checkReplay } from './replay.ts';
@@ -139,7 +140,11 @@ async function repeat(runner: Runner, { seed, faults }: Pick<Replay, 'seed' | 'f
   const { broken, run } = checked;
   if (broken !== undefined)
     throw new ScenarioFailure(
-      [problemLines(run).join('\n'), ...eventSections(run.session, broken.subject)].join('\n\n'),
+      errorText(
+        problemLines(run).join('\n'),
+        runBrief(`the replay, seed ${seed}`, { failure: broken, checked }),
+        () => eventSections(run.session, broken.subject).join('\n\n'),
+      ),
     );
   for (const each of outcomeOf(String(seed), checked).properties)
     if (each.verdict === 'held')

@@ -1,11 +1,11 @@
 // The messages between the page and the worker that runs one stack check.
 
 import type { Language } from '../../lab/base/language.ts';
+import type { Brief, Row } from '../../tools/brief/brief.ts';
 import type { Severity } from '../../tools/project/load/finding-names.ts';
 import type { Grid } from '../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 import type { Section } from '../../tools/stack-check/report/content.ts';
-import type { Row } from '../../tools/stack-check/report/finding-rows.ts';
 import type { Verdict } from '../../tools/sweep/judge.ts';
 import type { UserFile } from './protocol.ts';
 
@@ -40,6 +40,8 @@ export type CheckProgress =
 export interface CheckReport {
   readonly verdict: Verdict;
   readonly headline: readonly [verdict: string, summary: string];
+  /** What the command prints first. */
+  readonly brief: Brief;
   readonly findings: readonly ReportedFinding[];
   /** The caveats and notes. */
   readonly sections: readonly Section[];

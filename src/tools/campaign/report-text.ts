@@ -1,4 +1,4 @@
-// The report of a property that did not hold: what causes it, the last events, why, and the replay command.
+// The verbose report of a property that did not hold: what causes it, the last events, why, and the replay command.
 
 import { noColour } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
@@ -12,6 +12,7 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { failureLine } from '../brief/failure-entry.ts';
 import type { Counterexample } from './counterexample.ts';
 
 /** How many lines of the story a report shows. */
@@ -66,7 +67,7 @@ export function faultLinesOf({ schedule, checked: { run } }: Counterexample): re
 }
 
 /** The report of a run that cannot be repeated here. */
-export function briefReport(failure: PropertyFailure, lines: readonly string[], replay: string): string {
+export function unshrunkReport(failure: PropertyFailure, lines: readonly string[], replay: string): string {
   return report(
     failure,
     lines.length === 0 ? 'It needs no fault.' : section('The faults, not shrunk', lines.join('\n')),
@@ -82,14 +83,13 @@ function report(
   replay: string,
   beforeRepair?: SwarmWorld,
 ): string {
-  const { promise, invariant, verdict = 'violated', at, found, subject, location } = failure;
-  const name = invariant === undefined ? promise : `${promise} (${invariant})`;
+  const { verdict, subject, location } = failure;
   const again = section('Run it again', replay);
-  if (verdict === 'not tested') return [`${name}: not tested: ${found}`, cause, again].join('\n\n');
+  if (verdict === 'not tested') return [failureLine(failure), cause, again].join('\n\n');
   // A line that failed has its own message.
   const events =
     session && eventSections(session, location === undefined ? subject : undefined, beforeRepair);
-  return [`${name}: violated at ${formatTime(at)}: ${found}`, cause, ...(events ?? []), again].join('\n\n');
+  return [failureLine(failure), cause, ...(events ?? []), again].join('\n\n');
 }
 
 /** The last events of a run, and the explanation of a subject. */

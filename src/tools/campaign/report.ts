@@ -13,32 +13,56 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import { masked } from '../io/masks.ts';
 import { replaceFile } from '../io/replace-file.ts';
 import { messageOf } from '../io/session-file.ts';
-import { checkTest } from '../run/check-test.ts';
+import { type CheckedRun, checkTest } from '../run/check-test.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import type { Test } from '../run/test.ts';
 import { planReport } from './report-text.ts';
+
+export interface PlanReplay {
+  readonly plan: Plan;
+  readonly checked: CheckedRun;
+  readonly failure: PropertyFailure;
+  /** The command or the option that repeats it. */
+  readonly replay: string;
+  /** The verbose report. */
+  readonly details: () => string;
+}
+
+/** The verbose report of `replayOfPlan`. */
+export async function reportOf(
+  plan: Plan,
+  failure: PropertyFailure,
+  run: string,
+): Promise<string | undefined> {
+  return (await replayOfPlan(plan, failure, run))?.details();
+}
 
 /**
  * @param run how the reader of the report calls `swarmlab run`
  * @param inTypeScript properties that no script can state, and the replay that checks them
  * @returns undefined if the plan does not fail in the same way
  */
-export async function reportOf(
+export async function replayOfPlan(
   plan: Plan,
   failure: PropertyFailure,
   run: string,
   inTypeScript?: Pick<Test, 'properties'> & { readonly replay: string },
-): Promise<string | undefined> {
-  const { promise, invariant } = failure;
+): Promise<PlanReplay | undefined> {
+  const { invariant } = failure;
   const test = { workload: planWorkload(plan), seed: plan.seed, properties: inTypeScript?.properties };
   // The swarm of a mutant may not even form.
   const checked = await checkTest(test, { invariants: invariant !== undefined }).catch(() => undefined);
   if (checked?.broken === undefined || !isSameFailure(checked.broken, failure)) return undefined;
-  if (inTypeScript !== undefined)
-    return planReport(checked.broken, plan, checked.run.session, inTypeScript.replay, false);
+  const { broken } = checked;
+  const replay = inTypeScript?.replay ?? savedScriptCommand(plan, failure, run);
+  const details = (): string =>
+    planReport(broken, plan, checked.run.session, replay, inTypeScript === undefined);
+  return { plan, checked, failure: broken, replay, details };
+}
+
+function savedScriptCommand(plan: Plan, { promise, invariant }: PropertyFailure, run: string): string {
   const file = saveReplay(invariant ?? promise, scriptText(plan), 'sh');
-  const replay = `${run} ${file.word}${invariant === undefined ? '' : ' --invariants'}${file.remark}`;
-  return planReport(checked.broken, plan, checked.run.session, replay);
+  return `${run} ${file.word}${invariant === undefined ? '' : ' --invariants'}${file.remark}`;
 }
 
 /** @returns its path, also as a word of a command line, and a comment for that line if it could not be written */

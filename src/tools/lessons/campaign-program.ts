@@ -16,13 +16,18 @@ import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { AsyncProgram } from '../../lab/shell/async-programs.ts';
+import { verdictTags } from '../brief/brief.ts';
+import { failureEntry } from '../brief/failure-entry.ts';
+import { briefText, plainLayout } from '../brief/text.ts';
 import { runBaseline } from '../campaign/baseline.ts';
 import { type Counterexample, counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
 import { firstFailures } from '../campaign/outcome.ts';
 import { runSeed } from '../campaign/random-run.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
 import { summaryOf } from '../campaign/summary.ts';
+import type { Subject } from '../run/check-test.ts';
 import { checkTest } from '../run/check-test.ts';
+import { findCulprit } from '../run/diagnosis/culprit.ts';
 import { planToVerdict } from '../run/plan.ts';
 import { scriptWorkload } from '../run/script-workload.ts';
 import { problemLines, scriptOutcome } from '../run/session-run.ts';
@@ -35,8 +40,8 @@ import { type ReplayRequest, readRequest, runUsage, stackOf, testOf } from './re
 import { type ReplayTexts, replayTexts } from './replay-texts.ts';
 
 const usage = `usage in this shell:
-  swarmlab campaign SCRIPT [--property 'PROPERTY']... [--seeds FIRST..LAST]
-  swarmlab check STACK.yml [--show NUMBER]`;
+  swarmlab campaign SCRIPT [--property 'PROPERTY']... [--seeds FIRST..LAST] [--verbose]
+  swarmlab check STACK.yml [--show NUMBER] [--verbose]`;
 const stackFile = /\.ya?ml$/i;
 /** A longer campaign reports its progress after this many seeds. */
 const progressInterval = 10;
@@ -50,6 +55,9 @@ interface Request {
   readonly script: string;
   readonly properties: readonly string[];
   readonly seeds: readonly string[];
+  readonly isVerbose: boolean;
+  /** The width of the report. */
+  readonly columns: number;
 }
 
 interface Report {
@@ -70,7 +78,7 @@ export async function* campaignProgram(
   catalogue: Catalogue = english,
 ): ReturnType<AsyncProgram> {
   try {
-    const { show, ...flags } = parseArguments(args);
+    const { show, ...flags } = parseArguments(args.filter((arg) => arg !== '--verbose'));
     const path = shell.path(flags.file);
     const folder = shell.files.find(path.slice(0, path.lastIndexOf('/')) || '/');
     if (shell.files.find(path)?.kind !== 'file' || folder?.kind !== 'folder')
@@ -78,17 +86,17 @@ export async function* campaignProgram(
     const onProgress = (text: string): void => {
       if (errors.screen !== undefined) errors.print(`${text}\n`);
     };
-    const request = { ...flags, script: shell.files.read(path) };
+    const columns = output.screen?.columns() ?? plainLayout.columns;
+    const request = {
+      ...flags,
+      columns,
+      isVerbose: args.includes('--verbose'),
+      script: shell.files.read(path),
+    };
     if (stackFile.test(flags.file)) {
       onProgress(catalogue.checking(flags.file));
       yield;
-      return await checkStackFile(
-        flags.file,
-        request.script,
-        show,
-        (line) => output.print(`${line}\n`),
-        catalogue,
-      );
+      return await checkStackFile(request, show, (line) => output.print(`${line}\n`), catalogue);
     }
     const key = JSON.stringify(request);
     const report = reports.get(key) ?? (yield* runCampaign(request, folder, onProgress));
@@ -105,7 +113,10 @@ export async function* campaignProgram(
   }
 }
 
-function parseArguments([command, ...args]: readonly string[]): Omit<Request, 'script'> & {
+function parseArguments([command, ...args]: readonly string[]): Pick<
+  Request,
+  'file' | 'properties' | 'seeds'
+> & {
   readonly show?: number;
 } {
   const words = args.flatMap((arg) => /^(--\w+)=(.*)$/s.exec(arg)?.slice(1) ?? arg);
@@ -180,8 +191,25 @@ async function* runCampaign(
       : [script.trimEnd(), ...faults].join('\n'),
     ...(needsEnd(found) ? ['wait', verdictsLine()] : []),
   ];
-  const text = `seed ${first.seed}: ${scheduleReport(found, `bash ${counterexampleFile}`)}\n\n${summary}`;
+  const text = `${await failureText(request, subject, found)}\n\n${summary}`;
   return { ...report, text, counterexample: `${lines.join('\n')}\n` };
+}
+
+async function failureText(
+  { file, isVerbose, columns }: Request,
+  subject: Subject,
+  found: Counterexample,
+): Promise<string> {
+  const { checked, failure } = found;
+  const replay = `bash ${counterexampleFile}`;
+  const culprit = await findCulprit(subject, checked, failure);
+  const brief = {
+    verdict: verdictTags[failure.verdict ?? 'violated'],
+    headline: `${file}, seed ${checked.run.session.beginning.seed}`,
+    entries: [failureEntry({ ...found, culprit }, replay)],
+  };
+  const text = briefText(brief, { ...plainLayout, columns });
+  return isVerbose ? `${text}\n\n${scheduleReport(found, replay)}` : text;
 }
 
 /** Whether only the end of a run shows the violation. A shell has none. */
@@ -196,8 +224,7 @@ function needsEnd({ failure, checked }: Counterexample): boolean {
  * @returns the exit code
  */
 async function checkStackFile(
-  file: string,
-  text: string,
+  { file, script: text, isVerbose, columns }: Request,
   show: number | undefined,
   print: (line: string) => void,
   catalogue: Catalogue,
@@ -216,7 +243,15 @@ async function checkStackFile(
     return 0;
   }
   print(
-    reportText(await fixStack(stack, result, {}), { file, args: quoted(file), paint: noColour, catalogue }),
+    reportText(await fixStack(stack, result, {}), {
+      file,
+      args: quoted(file),
+      paint: noColour,
+      catalogue,
+      isVerbose,
+      columns,
+      lackingFlags: ['--diff', '--html FILE'],
+    }),
   );
   return verdictOf(result) === 'held' ? 0 : 1;
 }

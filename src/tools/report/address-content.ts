@@ -19,6 +19,8 @@ import type { FileTolerance } from '../tolerance/result.ts';
 import { unitOf } from '../tolerance/text.ts';
 import type { Section } from './content.ts';
 
+type AddressSection = Extract<Section, { readonly kind: 'addresses' }>;
+
 /** What a sweep has found about one property. */
 interface Findings {
   readonly property: string;
@@ -28,7 +30,7 @@ interface Findings {
   readonly wasCutShort?: boolean;
 }
 
-export function toleranceAddresses({ search, properties }: FileTolerance): Section {
+export function toleranceAddresses({ search, properties }: FileTolerance): AddressSection {
   const findings = properties.map(({ property, counterexamples, sets, tolerates }): Findings => {
     const broken = counterexamples.filter(({ set, verdict }) => set.length <= 1 && verdict === 'violated');
     const survived = tolerates < 1 ? [] : sets.filter(({ set }) => set.length === 1);
@@ -58,16 +60,19 @@ export function toleranceAddresses({ search, properties }: FileTolerance): Secti
   );
 }
 
-export function campaignAddresses({ run, properties, failed }: CampaignSummary): Section {
-  const violations = failed.flatMap((outcome) =>
-    violationsOf(outcome).map((each) => ({ ...each, seed: outcome.run })),
-  );
+export function campaignAddresses({ run, properties, failed }: CampaignSummary): AddressSection {
+  const violations = failed.flatMap(violationsOf);
   const findings = properties.map(({ property, held, notJudged, exposed, recovery }): Findings => {
     const own = violations.filter((each) => each.property === property);
     return {
       property,
       episodes: [
-        ...own.map(({ hop, seed }) => ({ isDown: true, seconds: 0, hop, machine: `seed ${seed}` })),
+        ...own.map(({ hop, waitsFor }) => ({
+          isDown: true,
+          seconds: 0,
+          hop,
+          machine: lostMachine(waitsFor),
+        })),
         ...(held > 0 && exposed !== 0 ? [{ isDown: false, seconds: (recovery?.longest ?? 0) / second }] : []),
       ],
       wasCutShort: notJudged > 0,
@@ -77,12 +82,17 @@ export function campaignAddresses({ run, properties, failed }: CampaignSummary):
   return sectionOf(run?.addresses, findings, 'under random faults');
 }
 
+/** A seed has several faults. Which of them mattered is known only if a task waits for one machine. */
+function lostMachine([machine, ...others]: readonly string[] = []): string {
+  return machine !== undefined && others.length === 0 ? machine : 'some faults';
+}
+
 /** It is left out if no property is about an address. */
 function sectionOf(
   addresses: readonly ProjectAddress[] = [],
   findings: readonly Findings[],
   faults: string,
-): Section {
+): AddressSection {
   const stated = findings.flatMap((each) => {
     // The name of a condition in TypeScript is any text.
     const parsed = attempt(ScenarioFailure, () => parseProperty(each.property));
@@ -114,7 +124,10 @@ function sectionOf(
     };
   });
   const isTested = items.some((each) => each.faults.state !== 'not tested');
-  return { heading: 'Addresses', kind: 'addresses', faults, items: isTested ? items : [] };
+  const downServices = stated
+    .filter(({ episodes }) => episodes.some(({ isDown, isFaultless }) => isDown && !isFaultless))
+    .flatMap(({ condition }) => serviceThatRuns(condition) ?? []);
+  return { heading: 'Addresses', kind: 'addresses', faults, downServices, items: isTested ? items : [] };
 }
 
 function isAbout(condition: Condition, address: ProjectAddress, all: readonly ProjectAddress[]): boolean {

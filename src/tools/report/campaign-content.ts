@@ -7,7 +7,7 @@ import { type SeedOutcome, violationsOf } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
 import { causeKinds } from '../run/cause.ts';
 import { exportHint } from '../run/command-line.ts';
-import { marginOf, observedText, rounded } from '../sweep/evidence-text.ts';
+import { observedText, rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
 import { campaignAddresses } from './address-content.ts';
 import { caveatSections } from './caveat-content.ts';
@@ -23,15 +23,7 @@ export interface CampaignContent {
 /** The command that repeats a seed. */
 export type ReplayOf = (outcome: SeedOutcome) => string | undefined;
 
-/** How many properties the brief report of a pass shows. */
-const maxHeld = 3;
-
-/** @param isBrief leaves out the table of faults and the scope, and of a pass most properties */
-export function campaignContent(
-  summary: CampaignSummary,
-  replayOf: ReplayOf,
-  isBrief = false,
-): CampaignContent {
+export function campaignContent(summary: CampaignSummary, replayOf: ReplayOf): CampaignContent {
   const { verdict, run, outcomes, failed, properties, gaps, scope, caveats } = summary;
   const others = failed.filter(
     ({ broken }) => properties.length > 0 && !properties.some(({ property }) => property === broken?.promise),
@@ -48,7 +40,7 @@ export function campaignContent(
     sections: [
       campaignAddresses(summary),
       { heading: 'Violations by cause', kind: 'runs', items: causes(failed, replayOf) },
-      isBrief && verdict === 'held' ? tightestSection(properties) : propertySection(properties, 'seed'),
+      propertySection(properties, 'seed'),
       { heading: 'The slowest run that passed', kind: 'runs', items: slowest },
       listed(
         'Other failures',
@@ -66,7 +58,7 @@ export function campaignContent(
         tally(outcomes, ({ failedCommands = [] }) => failedCommands, replayOf),
       ),
       ...caveatSections(caveats),
-      ...(isBrief ? [] : details),
+      ...details,
     ],
     hint: verdict === 'violated' || slowest.length > 0 ? exportHint(run?.file) : undefined,
   };
@@ -78,15 +70,6 @@ export function propertySection(properties: readonly PropertyEvidence[], noun: s
     .toSorted((one, other) => Math.sign(other.failed) - Math.sign(one.failed))
     .map((each) => ({ ...each, observed: observedText(each, noun) }));
   return { heading: 'Properties', kind: 'verdicts', items };
-}
-
-/** The properties of a pass that came nearest to their limits. */
-function tightestSection(properties: readonly PropertyEvidence[]): Section {
-  if (properties.length <= maxHeld) return propertySection(properties, 'seed');
-  const margin = (each: PropertyEvidence): number => marginOf(each) ?? Number.MAX_SAFE_INTEGER;
-  const tightest = properties.toSorted((one, other) => margin(one) - margin(other)).slice(0, maxHeld);
-  const heading = `All ${properties.length} properties held. Nearest to their limits`;
-  return { ...propertySection(tightest, 'seed'), heading };
 }
 
 function causes(failed: readonly SeedOutcome[], replayOf: ReplayOf): readonly RunEntry[] {

@@ -4,6 +4,7 @@ import { count } from '../../lab/base/wording.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import type { Brief } from '../brief/brief.ts';
 import { hitTogether } from '../campaign/gaps.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
@@ -13,6 +14,7 @@ import { planWorkload } from '../run/plan-workload.ts';
 import { withCaveatCount } from '../sweep/caveat-text.ts';
 import { rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
+import { briefHtml } from './brief-html.ts';
 import type { CampaignContent } from './campaign-content.ts';
 import { histogram } from './histogram.ts';
 import { type Content, type Html, html } from './html.ts';
@@ -57,6 +59,7 @@ export interface CampaignReport extends CampaignSummary, CampaignContent {
   /** The user's workload, if it is at hand. */
   readonly subject: Subject | undefined;
   readonly findings: readonly Finding[];
+  readonly brief: Brief;
 }
 
 const maxCounterexamples = 20;
@@ -83,6 +86,7 @@ export async function campaignHtml(summary: CampaignReport): Promise<string> {
         'Why this campaign cannot pass',
         problems.map(({ message }) => message),
       ),
+      briefHtml(summary.brief),
       sections.map((each) => sectionHtml(each)),
       note(
         `A campaign is a sample: other faults, times and placements than those of these seeds are not tested. ${summary.gaps ? 'A long loss is a crash that outlasts every limit.' : 'What its faults have left out is not recorded.'}`,

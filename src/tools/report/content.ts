@@ -9,7 +9,13 @@ export type Section = { readonly heading: string } & (
   | { readonly kind: 'runs'; readonly items: readonly RunEntry[] }
   | { readonly kind: 'verdicts'; readonly items: readonly VerdictRow[] }
   /** `faults` says what the addresses were tested under. */
-  | { readonly kind: 'addresses'; readonly faults: string; readonly items: readonly AddressAnswer[] }
+  | {
+      readonly kind: 'addresses';
+      readonly faults: string;
+      readonly items: readonly AddressAnswer[];
+      /** The services that one failure takes down. A request shows only the first on its route. */
+      readonly downServices?: readonly string[];
+    }
   /** The cells of `counts` are numbers, or `-` for none. */
   | { readonly kind: 'table' | 'counts'; readonly columns: Row; readonly items: readonly Row[] }
 );

@@ -2,17 +2,22 @@
 
 import { count } from '../../lab/base/wording.ts';
 import { type AddressAnswer, addressRows } from '../project/routes/answers.ts';
+import { serviceCalled } from '../project/services/names.ts';
 import { type Content, html } from './html.ts';
 import { folded, table } from './page.ts';
 
 /** More routes would push the findings off the first screens. */
 const maxOpen = 4;
 
-export function addressesHtml(answers: readonly AddressAnswer[], faults: string): Content {
+export function addressesHtml(
+  answers: readonly AddressAnswer[],
+  faults: string,
+  downServices: readonly string[] = [],
+): Content {
   const [columns = [], ...rows] = addressRows(answers, faults);
   const routes = answers
     .toSorted((one, other) => Number('at' in other.faults) - Number('at' in one.faults))
-    .map(routeHtml);
+    .map((answer) => routeHtml(answer, downServices));
   return [
     table(
       columns,
@@ -26,7 +31,10 @@ export function addressesHtml(answers: readonly AddressAnswer[], faults: string)
 const needNotes = { any: 'any one of these', majority: 'needs a majority', optional: 'optional' };
 
 /** Nested lists, which the style sheet draws as boxes and arrows. */
-function routeHtml({ address, port, entry, service, route, faults, dataLost }: AddressAnswer): Content {
+function routeHtml(
+  { address, port, entry, service, route, faults, dataLost }: AddressAnswer,
+  downServices: readonly string[],
+): Content {
   const drawn = new Set<string>();
   const next = (name: string): readonly Content[] => {
     if (drawn.has(name)) return [];
@@ -44,6 +52,9 @@ function routeHtml({ address, port, entry, service, route, faults, dataLost }: A
     const harms = [
       broken &&
         (broken.with.length === 0 ? 'breaks here' : `down with ${broken.with.slice(0, 3).join(', ')}`),
+      broken === undefined &&
+        downServices.some((each) => serviceCalled(each, route)?.name === name) &&
+        'goes down too',
       dataLost?.includes(name) && 'loses data',
     ].filter(Boolean);
     const facts = [note, stop && count(stop.replicas, 'replica'), ...harms].filter(Boolean).join(' · ');

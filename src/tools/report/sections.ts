@@ -48,7 +48,7 @@ function bodyHtml(content: Exclude<Section, { kind: 'runs' }>): Content {
         ]),
       );
     case 'addresses':
-      return addressesHtml(content.items, content.faults);
+      return addressesHtml(content.items, content.faults, content.downServices);
     case 'table':
       return table(
         content.columns,

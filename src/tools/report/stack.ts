@@ -2,24 +2,14 @@
 
 import { oneMachineLost } from '../project/routes/answers.ts';
 import type { FindingWithFix, ResultWithFixes } from '../stack-check/fixes/fixed-result.ts';
+import { stackBrief } from '../stack-check/report/brief.ts';
 import { headline, resultTable, sections, shownCells } from '../stack-check/report/content.ts';
-import { acceptRow, findingRows, type Row } from '../stack-check/report/finding-rows.ts';
+import { acceptRow, findingRows } from '../stack-check/report/finding-rows.ts';
 import type { TextOptions } from '../stack-check/report/text.ts';
 import { type Cell, verdictOf } from '../stack-check/result.ts';
+import { briefHtml, labelled, rowContent } from './brief-html.ts';
 import { type Content, type Html, html } from './html.ts';
-import {
-  command,
-  listSection,
-  note,
-  page,
-  plate,
-  preformatted,
-  rows,
-  scrolling,
-  section,
-  signs,
-  tones,
-} from './page.ts';
+import { command, listSection, note, page, plate, rows, scrolling, section, signs, tones } from './page.ts';
 import type { PlaygroundLink } from './playground-link.ts';
 import { sectionHtml } from './sections.ts';
 import { watchRow } from './watch.ts';
@@ -46,7 +36,11 @@ export function stackHtml(result: ResultWithFixes, source: Source): string {
         kind: 'addresses',
         faults: oneMachineLost,
         items: result.addresses,
+        downServices: result.cells
+          .filter(({ waitsForMachine }) => waitsForMachine)
+          .map(({ service }) => service),
       }),
+      briefHtml(stackBrief(result, source.file)),
       section('Results', plate(resultGrid(result))),
       findings.length > 0 && section('Findings', [findings, accept && plate(rowContent(accept))]),
       sections(result).map(({ title, lines }) => listSection(title, lines)),
@@ -92,21 +86,12 @@ function findingPlate(
   { file, args, links }: Source,
 ): Html {
   const { breaks, name, severity } = finding;
-  const labelled: [string, Content[]][] = [];
-  for (const row of findingRows(finding, result, file)) {
-    if (row.label !== '') labelled.push([row.label, []]);
-    labelled.at(-1)?.[1].push(rowContent(row));
-  }
   return plate(
     html`<h3>${number}. <span class="badge ${severity === 'error' ? 'bad' : 'partial'}">${signs.bad} ${severity}</span> ${breaks} <code>(${name})</code></h3>`,
     rows([
-      ...labelled,
+      ...labelled(findingRows(finding, result, file)),
       ['replay', command(`swarmlab check ${args} --show ${number}`)],
       ['watch', watchRow(`swarmlab check ${args} --play ${number}`, links?.[number - 1])[1]],
     ]),
   );
-}
-
-function rowContent({ text, code }: Row): Content {
-  return [html`<p>${text}</p>`, code && preformatted(code.lines.join('\n'))];
 }

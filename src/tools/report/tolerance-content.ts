@@ -23,17 +23,12 @@ import { caveatSections } from './caveat-content.ts';
 import { listed, type RunEntry, type Section } from './content.ts';
 import { namedTogether } from './property-names.ts';
 import { sectionLines } from './text.ts';
-import { withinLimit } from './tolerance-summary.ts';
 
-/** The report for a terminal. `verbose` adds the sets, the slowest run and the evidence of each property. */
-export function toleranceText(
-  { files }: ToleranceReport,
-  { verbose = false }: { readonly verbose?: boolean } = {},
-): string {
+/** All that a search has found, as text. */
+export function toleranceDetails({ files }: ToleranceReport): string {
   const parts = files.flatMap((file) => {
-    const content = fileContent(file);
-    const { facts, sections } = verbose ? content : withinLimit(content);
-    const details = (verbose ? file.properties : []).map(
+    const { facts, sections } = fileContent(file);
+    const details = file.properties.map(
       (each): Section => ({ heading: each.property, kind: 'runs', items: detailsOf(each, file.search) }),
     );
     return [
@@ -55,8 +50,6 @@ export function toleranceHints({ files }: ToleranceReport): readonly string[] {
 export interface CauseEntry extends RunEntry {
   /** The one that its command repeats. */
   readonly shown: Breakage;
-  /** Those of the properties that it breaks, with which its lines begin. */
-  readonly names: readonly string[];
 }
 
 export interface FileContent {
@@ -80,8 +73,6 @@ export function fileContent(file: FileTolerance): FileContent {
       ? ` (and ${count(all.length - causes.length, 'more cause')} in the details)`
       : '';
   const caveats = caveatCount(file.caveats);
-  // The released key `notes` also has the caveats that are gaps.
-  const notes = file.notes.filter((note) => !file.caveats?.some(({ text }) => note === `${text}.`));
   return {
     facts: [
       scopeText(search),
@@ -99,10 +90,15 @@ export function fileContent(file: FileTolerance): FileContent {
       { heading: `Failures of several ${unitOf(search)}s${omitted}`, kind: 'runs', items: larger },
       answers(file),
       { heading: 'The slowest run that was survived', kind: 'runs', items: slowestRun(properties) },
-      listed('Notes', [...notes, ...remarks(file)]),
+      listed('Notes', [...notesOf(file), ...remarks(file)]),
       ...caveatSections(file.caveats),
     ],
   };
+}
+
+/** The released key `notes` also has the caveats that are gaps. */
+export function notesOf({ notes, caveats }: FileTolerance): readonly string[] {
+  return notes.filter((note) => !caveats?.some(({ text }) => note === `${text}.`));
 }
 
 /** All that is known about one property. */
@@ -137,11 +133,10 @@ function causeEntry({ sets, breakages }: CauseGroup, search: SearchScope, maxSet
     ],
     command: replay,
     shown,
-    names,
   };
 }
 
-function conditionText(example: Counterexample): string {
+export function conditionText(example: Counterexample): string {
   const { dependsOnPlacement, dependsOnLeader, dependsOnMoment, ownMachine } = example;
   if (ownMachine !== undefined) return ` (the script's own machine; --spare ${ownMachine} leaves it out)`;
   const conditions = [
@@ -175,7 +170,7 @@ function answers({ properties, search }: FileTolerance): Section {
   return { heading: 'Answers', kind: 'table', columns: ['Property', 'Answer', 'Slowest recovery'], items };
 }
 
-function recoveryText(properties: readonly PropertyTolerance[]): string {
+export function recoveryText(properties: readonly PropertyTolerance[]): string {
   const slowest = slowestOf(properties)?.slowestRecovery;
   const isBroken = properties.some(({ minimalFailures }) => minimalFailures.length > 0);
   if (slowest !== undefined) return `${secondsText(slowest.time)}${isBroken ? ' where it holds' : ''}`;

@@ -15,6 +15,7 @@ import type {
   ToleranceReport,
 } from '../tolerance/result.ts';
 import { toleratesText, unitOf } from '../tolerance/text.ts';
+import { briefHtml } from './brief-html.ts';
 import type { RunEntry } from './content.ts';
 import { histogram } from './histogram.ts';
 import { type Content, html } from './html.ts';
@@ -23,31 +24,26 @@ import { type PairCell, pairGrid } from './pair-grid.ts';
 import type { CauseLink } from './playground-link.ts';
 import { rerun, underSchedule } from './rerun.ts';
 import { entryHtml, type RunExtras, sectionHtml } from './sections.ts';
+import { type SearchContext, toleranceBrief } from './tolerance-brief.ts';
 import { comparison, detailsOf, fileContent, toleranceHints } from './tolerance-content.ts';
 import { watchRow } from './watch.ts';
 
-export interface ToleranceContext {
-  /** Why the search does not pass, whatever it tolerates. */
-  readonly problems?: readonly string[];
+export interface ToleranceContext extends SearchContext {
   /** The test of each file; none after a merge. */
   readonly subjects: readonly Subject[];
   readonly links?: readonly CauseLink[];
-  /** The value of `--require`. */
-  readonly required: number | undefined;
 }
 
 /** For each file. */
 const maxTimelines = 24;
 
-export async function toleranceHtml(
-  report: ToleranceReport,
-  { subjects, required, problems = [], links = [] }: ToleranceContext,
-): Promise<string> {
+export async function toleranceHtml(report: ToleranceReport, context: ToleranceContext): Promise<string> {
+  const { subjects, required, problems = [], links = [] } = context;
   const { files } = report;
   const [only] = files.length === 1 ? files : [];
   const body: Content[] = [
     listSection('Why this search cannot pass', problems),
-    only === undefined && sectionHtml(comparison(files)),
+    only === undefined ? sectionHtml(comparison(files)) : briefHtml(toleranceBrief(only, context)),
   ];
   for (const [i, file] of files.entries())
     body.push(await fileSections(file, subjects[i], only === undefined, links));

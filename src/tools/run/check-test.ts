@@ -7,6 +7,7 @@ import type { Check } from '../../lab/session/checks.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
 import { type Cause, causeOf } from './cause.ts';
+import { Diagnoses } from './diagnosis/diagnoses.ts';
 import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
 import type { CommandError } from './workload.ts';
@@ -19,6 +20,8 @@ export interface CheckOptions extends TestOptions {
 export interface FailedCommand extends CommandError {
   /** The faults that had been injected by then. */
   readonly faults: FaultCounts;
+  /** It is a `lab wait` whose condition did not become true. */
+  readonly hasTimedOut: boolean;
 }
 
 export interface RunResult extends RunPosition {
@@ -34,6 +37,9 @@ export interface CheckedRun extends RunResult {
   readonly workloadFailure: PropertyFailure | undefined;
   /** The commands that failed without the workload handling it. */
   readonly failed: readonly FailedCommand[];
+  /** The programs of a script that failed after an injected fault, handled or not. */
+  readonly errorsUnderFaults: readonly CommandError[];
+  readonly diagnoses: Diagnoses;
   /**
    * Set if the workload was held up until a lost machine returned: its time since faults began, and that without
    * faults, in microseconds. Only random faults record it.
@@ -67,25 +73,39 @@ export async function checkTest(
 ): Promise<CheckedRun> {
   const failed: FailedCommand[] = [];
   const causes = new Map<PropertyFailure, Cause>();
+  const errorsUnderFaults: CommandError[] = [];
+  const diagnoses = new Diagnoses();
+  let current: Session | undefined;
   const counter = new FaultCounter();
   const run = await runTest(test, {
     ...options,
     onSession: (session) => {
+      current = session;
       counter.watch(session.swarm);
       session.onWorldReplaced(() => counter.watch(session.swarm));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);
       // The swarm goes on changing after a violation, so the cause is read at once.
-      session.properties.onFailure = (failure, probed) =>
-        causes.set(failure, causeOf(failure, probed, session));
+      session.properties.onFailure = (failure, probed) => {
+        const cause = causeOf(failure, probed, session);
+        causes.set(failure, cause);
+        if (probed !== undefined) diagnoses.add(failure, probed.condition, cause, session);
+      };
       options.onSession?.(session);
+      diagnoses.watch(session);
     },
-    onFailure: (failure) => failed.push({ ...failure, faults: counter.counts }),
+    onFailure: (failure) => {
+      const hasTimedOut = current !== undefined && isTimedOutWait(failure, current);
+      failed.push({ ...failure, faults: counter.counts, hasTimedOut });
+    },
+    onErrorUnderFaults: (error) => errorsUnderFaults.push(error),
   });
   const { failures, results, endOfRun } = run.session.properties;
   const own = workloadFailureOf(run);
   return {
     run,
     failed,
+    errorsUnderFaults,
+    diagnoses,
     broken: run.error === undefined ? (failures[0] ?? own) : own,
     // A property that is malformed has no monitor.
     workloadFailure: own ?? failures.find(({ promise }) => !results.some(({ text }) => text === promise)),
@@ -93,6 +113,12 @@ export async function checkTest(
     faults: withRequestFaults(counter.counts, run.session.faults.requests.injected),
     causeOf: (failure) => causes.get(failure) ?? { cause: failure.found },
   };
+}
+
+/** Such a wait has just left a check open. One with a wrong argument has not. */
+function isTimedOutWait({ words }: CommandError, { openChecks, swarm }: Session): boolean {
+  if (words[0] !== 'lab' || words[1] !== 'wait') return false;
+  return [...openChecks].some(({ command, at }) => command === 'lab wait' && at === swarm.world.now);
 }
 
 function stopAfter(session: Session, events: number): void {

@@ -22,7 +22,7 @@ export async function firstUnexplained(
     // An assertion or a malformed property fails the run by itself.
     if (program === 'lab' && checks.has(command)) continue;
     if (failure.faults.total === 0 || (program === 'lab' && faultCommands.has(command))) return failure;
-    if (program === 'lab' && / waiting for /.test(failure.message)) continue;
+    if (failure.hasTimedOut) continue;
     baseline ??= await failuresWithoutFaults(test);
     if (baseline.some((other) => !followsOutage(other) && signature(other) === signature(failure)))
       return failure;

@@ -88,7 +88,7 @@ class ScriptExecution implements Execution {
       recorder.onFailure(failure);
       this.#onFailure(failure);
     };
-    const { skipsLab, holdsLabUntil, onTrace } = io;
+    const { skipsLab, holdsLabUntil, onTrace, failsCommand } = io;
     this.system = new LabSystem({
       session,
       tools: this.#tools,
@@ -96,6 +96,8 @@ class ScriptExecution implements Execution {
       recorder,
       onFailure,
       onError: (failure) => this.#onError(failure),
+      failsCommand:
+        failsCommand && ((words, place) => failsCommand({ words, location: this.location(place) })),
       skipsLab,
       holdsLabUntil,
       onTrace,
@@ -167,8 +169,10 @@ class ScriptExecution implements Execution {
     const { faults, swarm } = this.#session;
     if (status === notFoundStatus) this.#io.onNotFound?.(errorLine(message));
     if (faults.schedule.faults.length === 0 || (status >= firstSignalStatus && message === '')) return;
-    const text = `${words.map(quoted).join(' ')}: ${errorLine(message) || `exit status ${status}`}`;
-    this.#lastErrorUnderFaults = { location: this.location(place), message: text, at: swarm.world.now };
+    const [line, location] = [words.map(quoted).join(' '), this.location(place)];
+    const error = errorLine(message) || `exit status ${status}`;
+    this.#lastErrorUnderFaults = { location, message: `${line}: ${error}`, at: swarm.world.now };
+    this.#io.onErrorUnderFaults?.({ line, location, words, message: error });
   }
 
   #onFailure({ status, words, message, place }: CommandFailure): void {

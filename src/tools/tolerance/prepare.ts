@@ -10,6 +10,7 @@ import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { type Layout, leadersOf } from '../../lab/setup/layout.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
 import { type FaultName, isFaultName, kindOf } from '../../simulation/faults/kinds.ts';
+import { equalData } from '../../simulation/model/equal.ts';
 import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { openSource, optionsOf, readSource, type Source, type SourceSpec } from '../project/source.ts';
@@ -131,6 +132,7 @@ export async function planSearch(
   const hasNone = !isChosen && stated.length === 0 && ownProperties(first).length === 0;
   const added = hasNone ? defaultsOfWorkload(first.checked.run.session, fault) : stated;
   const hasDefaultProperties = added.length > given.length;
+  const implied = (await deployments?.defaultProperties()) ?? [];
   if (hasNone) runner = new Runner(source.subject(added));
   const duration = first.checked.run.session.faults.outlastingTime;
   const inTurn = options.inTurn === true && { inTurn: lasts(kindOf(fault)) ? { duration } : {} };
@@ -188,7 +190,7 @@ export async function planSearch(
     ...(deployments && { guesses: await deployments.guesses(), addresses: await deployments.addresses() }),
     seeds: baselines.map((each, i) => seedPlanOf(each.seed, each, hasMoments && i < momentSeeds)),
     closerSeeds: isRecording ? [] : numbers.filter((seed) => !seeds.includes(seed)).slice(0, closerSeeds),
-    properties: judged.map((text) => propertyPlan(text, baselines, added, spec, scope)),
+    properties: judged.map((text) => propertyPlan(text, baselines, { added, implied }, spec, scope)),
     notes: [
       ...(isRecording ? ['The file is a recording, so it has one placement and one seed.'] : []),
       ...(pinned === undefined
@@ -277,10 +279,11 @@ function sparedInGroups(layout: Layout, options: SearchOptions): readonly string
   );
 }
 
+/** @param properties `implied` are those that `swarmlab run` states by itself if it is given none */
 function propertyPlan(
   text: string,
   baselines: readonly (Baseline & { readonly seed: string })[],
-  added: readonly string[],
+  { added, implied }: Readonly<Record<'added' | 'implied', readonly string[]>>,
   spec: Partial<SourceSpec>,
   { inTurn }: Pick<SearchPlan, 'inTurn'>,
 ): PropertyPlan {
@@ -312,7 +315,12 @@ function propertyPlan(
   return {
     text,
     within: results.find((each) => each.text === text)?.within ?? 0,
-    flags: { ...optionsOf(spec), property, keepGoing, repair: !isEventual },
+    flags: {
+      ...optionsOf(spec),
+      property: equalData(property, implied) ? [] : property,
+      keepGoing,
+      repair: !isEventual,
+    },
     ...(baseline && { baseline }),
   };
 }

@@ -44,11 +44,21 @@ test('the help of check has only the stack check, and that of merge the flags th
   const help = helpOf('check');
   expect(help).not.toMatch(/campaign|self-test|merge <|--promise|--mended/);
   expect(flagsIn(help).join(' ')).toBe(
-    '--property --json --junit --html --playground --engine --fail-on --verbose --compose-file --name --env-file --survive --swarm --show --fixed --diff --markdown --sarif --annotations --write-baseline --play --port --no-open --help',
+    '--diff --show --env-file --swarm --verbose --html --help --compose-file --name --engine --survive --property --fail-on --write-baseline --json --markdown --junit --sarif --annotations --fixed --play --playground --port --no-open',
   );
   expect(flagsIn(helpOf('tolerance', 'merge')).join(' ')).toBe(
     '--require --verbose --json --html --strict --fail-on --help',
   );
+});
+
+test.each(['run', 'check', 'tolerance', 'campaign'])('%s shows a few common flags first', (command) => {
+  const [common = [], ...groups] = helpOf(command)
+    .split('\n\n')
+    .map(flagsIn)
+    .filter(({ length }) => length > 0);
+  expect(common).toContain('--verbose');
+  expect(common.length).toBeLessThanOrEqual(7);
+  expect(groups.length).toBeGreaterThan(2);
 });
 
 test('`help COMMAND` and `check merge` still work', () => {

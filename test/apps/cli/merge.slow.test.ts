@@ -26,7 +26,7 @@ const web = 'docker service create --name web nginx';
 const tiny = file('tiny.sh', `lab cluster --managers 1 --workers 1 --seed 7\n${web}\n`);
 
 const check = (setup: string, flags: Partial<CheckFlags> = {}) =>
-  captured(() => checkCommand(setup, { seeds: ['1', '2', '3', '4'], workers: 1, ...flags }));
+  captured(() => checkCommand(setup, { seeds: ['1', '2', '3', '4'], workers: 1, verbose: true, ...flags }));
 
 const shard = async (number: number, flags: Partial<CheckFlags> = {}) =>
   (await check(tiny, { shard: { number, of: 2 }, json: true, ...flags })).out;
@@ -37,7 +37,7 @@ async function merge(...texts: readonly string[]) {
   for (const [i, text] of texts.entries()) writeFileSync(join(shards, `${i + 1}.json`), text);
   const junit = join(shards, 'results.xml');
   writeFileSync(junit, 'the report of an earlier merge');
-  const { code, out, err } = await captured(() => mergeCommand([shards], { junit }));
+  const { code, out, err } = await captured(() => mergeCommand([shards], { verbose: true, junit }));
   return { code, out, err: err.replaceAll(`${shards}/`, ''), junit: readFileSync(junit, 'utf8') };
 }
 

@@ -32,7 +32,9 @@ function node(code: string): readonly string[] {
 }
 
 function campaign(command: readonly string[], flags: Partial<ProgramFlags> = {}) {
-  return captured(() => programCampaign(setup, command, { seeds: undefined, speed: 50, ...flags }));
+  return captured(() =>
+    programCampaign(setup, command, { seeds: undefined, speed: 50, verbose: true, ...flags }),
+  );
 }
 
 const twoReads = node("await get('/services'); await get('/tasks')");

@@ -2,7 +2,9 @@
 
 import Docker from 'dockerode';
 import { type Client, holds, type PlanOptions, plans } from 'swarmlab/testing';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+
+vi.stubEnv('SWARMLAB_VERBOSE', '1');
 
 const base = { managers: [3], workers: [1], setup: ['docker service create --name web nginx:1.27'] };
 
@@ -103,7 +105,7 @@ test('the search finds it too, and reports it once', async () => {
   expect(report).toContain("faults: 'isolate manager1 after request 2 for 30s' }");
   expect(report).not.toContain('did not fail again');
   expect(report).toMatch(
-    /\n\d+ runs: \d+ passed, 1 failed\nRequests without faults: 4 \(1 write\), with faults at 4\n/,
+    /\n\d+ runs: \d+ passed, 1 failed.*\nRequests without faults: 4 \(1 write\), with faults at 4\n/s,
   );
 }, 60_000);
 

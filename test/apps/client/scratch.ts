@@ -37,6 +37,7 @@ export function scratch(setup = '') {
       programCampaign(file, ['bash', '-c', script], {
         seeds: undefined,
         speed: 50,
+        verbose: true,
         faults: 'none',
         ...flags,
       }),

@@ -36,9 +36,7 @@ test('a violation ends the pending calls of the client, and its report replays i
   const { report } = await failureOf('web.running >= 2', { client });
   expect(ended).toBe(started);
   expect(report).toMatch(/^web.running >= 2: violated/);
-  expect(report).toMatch(
-    /from the start of the client .*:\n\n {4}lab crash worker1\n\nThe client's requests/,
-  );
+  expect(report).toMatch(/fault +crash of worker1 before request 2/);
   expect(report).toMatch(
     /manager1 {2}GET \/events {2}200\n.*lab crash worker1\n.*GET \/services {2}no response\n/,
   );
@@ -58,7 +56,7 @@ test('an exception fails the workload, with its place', async () => {
   const error = new Error('the tool is broken');
   const { report, cause } = await failureOf('all converged', { client: () => Promise.reject(error) });
   expect(report).toMatch(
-    /^the workload succeeds: violated at .*client\.test\.ts: line \d+ fails without an injected fault: the tool is broken\n\nIt needs no fault/,
+    /^the workload succeeds: violated at .*client\.test\.ts: line \d+ fails without an injected fault: the tool is broken\n.*it needs no fault/s,
   );
   const [, line] = /client\.test\.ts: line (\d+)/.exec(report) ?? [];
   expect(readFileSync(new URL(import.meta.url), 'utf8').split('\n')[Number(line) - 1]).toContain(

@@ -15,7 +15,7 @@ import { script } from './harness.ts';
 const { folder, write } = temporaryFolder();
 const upTo = (last: number) => Array.from({ length: last }, (_, i) => String(i + 1));
 const campaign = (file: string, seeds: number, flags: Partial<CampaignFlags> = {}) =>
-  captured(() => campaignCommand(file, { seeds: upTo(seeds), workers: 1, ...flags }));
+  captured(() => campaignCommand(file, { seeds: upTo(seeds), workers: 1, verbose: true, ...flags }));
 const summaryOf = async (
   file: string,
   seeds: number,

@@ -18,7 +18,14 @@ const workload = (name: string, constraint: string) =>
   );
 const campaign = (file: string, regressions: string, flags: Partial<CampaignFlags> = {}) =>
   captured(() =>
-    campaignCommand(file, { seeds: ['1'], workers: 1, property: [property], regressions, ...flags }),
+    campaignCommand(file, {
+      seeds: ['1'],
+      workers: 1,
+      verbose: true,
+      property: [property],
+      regressions,
+      ...flags,
+    }),
   );
 
 /** Format 1, as users commit it. */

@@ -15,7 +15,7 @@ import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts
 import { readProject } from '../../../src/tools/project/load/read-project.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { Deployments } from '../../../src/tools/project/workload.ts';
-import { toleranceText } from '../../../src/tools/report/tolerance-content.ts';
+import { toleranceText } from '../../../src/tools/report/tolerance-brief.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { runTest } from '../../../src/tools/run/test.ts';
 import { captured } from '../../apps/cli/captured.ts';
@@ -134,9 +134,9 @@ test('jobs end, and a search and a campaign print their guesses', async () => {
   );
   expect((await captured(() => runCommand(file, { strict: true }))).code).toBe(0);
   const campaign = await captured(() =>
-    campaignCommand(file, { seeds: ['1'], workers: 1, faultKinds: ['kill'] }),
+    campaignCommand(file, { seeds: ['1'], workers: 1, verbose: true, faultKinds: ['kill'] }),
   );
-  for (const text of [campaign.out, toleranceText(await tolerance(file, search))])
+  for (const text of [campaign.out, toleranceText(await tolerance(file, search), { verbose: true })])
     expect(text).toMatch(/Assumed.*label web=true.*site\.conf exists only.*migrate and seed/s);
 });
 
@@ -253,7 +253,7 @@ test.each([
   });
   expect(graded(await check(onFailure, ['engine restart'], readSettings(settings, '')))).toEqual(findings);
   expect(report.tolerates).toBe(tolerates);
-  expect(toleranceText(report).includes('exit code 0 in')).toBe(code === undefined);
+  expect(toleranceText(report, { verbose: true }).includes('exit code 0 in')).toBe(code === undefined);
 });
 
 test.each(['1', '2', '3', '4', '5', '6'])(

@@ -12,7 +12,7 @@ import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
 import { addressRows } from '../../../src/tools/project/routes/answers.ts';
 import { routingAssumptions } from '../../../src/tools/project/routes/routes.ts';
 import { stackHtml } from '../../../src/tools/report/stack.ts';
-import { toleranceText } from '../../../src/tools/report/tolerance-content.ts';
+import { toleranceText } from '../../../src/tools/report/tolerance-brief.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { isFullRun } from '../../full-run.ts';
 import { check, checkAndFix, fileOf, graded, postgres } from '../stack-check/checks.ts';

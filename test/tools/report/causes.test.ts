@@ -3,8 +3,6 @@
 import { expect, test } from 'vitest';
 import { tolerance, toleranceText } from '../../../src/testing.ts';
 import { namedTogether } from '../../../src/tools/report/property-names.ts';
-import { sectionLines } from '../../../src/tools/report/text.ts';
-import { withinLimit } from '../../../src/tools/report/tolerance-summary.ts';
 import { reportWriter } from './reports.ts';
 
 const { file, check, tolerance: search } = reportWriter();
@@ -24,7 +22,9 @@ test('identical services get one answer, whichever of them the seed puts on two 
     spare: ['workers'],
   });
   expect(report.properties.map(({ tolerates }) => tolerates)).toEqual([1, 1, 1, 1]);
-  expect(toleranceText(report)).toMatch(/\{a, b, c\}\.running >= 1 within 2m +tolerates any 1 machine/);
+  expect(toleranceText(report, { verbose: true })).toMatch(
+    /\{a, b, c\}\.running >= 1 within 2m +tolerates any 1 machine/,
+  );
 });
 
 test('a search has one entry for each cause, and no "no outage" beside a lasting one', async () => {
@@ -34,15 +34,15 @@ test('a search has one entry for each cause, and no "no outage" beside a lasting
     property: ['a', 'b', 'c'].map((name) => `${name}.running >= 1 within 1m`),
   };
   const { out, text } = await search([databases], flags);
-  expect(out.match(/breaks with.*\n.*/g)).toEqual([
+  expect(out.split('Answers:')[0]?.match(/breaks with.*\n.*/g)).toEqual([
     'breaks with 1: worker1: a task waits for a machine\n    {a, b}.running >= 1 within 1m',
     'breaks with 1: worker2: a task waits for a machine\n    c.running >= 1 within 1m',
   ]);
   expect(text).toContain('does not tolerate every single machine - ');
   expect(text).not.toContain('no outage');
   const own = "--property 'b.running >= 1 within 1m' --faults";
-  const verbose = await search([databases], { ...flags, verbose: true });
-  expect([out, text, verbose.out].map((each) => each.includes(own))).toEqual([false, true, true]);
+  const brief = await search([databases], { ...flags, verbose: false });
+  expect([brief.out, text, out].map((each) => each.includes(own))).toEqual([false, true, true]);
 });
 
 test('data that is lost comes first, apart from data that waits for its machine', async () => {
@@ -55,46 +55,9 @@ test('data that is lost comes first, apart from data that waits for its machine'
     spare: ['manager1'],
     properties,
   });
-  const text = toleranceText(report);
+  const text = toleranceText(report, { verbose: true });
   expect(text).toMatch(/Single points of failure:\n.*: data is lost\n +free keeps its data\n/);
-  expect(text.match(/data is lost/g)).toHaveLength(1);
-});
-
-test('a long report keeps every cause, and has one example', () => {
-  const cause = (n: number) => ({
-    title: `cause ${n}`,
-    names: ['a', 'b'],
-    lines: ['a', 'b', 'why'],
-    command: 'run',
-  });
-  const causes = Array.from({ length: 12 }, (_, n) => cause(n));
-  const down = (address: string, hop: string, machine: string) => ({
-    ...{ address, port: 80, entry: address, service: address, route: [] },
-    faults: { state: 'down', at: [{ hop, with: [machine] }] } as const,
-  });
-  const addresses = [
-    down('a:80', 'db1', 'worker1'),
-    down('b:80', 'db2', 'worker2'),
-    down('c:80', 'db3', 'worker1'),
-  ];
-  const linesOf = (items: typeof causes) =>
-    withinLimit({
-      facts: [],
-      causes: items,
-      sections: [
-        { heading: 'Addresses', kind: 'addresses', faults: 'lost', items: addresses },
-        { heading: 'Causes', kind: 'runs', items },
-      ],
-    })
-      .sections.flatMap(sectionLines)
-      .map((line) => line.trim().replace(/ +/g, ' '));
-  expect(linesOf(causes).slice(2, 11)).toEqual([
-    'a:80, c:80 down with worker1 (db1, db3) -',
-    'b:80 down with worker2 (db2) -',
-    ...['Causes:', 'cause 0', 'a; b', 'why', 'run', 'cause 1', 'a; b'],
-  ]);
-  expect(linesOf(causes).at(-2)).toBe('cause 11');
-  expect(linesOf(causes.slice(0, 3)).filter((line) => line === 'run')).toHaveLength(3);
+  expect(toleranceText(report).match(/data is lost/g)).toHaveLength(1);
 });
 
 test('a campaign lists its violations by cause', async () => {

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { subjectOf } from '../../../src/tools/campaign/spec.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
 import { campaignHtml, countPairs } from '../../../src/tools/report/campaign.ts';
+import { campaignBrief } from '../../../src/tools/report/campaign-brief.ts';
 import { campaignContent } from '../../../src/tools/report/campaign-content.ts';
 import { binsOf } from '../../../src/tools/report/histogram.ts';
 import { html } from '../../../src/tools/report/html.ts';
@@ -181,6 +182,7 @@ test('10,000 seeds on 100 machines give a small file, whose grid has the machine
     subject: undefined,
     ...campaignContent(summary, () => undefined),
     findings: [],
+    brief: campaignBrief(summary, []),
   });
   expect(markup.length).toBeLessThan(50_000);
   expect(gridsOf(markup)[1]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);

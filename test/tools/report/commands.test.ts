@@ -38,7 +38,9 @@ describe('a campaign', () => {
     expect(text).toContain('held 2 seeds: 2 passed, 0 failed');
     expect(text).not.toContain('Counterexamples');
     expect(markup).toMatch(/aria-label="Recovery times\. \d+s to \d+s: [12]/);
-    const without = await captured(() => checkCommand(script, { seeds: ['1', '2'], workers: 1, ...flags }));
+    const without = await captured(() =>
+      checkCommand(script, { seeds: ['1', '2'], workers: 1, verbose: true, ...flags }),
+    );
     expect(out.split('\n').slice(0, 2)).toEqual(without.out.split('\n').slice(0, 2));
   });
 
@@ -75,7 +77,7 @@ describe('a tolerance search', () => {
     expect(text).toMatch(
       /with 2: any 2 of manager1, manager2, manager3: .* leader none with a quorum for 1m /,
     );
-    expect(text.match(/swarmlab run /g)).toHaveLength(6);
+    expect(text.match(/swarmlab run /g)).toHaveLength(8);
     expect(text).not.toContain('no timeline');
   });
 

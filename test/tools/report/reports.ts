@@ -32,9 +32,13 @@ export function reportWriter() {
     file,
     report,
     check: (path: string | undefined, flags: Partial<CheckFlags> = {}) =>
-      report((html) => checkCommand(path, { seeds: ['1', '2'], workers: 1, ...html, ...flags })),
+      report((html) =>
+        checkCommand(path, { seeds: ['1', '2'], workers: 1, verbose: true, ...html, ...flags }),
+      ),
     tolerance: (paths: readonly string[], flags: ToleranceFlags = {}) =>
-      report((html) => toleranceCommand(paths, { seeds: ['1'], upTo: 2, workers: 1, ...html, ...flags })),
+      report((html) =>
+        toleranceCommand(paths, { seeds: ['1'], upTo: 2, workers: 1, verbose: true, ...html, ...flags }),
+      ),
   };
 }
 

@@ -36,7 +36,7 @@ function repository(files: Readonly<Record<string, string>>) {
 }
 
 const run = (files: readonly [string, ...string[]], flags: StackFlags = {}) =>
-  captured(() => stackCommand(files, flags));
+  captured(() => stackCommand(files, { verbose: true, ...flags }));
 
 function validSarif(path: string) {
   const schema = createRequire(import.meta.url)('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json');

@@ -76,7 +76,7 @@ const hasDocker = isInstalled(
 async function expectSafeFixes({ text, writers }: GeneratedStack): Promise<number> {
   const file = { stack: 'shop', text, env: new Map() };
   const result = await checkAndFix(file, settings);
-  const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour });
+  const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour, isVerbose: true });
   expect(report + reportMarkdown(result, 'shop.yml')).not.toMatch(/undefined|NaN|\[object/);
   const { mended } = result;
   const fixed = result.weaknesses.filter(({ mend }) => mend !== undefined);

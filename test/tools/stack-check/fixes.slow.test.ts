@@ -69,7 +69,7 @@ configs:
     file: ./site.conf
 `);
   expect((await checkStack({ ...stack, text: result.mended }, {})).weaknesses).toEqual([]);
-  const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour });
+  const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour, isVerbose: true });
   expect(report).toContain('docker node update --label-add shop_db=yes NODE');
   expect(report).toContain('remove the bind mount at /etc/nginx/site.conf from site');
 });

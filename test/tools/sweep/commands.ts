@@ -19,11 +19,22 @@ export function commandsOnScripts() {
       printed(() => runCommand(write('a.sh', ...lines), flags)),
     campaign: (lines: readonly string[], flags: Partial<CampaignFlags> = {}) =>
       printed(() =>
-        campaignCommand(write('a.sh', ...lines), { seeds: ['1', '2', '3'], workers: 1, ...flags }),
+        campaignCommand(write('a.sh', ...lines), {
+          seeds: ['1', '2', '3'],
+          workers: 1,
+          verbose: true,
+          ...flags,
+        }),
       ),
     search: (lines: readonly string[], flags: ToleranceFlags = {}) =>
       printed(() =>
-        toleranceCommand([write('a.sh', ...lines)], { seeds: [1], upTo: 1, workers: 1, ...flags }),
+        toleranceCommand([write('a.sh', ...lines)], {
+          seeds: [1],
+          upTo: 1,
+          workers: 1,
+          verbose: true,
+          ...flags,
+        }),
       ),
   };
 }

@@ -76,11 +76,22 @@ test.each([
   }
 });
 
+test('the replay of a project leaves out its default properties, and shows the same violation', async () => {
+  const db = 'db: {image: redis, deploy: {placement: {constraints: [node.hostname==worker1]}}}';
+  write('site.yml', `services: {web: {image: nginx, ports: ["80:80"], depends_on: [db]}, ${db}}`);
+  const { properties } = await reportOf('site.yml --up-to 1 --seeds 1 --spare managers');
+  const [example] = properties.find(({ property }) => property.startsWith('web:80'))?.counterexamples ?? [];
+  expect(example?.replay).not.toContain('--property');
+  expect(shell(example?.replay ?? '').stderr).toContain(
+    `at ${formatTime(example?.at ?? 0)}: the property "web:80`,
+  );
+});
+
 test.each(['tolerance --up-to 1 --seeds 1', 'campaign --seeds 1..3 --fault-kinds crash'])(
   'the command of the slowest run of %s repeats its outage, and can be exported',
   async (command) => {
     write('web.sh', 'lab cluster --managers 3 --workers 0', 'docker service create -q --name web nginx');
-    const { out } = await swarmlab(`${command} web.sh --property 'web.running >= 1 within 3m'`);
+    const { out } = await swarmlab(`${command} web.sh --verbose --property 'web.running >= 1 within 3m'`);
     const [, seconds, replay = ''] = /recovery (?:in )?([\d.]+) ?s .*\n +(swarmlab run .*)/.exec(out) ?? [];
     const { status, stderr } = shell(replay);
     expect(status).toBe(0);

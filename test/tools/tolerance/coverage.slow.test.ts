@@ -50,7 +50,9 @@ describe('who leads', () => {
       leaders: ['manager1', 'manager2', 'manager3'],
       runs: 12,
     });
-    expect(toleranceText(report)).toMatch(/slowest recovery \S+ s \(manager\d\) in its 4 runs/);
+    expect(toleranceText(report, { verbose: true })).toMatch(
+      /slowest recovery \S+ s \(manager\d\) in its 4 runs/,
+    );
   });
 });
 

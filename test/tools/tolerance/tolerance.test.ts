@@ -66,7 +66,7 @@ test.each([
     { tolerates: -1, counterexamples: [{ set: [], verdict }], sets: [] },
     { tolerates: 0, minimalFailures: [['manager1']] },
   ]);
-  expect(toleranceText(report)).toContain(`${verdict} even without a fault`);
+  expect(toleranceText(report, { verbose: true })).toContain(`${verdict} even without a fault`);
 });
 
 test('a set that is survived with some seeds depends on placement', async () => {
@@ -142,7 +142,7 @@ describe('after `lab faults begin`', () => {
     expect(report.properties[0]?.counterexamples).toMatchObject([
       { dependsOnMoment: true, dependsOnPlacement: false },
     ]);
-    expect(toleranceText(report)).toMatch(/worker\d breaks it at 1 of 1 moment: 1m/);
+    expect(toleranceText(report, { verbose: true })).toMatch(/worker\d breaks it at 1 of 1 moment: 1m/);
   });
 
   test('a command that waits for ever is abandoned, and assertions count', async () => {
@@ -180,7 +180,7 @@ test('the answer claims nothing for runs that are missing, and ignores supersets
   expect(answerOf(plan, outcomes.slice(1))).toMatchObject({ tolerates: 0, complete: false });
   const singles = answerOf(plan, outcomes.slice(0, 14));
   expect(singles).toMatchObject({ tolerates: 1, minimalFailures: [], complete: false });
-  expect(toleranceText({ ...singles, files: [singles] })).toMatch(
+  expect(toleranceText({ ...singles, files: [singles] }, { verbose: true })).toMatch(
     /^Incomplete: tried 4 of 14 sets.*\(more is not shown\)/s,
   );
 });
@@ -238,5 +238,5 @@ test('a search tries the slow side of joining an overlay, and says when only tha
   const report = await tolerance(file, { fault: 'daemon-restart', seeds: ['3'], upTo: 1 });
   expect(report.minimalFailures).toEqual([['worker1'], ['worker2']]);
   expect(report.properties[0]?.counterexamples.map(({ faults }) => faults).join()).toContain('slow-joins at');
-  expect(toleranceText(report)).toContain('only when a node waits 30s to join an overlay');
+  expect(toleranceText(report, { verbose: true })).toContain('only when a node waits 30s to join an overlay');
 });

@@ -1,10 +1,11 @@
-// Prints a shrunk counterexample for each way in which a campaign has failed.
+// Finds a shrunk counterexample for each way in which a campaign has failed.
 
 import process from 'node:process';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
+import type { RunFailure } from '../../../tools/brief/failure-entry.ts';
 import { counterexampleOf, type MayContinue, withMeaning } from '../../../tools/campaign/counterexample.ts';
 import {
   firstFailures,
@@ -15,13 +16,15 @@ import {
 import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { reportOf } from '../../../tools/campaign/report.ts';
-import { briefReport, scheduleReport, section } from '../../../tools/campaign/report-text.ts';
+import { scheduleReport, section, unshrunkReport } from '../../../tools/campaign/report-text.ts';
 import type { SavedCounterexample } from '../../../tools/campaign/saved.ts';
 import { Progress, print } from '../../../tools/io/output.ts';
 import type { Finding } from '../../../tools/report/campaign.ts';
+import type { SeedFailure } from '../../../tools/report/campaign-brief.ts';
 import { linkLine, type PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { playCommandLine, runCommandLine } from '../../../tools/run/command-line.ts';
+import { findCulprit } from '../../../tools/run/diagnosis/culprit.ts';
 import { noFaults } from '../../../tools/run/fault-counts.ts';
 import { runAndCheck } from '../../../tools/self-test/run-plan.ts';
 import { selfTestName } from '../../../tools/self-test/self-test.ts';
@@ -39,7 +42,9 @@ export class Findings {
   /** The same for the plans of generated swarms. */
   readonly #shrunkPlans = new Map<string, Plan>();
   readonly #reliabilities = new Map<string, readonly string[]>();
-  readonly #texts = new Map<string, string | undefined>();
+  /** The verbose reports. Each replays its run for an explanation, so it is made on demand. */
+  readonly #texts = new Map<string, () => string | undefined>();
+  readonly #failures = new Map<string, RunFailure>();
   readonly #playground: string | undefined;
   readonly #links = new Map<string, PlaygroundLink>();
 
@@ -88,7 +93,7 @@ export class Findings {
     return all;
   }
 
-  /** The counterexamples as data. They are shrunk only if they have been printed. */
+  /** The counterexamples as data. They are shrunk only after `shrink`. */
   async list(outcomes: readonly SeedOutcome[]): Promise<readonly Finding[]> {
     for (const outcome of firstOfEachCause(outcomes)) await this.#linkOf(outcome);
     return firstOfEachCause(outcomes).flatMap((outcome) => {
@@ -103,7 +108,7 @@ export class Findings {
         replay: this.#replayOrHint(outcome),
         link: this.#links.get(run),
         reliability: this.#reliabilities.get(run) ?? [],
-        text: this.#texts.get(run),
+        text: this.#texts.get(run)?.(),
       };
     });
   }
@@ -134,15 +139,40 @@ export class Findings {
     return this.replayOf(outcome) ?? `swarmlab campaign FILE --seeds ${quoted(outcome.seed)}`;
   }
 
-  /** @param skipsShrinking reports counterexamples as they were found. So does Ctrl-C. */
-  async print(outcomes: readonly SeedOutcome[], skipsShrinking: boolean): Promise<void> {
+  /** What the brief needs of each counterexample. */
+  failures(outcomes: readonly SeedOutcome[]): readonly SeedFailure[] {
+    return firstOfEachCause(outcomes).flatMap((outcome) => {
+      const { run, broken: failure } = outcome;
+      if (failure === undefined) return [];
+      return { failure, ...this.#failures.get(run), outcome, replay: this.#replayOrHint(outcome) };
+    });
+  }
+
+  async printDetails(outcomes: readonly SeedOutcome[]): Promise<void> {
+    for (const { outcome, failure } of this.failures(outcomes)) {
+      const name = `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${outcome.seed}`;
+      const text = this.#texts.get(outcome.run)?.() ?? `${failure.promise}: ${failure.found}`;
+      print(`${name}: ${text}\n${await this.#watchText(outcome)}`);
+    }
+  }
+
+  /** Prints nothing without the address of a playground. */
+  async printLinks(outcomes: readonly SeedOutcome[]): Promise<void> {
+    for (const outcome of firstOfEachCause(outcomes)) {
+      const link = await this.#linkOf(outcome);
+      if (link !== undefined) print(`\nSeed ${outcome.seed} in the playground: ${linkLine(link)}`);
+    }
+  }
+
+  /** @param skipsShrinking keeps counterexamples as they were found. So does Ctrl-C. */
+  async shrink(outcomes: readonly SeedOutcome[], skipsShrinking: boolean): Promise<void> {
     let isInterrupted = skipsShrinking;
     const interrupt = (): void => {
       isInterrupted = true;
     };
     process.once('SIGINT', interrupt);
     for (const outcome of firstOfEachCause(outcomes)) {
-      const { run, seed, broken } = outcome;
+      const { run, plan, broken } = outcome;
       if (broken === undefined) continue;
       const progress = new Progress();
       const mayContinue: MayContinue = async (events) => {
@@ -152,36 +182,38 @@ export class Findings {
         progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
         return share < 1 && !isInterrupted;
       };
-      const text =
-        outcome.schedule === undefined
-          ? outcome.plan && (await this.#planText({ ...outcome, plan: outcome.plan, broken }, mayContinue))
-          : await this.#scheduleText(outcome, broken, mayContinue);
+      if (outcome.schedule !== undefined) await this.#shrinkSchedule(outcome, broken, mayContinue);
+      else if (plan !== undefined) {
+        const text = await this.#planText({ ...outcome, plan, broken }, mayContinue);
+        this.#texts.set(run, () => text);
+      }
       progress.end();
-      this.#texts.set(run, text);
-      print(
-        `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${seed}: ${text ?? `${broken.promise}: ${broken.found}`}\n${await this.#watchText(outcome)}`,
-      );
     }
     process.off('SIGINT', interrupt);
   }
 
-  async #scheduleText(
+  async #shrinkSchedule(
     outcome: SeedOutcome,
     failure: PropertyFailure,
     mayContinue: MayContinue,
-  ): Promise<string> {
+  ): Promise<void> {
     const { run, seed } = outcome;
     const schedule = parseSchedule('schedule', outcome.schedule ?? 'none');
     const subject = this.#subject;
     const shrunk = subject && (await counterexampleOf(subject, { seed, schedule, failure }, mayContinue));
     if (subject === undefined || shrunk === undefined) {
       const lines = scheduleLines(schedule, this.#run?.test?.inventory?.machines ?? []);
-      return briefReport(failure, lines, this.#replayOrHint(outcome));
+      this.#texts.set(run, () => unshrunkReport(failure, lines, this.#replayOrHint(outcome)));
+      return;
     }
     const found = await mostReliable(subject, shrunk, mayContinue);
     this.#shrunk.set(run, scheduleText(found.schedule));
     this.#reliabilities.set(run, found.reliability);
-    return scheduleReport(found, this.#replayOrHint(outcome), found.reliability);
+    this.#texts.set(run, () => scheduleReport(found, this.#replayOrHint(outcome), found.reliability));
+    const culprit = (await mayContinue(0))
+      ? await findCulprit(subject, found.checked, found.failure)
+      : undefined;
+    this.#failures.set(run, { ...found, culprit });
   }
 
   async #planText(

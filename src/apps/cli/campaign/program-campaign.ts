@@ -1,11 +1,14 @@
 // `swarmlab campaign SETUP -- COMMAND`: runs a program of the host once for each fault at each of its requests.
 
+import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { layoutOf } from '../../../tools/brief/terminal.ts';
+import { briefText } from '../../../tools/brief/text.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
@@ -18,7 +21,7 @@ import { type Review, reviewed } from '../../../tools/sweep/review.ts';
 import { checkProgram } from '../../client/options.ts';
 import { programWorkload } from '../../client/program.ts';
 import { type ClientOutcome, ClientSearch, type SearchResult } from '../../client/search.ts';
-import { countsText, findingText, summaryLines } from '../../client/search-text.ts';
+import { countsText, findingText, searchBrief, summaryLines } from '../../client/search-text.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { openJunit } from '../junit-file.ts';
 import { reportingFailure } from '../report-failure.ts';
@@ -57,13 +60,23 @@ export function programCampaign(
       const result = reviewed(found, caveatsOf(found, guesses), { ...options, strict: false });
       const replayOf = (outcome: ClientOutcome): string => replayLine(file, command, flags, outcome);
       junitFile?.write(junitText(result, replayOf));
+      const replays: string[] = [];
       for (const finding of flags.json === true ? [] : result.findings) {
         const isOnlyRun = result.outcomes.length === 1 || stop.signal.aborted;
         const isUnsure = !isOnlyRun && (await search.isFlaky(finding));
         const remark = isUnsure && !stop.signal.aborted ? unreliable : '';
-        print(`${findingText(finding, remark + replayOf(finding.outcome))}\n`);
+        const replay = remark + replayOf(finding.outcome);
+        replays.push(replay);
+        if (flags.verbose === true) print(`${findingText(finding, replay)}\n`);
       }
-      printSummary(result, flags, performance.now() - start);
+      if (flags.json === true || flags.verbose === true)
+        printSummary(result, flags, performance.now() - start);
+      else
+        print(
+          briefText(searchBrief(command.join(' '), result, replays, '--verbose'), layoutOf(process.stdout)),
+        );
+      for (const line of [...result.warnings, ...result.problems.map(({ message }) => message)])
+        printError(line);
       return result.verdict === 'held' ? exitCodes.passed : exitCodes.failed;
     } finally {
       stop.end();
@@ -188,8 +201,7 @@ function junitText(
 
 /** @param wall wall-clock time, milliseconds */
 function printSummary(result: SearchResult & Review, { json }: ProgramFlags, wall: number): void {
-  const { verdict, outcomes, failed, requests, faults, properties, notes, problems, caveats, warnings } =
-    result;
+  const { verdict, outcomes, failed, requests, faults, properties, notes, problems, caveats } = result;
   if (json === true) {
     const counts = {
       runs: outcomes.length,
@@ -216,5 +228,4 @@ function printSummary(result: SearchResult & Review, { json }: ProgramFlags, wal
     );
     for (const line of summaryLines(result)) print(line);
   }
-  for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
 }

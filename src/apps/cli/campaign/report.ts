@@ -1,19 +1,18 @@
 // Prints the report at the end of a campaign, and writes its JUnit and HTML files.
 
+import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { formatTime } from '../../../lab/base/time.ts';
 import { count } from '../../../lab/base/wording.ts';
+import { type Brief, causesOnly } from '../../../tools/brief/brief.ts';
+import { layoutOf } from '../../../tools/brief/terminal.ts';
+import { briefText } from '../../../tools/brief/text.ts';
 import { junitText } from '../../../tools/campaign/junit.ts';
-import { isSaved } from '../../../tools/campaign/outcome.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import type { OutputFile } from '../../../tools/io/output-file.ts';
-import { campaignAddresses } from '../../../tools/report/address-content.ts';
-import {
-  type CampaignContent,
-  campaignContent,
-  type ReplayOf,
-} from '../../../tools/report/campaign-content.ts';
+import { campaignBrief, seedCountText } from '../../../tools/report/campaign-brief.ts';
+import { type CampaignContent, campaignContent } from '../../../tools/report/campaign-content.ts';
 import { sectionLines } from '../../../tools/report/text.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
@@ -57,34 +56,51 @@ export async function printReport(given: CampaignSummary, options: ReportOptions
   junitFile?.writeDraft(junitText(summary, findings.replayOf));
   // Shrinking can change the cause, so these commands have all the faults of their seeds.
   const content = campaignContent(summary, findings.replayOf);
-  const printed = options.verbose === true ? content : briefContent(summary, findings.replayOf);
+  if (json !== true) await findings.shrink(outcomes, skipsShrinking);
+  const brief = campaignBrief(summary, findings.failures(outcomes), wall);
   if (json === true) {
     print(summaryJson(summary, wall));
     for (const { message } of notes) printError(`note: ${message}`);
   } else if (outcomes.length > 0) {
-    // The counterexamples are long, and the summary follows them.
-    const table = summary.failed.length > 0 ? sectionLines(campaignAddresses(summary)) : [];
-    if (table.length > 0) print(`${table.join('\n')}\n`);
-    await findings.print(outcomes, skipsShrinking);
-    printSummary(summary, printed, wall);
+    await printText({ summary, brief, content, findings }, options);
   }
   junitFile?.write(junitText(summary, findings.replayOf));
   const added = options.savesTo?.add(await findings.unsaved(outcomes)) ?? 0;
   if (added > 0) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
   for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
-  await html?.writeCampaign({ ...summary, ...content, subject, findings: await findings.list(outcomes) });
+  await html?.writeCampaign({
+    ...summary,
+    ...content,
+    brief,
+    subject,
+    findings: await findings.list(outcomes),
+  });
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 
-const moreHint =
-  'A campaign is a sample: --verbose and --html show which faults it has tried, and which not.';
+interface Parts {
+  readonly summary: CampaignSummary;
+  readonly brief: Brief;
+  readonly content: CampaignContent;
+  readonly findings: Findings;
+}
 
-/** A pass ends with one hint, and so does not mention `--export`. */
-function briefContent(summary: CampaignSummary, replayOf: ReplayOf): CampaignContent {
-  const content = campaignContent(summary, replayOf, true);
-  return summary.verdict === 'violated' || summary.gaps === undefined
-    ? content
-    : { ...content, hint: moreHint };
+async function printText(
+  { summary, brief, content, findings }: Parts,
+  { verbose, wall }: ReportOptions,
+): Promise<void> {
+  const { outcomes, run } = summary;
+  const layout = layoutOf(process.stdout);
+  // The failure of a generated swarm is a bug in swarmlab, whose report needs every detail.
+  const isSelfTest = run?.file === undefined;
+  if (verbose !== true && !isSelfTest) {
+    print(briefText(brief, layout));
+    await findings.printLinks(outcomes);
+    return;
+  }
+  if (!isSelfTest && brief.entries.length > 0) print(`${briefText(causesOnly(brief), layout)}\n`);
+  await findings.printDetails(outcomes);
+  printSummary(summary, content, wall);
 }
 
 function summaryJson(summary: CampaignSummary, wall: number | undefined): string {
@@ -123,9 +139,7 @@ function printSummary(
       ? []
       : [`${(wall / 1000).toFixed(1)} s`, `${((outcomes.length * 1000) / wall).toFixed(1)} seeds a second`];
   const figures = [...speed, `${formatTime(time)} virtual`, `${events} events`].join(', ');
-  const saved = outcomes.filter(isSaved).length;
-  const others = saved > 0 ? ` and ${count(saved, 'saved counterexample')}` : '';
-  const headline = `${count(outcomes.length - saved, 'seed')}${others}: ${painted(verdict, counts)} (${figures})`;
+  const headline = `${seedCountText(outcomes)}: ${painted(verdict, counts)} (${figures})`;
   print(withCaveatCount(headline, summary.caveats));
   print([...facts, ...sections.flatMap(sectionLines)].concat(hint ?? []).join('\n'));
 }

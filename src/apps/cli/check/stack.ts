@@ -1,6 +1,5 @@
 // `swarmlab check` for a stack file or a real swarm: reads the files, runs the check and prints the report.
 
-import { existsSync } from 'node:fs';
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
@@ -10,7 +9,8 @@ import { count } from '../../../lab/base/wording.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { withEngine } from '../../../lab/setup/cluster.ts';
 import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
-import { Progress, painter, print, printError } from '../../../tools/io/output.ts';
+import { layoutOf } from '../../../tools/brief/terminal.ts';
+import { painter, print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import { clusterFromFile } from '../../../tools/io/swarm-file.ts';
@@ -29,7 +29,6 @@ import { stackFilesOf } from '../../../tools/project/project.ts';
 import { untagged } from '../../../tools/project/services/images.ts';
 import { serviceCalled } from '../../../tools/project/services/names.ts';
 import { linkLine } from '../../../tools/report/playground-link.ts';
-import { baselineChanges, withEntries } from '../../../tools/stack-check/acceptance.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../../../tools/stack-check/check.ts';
 import { fixStack, fixSwarm } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
 import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
@@ -39,7 +38,7 @@ import { stepsBesideEdits } from '../../../tools/stack-check/report/fix-steps.ts
 import { fenced, printable } from '../../../tools/stack-check/report/format.ts';
 import { errorJson, reportJson } from '../../../tools/stack-check/report/json.ts';
 import { reportMarkdown } from '../../../tools/stack-check/report/markdown.ts';
-import { findingsSummary, reportText, type TextOptions } from '../../../tools/stack-check/report/text.ts';
+import { reportText, type TextOptions } from '../../../tools/stack-check/report/text.ts';
 import {
   type FailOn,
   type StackResult,
@@ -50,7 +49,9 @@ import { showFinding } from '../../../tools/stack-check/show.ts';
 import { review } from '../../../tools/sweep/review.ts';
 import { HtmlFile, type HtmlFlags } from '../html-file.ts';
 import type { PageFlags } from '../play.ts';
+import { saveBaseline } from './baseline.ts';
 import { type CiFlags, CiReports } from './ci.ts';
+import { TrialProgress } from './progress.ts';
 
 export interface StackFlags extends HtmlFlags, CiFlags, PageFlags {
   /** The stack files, if there are several or they are given with `-c`. */
@@ -70,7 +71,7 @@ export interface StackFlags extends HtmlFlags, CiFlags, PageFlags {
   readonly play?: number;
   readonly json?: boolean;
   readonly markdown?: boolean;
-  /** Whether a long report gives every finding and assumption in full. */
+  /** Whether the report gives every finding and assumption in full. */
   readonly verbose?: boolean;
   /** Where to write the stack file with all fixes applied. */
   readonly fixed?: string;
@@ -194,8 +195,6 @@ async function runCheck(
     else if (baseline)
       await saveBaseline(baseline, result, (accept) => subject.check({ ...settings, accept }));
     if (!hasReport) return exitCodes.passed;
-    if (progress.isSlow && result.weaknesses.length > 0 && process.stderr.isTTY)
-      printError(`${findingsSummary(result)}\n`);
     const task = `Searching for fixes for ${count(result.weaknesses.length, 'finding')}`;
     const withFixes = await subject.fix(result, { ...settings, onTrial: progress.start(task) });
     progress.end();
@@ -273,36 +272,6 @@ function attributed(error: UnfitSetting, file: string, flags: StackFlags): Scena
   return found === undefined ? error : new StackRejection(found.place, error.message);
 }
 
-/**
- * Accepting a finding lets the trials behind it run, so this checks again until they show nothing new.
- * @param file `swarmlab.yml`
- */
-async function saveBaseline(
-  file: OutputFile,
-  first: StackResult,
-  recheck: (accept: Settings['accept']) => Promise<StackResult>,
-): Promise<void> {
-  const { path } = file;
-  print(findingsSummary(first));
-  const original = existsSync(path) ? readBytes(path, path) : new Uint8Array();
-  let text = fileText(original);
-  let findings = 0;
-  for (let result = first; baselineChanges(result).length > 0; ) {
-    if (result !== first) print(findingsSummary(result));
-    text = withEntries(text, baselineChanges(result));
-    findings += result.weaknesses.length;
-    if (!result.cells.some(({ isBlocked }) => isBlocked)) break;
-    result = await recheck(readSettings(text, path).accept);
-  }
-  if (text === fileText(original)) {
-    print(`There is nothing to accept, so ${printable(path)} is unchanged.`);
-    return;
-  }
-  file.write(encodeLike(original, text));
-  const what = findings === 0 ? 'the trials that cannot run' : count(findings, 'finding');
-  print(`Accepted ${what} in ${printable(path)}. New and more severe findings still fail the check.`);
-}
-
 /** They come before a diff, where `patch` and `git apply` skip them. */
 function printSteps(result: ResultWithFixes, isMarkdown: boolean): void {
   const text = stepsBesideEdits(result).map(printable).join('\n');
@@ -330,44 +299,15 @@ function textOptions(path: string, files: readonly string[], flags: StackFlags):
     'fail-on': failOn,
   }).flatMap(([flag, values]) => [values ?? []].flat().map((value) => `--${flag} ${quoted(value)}`));
   const { stdout } = process;
+  const { paint, columns } = layoutOf(stdout);
   return {
     file: path,
     args: [...files.map((file) => `${flags.composeFile ? '-c ' : ''}${quoted(file)}`), ...repeated].join(' '),
-    paint: painter(stdout),
+    paint,
     isVerbose: verbose,
-    ...(stdout.isTTY && stdout.columns > 0 && { columns: stdout.columns }),
+    // In a pipe, the verbose report has one fact on each line, for grep.
+    ...((stdout.isTTY || !verbose) && { columns }),
   };
-}
-
-/** The least time between two lines of progress in a log, in milliseconds. */
-const progressInterval = 3_000;
-
-/** Progress on stderr: a bar on a terminal, and otherwise a line every few seconds. */
-class TrialProgress {
-  readonly #bar = new Progress();
-  readonly #began = performance.now();
-  #printedAt = this.#began;
-
-  get isSlow(): boolean {
-    return performance.now() - this.#began >= progressInterval;
-  }
-
-  /** @returns the callback for the trials of this task */
-  start(task: string): NonNullable<CheckSettings['onTrial']> {
-    let round = 0;
-    return (_name, number, of) => {
-      if (number === 1) round += 1;
-      const text = `${task}: ${round > 1 ? `round ${round}, ` : ''}trial ${number} of ${of}`;
-      this.#bar.draw((number - 1) / of, text);
-      if (process.stderr.isTTY || performance.now() - this.#printedAt < progressInterval) return;
-      this.#printedAt = performance.now();
-      printError(text);
-    };
-  }
-
-  end(): void {
-    this.#bar.end();
-  }
 }
 
 /** @param values by the name of the flag or setting; undefined if it is not given */

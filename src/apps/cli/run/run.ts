@@ -23,8 +23,9 @@ import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveat-content.ts';
 import type { CheckOptions } from '../../../tools/run/check-test.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
-import { caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
 import { reportingFailure } from '../report-failure.ts';
+import { failureReport } from './brief.ts';
 import type { RunFlags } from './flags.ts';
 import { judgeRuns, outageNotes, type RunRequest, remarksOn, resultJson, runProgram } from './program.ts';
 import { type Program, programsIn } from './programs.ts';
@@ -103,13 +104,15 @@ async function runOnce(request: RunRequest, flags: RunFlags, options: CheckOptio
     gap !== undefined && outcome.result.passed
       ? { ...outcome.result, exitCode: exitCodes.failed, passed: false, failure: gap.message }
       : outcome.result;
+  const report = checked && !json && !quiet ? await failureReport(request, checked, flags) : undefined;
   const printRemarks = (): void => {
     for (const line of outcome.problems)
       printError(painter(process.stderr)(isScenario ? 'red' : undefined, line));
+    if (report !== undefined) printError(`\n${report}\n`);
     const { passed } = outcome.result;
     const lines = [
       passed ? outageNotes(outcome) : [],
-      caveatLines(caveats),
+      caveatLines(report === undefined || flags.verbose ? caveats : caveats.filter(mayCauseFailure)),
       passed ? remarksOn(judgement) : [],
     ];
     for (const line of lines.flat()) printError(line);
@@ -142,6 +145,10 @@ async function runOnce(request: RunRequest, flags: RunFlags, options: CheckOptio
     writePlan(flags.plan, program.recorded?.(recorded) ?? recorded);
   }
   return result.exitCode || (isExplained ? exitCodes.passed : exitCodes.failed);
+}
+
+function mayCauseFailure({ kind, id }: Caveat): boolean {
+  return kind === 'not simulated' || id === 'startup-time';
 }
 
 /** What is printed while a program runs. */

@@ -1,15 +1,29 @@
 // `swarmlab run --seeds`: a sweep over seeds alone. It prints each failure with the command that replays it.
 
 import { basename } from 'node:path';
+import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
-import { groupsOf } from '../../../lab/base/groups.ts';
+import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
+import {
+  codeRow,
+  type Entry,
+  lastOf,
+  listRows,
+  numbered,
+  row,
+  verdictTags,
+} from '../../../tools/brief/brief.ts';
+import { causeKey, failureEntry } from '../../../tools/brief/failure-entry.ts';
+import { layoutOf } from '../../../tools/brief/terminal.ts';
+import { briefText } from '../../../tools/brief/text.ts';
 import { followOutages, type Outages } from '../../../tools/export/outages.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveat-content.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
+import { findCulprit } from '../../../tools/run/diagnosis/culprit.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
@@ -28,6 +42,7 @@ import type { Program } from './programs.ts';
 
 /** How many failures are printed in full. The rest are listed by seed. */
 const maxDetailedFailures = 20;
+const maxListedSeeds = 10;
 
 /** How much of the end of a script's stdout a failure shows, in lines and in characters. */
 const outputLines = 3;
@@ -37,6 +52,8 @@ interface SeedsOutcome extends ProgramOutcome {
   readonly request: RunRequest;
   /** What a script that failed has written: the end of stdout, then stderr. */
   readonly output: string;
+  /** Equal for runs that failed with one cause. */
+  readonly cause: string | undefined;
   /** Only for `--json`. */
   readonly outages: Outages | undefined;
 }
@@ -73,7 +90,7 @@ export async function runSeeds(
   const runs = distinctRuns(outcomes).length;
   const lacksEvidence = judgement.problems.length > 0;
   const failed = distinctRuns(lacksEvidence ? outcomes : judgement.failed);
-  if (!flags.json && !flags.quiet) printFailures(distinctRuns(judgement.failed), flags);
+  if (!flags.json && !flags.quiet) await printFailures(distinctRuns(judgement.failed), flags);
   if (ran.length < new Set(seeds).size) {
     printError(
       `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf(ran, 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
@@ -143,7 +160,8 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
           checked.run.session,
         )
       : undefined;
-  return { ...outcome, request, outages, output: hasFailed(outcome) ? output : '' };
+  const cause = checked?.broken && causeKey({ failure: checked.broken, checked });
+  return { ...outcome, cause, request, outages, output: hasFailed(outcome) ? output : '' };
 }
 
 /** A run that passes prints nothing, so the commands that it has ignored would go unseen. */
@@ -167,12 +185,55 @@ function distinctRuns(outcomes: readonly SeedsOutcome[]): readonly SeedsOutcome[
   return [...firsts.values()];
 }
 
-function printFailures(failed: readonly SeedsOutcome[], flags: RunFlags): void {
+async function printFailures(failed: readonly SeedsOutcome[], flags: RunFlags): Promise<void> {
+  const [first] = failed;
+  if (first === undefined) return;
+  const causes = groupsOf(failed, ({ request, cause }) => [request.program.name, cause]);
+  const entries: Entry[] = [];
+  for (const alike of causes.slice(0, maxDetailedFailures)) entries.push(await entryOf(alike, flags));
+  const headline = `${first.request.file}: ${count(failed.length, 'run')}, ${count(causes.length, 'cause')}`;
+  const brief = { verdict: verdictTags.violated, headline, entries: numbered(entries) };
+  printError(`${briefText(brief, layoutOf(process.stderr))}\n`);
+  if (flags.verbose) printEachFailure(failed, flags);
+}
+
+/** Runs the first seed again, because a sweep keeps no worlds. */
+async function entryOf(alike: Group<SeedsOutcome>, flags: RunFlags): Promise<Entry> {
+  const [{ request, output, problems }] = alike;
+  const { program } = request;
+  const observed = [
+    ...row('scenario', program.title),
+    ...row(
+      'seeds',
+      listOf(
+        alike.map(({ result }) => result.seed),
+        maxListedSeeds,
+      ),
+    ),
+    ...listRows('output', output === '' ? [] : lastOf(outputLines + 2, output.split('\n'))),
+    ...listRows(
+      'error',
+      problems.flatMap((text) => text.split('\n')),
+    ),
+  ];
+  const replay = replayOf(request, flags);
+  const { checked } = await runProgram(request, flags, { sharesSometimes: true });
+  if (checked?.broken === undefined)
+    return { title: `${program.name} fails.`, rows: [...observed, ...codeRow('repeat', replay)] };
+  const culprit = await findCulprit(program.test(), checked, checked.broken);
+  return failureEntry({ failure: checked.broken, checked, culprit }, replay, observed);
+}
+
+function replayOf({ file, seed }: RunRequest, flags: RunFlags): string {
+  return runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed });
+}
+
+function printEachFailure(failed: readonly SeedsOutcome[], flags: RunFlags): void {
   for (const { request, result, output, problems } of failed.slice(0, maxDetailedFailures)) {
-    const { file, program, seed } = request;
+    const { program } = request;
     const lines = [...(program.title === undefined ? [result.failure, output] : []), ...problems];
     printError(`${program.name}, seed ${result.seed}: ${lines.filter((line) => line !== '').join('\n')}`);
-    printError(`  replay: ${runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed })}`);
+    printError(`  replay: ${replayOf(request, flags)}`);
   }
   const rest = failed.slice(maxDetailedFailures).map(({ result }) => result.seed);
   if (rest.length > 0) printError(`and ${rest.length} more, with seeds ${[...new Set(rest)].join(',')}`);

@@ -9,6 +9,7 @@ import type { Finding } from '../../../tools/stack-check/finding.ts';
 import { fixedFiles, promoted } from '../../../tools/stack-check/fixes/apply.ts';
 import type { Fix, ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
 import type { GridBuilder } from '../../../tools/stack-check/grid/grid.ts';
+import { stackBrief } from '../../../tools/stack-check/report/brief.ts';
 import { headline, sections } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
 import { causeRows, findingRows } from '../../../tools/stack-check/report/finding-rows.ts';
@@ -20,6 +21,7 @@ export function reportOf(result: StackResult, builder: GridBuilder, t: Catalogue
   return {
     verdict: verdictOf(result),
     headline: headline(result, t),
+    brief: stackBrief(result, '', t),
     findings: result.weaknesses.map((finding) => ({
       ...reported(finding, builder),
       rows: causeRows(finding, t),

@@ -44,10 +44,28 @@ export function blockLines(fragment: Fragment, step: number): readonly string[] 
 
 /** The YAML that a user merges into a file to make these changes. */
 export function changeLines(changes: readonly Change[]): readonly string[] {
-  const toFragment = ({ value, keys, added }: Patch): Fragment => {
-    if (value !== undefined) return fragmentOf(value);
-    if (added.length > 0) return added.map(fragmentOf);
-    return new Map([...keys].map(([key, child]) => [key, toFragment(child)]));
-  };
-  return blockLines(toFragment(patchOf(changes)), 2);
+  return blockLines(fragmentOfPatch(patchOf(changes)), 2);
+}
+
+/** The same in fewer lines: a value that is short enough is written in flow style. */
+export function compactLines(changes: readonly Change[]): readonly string[] {
+  return linesWithin(compactWidth, fragmentOfPatch(patchOf(changes)));
+}
+
+/** With the indentation of a report, this fits a terminal of 80 columns. */
+const compactWidth = 66;
+
+function linesWithin(width: number, fragment: Fragment): readonly string[] {
+  if (!(fragment instanceof Map)) return blockLines(fragment, 2);
+  return [...fragment].flatMap(([key, value]) => {
+    const line = `${keyText(key)}: ${flowText(value)}`;
+    if (line.length <= width || typeof value === 'string' || [...value].length === 0) return line;
+    return [`${keyText(key)}:`, ...linesWithin(width - 2, value).map((each) => `  ${each}`)];
+  });
+}
+
+function fragmentOfPatch({ value, keys, added }: Patch): Fragment {
+  if (value !== undefined) return fragmentOf(value);
+  if (added.length > 0) return added.map(fragmentOf);
+  return new Map([...keys].map(([key, child]) => [key, fragmentOfPatch(child)]));
 }

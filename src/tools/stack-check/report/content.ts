@@ -18,18 +18,37 @@ import {
 
 /** The verdict in one sentence, and what was simulated in another. */
 export function headline(result: StackResult, t: Catalogue = english): readonly [string, string] {
-  const { stack, managers, workers, tried, weaknesses, accepted, cells } = result;
+  const { stack, managers, workers, tried, weaknesses } = result;
   const number = (verdict: Cell['verdict']): number =>
     shownCells(result).filter((cell) => cell.verdict === verdict).length;
+  const errors = weaknesses.filter(({ severity }) => severity === 'error').length;
+  const warnings = weaknesses.length - errors;
+  const verdicts = {
+    violated: t.failed(weaknesses.length),
+    held: t.commaSeparated([t.passed(), ...limitsOf(result, t)]),
+    'not tested': whyIncomplete(result, t),
+  };
+  return [
+    t.sentence(t.about(stack, verdicts[verdictOf(result)])),
+    t.sentences([
+      t.simulated(tried, managers, workers),
+      t.checkCounts(number('held'), number('violated'), number('not tested'), number('not applicable')),
+      ...(weaknesses.length === 0 ? [] : [t.findingCounts(errors, warnings)]),
+      ...(result.caveats.length === 0 ? [] : [t.caveatCounts(result.caveats)]),
+    ]),
+  ];
+}
+
+/** What qualifies a pass. */
+export function limitsOf(result: StackResult, t: Catalogue): readonly string[] {
+  const { weaknesses, accepted, cells } = result;
   const untested = result.services.filter(({ name }) =>
     cells.every((cell) => cell.service !== name || !wasJudged(cell)),
   );
-  const missing = missingCells(result);
-  const excused = number('not tested') - missing.length;
-  const errors = weaknesses.filter(({ severity }) => severity === 'error').length;
-  const warnings = weaknesses.length - errors;
+  const excused = cells.filter((cell) => cell.verdict === 'not tested' && cell.accepted).length;
+  const warnings = weaknesses.filter(({ severity }) => severity === 'warning').length;
   const aboutData = weaknesses.filter(({ promise }) => promise === 'data').length;
-  const limits = [
+  return [
     warnings > 0 && t.withWarnings(warnings, aboutData),
     accepted.length > 0 && t.acceptedFindings(accepted.length),
     caveatTexts(result.caveats, 'condition').length > 0 && t.onConditions(),
@@ -43,25 +62,13 @@ export function headline(result: StackResult, t: Catalogue = english): readonly 
       ),
     cells.every(({ requests }) => requests === undefined) && t.byReplicasOnly(),
   ].filter((limit) => limit !== false);
-  const verdicts = {
-    violated: t.failed(weaknesses.length),
-    held: t.commaSeparated([t.passed(), ...limits]),
-    'not tested':
-      verdictOfCells(result) === 'held'
-        ? t.openCaveats()
-        : missing.length === 0
-          ? t.nothingRuns()
-          : t.incomplete(missing.length),
-  };
-  return [
-    t.sentence(t.about(stack, verdicts[verdictOf(result)])),
-    t.sentences([
-      t.simulated(tried, managers, workers),
-      t.checkCounts(number('held'), number('violated'), number('not tested'), number('not applicable')),
-      ...(weaknesses.length === 0 ? [] : [t.findingCounts(errors, warnings)]),
-      ...(result.caveats.length === 0 ? [] : [t.caveatCounts(result.caveats)]),
-    ]),
-  ];
+}
+
+/** For a check that has neither passed nor failed. */
+export function whyIncomplete(result: StackResult, t: Catalogue): string {
+  if (verdictOfCells(result) === 'held') return t.openCaveats();
+  const { length } = missingCells(result);
+  return length === 0 ? t.nothingRuns() : t.incomplete(length);
 }
 
 /** The row of the swarm itself is shown only if something is wrong with it. */

@@ -1,31 +1,25 @@
 // One finding with its fix as labelled rows, which each format lays out in its own way. For another language than
 // English, pass its catalogue, and a result from `localizeResult`.
 
+import { type Row, row } from '../../brief/brief.ts';
 import { placeText } from '../../project/load/locate.ts';
 import { acceptChanges } from '../acceptance.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
-import { type Finding, occurrences, servicesIn } from '../finding.ts';
+import { type Finding, occurrences } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
 import type { FindingWithFix, Fix, ResultWithFixes } from '../fixes/fixed-result.ts';
 import { changeLines } from '../fixes/yaml-fragment.ts';
 import type { StackResult } from '../result.ts';
 
-export interface Row {
-  /** Empty if the row continues the one before it. */
-  readonly label: string;
-  readonly text: string;
-  /** What the user pastes. It follows the text. */
-  readonly code?: { readonly language: 'sh' | 'yaml'; readonly lines: readonly string[] };
-}
+type YamlWriter = (changes: readonly Change[]) => readonly string[];
 
-function row(label: string, text: string | false | undefined): readonly Row[] {
-  return text ? [{ label, text }] : [];
-}
-
-function yamlRow(label: string, text: string, changes: readonly Change[]): readonly Row[] {
-  return changes.length === 0
-    ? []
-    : [{ label, text, code: { language: 'yaml', lines: changeLines(changes) } }];
+function yamlRow(
+  label: string,
+  text: string,
+  changes: readonly Change[],
+  write: YamlWriter = changeLines,
+): readonly Row[] {
+  return changes.length === 0 ? [] : [{ label, text, code: { language: 'yaml', lines: write(changes) } }];
 }
 
 /** @param file the path of the stack file, for a finding that has none */
@@ -40,41 +34,6 @@ export function findingRows(
     ...causeRows(finding, t),
     ...fixRows(finding, result, t),
   ];
-}
-
-/** The same in three rows at most. */
-export function briefRows(
-  finding: FindingWithFix,
-  result: ResultWithFixes,
-  file: string,
-  t: Catalogue,
-): readonly Row[] {
-  const { mend, advice, why, assumes } = finding;
-  const others = servicesIn(finding).slice(1);
-  const reason = others.length === 0 ? why : t.sameFor(why, t.list(others, 6));
-  const isRepeated = mend && result.weaknesses.find((other) => other.mend === mend) !== finding;
-  return [
-    ...row(
-      t.label('why'),
-      finding.line === undefined ? reason : t.about(placeText({ file, ...finding }), reason),
-    ),
-    ...row(t.label('assumes'), assumes),
-    ...(mend === undefined
-      ? row(t.label('advice'), advice)
-      : row(t.label('fix'), isRepeated ? t.includedAbove() : fixSummary(mend, t))),
-  ];
-}
-
-/** Names what a fix changes. It is not enough to apply it. */
-function fixSummary({ changes, commands }: Fix, t: Catalogue): string {
-  const keys = changes.flatMap(
-    ({ at }) => (at[0] === 'services' ? at.slice(2).filter((key) => key !== 'deploy')[0] : at[0]) ?? [],
-  );
-  const steps = [
-    commands.length > 0 && t.runCommands(),
-    keys.length > 0 && t.changeKeys(t.list([...new Set(keys)], 5)),
-  ];
-  return t.verified(t.steps(steps.filter((step) => step !== false)));
 }
 
 /** What happens and why, and what that rests on. */
@@ -126,10 +85,11 @@ export function fixRows(
 }
 
 /** What the user has to do, step by step. */
-function fixSteps(
+export function fixSteps(
   { commands, changes, label }: Fix,
   { stack, isNameGuessed }: StackResult,
   t: Catalogue,
+  write: YamlWriter = changeLines,
 ): readonly Row[] {
   const run: Row = {
     label: '',
@@ -144,6 +104,7 @@ function fixSteps(
         merges.filter((change) => change.file === file),
         file ?? t.theFile(),
         t,
+        write,
       ),
     ),
     ...changes
@@ -155,7 +116,7 @@ function fixSteps(
 }
 
 /** The same change to several services is shown once. */
-function mergeRow(changes: readonly Change[], file: string, t: Catalogue): readonly Row[] {
+function mergeRow(changes: readonly Change[], file: string, t: Catalogue, write: YamlWriter): readonly Row[] {
   const services = [...new Set(changes.map(({ at }) => at[1] ?? ''))];
   const bodies = services.map((name) =>
     changes.filter(({ at }) => at[1] === name).map((change) => ({ ...change, at: change.at.slice(2) })),
@@ -166,8 +127,8 @@ function mergeRow(changes: readonly Change[], file: string, t: Catalogue): reado
     changes.every(({ at }) => at[0] === 'services') &&
     new Set(bodies.map((each) => JSON.stringify(each))).size === 1;
   return areAlike
-    ? yamlRow('', t.mergeInto(file, t.list(services, services.length)), body)
-    : yamlRow('', t.mergeInto(file, ''), changes);
+    ? yamlRow('', t.mergeInto(file, t.list(services, services.length)), body, write)
+    : yamlRow('', t.mergeInto(file, ''), changes, write);
 }
 
 /** How to accept the findings. Undefined without any. */

@@ -1,5 +1,9 @@
 // Formatting that all reports of a stack check share.
 
+import { printable } from '../../brief/printable.ts';
+
+export { printable };
+
 export function seconds(time: number): string {
   return `${rounded(time)} s`;
 }
@@ -7,17 +11,6 @@ export function seconds(time: number): string {
 /** Seconds, with a tenth only below ten. */
 export function rounded(time: number): number {
   return time < 10 ? Math.round(time * 10) / 10 : Math.round(time);
-}
-
-/**
- * Escapes control characters, so that names from a stack file cannot move the cursor or start a line, and a
- * leading `::`, which GitHub Actions would take as a command.
- */
-export function printable(text: string): string {
-  return text.replace(
-    /\p{Cc}|(?<=^\s*):(?=:)/gu,
-    (char) => `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`,
-  );
 }
 
 /** Escapes Markdown syntax in names and messages. */

@@ -1,9 +1,10 @@
 // The report of a stack check as Markdown, for a merge request or a ticket.
 
+import type { Row } from '../../brief/brief.ts';
 import { addressRows, oneMachineLost } from '../../project/routes/answers.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { headline, resultTable, sections } from './content.ts';
-import { acceptRow, findingRows, type Row } from './finding-rows.ts';
+import { acceptRow, findingRows } from './finding-rows.ts';
 import { escapeMarkdown, fenced, printable } from './format.ts';
 
 /** @param file the path of the stack file */

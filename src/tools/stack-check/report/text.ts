@@ -3,14 +3,17 @@
 import { noColour, type Paint } from '../../../lab/base/screen.ts';
 import { widthOf, wrapped } from '../../../lab/base/wrap.ts';
 import { alignColumns } from '../../../simulation/docker/output/table.ts';
-import { type AddressAnswer, addressRows } from '../../project/routes/answers.ts';
+import type { Row } from '../../brief/brief.ts';
+import { briefText, plainLayout } from '../../brief/text.ts';
+import { addressRows } from '../../project/routes/answers.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import type { Finding } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { localizeResult } from '../localize.ts';
 import { type StackResult, verdictOf } from '../result.ts';
-import { headline, resultTable, type Section, sections } from './content.ts';
-import { acceptRow, briefRows, findingRows, type Row } from './finding-rows.ts';
+import { stackBrief } from './brief.ts';
+import { headline, resultTable, sections } from './content.ts';
+import { acceptRow, findingRows } from './finding-rows.ts';
 import { printable } from './format.ts';
 
 export interface TextOptions {
@@ -19,42 +22,24 @@ export interface TextOptions {
   /** The arguments of `swarmlab check` that give the same findings, quoted for a shell. */
   readonly args: string;
   readonly paint: Paint;
-  /** The width at which prose is wrapped. Default: no wrapping. */
+  /** The width at which prose is wrapped. Default: 100, and no wrapping in a verbose report. */
   readonly columns?: number;
-  /** Whether the report may be longer than two screens. */
+  /** Whether to print every finding, the grid and all caveats in place of the brief. */
   readonly isVerbose?: boolean;
+  /** The flags of `swarmlab check` that the caller does not have. */
+  readonly lackingFlags?: readonly string[];
   /** The language. Default: English. */
   readonly catalogue?: Catalogue;
 }
 
-/** Two screens. */
-const maxLines = 100;
-/** The lines of each section in a shortened report. */
-const maxSectionLines = 4;
-const maxAddresses = 10;
-
-/** How much of each finding a report shows, worst first. Findings beyond these two numbers get only their title. */
-interface Detail {
-  readonly full: number;
-  readonly brief: number;
-}
-
-/** A report that is too long shortens its sections, and then its findings from the last one. */
 export function reportText(checked: ResultWithFixes, options: TextOptions): string {
-  const result = options.catalogue ? localizeResult(checked, options.catalogue) : checked;
-  const whole = layout(result, options);
-  const fits = (text: string): boolean => text.split('\n').length <= maxLines;
-  if (options.isVerbose || fits(whole)) return whole;
-  const { length } = result.weaknesses;
-  for (let step = 0; step < 2 * length; step++) {
-    const text = layout(result, options, { full: length - step, brief: 2 * length - step });
-    if (fits(text)) return text;
-  }
-  return layout(result, options, { full: 0, brief: 0 });
+  const { file, catalogue, paint, columns = plainLayout.columns } = options;
+  const result = catalogue ? localizeResult(checked, catalogue) : checked;
+  if (options.isVerbose) return verboseText(result, options);
+  return briefText(stackBrief(result, file, catalogue, options.lackingFlags), { paint, columns });
 }
 
-/** @param detail absent for the whole report */
-function layout(result: ResultWithFixes, options: TextOptions, detail?: Detail): string {
+function verboseText(result: ResultWithFixes, options: TextOptions): string {
   const { paint, columns = Number.POSITIVE_INFINITY, catalogue: t = english } = options;
   const [verdict, summary] = headline(result, t);
   const { headings, rows, legend } = resultTable(result, t);
@@ -62,64 +47,32 @@ function layout(result: ResultWithFixes, options: TextOptions, detail?: Detail):
   const table = [...headingRows, ...rows].map((row) => row.map((cell = '') => printable(cell)).join('\t'));
   const prose = (lines: readonly string[]): string => wrapped(lines.join('\n'), columns);
   const findings = result.weaknesses.map((finding, i) => {
-    const { full = i + 1, brief = 0 } = detail ?? {};
     const heading = prose([title(finding, i + 1, paint, t)]);
-    if (i >= full && i >= brief) return `${heading}\n`;
-    const own = (i < full ? findingRows : briefRows)(finding, result, options.file, t);
+    const own = findingRows(finding, result, options.file, t);
     return `${[heading, ...own.flatMap((row) => rowLines(row, options))].join('\n')}\n\n`;
   });
   return [
     prose([paint(verdictOf(result) === 'held' ? 'green' : 'red', printable(verdict)), summary]),
-    addressTable(result, detail !== undefined, t),
+    addressTable(result, t),
     findings.join('').trim(),
-    detail === undefined ? nextSteps(result, options) : prose(shortenedSteps(result, options)),
+    nextSteps(result, options),
     alignColumns(table.join('\n'), { minWidth: 0, padding: 2 }).replace(/^ *\n| +$/gm, ''),
     prose([paint('dim', legend)]),
-    ...(detail === undefined ? sections(result, t) : shortened(sections(result, t), t)).map(
-      ({ title, lines }) =>
-        [
-          t.heading(title),
-          ...lines.map((line) => `  - ${wrapped(printable(line), columns - 4).replace(/\n */g, '\n    ')}`),
-        ].join('\n'),
+    ...sections(result, t).map(({ title, lines }) =>
+      [
+        t.heading(title),
+        ...lines.map((line) => `  - ${wrapped(printable(line), columns - 4).replace(/\n */g, '\n    ')}`),
+      ].join('\n'),
     ),
   ]
     .filter((part) => part !== '' && part !== paint('dim', ''))
     .join('\n\n');
 }
 
-/** A shortened report keeps the addresses that go down. */
-function addressTable({ addresses }: StackResult, isShortened: boolean, t: Catalogue): string {
-  const isDown = ({ faults }: AddressAnswer): number => Number('at' in faults);
-  const isCut = isShortened && addresses.length > maxAddresses;
-  const shown = isCut
-    ? addresses.toSorted((a, b) => isDown(b) - isDown(a)).slice(0, maxAddresses - 1)
-    : addresses;
-  if (shown.length === 0) return '';
-  const rows = addressRows(shown, t.oneMachineLost(), t).map((row) => row.map(printable).join('\t'));
-  const table = alignColumns(rows.join('\n'), { minWidth: 0, padding: 3 }).trimEnd();
-  return isCut ? `${table}\n${t.andMore(addresses.length - shown.length)}` : table;
-}
-
-function shortened(all: readonly Section[], t: Catalogue): readonly Section[] {
-  return all
-    .filter(({ isBackground }) => !isBackground)
-    .map(({ title, lines }) => {
-      const shown = lines.slice(0, maxSectionLines - 1);
-      return {
-        title,
-        lines: lines.length > maxSectionLines ? [...shown, t.andMore(lines.length - shown.length)] : lines,
-      };
-    });
-}
-
-function shortenedSteps(
-  { weaknesses }: StackResult,
-  { args, catalogue: t = english }: TextOptions,
-): readonly string[] {
-  return [
-    t.shortened(`swarmlab check ${printable(args)} --verbose`),
-    ...(weaknesses.length > 0 ? [t.moreFlags()] : []),
-  ];
+function addressTable({ addresses }: StackResult, t: Catalogue): string {
+  if (addresses.length === 0) return '';
+  const rows = addressRows(addresses, t.oneMachineLost(), t).map((row) => row.map(printable).join('\t'));
+  return alignColumns(rows.join('\n'), { minWidth: 0, padding: 3 }).trimEnd();
 }
 
 /** The verdict, and one line for each finding. */

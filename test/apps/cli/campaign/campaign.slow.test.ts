@@ -29,7 +29,7 @@ function file(name: string, text: string): string {
   return name;
 }
 
-const replayOf = (report: string) => /^ {4}(swarmlab run .*)$/m.exec(report)?.[1] ?? '';
+const replayOf = (report: string) => /^ +repeat +(swarmlab run .*)$/m.exec(report)?.[1] ?? '';
 const replay = (report: string) => asProcess(...splitCommandLine(replayOf(report)).slice(1));
 
 const pinned = file(
@@ -44,6 +44,7 @@ const campaign = [
   'pause',
   '--seeds',
   '1..6',
+  '--verbose',
 ];
 
 test('the replay command shows the same violation, and JUnit and merge have it too', async () => {
@@ -74,7 +75,12 @@ test('the replay command shows the same violation, and JUnit and merge have it t
     `"${broken.promise}" is violated`,
   );
   expect(replayOf((await swarmlab('check', 'merge', file('shard.json', json))).out)).toBe(replayOf(out));
-  const elsewhere = await swarmlab('check', 'merge', file('moved.json', json.replaceAll(pinned, 'gone.sh')));
+  const elsewhere = await swarmlab(
+    'check',
+    'merge',
+    file('moved.json', json.replaceAll(pinned, 'gone.sh')),
+    '--verbose',
+  );
   expect(elsewhere).toMatchObject({
     code: 1,
     out: expect.stringContaining('The faults, not shrunk'),
@@ -111,9 +117,7 @@ test('a scenario that fails because of a fault is reported with its line, and re
 } };`,
   );
   const { out } = await swarmlab('check', scenario, '--seeds', '1..6', '--fault-kinds', 'crash');
-  expect(out).toMatch(
-    /^seed \d: the workload succeeds: violated at \S+ deploy\.mjs:4:\d+ fails because of a fault: /,
-  );
+  expect(out).toMatch(/^FAILED .*\n\n.*\n +error +deploy\.mjs:4:\d+ fails because of a fault: /);
   expect(replay(out)).toMatchObject({
     code: 1,
     err: expect.stringMatching(/^deploy\.mjs:4:\d+: .*Cannot connect/),
@@ -122,7 +126,16 @@ test('a scenario that fails because of a fault is reported with its line, and re
 
 test('`sometimes` needs one seed, and a property needs a fault', async () => {
   const reach = (...flags: string[]) =>
-    swarmlab('check', pinned, '--property', 'sometimes node worker1 down', '--seeds', '1..6', ...flags);
+    swarmlab(
+      'check',
+      pinned,
+      '--property',
+      'sometimes node worker1 down',
+      '--seeds',
+      '1..6',
+      '--verbose',
+      ...flags,
+    );
   expect(await reach()).toMatchObject({
     code: 0,
     out: expect.stringContaining('sometimes node worker1 down: reached'),
@@ -146,7 +159,7 @@ test('the default campaign finds the flaw of the maintenance script, and passes 
   const [seeds, count] = isFullRun ? ['1..20', 20] : ['10..13', 4];
   const check = (name: string) => swarmlab('check', resolve('sim-scenarios', name), '--seeds', seeds);
   expect((await check('maintenance.sh')).out).toMatch(
-    /^seed \d+: eventually web.running = 3: violated.*from `lab faults begin`/s,
+    /^FAILED .*worker1 is drained.*cause +\S+\s+line\s+19: /s,
   );
   expect(await check('maintenance-fixed.sh')).toMatchObject({
     code: 0,

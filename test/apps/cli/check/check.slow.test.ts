@@ -97,8 +97,21 @@ test('a stack check warns about campaign flags, takes the old flag names, and pr
   const fixed = join(folder, 'fixed.yml');
   writeFileSync(stack, 'services:\n  web: { image: nginx }\n');
   const properties = ['--promise', 'web.running >= 1', '--property', 'web.running >= 0'];
-  const { err, out } = await check(stack, ...properties, '--mended', fixed, '--seeds', '1..2');
-  expect(err.match(/^warning: .*/gm)).toEqual(['warning: --seeds applies only to campaigns and is ignored']);
+  const { err, out } = await check(
+    stack,
+    ...properties,
+    '--mended',
+    fixed,
+    '--seeds',
+    '1..2',
+    '--workers',
+    '5',
+    '--verbose',
+  );
+  expect(err.match(/^warning: .*/gm)).toEqual([
+    'warning: --workers is ignored: to set the size of the swarm, write "workers: 5" in swarmlab.yml',
+    'warning: --seeds applies only to campaigns and is ignored',
+  ]);
   expect(out).toContain("--property 'web.running >= 1' --property 'web.running >= 0'");
   expect(readFileSync(fixed, 'utf8')).toContain('image: nginx');
 });
@@ -107,7 +120,7 @@ test('a stack check takes its name and variables from flags, and quotes them in 
   const [stack, env] = [join(folder, 'my shop.yml'), join(folder, 'shop.env')];
   writeFileSync(stack, "services:\n  db: { image: 'postgres:$TAG', env_file: db.env }\n");
   writeFileSync(env, 'TAG=16\n');
-  const { out } = await check(stack, '--name', 'live', '--env-file', env);
+  const { out } = await check(stack, '--name', 'live', '--env-file', env, '--verbose');
   expect(out).toMatch(/^live: failed with 1 finding\./);
   expect(out).toContain('postgres:16');
   expect(out).toContain(`swarmlab check '${stack}' --name live --dotenv ${env} --show 1`);

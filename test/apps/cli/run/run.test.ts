@@ -132,7 +132,7 @@ describe.concurrent('swarmlab run', () => {
     expect(err.endsWith(': expected that it is the first\n')).toBe(true);
   });
 
-  test('runs many seeds, and prints a replay command for each failure', async () => {
+  test('runs many seeds, and prints a replay command for each cause', async () => {
     const file = write('seeds.ts', script("lab.expect('the time is whole', lab.random('luck', 2) === 0);"));
     const { code, out, err } = await swarmlab('run', file, '--seeds', '1..8');
     expect(code).toBe(1);
@@ -140,9 +140,8 @@ describe.concurrent('swarmlab run', () => {
       /^seeds\.ts: 8 seeds: (\d+) passed, (\d+) failed \(\d+\.\d\d s wall, \d+ events\)\n$/.exec(out) ?? [];
     expect(Number(passed) + Number(failed)).toBe(8);
     expect(Number(failed)).toBeGreaterThan(0);
-    const [first = '', replay = ''] = err.split('\n');
-    const [, seed] = /seed (\d+): /.exec(first) ?? [];
-    expect(replay).toBe(`  replay: swarmlab run '${file}' --seed ${seed}`);
+    const [, seed] = /seeds +(\d+)/.exec(err) ?? [];
+    expect(err).toContain(`  swarmlab run '${file}' --seed ${seed}\n`);
     const json = JSON.parse((await swarmlab('run', file, '--json', '--seeds', '1..8')).out);
     expect(json).toMatchObject({ file, seeds: 8, runs: 8, passed: Number(passed) });
     expect(json.failed).toHaveLength(Number(failed));

@@ -10,6 +10,7 @@ import { language, pace, phone } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { CheckBrief } from './brief.tsx';
 import { Files } from './files.tsx';
 import { AppliedFixes, Findings } from './findings.tsx';
 import { Table } from './grid.tsx';
@@ -37,6 +38,7 @@ export function CheckDialog(): JSX.Element | null {
       <div class="check-parts">
         <div class="check-grid stack">
           {reason !== undefined && <pre lang="en">{reason}</pre>}
+          {report && <CheckBrief brief={report.brief} />}
           {grid && (
             <>
               {phone.value && <p class="soft">{t.sideways}</p>}

@@ -1,7 +1,7 @@
 // The findings of the stack check with their fixes, and the fixes that have been applied.
 
 import type { JSX } from 'preact';
-import type { Row } from '../../../../tools/stack-check/report/finding-rows.ts';
+import type { Row } from '../../../../tools/brief/brief.ts';
 import type { FileFix, ReportedFinding } from '../../check-protocol.ts';
 import { texts } from '../texts/texts.ts';
 import { applyFix, type Check, play, undoFix } from './run.ts';
@@ -76,7 +76,7 @@ function FixButton({ check, fix, label }: FixProps): JSX.Element | null {
   );
 }
 
-function Rows({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
+export function Rows({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
   return (
     <dl>
       {rows.flatMap(({ label, text, code }, i) => [

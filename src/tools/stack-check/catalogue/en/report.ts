@@ -1,10 +1,12 @@
 // English messages for the headline, the table and the labels of a report.
 
 import { count } from '../../../../lab/base/wording.ts';
+import { verdictTags } from '../../../brief/brief.ts';
 import type { Severity } from '../../../project/load/finding-names.ts';
 import type { Role } from '../../../project/services/roles.ts';
 import { caveatCount, caveatHeadings } from '../../../sweep/caveat-text.ts';
 import type { Caveat } from '../../../sweep/caveats.ts';
+import type { Verdict } from '../../../sweep/judge.ts';
 import type { TrialGroup } from '../../result.ts';
 
 /** The column headings, in two lines each. */
@@ -61,7 +63,12 @@ export type Label =
   | 'also'
   | 'and'
   | 'assumes'
+  | 'if so'
   | 'if not'
+  | 'only if'
+  | 'not tested'
+  | 'note'
+  | 'tested'
   | 'fix'
   | 'result'
   | 'but'
@@ -96,7 +103,8 @@ export const report = {
     `Checks: ${held} held, ${violated} violated, ${untested} not tested${others > 0 ? `, ${others} not applicable` : ''}.`,
   findingCounts: (errors: number, warnings: number) =>
     `Findings: ${count(errors, 'error')}, ${count(warnings, 'warning')}.`,
-  caveatCounts: (caveats: readonly Caveat[]) => `It has ${caveatCount(caveats)}.`,
+  caveatCounts: (caveats: readonly Caveat[]) =>
+    `It has ${caveatCount(caveats)}: what it assumes or leaves out.`,
 
   column: (group: TrialGroup) => columns[group],
   columnName: (group: TrialGroup) => columns[group].join(' ').trim(),
@@ -114,18 +122,13 @@ export const report = {
 
   severity: (severity: Severity) => `${severity}:`,
   label: (label: Label): string => (label === 'result' ? 'then' : label),
-  sameFor: (why: string, names: string) => `${why}. The same for ${names}`,
   sameCause: (names: string) => `${names}, with the same cause`,
   becameError: () => 'it has become an error, and swarmlab.yml accepts only the warning',
   when: (trials: readonly string[], others: number) =>
     `when ${trials.join('; ')}${others > 0 ? `; and in ${count(others, 'other trial')}` : ''}`,
   correctGuesses: () => 'merge the lines that are true into swarmlab.yml, with your own values:',
   noFix: () => 'no verified fix',
-  includedAbove: () => 'included above',
   sameFixAs: (finding: number) => `the same as for ${finding}`,
-  verified: (steps: string) => `verified: ${steps}`,
-  runCommands: () => 'run commands on a manager',
-  changeKeys: (keys: string) => `change ${keys}`,
   runOnManager: (guessedName: string) =>
     `run on a manager${guessedName && ` (if the stack is not deployed as ${guessedName}, check again with --name NAME)`}:`,
   theFile: () => 'the file',
@@ -136,8 +139,21 @@ export const report = {
   toAccept: () => 'To accept a finding, merge its entry into the swarmlab.yml next to the stack file:',
   toReplay: (command: string) => `To replay a finding: ${command}`,
   toWatch: (command: string) => `To watch it in the playground: ${command}`,
-  shortened: (command: string) => `This report is shortened. For all of it: ${command}`,
-  moreFlags: () =>
-    'Add --diff for the fixes, --show 1 or --play 1 to replay a finding, or --write-baseline to accept them all.',
+
+  verdictWord: (verdict: Verdict) => verdictTags[verdict].text,
+  noErrors: () => 'no errors',
+  errorsAndQuestions: (errors: number, warnings: number, questions: number) =>
+    Object.entries({ error: errors, warning: warnings, question: questions })
+      .flatMap(([noun, n]) => (n === 0 ? [] : count(n, noun)))
+      .join(', '),
+  findingNumber: (severity: Severity, n: number) => `${severity} ${n}`,
+  questionNumber: (n: number) => `question ${n}`,
+  question: (assumption: string) => `Assumed: ${assumption}. Is that right?`,
+  answerInSettings: () => 'say so in swarmlab.yml, with your own values:',
+  withFix: (result: string) => `with this fix, ${result}`,
+  fixInVerbose: () => 'there is a tested one: --verbose has all its steps',
+  seeVerbose: (names: string) => `${names}: see --verbose`,
+  caveatTotal: (caveats: readonly Caveat[]) => `${caveatCount(caveats)}.`,
+  more: (flags: string) => `More: ${flags}`,
   checking: (file: string) => `Checking ${file} ...`,
 };

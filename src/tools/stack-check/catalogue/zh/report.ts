@@ -76,6 +76,11 @@ const labels = {
   also: '也见于',
   and: '另外',
   assumes: '假设',
+  'if so': '若属实',
+  'only if': '前提',
+  'not tested': '未测试',
+  note: '备注',
+  tested: '已验证',
   'if not': '若不符',
   fix: '修复',
   result: '修复后',
@@ -134,17 +139,12 @@ export const report: typeof english = {
 
   severity: (severity) => (severity === 'error' ? '错误：' : '警告：'),
   label: (label) => labels[label],
-  sameFor: (why, names) => zh`${why}。${names} 也是如此`,
   sameCause: (names) => zh`${names}，原因相同`,
   becameError: () => '它已变成错误，而 swarmlab.yml 只接受了警告',
   when: (trials, others) => zh`${trials.join('；')}${others > 0 ? `；以及另外 ${others} 次试验` : ''}`,
   correctGuesses: () => '把符合实际的行合并到 swarmlab.yml，并填上你自己的值：',
   noFix: () => '没有经过验证的修复',
-  includedAbove: () => '已包含在上文中',
   sameFixAs: (finding) => zh`与问题 ${finding} 相同`,
-  verified: (steps) => zh`已验证：${steps}`,
-  runCommands: () => '在管理节点上运行命令',
-  changeKeys: (keys) => zh`更改 ${keys}`,
   runOnManager: (guessedName) =>
     zh`在管理节点上运行${guessedName && `（如果堆栈不是以 ${guessedName} 为名部署的，请用 --name NAME 重新检查）`}：`,
   theFile: () => '文件',
@@ -155,7 +155,21 @@ export const report: typeof english = {
   toAccept: () => '要接受某个问题，请把它的条目合并到堆栈文件旁的 swarmlab.yml：',
   toReplay: (command) => zh`重放某个问题：${command}`,
   toWatch: (command) => zh`在浏览器里观看它：${command}`,
-  shortened: (command) => zh`这份报告有删节。完整的报告：${command}`,
-  moreFlags: () => '加上 --diff 查看修复，--show 1 或 --play 1 重放某个问题，--write-baseline 接受全部问题。',
+
+  verdictWord: (verdict) => ({ held: '通过', violated: '未通过', 'not tested': '未测试' })[verdict],
+  noErrors: () => '没有错误',
+  errorsAndQuestions: (errors, warnings, questions) =>
+    Object.entries({ 错误: errors, 警告: warnings, 待确认项: questions })
+      .flatMap(([noun, n]) => (n === 0 ? [] : `${n} 个${noun}`))
+      .join('，'),
+  findingNumber: (severity, n) => `${severity === 'error' ? '错误' : '警告'} ${n}`,
+  questionNumber: (n) => `待确认 ${n}`,
+  question: (assumption) => zh`假设：${assumption}。是否属实？`,
+  answerInSettings: () => '请写入 swarmlab.yml，并填上你自己的值：',
+  withFix: (result) => zh`修复后，${result}`,
+  fixInVerbose: () => '有经过验证的修复：--verbose 列出全部步骤',
+  seeVerbose: (names) => zh`${names}：见 --verbose`,
+  caveatTotal: (caveats) => `${caveats.length} 条保留事项。`,
+  more: (flags) => zh`更多：${flags}`,
   checking: (file) => zh`正在检查 ${file}……`,
 };

@@ -1,0 +1,43 @@
+// `swarmlab check --write-baseline`: accepts the current findings.
+
+import { existsSync } from 'node:fs';
+import { encodeLike, fileText } from '../../../lab/base/file-text.ts';
+import { count } from '../../../lab/base/wording.ts';
+import { print } from '../../../tools/io/output.ts';
+import type { OutputFile } from '../../../tools/io/output-file.ts';
+import { readBytes } from '../../../tools/project/load/files.ts';
+import { readSettings, type Settings } from '../../../tools/project/load/settings.ts';
+import { baselineChanges, withEntries } from '../../../tools/stack-check/acceptance.ts';
+import { printable } from '../../../tools/stack-check/report/format.ts';
+import { findingsSummary } from '../../../tools/stack-check/report/text.ts';
+import type { StackResult } from '../../../tools/stack-check/result.ts';
+
+/**
+ * Accepting a finding lets the trials behind it run, so this checks again until they show nothing new.
+ * @param file `swarmlab.yml`
+ */
+export async function saveBaseline(
+  file: OutputFile,
+  first: StackResult,
+  recheck: (accept: Settings['accept']) => Promise<StackResult>,
+): Promise<void> {
+  const { path } = file;
+  print(findingsSummary(first));
+  const original = existsSync(path) ? readBytes(path, path) : new Uint8Array();
+  let text = fileText(original);
+  let findings = 0;
+  for (let result = first; baselineChanges(result).length > 0; ) {
+    if (result !== first) print(findingsSummary(result));
+    text = withEntries(text, baselineChanges(result));
+    findings += result.weaknesses.length;
+    if (!result.cells.some(({ isBlocked }) => isBlocked)) break;
+    result = await recheck(readSettings(text, path).accept);
+  }
+  if (text === fileText(original)) {
+    print(`There is nothing to accept, so ${printable(path)} is unchanged.`);
+    return;
+  }
+  file.write(encodeLike(original, text));
+  const what = findings === 0 ? 'the trials that cannot run' : count(findings, 'finding');
+  print(`Accepted ${what} in ${printable(path)}. New and more severe findings still fail the check.`);
+}

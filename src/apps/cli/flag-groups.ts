@@ -1,0 +1,78 @@
+// The help of a command with many flags: the common ones first, and the rest in groups.
+
+import { type Command, Help, type Option } from 'commander';
+
+const commonHeading = 'Options:';
+
+/** By the name of the command, in the order of its help. */
+const commonFlags: Readonly<Record<string, readonly string[]>> = {
+  run: ['--seed', '--seeds', '--faults', '--property', '--verbose', '--quiet'],
+  check: ['--diff', '--show', '--env-file', '--swarm', '--verbose', '--html'],
+  tolerance: ['--up-to', '--property', '--require', '--fault', '--verbose', '--html'],
+  campaign: ['--seeds', '--for', '--property', '--fault-kinds', '--verbose', '--html'],
+  serve: ['--port', '--host', '--managers', '--workers', '--speed', '--seed'],
+  play: ['--port', '--no-open', '--seed', '--faults', '--property'],
+};
+
+const groups: Readonly<Record<string, readonly string[]>> = {
+  'Stacks and swarm:': [
+    '--compose-file',
+    '--project',
+    '--name',
+    '--env-file',
+    '--swarm',
+    '--from',
+    '--cluster',
+    '--engine',
+    '--fresh',
+  ],
+  'Faults:': [
+    '--survive',
+    '--fault-duration',
+    '--concurrent',
+    '--rounds',
+    '--targets',
+    '--spare',
+    '--by',
+    '--in-turn',
+    '--no-repair',
+    '--regressions',
+  ],
+  'What passes:': ['--property', '--fail-on', '--strict', '--keep-going', '--invariants', '--write-baseline'],
+  'Reports and files:': [
+    '--json',
+    '--markdown',
+    '--junit',
+    '--sarif',
+    '--annotations',
+    '--fixed',
+    '--explain',
+    '--trace',
+    '--plan',
+    '--export',
+    '--allow-unsafe',
+    '--load',
+    '--save',
+  ],
+  'Playground:': ['--play', '--playground', '--port', '--no-open'],
+  'Large searches:': ['--seeds', '--moment-seeds', '--max-runs', '--processes', '--shard', '--queue'],
+};
+
+/** A flag that already has a group keeps it, and such groups come last. */
+export function groupFlags(command: Command): void {
+  const common = commonFlags[command.name()];
+  if (common === undefined) return;
+  const all = Object.entries({ [commonHeading]: [...common, '--help'], ...groups });
+  for (const option of command.options) {
+    const [heading = 'Other options:'] = all.find(([, flags]) => flags.includes(option.long ?? '')) ?? [];
+    option.helpGroup(option.helpGroupHeading ?? heading);
+  }
+  const order = all.flatMap(([, flags]) => flags);
+  const rank = ({ long = '' }: Option): number => (order.includes(long) ? order.indexOf(long) : order.length);
+  command.configureHelp({
+    ...command.configureHelp(),
+    visibleOptions: () => new Help().visibleOptions(command).sort((a, b) => rank(a) - rank(b)),
+    // Commander would order the groups as their flags were defined.
+    groupItems: (_, visible, groupOf) => new Help().groupItems(visible, visible, groupOf),
+  });
+}

@@ -1,0 +1,56 @@
+// The brief of a run that has failed.
+
+import process from 'node:process';
+import { groupsOf } from '../../../lab/base/groups.ts';
+import { count } from '../../../lab/base/wording.ts';
+import { atMost, type Entry, numbered, row, verdictTags } from '../../../tools/brief/brief.ts';
+import { causeKey, failureEntry, type RunFailure } from '../../../tools/brief/failure-entry.ts';
+import { layoutOf } from '../../../tools/brief/terminal.ts';
+import { briefText } from '../../../tools/brief/text.ts';
+import { namedTogether } from '../../../tools/report/property-names.ts';
+import type { CheckedRun } from '../../../tools/run/check-test.ts';
+import { findCulprit } from '../../../tools/run/diagnosis/culprit.ts';
+import type { RunFlags } from './flags.ts';
+import type { RunRequest } from './program.ts';
+import type { Program } from './programs.ts';
+
+const maxProperties = 3;
+
+/** Undefined if the run has printed all that is known, as for a failed assertion. */
+export async function failureReport(
+  { file, program }: RunRequest,
+  checked: CheckedRun,
+  { verbose }: RunFlags,
+): Promise<string | undefined> {
+  const { broken, run } = checked;
+  if (broken === undefined) return undefined;
+  const causes = await causesOf(program, checked);
+  const headline = `${file}, seed ${run.session.beginning.seed}: ${count(causes.length, 'cause')}`;
+  const brief = { verdict: verdictTags.violated, headline, entries: numbered(causes) };
+  const parts = causes.length === 0 ? [] : [briefText(brief, layoutOf(process.stderr))];
+  if (verbose) {
+    // It needs the bash parser, which is slow to load.
+    const { eventSections } = await import('../../../tools/campaign/report-text.ts');
+    parts.push(...eventSections(run.session, broken.subject));
+  }
+  return parts.length === 0 ? undefined : parts.join('\n\n');
+}
+
+/** The run has printed what each property observed, and its own command line repeats it. */
+async function causesOf(program: Program, checked: CheckedRun): Promise<readonly Entry[]> {
+  const { properties, faults } = checked.run.session;
+  const failures = [...properties.failures];
+  if (faults.hasInjected && checked.workloadFailure !== undefined) failures.push(checked.workloadFailure);
+  const found: RunFailure[] = [];
+  for (const failure of failures.filter(({ verdict }) => verdict !== 'not tested'))
+    found.push({ failure, checked, culprit: await findCulprit(program.test(), checked, failure) });
+  return groupsOf(found, causeKey).map((alike) => {
+    const violated = alike.filter(({ failure }) => properties.failures.includes(failure));
+    const names = namedTogether(violated.map(({ failure }) => ({ property: failure.promise })));
+    const text = atMost(
+      maxProperties,
+      names.map(({ name }) => name),
+    ).join('; ');
+    return failureEntry(alike[0], undefined, row('property', text));
+  });
+}

@@ -1,0 +1,130 @@
+// Prints a brief: wraps its prose and its table, colours it, and shortens it if it is long.
+
+import { type Colour, noColour, type Paint } from '../../lab/base/screen.ts';
+import { widthOf, wrapped } from '../../lab/base/wrap.ts';
+import { masked } from '../io/masks.ts';
+import type { Brief, Entry, Row, Table, Tag } from './brief.ts';
+import { printable } from './printable.ts';
+
+export interface Layout {
+  readonly paint: Paint;
+  readonly columns: number;
+}
+
+/** For a pipe, a log or the message of an error. */
+export const plainLayout: Layout = { paint: noColour, columns: 100 };
+
+/** A brief with more lines in the plain layout is shortened. */
+const maxLines = 40;
+const gap = '  ';
+/** A table that is too wide keeps this many columns of the terminal for each of its own. */
+const minCellWidth = 10;
+const colours: Readonly<Record<Tag['tone'], Colour>> = { good: 'green', bad: 'red', partial: 'yellow' };
+
+export function briefText(brief: Brief, layout: Layout = plainLayout): string {
+  return linesOf(shortened(brief), layout).join('\n');
+}
+
+/** Takes the shorter forms of the entries, from the last to the second, until the brief fits. */
+function shortened(brief: Brief): Brief {
+  const entries = [...brief.entries];
+  const forms = Math.max(0, ...entries.map(({ shorter = [] }) => shorter.length));
+  for (let form = 0; form < forms; form++) {
+    for (const [i, entry] of [...entries.entries()].slice(1).reverse()) {
+      if (linesOf({ ...brief, entries }, plainLayout).length <= maxLines) break;
+      entries[i] = { ...entry, rows: entry.shorter?.[form] ?? entry.rows };
+    }
+  }
+  return { ...brief, entries };
+}
+
+function linesOf(brief: Brief, layout: Layout): readonly string[] {
+  const { verdict, headline, table = [], entries, notes = [], footer = [] } = brief;
+  const paragraphs = [
+    titleLines({ tag: verdict, title: headline }, layout),
+    tableLines(table, layout),
+    entries.flatMap((entry, i) => entryLines(entry, entries[i - 1], layout)),
+    rowLines(notes, layout),
+    footerLines(footer, layout),
+  ];
+  return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])).slice(1);
+}
+
+function footerLines(parts: readonly string[], { columns }: Layout): readonly string[] {
+  const line = parts.join(' ');
+  const texts = parts.length > 1 && widthOf(line) <= columns ? [line] : parts;
+  return texts.flatMap((text) => proseLines(text, columns));
+}
+
+/** Entries that have only a title stand together. */
+function entryLines(entry: Entry, previous: Entry | undefined, layout: Layout): readonly string[] {
+  const lines = [...titleLines(entry, layout), ...rowLines(entry.rows, layout)];
+  const isApart = previous !== undefined && previous.rows.length + entry.rows.length > 0;
+  return isApart ? ['', ...lines] : lines;
+}
+
+function titleLines(
+  { tag, title }: Pick<Entry, 'tag' | 'title'>,
+  { paint, columns }: Layout,
+): readonly string[] {
+  const start = tag === undefined ? gap : paint(colours[tag.tone], tag.text) + gap;
+  const lines = proseLines(title, columns - widthOf(start)).map((line) => paint('bold', line));
+  return hanging(start, lines);
+}
+
+function rowLines(rows: readonly Row[], { paint, columns }: Layout): readonly string[] {
+  const labelWidth = Math.max(0, ...rows.map(({ label }) => widthOf(label)));
+  return rows.flatMap(({ label, text, code }) => {
+    const start = gap + paint('dim', padded(label, labelWidth)) + gap;
+    const pasted = (code?.lines ?? []).map((line) => paint('cyan', printable(line)));
+    if (text === '') return hanging(start, pasted);
+    const prose = proseLines(text, columns - widthOf(start));
+    return hanging(start, [...prose, ...pasted.map((line) => gap + line)]);
+  });
+}
+
+function tableLines(table: Table, { paint, columns }: Layout): readonly string[] {
+  const widths = columnWidths(table, columns);
+  return table.flatMap((row, index) => {
+    const cells = widths.map((width, i) => ({ width, lines: proseLines(row[i] ?? '', width) }));
+    const height = Math.max(...cells.map(({ lines }) => lines.length));
+    return Array.from({ length: height }, (_, i) => {
+      const line = cells.map(({ width, lines }) => gap + padded(lines[i] ?? '', width)).join('');
+      return paint(index === 0 ? 'dim' : undefined, line.trimEnd());
+    });
+  });
+}
+
+/** Narrows the widest columns until the table fits, but none below its longest word. */
+function columnWidths(table: Table, available: number): readonly number[] {
+  const columns = (table[0] ?? []).map((_, i) => {
+    const texts = table.map((row) => printable(row[i] ?? ''));
+    const narrowed = texts.flatMap((text) => proseLines(text, minCellWidth));
+    return { width: Math.max(...texts.map(widthOf)), least: Math.max(...narrowed.map(widthOf)) };
+  });
+  while (columns.reduce((sum, { width }) => sum + gap.length + width, 0) > available) {
+    const [widest] = columns.filter(({ width, least }) => width > least).sort((a, b) => b.width - a.width);
+    if (widest === undefined) break;
+    widest.width -= 1;
+  }
+  return columns.map(({ width }) => width);
+}
+
+/**
+ * A hidden value is masked first, because colours or other cells may come between its parts. Each line is escaped
+ * again, because wrapping can move a `::` to its start.
+ */
+function proseLines(text: string, columns: number): readonly string[] {
+  return wrapped(printable(masked(text)), Math.max(minCellWidth, columns))
+    .split('\n')
+    .map(printable);
+}
+
+/** The first line follows `start`, and the others are aligned with it. */
+function hanging(start: string, lines: readonly string[]): readonly string[] {
+  return lines.map((line, i) => (i === 0 ? start : ' '.repeat(widthOf(start))) + line);
+}
+
+function padded(text: string, width: number): string {
+  return text + ' '.repeat(Math.max(0, width - widthOf(text)));
+}

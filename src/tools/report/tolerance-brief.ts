@@ -1,0 +1,177 @@
+// The brief of a tolerance search, and its report as text.
+
+import { type Group, groupsOf } from '../../lab/base/groups.ts';
+import { count } from '../../lab/base/wording.ts';
+import { parseSchedule } from '../../lab/session/faults/schedule.ts';
+import { addressTable } from '../brief/address-table.ts';
+import {
+  atMost,
+  type Brief,
+  causesOnly,
+  codeRow,
+  type Entry,
+  listRows,
+  numbered,
+  type Row,
+  row,
+  type Tag,
+  verdictTags,
+} from '../brief/brief.ts';
+import { caveatRows, footerOf } from '../brief/caveat-rows.ts';
+import { failureEntry, faultRows, type RunFailure } from '../brief/failure-entry.ts';
+import { briefText, type Layout } from '../brief/text.ts';
+import { causeKinds } from '../run/cause.ts';
+import { findCulprit } from '../run/diagnosis/culprit.ts';
+import { remedies } from '../run/diagnosis/diagnosis.ts';
+import { verdictOf } from '../tolerance/answer.ts';
+import { type CauseGroup, causeGroups } from '../tolerance/cause-groups.ts';
+import { workloadProperty } from '../tolerance/plan.ts';
+import type { Counterexample, FileTolerance, ToleranceReport } from '../tolerance/result.ts';
+import type { Runner } from '../tolerance/runs.ts';
+import { scopeText, toleratesText, unitOf } from '../tolerance/text.ts';
+import { toleranceAddresses } from './address-content.ts';
+import { namedTogether } from './property-names.ts';
+import { sectionLines } from './text.ts';
+import { comparison, conditionText, notesOf, recoveryText, toleranceDetails } from './tolerance-content.ts';
+
+/** What the command knows besides the result. */
+export interface SearchContext {
+  /** The value of `--require`. */
+  readonly required?: number | undefined;
+  /** Why the search does not pass, whatever it tolerates. */
+  readonly problems?: readonly string[];
+  /** The details follow the brief, and repeat all but its causes. */
+  readonly hasDetails?: boolean | undefined;
+  /** The counterexamples that `diagnosed` has run again. */
+  readonly failures?: ReadonlyMap<Counterexample, RunFailure>;
+}
+
+/** Each costs one more run. */
+const maxDiagnosed = 3;
+const maxListed = 3;
+
+/** The report for a terminal. `verbose` adds the sets, the slowest run and the evidence of each property. */
+export function toleranceText(
+  report: ToleranceReport,
+  { verbose = false }: { readonly verbose?: boolean } = {},
+): string {
+  return verbose ? toleranceDetails(report) : briefsText(report, {});
+}
+
+/** The brief of each file, and for several their comparison. */
+export function briefsText({ files }: ToleranceReport, context: SearchContext, layout?: Layout): string {
+  const briefs = files.map((file) => toleranceBrief(file, context));
+  if (context.hasDetails) return briefs.map((brief) => briefText(causesOnly(brief), layout)).join('\n\n');
+  const parts = briefs.map((brief) => briefText(brief, layout));
+  if (files.length > 1) parts.push(sectionLines(comparison(files)).join('\n'));
+  return parts.join('\n\n');
+}
+
+export function toleranceBrief(file: FileTolerance, context: SearchContext): Brief {
+  const { search, caveats = [], complete, tolerates } = file;
+  const { items, faults } = toleranceAddresses(file);
+  const causes = causesOf(file);
+  const notes = notesOf(file);
+  const more = notes.length > 0 && complete ? `--verbose (${count(notes.length, 'note')})` : '--verbose';
+  return {
+    verdict: tagOf(file, context),
+    headline: `${file.file}: ${answerText(file)}`,
+    table: addressTable(items, faults),
+    entries: numbered(causes.map((alike) => entryOf(alike, context))),
+    notes: [
+      ...heldRows(file),
+      // A note may end with a command, so it is not wrapped.
+      ...(complete ? [] : codeRow('incomplete', atMost(maxListed, notes).join('\n'))),
+      ...caveatRows(caveats, tolerates < 1 && causes.length > 0),
+    ],
+    footer: footerOf(scopeText(search).slice(0, -1), caveats, `${more}, --html FILE`),
+  };
+}
+
+/** Runs the counterexamples of the first causes again, to see the swarm at the violation. */
+export async function diagnosed(
+  file: FileTolerance,
+  runner: Runner,
+): Promise<readonly (readonly [Counterexample, RunFailure])[]> {
+  const all: (readonly [Counterexample, RunFailure])[] = [];
+  for (const [{ breakages }] of causesOf(file).slice(0, maxDiagnosed)) {
+    const [{ answer, example }] = breakages;
+    const checked = await runner.runTimed(example.seed, example.faults);
+    const failure =
+      answer.property === workloadProperty
+        ? checked.workloadFailure
+        : checked.run.session.properties.failures.find(({ promise }) => promise === answer.property);
+    if (failure === undefined) continue;
+    all.push([example, { failure, checked, culprit: await findCulprit(runner.subject, checked, failure) }]);
+  }
+  return all;
+}
+
+/** Without `--require`, a complete search has an answer, and neither passes nor fails. */
+function tagOf(file: FileTolerance, { required, problems = [] }: SearchContext): Tag {
+  const verdict = verdictOf({ ...file, files: [file] }, required);
+  if (verdict === 'held' && problems.length > 0) return verdictTags['not tested'];
+  if (verdict !== 'held' || required !== undefined) return verdictTags[verdict];
+  return { text: 'RESULT', tone: file.tolerates > 0 ? 'good' : 'partial' };
+}
+
+function answerText(file: FileTolerance): string {
+  const smallest = Math.min(...file.minimalFailures.map(({ length }) => length));
+  if (smallest === 0) return 'it does not pass even without a fault';
+  if (smallest === 1) return `the failure of one ${unitOf(file.search)} can break it`;
+  return toleratesText(file, file.search);
+}
+
+/** Sets of any size that fail in the same way are one cause. */
+function causesOf({ properties, search }: FileTolerance): readonly Group<CauseGroup>[] {
+  return groupsOf(causeGroups(properties, search), ({ breakages: [{ example }] }) => [
+    example.set.length === 0,
+    example.causeKind ?? example.cause,
+  ]);
+}
+
+function entryOf([first, ...others]: Group<CauseGroup>, { failures }: SearchContext): Entry {
+  const [{ example }] = first.breakages;
+  const { cause, causeKind, faults, replay } = example;
+  const similar = others.map((group) => `${setsText(group)}: ${propertyNames(group)}`);
+  const observed = [
+    ...row('property', propertyNames(first)),
+    ...row('fails with', example.set.length > 0 && setsText(first)),
+    ...listRows('likewise', atMost(maxListed, similar)),
+  ];
+  const found = failures?.get(example);
+  if (found !== undefined) {
+    const isExplained = found.checked?.diagnoses.of(found.failure)?.why !== undefined;
+    return failureEntry(found, replay, [...observed, ...row('observed', !isExplained && cause)]);
+  }
+  return {
+    title: causeKind === undefined ? cause : causeKinds[causeKind],
+    rows: [
+      ...observed,
+      ...faultRows(parseSchedule('a counterexample', faults)),
+      ...row('why', causeKind && cause),
+      ...row('fix', causeKind && remedies[causeKind]),
+      ...codeRow('repeat', replay),
+    ],
+    shorter: [observed],
+  };
+}
+
+function setsText({ sets, breakages: [{ example }] }: CauseGroup): string {
+  return atMost(maxListed, sets, () => 'others').join('; or ') + conditionText(example);
+}
+
+function propertyNames({ breakages }: CauseGroup): string {
+  const names = namedTogether(breakages.map(({ answer }) => answer)).map(({ name }) => name);
+  return atMost(maxListed, names).join('; ');
+}
+
+/** The properties that no set has broken. */
+function heldRows({ properties }: FileTolerance): readonly Row[] {
+  const held = properties.filter(({ complete, counterexamples }) => complete && counterexamples.length === 0);
+  const texts = namedTogether(held).map(({ name, members }) => {
+    const hasOutage = members.some(({ slowestRecovery }) => slowestRecovery !== undefined);
+    return hasOutage ? `${name} (slowest recovery ${recoveryText(members)})` : name;
+  });
+  return listRows('held', atMost(maxListed, texts));
+}

@@ -1,0 +1,62 @@
+// Finds the command of a script whose failure has caused a violation. The script runs again without faults, and
+// with chosen commands failing: if the violation returns, the faults did no more than make those commands fail.
+
+import { groupsOf } from '../../../lab/base/groups.ts';
+import { isSameFailure, type PropertyFailure } from '../../../lab/properties/failure.ts';
+import { fromSchedule } from '../../../lab/session/faults/injector.ts';
+import { emptySchedule } from '../../../lab/session/faults/schedule.ts';
+import { type CheckedRun, checkSubject, type Subject } from '../check-test.ts';
+import type { CommandError } from '../workload.ts';
+
+/** Each suspect costs one more run. */
+const maxSuspects = 12;
+
+/** Undefined unless a command failed only under the faults, and the failure of the run depends on that. */
+export async function findCulprit(
+  subject: Subject,
+  { run, errorsUnderFaults }: CheckedRun,
+  failure: PropertyFailure,
+): Promise<CommandError | undefined> {
+  // A command that has stopped the script is the failure itself.
+  const errors = errorsUnderFaults.filter(
+    ({ words, location }) => words[0] !== 'lab' && location !== failure.location,
+  );
+  if (errors.length === 0 || failure.verdict === 'not tested') return undefined;
+  const { beginning, swarm } = run.session;
+  const failsWith = async (failing: readonly CommandError[]): Promise<boolean> => {
+    const again = await checkSubject(
+      { ...subject, keepsGoing: true },
+      { seed: beginning.seed, faults: fromSchedule(emptySchedule) },
+      { failsCommand: onceEach(failing), maxEvents: 4 * swarm.world.handled + 100_000 },
+    );
+    const failures = [again.workloadFailure, ...again.run.session.properties.failures];
+    return failures.some((each) => isSameFailure(each, failure));
+  };
+  if (!(await failsWith(errors)) || (await failsWith([]))) return undefined;
+  // One fault often makes many commands fail. The culprit is the first without whose failure the violation is gone.
+  const suspects = groupsOf(errors, keyOf).slice(0, maxSuspects);
+  for (const [suspect] of suspects) {
+    const others = errors.filter((each) => keyOf(each) !== keyOf(suspect));
+    if (!(await failsWith(others))) return suspect;
+  }
+  // Several commands each cause it alone.
+  for (const [i, [suspect]] of suspects.entries())
+    if (await failsWith(suspects.slice(0, i + 1).flat())) return suspect;
+  return undefined;
+}
+
+type Command = Pick<CommandError, 'words' | 'location'>;
+
+function keyOf({ location, words }: Command): string {
+  return JSON.stringify([location, words]);
+}
+
+/** Selects a command once for each of its errors, so that a loop that retries it ends. */
+function onceEach(errors: readonly CommandError[]): (command: Command) => boolean {
+  const left = errors.map(keyOf);
+  return (command) => {
+    const index = left.indexOf(keyOf(command));
+    if (index >= 0) left.splice(index, 1);
+    return index >= 0;
+  };
+}

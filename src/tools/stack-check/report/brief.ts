@@ -1,0 +1,235 @@
+// The brief of a stack check: its errors by cause, and its warnings under the questions on which they rest.
+
+import { type Group, groupsOf } from '../../../lab/base/groups.ts';
+import { addressTable } from '../../brief/address-table.ts';
+import { atMost, type Brief, type Entry, listRows, type Row, row, verdictTags } from '../../brief/brief.ts';
+import type { FindingName } from '../../project/load/finding-names.ts';
+import { placeText } from '../../project/load/locate.ts';
+import { caveatTexts } from '../../sweep/caveat-text.ts';
+import { type Catalogue, english } from '../catalogue/english.ts';
+import { occurrences, servicesIn } from '../finding.ts';
+import { combined, type FindingWithFix } from '../fixes/fixed-result.ts';
+import { compactLines } from '../fixes/yaml-fragment.ts';
+import { type Fact, missingCells, type StackResult, verdictOf } from '../result.ts';
+import { limitsOf, unjudged, whyIncomplete } from './content.ts';
+import { fixSteps } from './finding-rows.ts';
+import { type Question, questionsOf } from './questions.ts';
+
+/** A result before or after the search for fixes. */
+type Result = StackResult & { readonly weaknesses: readonly FindingWithFix[] };
+
+interface Context {
+  readonly result: Result;
+  /** The path of the stack file, for a finding that has none. */
+  readonly file: string;
+  readonly t: Catalogue;
+}
+
+const maxErrors = 6;
+const maxQuestions = 3;
+const maxListed = 3;
+/** A fix with more lines is left to `--verbose`, because a part of it could do harm. */
+const maxFixLines = 16;
+
+/**
+ * For another language than English, pass its catalogue, and a result from `localizeResult`.
+ * @param lackingFlags those that the footer must not offer
+ */
+export function stackBrief(
+  result: Result,
+  file: string,
+  t: Catalogue = english,
+  lackingFlags: readonly string[] = [],
+): Brief {
+  const context = { result, file, t };
+  const findings: readonly FindingWithFix[] = result.weaknesses;
+  const errors = groupsOf(
+    findings.filter(({ severity }) => severity === 'error'),
+    causeOf,
+  );
+  const questions = questionsOf(findings.filter(({ severity }) => severity === 'warning'));
+  const asked = questions.slice(0, maxQuestions);
+  const omitted = [...errors.slice(maxErrors), ...questions.slice(maxQuestions).map((each) => each.findings)];
+  const verdict = verdictOf(result);
+  const headlines = {
+    violated: t.errorsAndQuestions(
+      errors.flat().length,
+      findings.length - errors.flat().length,
+      asked.length,
+    ),
+    held: t.commaSeparated([t.noErrors(), ...limitsOf(result, t)]),
+    'not tested': whyIncomplete(result, t),
+  };
+  return {
+    verdict: { ...verdictTags[verdict], text: t.verdictWord(verdict) },
+    headline: t.about(result.stack, headlines[verdict]),
+    table: addressTable(result.addresses, t.oneMachineLost(), t, t.andMore),
+    entries: [
+      ...errors.slice(0, maxErrors).map((alike) => errorEntry(alike, context)),
+      ...asked.map((question, i) => questionEntry(question, i + 1, context)),
+    ],
+    notes: [...row(t.label('also'), namesText(omitted.flat(), context)), ...noteRows(context)],
+    footer: footerOf(context, lackingFlags),
+  };
+}
+
+/** The findings whose name does not tell their cause. */
+const withOwnCause: readonly FindingName[] = ['never-comes-up', 'address-fails', 'promise-broken'];
+
+/** The same mistake in several services is one cause. Below `volumes`, the key is the service's own path. */
+function causeOf({ name, cause, why }: FindingWithFix): unknown {
+  if (withOwnCause.includes(name)) return [name, why];
+  return [name, cause[0] === 'volumes' ? 'volumes' : cause];
+}
+
+function errorEntry(alike: Group<FindingWithFix>, context: Context): Entry {
+  const [first] = alike;
+  const cause = causeRows(alike, context);
+  return {
+    tag: { text: nameOf(first, context), tone: 'bad' },
+    title: titleOf(first, context),
+    rows: [...cause, ...fixRows(alike, context)],
+    shorter: [[...cause, ...fixHint(first, context)], sameRows(alike, context)],
+  };
+}
+
+function questionEntry(question: Question<FindingWithFix>, number: number, context: Context): Entry {
+  const { t } = context;
+  const [first, ...rest] = question.findings;
+  const alike = groupsOf(question.findings, causeOf)[0] ?? [first];
+  const warning = row(t.label('if so'), t.about(nameOf(first, context), titleOf(first, context)));
+  const others = row(
+    t.label('also'),
+    namesText(
+      rest.filter((each) => !alike.includes(each)),
+      context,
+    ),
+  );
+  const code = { language: 'yaml', lines: compactLines(question.corrections) } as const;
+  const start = [{ label: t.label('if not'), text: t.answerInSettings(), code }, ...warning];
+  const cause = [...start, ...causeRows(alike, context)];
+  return {
+    tag: { text: t.questionNumber(number), tone: 'partial' },
+    title: t.question(assumptionText(question, t)),
+    rows: [...cause, ...fixRows(alike, context), ...others],
+    shorter: [
+      [...cause, ...fixHint(first, context), ...others],
+      [...start, ...sameRows(alike, context), ...others],
+    ],
+  };
+}
+
+/** A guess about an image or a role says "it", so it follows the names of its services. */
+function assumptionText(
+  { guesses, folder, corrections, findings }: Question<FindingWithFix>,
+  t: Catalogue,
+): string {
+  const [correction] = corrections;
+  if (folder !== undefined) return t.onSharedStorage(folder, correction?.value === 'local');
+  const text = t.semicolonSeparated(atMost(2, [...new Set(guesses.map((each) => each.text))], t.andMore));
+  if (correction?.at[0] !== 'images' && correction?.at[0] !== 'roles') return text;
+  return t.withDetail(text, t.list([...new Set(findings.flatMap(servicesIn))], maxListed));
+}
+
+/** Such as `error 2`, with the number that `--show` takes. */
+function nameOf(finding: FindingWithFix, { result, t }: Context): string {
+  return t.findingNumber(finding.severity, result.weaknesses.indexOf(finding) + 1);
+}
+
+function titleOf(finding: FindingWithFix, { file, t }: Context): string {
+  const title = `${finding.breaks} (${finding.name})`;
+  return finding.line === undefined ? title : t.about(placeText({ file, ...finding }), title);
+}
+
+/** Each kind of finding once, with its services. */
+function namesText(findings: readonly FindingWithFix[], { t }: Context): string {
+  const kinds = groupsOf(findings, ({ name }) => name).map((alike) => {
+    const [{ breaks, name }] = alike;
+    const text = `${breaks} (${name})`;
+    return alike.length === 1 ? text : t.commaSeparated([text, t.andMore(alike.length - 1)]);
+  });
+  return t.semicolonSeparated(atMost(maxListed, kinds, t.andMore));
+}
+
+function causeRows(alike: Group<FindingWithFix>, context: Context): readonly Row[] {
+  const { t } = context;
+  const [{ when, why }] = alike;
+  const isNew = occurrences(alike).some(({ wasAcceptedAsWarning }) => wasAcceptedAsWarning);
+  return [
+    ...sameRows(alike, context),
+    ...row(t.label('new'), isNew && t.becameError()),
+    ...row(t.label('when'), when),
+    ...row(t.label('why'), why),
+  ];
+}
+
+function sameRows(alike: Group<FindingWithFix>, { t }: Context): readonly Row[] {
+  const others = [...new Set(alike.flatMap(servicesIn))].slice(1);
+  return row(t.label('same for'), others.length > 0 && t.list(others, 8));
+}
+
+/** The fix of all these findings, or else that of the first. A fix is shown with all its steps, or not at all. */
+function fixRows(alike: Group<FindingWithFix>, context: Context): readonly Row[] {
+  const { result, t } = context;
+  const [first] = alike;
+  if (first.mend === undefined) return fixHint(first, context);
+  for (const covered of [alike, [first]]) {
+    const fixes = [...new Set(covered.flatMap(({ mend }) => mend ?? []))];
+    const steps = fixSteps(combined(...fixes), result, t, compactLines);
+    if (steps.flatMap(({ text, code }) => [text, ...(code?.lines ?? [])]).length > maxFixLines) continue;
+    const prices = [...new Set(fixes.flatMap(({ price }) => price ?? []))];
+    if (prices.length > 1) continue;
+    const left = alike.flatMap((each) =>
+      each.mend && fixes.includes(each.mend) ? (each.unfixed ?? []) : servicesIn(each),
+    );
+    return [
+      ...steps.map((step, i) => (i === 0 ? { ...step, label: t.label('fix') } : step)),
+      ...row(t.label('tested'), first.holds && t.withFix(first.holds)),
+      ...row(t.label('but'), prices[0]),
+      ...row(t.label('not for'), left.length > 0 && t.seeVerbose(t.list([...new Set(left)], 8))),
+    ];
+  }
+  return fixHint(first, context);
+}
+
+function fixHint({ mend, advice }: FindingWithFix, { t }: Context): readonly Row[] {
+  return mend === undefined ? row(t.label('advice'), advice) : row(t.label('fix'), t.fixInVerbose());
+}
+
+/** The notes about an outage that lasts as long as a machine is down, which a pass does not rule out. */
+const lastingOutages: readonly Fact['name'][] = [
+  'pinned',
+  'waits-for-room',
+  'one-machine',
+  'one-machine-swarm',
+  'one-manager',
+];
+
+function noteRows({ result, t }: Context): readonly Row[] {
+  const { caveats, facts, weaknesses } = result;
+  const some = (label: string, texts: readonly string[]): readonly Row[] =>
+    listRows(label, atMost(maxListed, texts, t.andMore));
+  const untested = unjudged(missingCells(result), t).map(({ what, why }) => t.about(what, why));
+  const limits = [
+    ...listRows(t.label('only if'), caveatTexts(caveats, 'condition')),
+    ...some(t.label('not tested'), untested),
+  ];
+  if (weaknesses.length > 0) return limits;
+  const outages = facts.filter(({ name }) => lastingOutages.includes(name)).map(({ text }) => text);
+  return [...limits, ...some(t.label('note'), outages)];
+}
+
+function footerOf({ result, t }: Context, lackingFlags: readonly string[]): readonly string[] {
+  const { tried, managers, workers, caveats } = result;
+  const findings: readonly FindingWithFix[] = result.weaknesses;
+  const flags = ['--verbose', '--html FILE'];
+  if (findings.length > 0) flags.unshift('--show 1');
+  if (findings.some(({ mend }) => mend !== undefined)) flags.unshift('--diff');
+  return [
+    t.sentences([
+      t.simulated(tried, managers, workers),
+      ...(caveats.length === 0 ? [] : [t.caveatTotal(caveats)]),
+    ]),
+    t.more(flags.filter((flag) => !lackingFlags.includes(flag)).join(', ')),
+  ];
+}

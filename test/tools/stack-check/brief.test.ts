@@ -1,0 +1,68 @@
+// The default report of a stack check: causes, questions and whole fixes.
+
+import { expect, test } from 'vitest';
+import { noColour } from '../../../src/lab/base/screen.ts';
+import { chinese } from '../../../src/tools/stack-check/catalogue/chinese.ts';
+import { checkStack } from '../../../src/tools/stack-check/check.ts';
+import type { FindingWithFix } from '../../../src/tools/stack-check/fixes/fixed-result.ts';
+import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+import { unwrapped } from '../brief/unwrapped.ts';
+import { englishLines } from './chinese.ts';
+
+const text = `services:
+  books: { image: example/books, volumes: ["/mnt/pool/books:/x"] }
+  films: { image: example/films, volumes: ["/mnt/pool/films:/y"] }
+  db1: { image: postgres:16, environment: [POSTGRES_PASSWORD=x] }
+  db2: { image: postgres:16, environment: [POSTGRES_PASSWORD=x] }
+`;
+const stack = { stack: 'shop', text, env: new Map() };
+const size = { managers: 1, workers: 1 };
+const result = { ...(await checkStack(stack, size)), mended: text };
+const options = { file: 'shop.yml', args: 'shop.yml', paint: noColour };
+const reportWith = (weaknesses: readonly FindingWithFix[]) => reportText({ ...result, weaknesses }, options);
+const errors = result.weaknesses.filter(({ severity }) => severity === 'error');
+const warnings = result.weaknesses.filter(({ severity }) => severity === 'warning');
+
+test('one mistake in two services is one entry, and one guess is one question with one answer', () => {
+  const report = reportText(result, options);
+  expect(report.match(/^(?:error|question) \d/gm)).toEqual(['error 1', 'question 1']);
+  expect(unwrapped(report)).toMatch(/error 1 shop\.yml:4: db1 loses .* same for db2 /);
+  expect(unwrapped(report)).toMatch(/storage: \{ \/mnt\/pool: shared \} .* books .* same for films /);
+  expect(englishLines(reportText(result, { ...options, catalogue: chinese }))).toEqual([]);
+});
+
+test('a long report asks three questions, each with its answer, and names the other warnings', () => {
+  const many = ['a', 'b', 'c', 'd', 'e'].flatMap((name) =>
+    warnings.map((finding) => ({
+      ...finding,
+      breaks: `${name} breaks`,
+      guesses: finding.guesses.map((guess) => ({ ...guess, correction: { at: [name], value: 1 } })),
+    })),
+  );
+  const report = reportWith([...errors, ...many]);
+  expect(report.split('\n').length).toBeLessThanOrEqual(40);
+  expect(report.match(/\w(?=": 1$)/gm)).toEqual(['a', 'b', 'c']);
+  expect(report).toMatch(/also +d breaks .* and 3 more/);
+});
+
+test.each([
+  [2, 2],
+  [30, 0],
+])('of a fix with %i commands, %i are shown, and its edit only with all of them', (length, shown) => {
+  const commands = Array.from({ length }, (_, i) => `docker node update --label-add a${i}=yes NODE`);
+  const mend = { commands, changes: [{ at: ['services', 'db1', 'user'], value: 'edited' }] };
+  const report = reportWith(errors.map((finding) => ({ ...finding, mend })));
+  expect(report.match(/--label-add/g) ?? []).toHaveLength(shown);
+  expect(report.includes('edited')).toBe(shown > 0);
+});
+
+test('a pass counts its guesses, and shows every condition', () => {
+  const caveats = ['a', 'b', 'c', 'd', 'e'].flatMap((id) =>
+    (['condition', 'guess'] as const).map((kind) => ({ id, kind, text: `${kind} ${id}` })),
+  );
+  const cells = result.cells.filter(({ verdict }) => verdict === 'held');
+  const report = reportText({ ...result, weaknesses: [], cells, caveats }, options);
+  expect(report).toMatch(/^PASSED .* 10 caveats\./s);
+  expect(report.match(/condition \w$/gm)).toHaveLength(5);
+  expect(report).not.toContain('guess');
+});
