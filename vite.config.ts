@@ -2,7 +2,7 @@
 // packages that come in many are part of the chunks, with their licenses beside them. The types come from
 // `bundling/declarations.ts`.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, utimesSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vite';
 import { justBashParser } from './bundling/just-bash-parser.ts';
 import { licenses } from './bundling/licenses.ts';
@@ -20,8 +20,16 @@ const exportRunner: Plugin = {
   },
 };
 
+const startedAt = new Date();
+
+/** `bundling/current-build.js` must also notice a file that was saved during the build. */
+const buildTime: Plugin = {
+  name: 'build-time',
+  writeBundle: ({ dir }) => utimesSync(`${dir}/cli.js`, startedAt, startedAt),
+};
+
 export default defineConfig({
-  plugins: [justBashParser(), licenses().build, exportRunner],
+  plugins: [justBashParser(), licenses().build, exportRunner, buildTime],
   // Everything is bundled that a user does not install. Of the peers, just-bash is there for its commands only.
   ssr: {
     noExternal: true,

@@ -10,6 +10,7 @@ import type { CampaignFlags } from './apps/cli/campaign/campaign.ts';
 import { addProgramOptions, programOf } from './apps/cli/campaign/program-options.ts';
 import type { CheckFlags } from './apps/cli/check/check.ts';
 import { checkOutputs, OutputRefused } from './apps/cli/check-outputs.ts';
+import { enableCompileCache } from './apps/cli/compile-cache.ts';
 import {
   collect,
   maxSeeds,
@@ -480,6 +481,7 @@ addPageOptions(play).option('--seed <seed>', 'seed for all random choices', seed
 addStackOptions(addReplayOptions(play));
 
 arrangeHelp(program);
+enableCompileCache();
 
 const tour = fileURLToPath(new URL('../sim-scenarios/tour.ts', import.meta.url));
 const args = process.argv.slice(2);
