@@ -5,6 +5,7 @@ import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { RequestOutcome, RequestsCommand, Target } from '../../simulation/cluster/traffic/requests.ts';
 import { second } from '../../simulation/model/duration.ts';
+import type { ProbeMark } from '../../simulation/model/networking/probe.ts';
 import type { Hop, HttpRequest } from '../../simulation/model/networking/traffic.ts';
 import type { PortConfig } from '../../simulation/model/spec.ts';
 
@@ -14,6 +15,7 @@ export interface Route {
   /** The machine that sends the request. */
   readonly from: string;
   readonly target: Target;
+  readonly probe?: ProbeMark;
 }
 
 /** A request from outside the swarm to a published port of a machine. */
@@ -47,6 +49,8 @@ export interface Batch {
   readonly struck: number;
   /** Undefined if all requests succeeded. */
   failure: RequestFailure | undefined;
+  /** Virtual time before which it is not reported. */
+  readonly heldUntil: number;
   /** The streams of the requests in flight, each with its last hop. */
   readonly open: Map<number, Route & { readonly hop?: Hop }>;
 }
@@ -55,23 +59,26 @@ export interface Batch {
 export interface ClientState {
   /** Oldest first. */
   readonly pending: Batch[];
-  /** The stream whose next request is the time to poll. */
-  timer?: number;
+  /** When it polls next. Clients that poll in step share one. */
+  alarm?: Alarm | undefined;
+  /** Of those, the one with the lowest rank goes first, also in a copy of the world. */
+  rank?: number;
 }
 
-/** The open clients of a swarm. A note or a timer wakes only the one that has its stream. */
+interface Alarm {
+  readonly stream: number;
+  /** Virtual time, microseconds. */
+  readonly setAt: number;
+  readonly after: number;
+}
+
+/** The open clients of a swarm. A note wakes only the one that has its stream. */
 interface OpenClients {
   readonly all: Set<RequestClient>;
   readonly byRequest: Map<number, RequestClient>;
-  readonly byTimer: Map<number, RequestClient>;
 }
 
 const clients = new WeakMap<Swarm, OpenClients>();
-
-/** Where a client without a route sends the request that sets its timer. */
-function nowhere(): Route {
-  return { from: clientName, target: { kind: 'port', host: clientName, port: 0, protocol: 'tcp' } };
-}
 
 export class RequestClient {
   readonly #swarm: Swarm;
@@ -93,15 +100,14 @@ export class RequestClient {
     this.#open.all.add(this);
     for (const { open } of state.pending)
       for (const stream of open.keys()) this.#open.byRequest.set(stream, this);
-    if (state.timer !== undefined) this.#open.byTimer.set(state.timer, this);
   }
 
   /** The open clients of a swarm share one watcher, because a watcher stays for the life of its world. */
   static #openIn(swarm: Swarm): OpenClients {
     const known = clients.get(swarm);
     if (known !== undefined) return known;
-    const open: OpenClients = { all: new Set(), byRequest: new Map(), byTimer: new Map() };
-    const { all, byRequest, byTimer } = open;
+    const open: OpenClients = { all: new Set(), byRequest: new Map() };
+    const { all, byRequest } = open;
     clients.set(swarm, open);
     swarm.watch({
       noteKinds: ['request.hop', 'request.ended'],
@@ -113,17 +119,20 @@ export class RequestClient {
         else client.#end(note.stream, note.ending, note.time);
       },
       handled: ({ kind, body }) => {
-        if (kind === 'fault')
-          for (const client of all) client.#afterFault(body.kind === 'restart' && body.host);
-        else if (kind === 'timer' && body.kind === 'requests.next') {
-          const client = byTimer.get(body.stream);
-          byTimer.delete(body.stream);
-          if (client !== undefined && all.has(client) && client.state.timer === body.stream)
-            client.#onTime?.();
-        }
+        if (kind === 'fault') {
+          for (const client of all) client.#afterFault();
+          if (body.kind === 'restart' && body.host === clientName) RequestClient.#wake([...all]);
+        } else if (kind === 'timer' && body.kind === 'requests.next' && body.stream < 0)
+          RequestClient.#wake([...all].filter(({ state }) => state.alarm?.stream === body.stream));
       },
     });
     return open;
+  }
+
+  static #wake(due: RequestClient[]): void {
+    due.sort((one, other) => (one.state.rank ?? 0) - (other.state.rank ?? 0));
+    for (const { state } of due) state.alarm = undefined;
+    for (const client of due) client.#onTime?.();
   }
 
   close(): void {
@@ -131,39 +140,54 @@ export class RequestClient {
   }
 
   /** Sends one request on each route. A batch without a route fails. */
-  send(routes: readonly Route[]): void {
+  send(routes: readonly Route[]): Batch {
     const open: Batch['open'] = new Map();
-    for (const route of routes) open.set(this.#start(route, 1, second), route);
-    this.#addBatch(open);
+    for (const route of routes) open.set(this.#start(route), route);
+    if (open.size > 0) return this.#addBatch(open, undefined);
+    return this.#addBatch(open, { target: undefined, ending: { kind: 'unknown' }, time: 0 });
   }
 
-  /**
-   * Sends a batch from the external machine now, and then every `interval` microseconds. Its clock is the
-   * timer of a stream that is stopped after its first request: a journal has no other way to set one.
-   */
-  poll(interval: number, nextRoutes: () => readonly Route[]): void {
-    this.#onTime = () => this.#sendPolled(interval, nextRoutes());
-    // A copy has its timer already.
-    if (this.state.timer === undefined) this.#onTime();
+  /** Reports a batch whose result is known, in its turn, without sending it. A timeout is reported at a later poll. */
+  repeat(failure: RequestFailure | undefined): void {
+    this.#addBatch(new Map(), failure, failure?.ending.kind === 'silent' ? requestTimeout : 0);
   }
 
-  #sendPolled(interval: number, routes: readonly Route[]): void {
-    const first = routes[0]?.from === clientName ? routes[0] : undefined;
-    const more = routes.slice(first === undefined ? 0 : 1);
-    const stream = this.#start(first ?? nowhere(), 2, interval);
-    this.#inject(clientName, { kind: 'requests.stop', stream });
-    this.state.timer = stream;
-    this.#open.byTimer.set(stream, this);
-    const open: Batch['open'] = new Map();
-    if (first !== undefined) open.set(stream, first);
-    for (const route of more) open.set(this.#start(route, 1, interval), route);
-    this.#addBatch(open);
+  /** Calls `onTime` now, and then every `interval` microseconds by the clock of the external machine. */
+  poll(interval: number, onTime: () => void): void {
+    this.#onTime = () => {
+      this.#setAlarm(interval);
+      onTime();
+    };
+    // A copy has its alarm already.
+    if (this.state.alarm !== undefined) return;
+    this.state.rank = this.#swarm.world.journal.length;
+    // Faults often come a whole number of intervals later. One microsecond more lets the client see them at once.
+    this.#setAlarm(interval + 1);
+    onTime();
   }
 
-  /** @returns the ID of the stream. It is negative, because `Swarm` assigns the positive ones. */
-  #start({ from, target }: Route, count: number, every: number): number {
-    const stream = -this.#swarm.world.journal.length;
-    this.#inject(from, { kind: 'requests.start', stream, target, every, timeout: requestTimeout, count });
+  #setAlarm(after: number): void {
+    const { now } = this.#swarm.world;
+    for (const { state } of this.#open.all) {
+      if (state.alarm?.setAt !== now || state.alarm.after !== after) continue;
+      this.state.alarm = state.alarm;
+      return;
+    }
+    const stream = this.#nextStream;
+    this.#inject(clientName, { kind: 'requests.alarm', stream, after });
+    this.state.alarm = { stream, setAt: now, after };
+  }
+
+  /** It is negative, because `Swarm` assigns the positive IDs. */
+  get #nextStream(): number {
+    return -this.#swarm.world.journal.length;
+  }
+
+  /** @returns the ID of the stream */
+  #start({ from, target, probe }: Route): number {
+    const stream = this.#nextStream;
+    const once = { every: second, timeout: requestTimeout, count: 1 };
+    this.#inject(from, { kind: 'requests.start', stream, target, ...once, ...(probe && { probe }) });
     return stream;
   }
 
@@ -171,13 +195,13 @@ export class RequestClient {
     this.#swarm.world.inject({ kind: 'command', host, body });
   }
 
-  #addBatch(open: Batch['open']): void {
+  #addBatch(open: Batch['open'], failure: RequestFailure | undefined, delay = 0): Batch {
     const { now: sentAt, struck } = this.#swarm.world;
-    const failure: RequestFailure | undefined =
-      open.size === 0 ? { target: undefined, ending: { kind: 'unknown' }, time: 0 } : undefined;
-    this.state.pending.push({ sentAt, struck, failure, open });
+    const batch = { sentAt, struck, failure, heldUntil: sentAt + delay, open };
+    this.state.pending.push(batch);
     for (const stream of open.keys()) this.#open.byRequest.set(stream, this);
     this.#report();
+    return batch;
   }
 
   #advance(stream: number, hop: Hop): void {
@@ -198,16 +222,16 @@ export class RequestClient {
   }
 
   /** A machine that goes down loses its requests and timers, and one that is frozen does not end them. */
-  #afterFault(restarted: string | false): void {
+  #afterFault(): void {
     const { world } = this.#swarm;
     for (const [stream, { from }] of this.state.pending.flatMap(({ open }) => [...open]))
       if (!world.isUp(from) || world.isPaused(from)) this.#end(stream, { kind: 'closed' }, 0);
-    if (restarted === clientName) this.#onTime?.();
   }
 
   #report(): void {
     const { pending } = this.state;
     for (let first = pending[0]; first?.open.size === 0; first = pending[0]) {
+      if (first.heldUntil > this.#swarm.world.now) return;
       pending.shift();
       this.#onResult(first);
     }

@@ -194,10 +194,15 @@ function isBackgroundTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
     case 'overlay.answered':
     case 'requests.start':
     case 'requests.stop':
+    case 'requests.alarm':
     case 'requests.next':
+    case 'requests.timeout':
+    case 'agent.heartbeat':
       return true;
+    case 'request.answered':
+      return body.probe !== undefined;
     case 'agent.network':
-      return body.what === 'probe' || body.what === 'news' || body.what === 'served';
+      return body.what === 'probe' || body.what === 'news' || body.what === 'served' || body.what === 'asks';
     default:
       return false;
   }

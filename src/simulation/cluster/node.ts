@@ -188,6 +188,7 @@ export function handleNode(
       return;
     case 'requests.start':
     case 'requests.stop':
+    case 'requests.alarm':
     case 'requests.next':
     case 'requests.again':
     case 'requests.timeout':

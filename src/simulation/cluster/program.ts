@@ -70,6 +70,7 @@ export const swarmProgram: Program<SwarmTypes> = {
 
   portOf,
   packetOf,
+  isProbe: (body) => 'probe' in body,
   bypassesFirewall,
   addressOf: (config) => (config.role === 'registry' ? '' : config.addr),
 };
@@ -103,6 +104,7 @@ function handleClient(
   switch (body.kind) {
     case 'requests.start':
     case 'requests.stop':
+    case 'requests.alarm':
     case 'requests.next':
     case 'requests.again':
     case 'requests.timeout':

@@ -104,6 +104,8 @@ export interface Program<T extends WorldTypes> {
   addressOf?(config: T['config']): string;
   /** Size in bytes of the largest packet that a message needs. Called only for links with an MTU. */
   packetOf?(body: T['body']): number;
+  /** Whether a message only serves an observer. It then has no effect on the fate of other messages. */
+  isProbe?(body: T['body']): boolean;
 }
 
 /** The operations of a world that back a context. */

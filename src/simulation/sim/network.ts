@@ -18,6 +18,8 @@ export interface LinkState {
   lastArrival: number;
 }
 
+const localJitter = 300;
+
 /**
  * The settings of a local network: 0.2 to 0.5 ms, and no loss. Each link gets an object of its own, because a
  * saved world distinguishes shared data from equal data.
@@ -25,11 +27,16 @@ export interface LinkState {
 export function localNetwork(): LinkSettings {
   return {
     latency: 200,
-    jitter: 300,
+    jitter: localJitter,
     loss: { num: 0, den: 1 },
     duplicate: { num: 0, den: 1 },
     reorder: { num: 0, den: 1 },
   };
+}
+
+/** Whether every message arrives once, and after about the same time. */
+export function isSteady({ jitter, loss, duplicate, reorder }: LinkSettings): boolean {
+  return jitter <= localJitter && loss.num === 0 && duplicate.num === 0 && reorder.num === 0;
 }
 
 type StreamPurpose = 'latency' | 'loss' | 'duplicate' | 'reorder';
@@ -43,10 +50,19 @@ export class Link {
   #loss: Stream | undefined;
   #duplicate: Stream | undefined;
   #reorder: Stream | undefined;
+  readonly #isForProbes: boolean;
+  #forProbes: Link | undefined;
 
-  constructor(state: LinkState, streams: Streams) {
+  constructor(state: LinkState, streams: Streams, isForProbes = false) {
     this.state = state;
     this.#streams = streams;
+    this.#isForProbes = isForProbes;
+  }
+
+  /** The same link with streams of its own, on which a message holds up no other. While it is steady, it draws nothing. */
+  get forProbes(): Link {
+    this.#forProbes ??= new Link(this.state, this.#streams, true);
+    return this.#forProbes;
   }
 
   #draw(purpose: StreamPurpose, bound: number): number {
@@ -67,7 +83,8 @@ export class Link {
   }
 
   #stream(purpose: StreamPurpose): Stream {
-    return this.#streams.stream(`${purpose}/${this.state.from}/${this.state.to}`);
+    const prefix = this.#isForProbes ? 'probe-' : '';
+    return this.#streams.stream(`${prefix}${purpose}/${this.state.from}/${this.state.to}`);
   }
 
   #happens(ratio: Ratio, purpose: StreamPurpose): boolean {
@@ -89,9 +106,11 @@ export class Link {
   #arrival(now: number): number {
     const { settings } = this.state;
     let at = now + settings.latency;
+    if (this.#isForProbes && isSteady(settings)) return at + Math.floor(settings.jitter / 2);
     if (settings.jitter > 0) at += this.#draw('latency', settings.jitter + 1);
     if (this.#happens(settings.reorder, 'reorder'))
       return at + this.#draw('reorder', 4 * settings.latency + 1);
+    if (this.#isForProbes) return at;
     if (at < this.state.lastArrival) at = this.state.lastArrival;
     else this.state.lastArrival = at;
     return at;

@@ -51,7 +51,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     }
     const route = hostCache.outgoing(site, to);
     if (route === undefined) return undefined;
-    const { link } = route;
+    const link = program.isProbe?.(body) ? route.link.forProbes : route.link;
     const { mtu } = link.state.settings;
     if (mtu !== undefined && (program.packetOf?.(body) ?? 0) > mtu) return undefined;
     const at = link.arrival(world.now);

@@ -4,6 +4,7 @@
 import { isFailedRequest } from '../../lab/observe/client.ts';
 import { majorityOf, reachableFrom } from '../../lab/observe/raft/groups.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
+import { sendEveryRequest } from '../../lab/properties/conditions/service-client.ts';
 import { endOf, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -100,6 +101,7 @@ class Recorder implements Watcher<SwarmTypes> {
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
     this.start = swarm.world.now;
+    sendEveryRequest(swarm);
     this.handled();
     swarm.watch(this);
   }
@@ -161,8 +163,6 @@ class Recorder implements Watcher<SwarmTypes> {
 
   #nameOf(target: Target): string {
     if (target.kind === 'container') return target.to;
-    return target.port === 0
-      ? 'a service without a port'
-      : (this.#ports.get(target.port) ?? `port ${target.port}`);
+    return this.#ports.get(target.port) ?? `port ${target.port}`;
   }
 }

@@ -93,7 +93,7 @@ export async function record(
     onSession: ({ swarm }) => {
       // Only the source of the requests is shared. Their outcomes come from the world.
       if (sendsRequests)
-        listenToRequests(swarm, { service: 'web' }, { interval: second, width: 1 }, () => {});
+        listenToRequests(swarm, { service: 'web' }, { interval: second, width: 1, sends: 'all' }, () => {});
       states.push(snapshot(swarm, replies, homes));
       swarm.watch({
         note: (_host, note) => {

@@ -1,6 +1,8 @@
 // Counts the outcomes of requests, so that two branches can be compared at any time.
 
 import { isFailedRequest } from '../../../lab/observe/client.ts';
+import { onRepeatedResult } from '../../../lab/properties/conditions/service-client.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
@@ -19,12 +21,16 @@ export class RequestCounter implements Watcher<SwarmTypes> {
   readonly #world: SwarmWorld;
   readonly #counts: Count[] = [];
 
-  constructor(world: SwarmWorld) {
-    this.#world = world;
+  constructor(swarm: Swarm) {
+    this.#world = swarm.world;
+    onRepeatedResult(swarm, (hasFailed) => this.#add(hasFailed));
   }
 
   note(_host: string, note: SwarmTypes['note']): void {
-    if (note.kind !== 'request.ended') return;
+    if (note.kind === 'request.ended') this.#add(isFailedRequest(note.ending));
+  }
+
+  #add(hasFailed: boolean): void {
     const { now } = this.#world;
     let count = this.#counts.at(-1);
     if (count === undefined || now - count.at >= step) {
@@ -32,7 +38,7 @@ export class RequestCounter implements Watcher<SwarmTypes> {
       this.#counts.push(count);
     }
     count.ended += 1;
-    if (isFailedRequest(note.ending)) count.lost += 1;
+    if (hasFailed) count.lost += 1;
   }
 
   /** The counts between two times. */

@@ -264,7 +264,7 @@ export class Run {
       new Timeline(swarm),
       new UpdateHistory(swarm),
       new Requests(swarm.world),
-      new RequestCounter(swarm.world),
+      new RequestCounter(swarm),
     ] as const;
     for (const watcher of [...watchers, this.flights]) swarm.watch(watcher);
     return [...watchers, new Past(swarm.world)];

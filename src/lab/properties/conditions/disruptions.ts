@@ -6,10 +6,10 @@ import { millisecond, second } from '../../../simulation/model/duration.ts';
 import type { Batch } from '../../observe/client.ts';
 import type { RequestPath } from '../../observe/request-routes.ts';
 import type { Outage } from '../result.ts';
-import { listenToRequests } from './service-client.ts';
+import { listenToRequests, type Pace } from './service-client.ts';
 
 /** The pace of `lab load`. */
-const pace = { interval: 100 * millisecond, width: 1 };
+const pace: Pace = { interval: 100 * millisecond, width: 1, sends: 'examples' };
 /** For how long after a fault that pace is kept. Gossip drops a lost machine sooner. */
 const closeWatch = 15 * second;
 /** Failures that are no further apart belong to one disruption. */

@@ -16,7 +16,7 @@ import { Disruptions, type DisruptionsState } from './disruptions.ts';
 import { FailureSeries, type FailureSeriesState } from './failure-series.ts';
 import { inputsOf, type Probe, type ProbeUse } from './probe.ts';
 import { hasRun } from './running.ts';
-import { listenToRequests, type Spread } from './service-client.ts';
+import { listenToRequests, type Pace, type Spread } from './service-client.ts';
 
 /** A command has not watched the run, so it tries up to this many machines at once. */
 const commandWidth = 20;
@@ -93,7 +93,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
     wasIdeal: false,
     untried: 0,
   };
-  const pace = { interval: second, width: use === 'command' ? commandWidth : 1 };
+  const pace: Pace = { interval: second, width: use === 'command' ? commandWidth : 1, sends: 'changes' };
   const source = { version: 0 };
   const inputs = inputsOf(source);
   const stop = listenToRequests(swarm, path, pace, (batch, spread) => {
@@ -154,7 +154,8 @@ export function successProbe(
   saved?: SuccessState,
 ): Probe {
   const { comparison, share, window } = condition;
-  const interval = errorBudgetOf(condition) < second ? losslessInterval : second;
+  const isLossless = errorBudgetOf(condition) < second;
+  const interval = isLossless ? losslessInterval : second;
   const size = Math.ceil(window / interval);
   const state: SuccessState = saved ?? {
     kind: 'success',
@@ -167,7 +168,8 @@ export function successProbe(
   const { failed } = state;
   const source = { version: 0 };
   const inputs = inputsOf(source);
-  const stop = listenToRequests(swarm, condition, { interval, width: 1 }, (batch, spread) => {
+  const pace: Pace = { interval, width: 1, sends: isLossless ? 'all' : 'changes' };
+  const stop = listenToRequests(swarm, condition, pace, (batch, spread) => {
     source.version += 1;
     remember(state, batch, spread);
     if (batch.failure === undefined) state.countsFrom ??= batch.sentAt + gossipTime;

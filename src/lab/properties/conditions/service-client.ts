@@ -1,8 +1,13 @@
 // The client of the conditions `responds` and `success`: it sends requests to a service on each of its routes in turn.
+// While a request would end as a recent one did, it repeats that result and sends nothing.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import { sharedAmong } from '../../../simulation/model/networking/probe.ts';
 import { extended } from '../../../simulation/sim/extended.ts';
 import { type Batch, type ClientState, RequestClient, type Route } from '../../observe/client.ts';
+import { type Forecast, forecastOf } from '../../observe/request-forecast.ts';
 import {
   type Entrance,
   entranceOf,
@@ -24,19 +29,32 @@ export interface Pace {
   readonly interval: number;
   /** The most requests in a batch, each through another machine. */
   readonly width: number;
+  /**
+   * Which requests have to be real. A repeated result is reported at a poll, not when its request would end.
+   * - `all`, where a single failure matters: a request that is in flight at a change may fail against its forecast.
+   * - `changes`: each that ends otherwise than the one before, or times out. A monitor needs the moment of its end.
+   * - `examples`: one for each forecast.
+   */
+  readonly sends: 'all' | 'changes' | 'examples';
 }
 
-/** 2^32 divided by the golden ratio. Its multiples have no period. */
-const goldenRatio = 0x9e3779b9;
+/** For how long the result of one request is repeated at most. */
+const repeatTime = 15 * second;
 
 /** What a client remembers, as plain data. */
 export interface ServiceClientState {
   readonly client: ClientState;
-  readonly shifter: ClientState;
   /** The last one that the managers knew. A service responds without managers. */
   entrance?: Entrance | undefined;
   spread: Spread;
   turn: number;
+  /** The requests whose results may be repeated. */
+  examples: Example[];
+}
+
+interface Example {
+  readonly batch: Batch;
+  readonly forecast: Forecast;
 }
 
 interface CurrentRoutes {
@@ -51,6 +69,23 @@ export type SavedClients = Map<string, ServiceClientState>;
 
 const shared = new WeakMap<Swarm, Map<string, ServiceClient>>();
 const restored = new WeakMap<Swarm, SavedClients>();
+const forecasters = new WeakMap<Swarm, typeof forecastOf>();
+const repeatListeners = new WeakMap<Swarm, (hasFailed: boolean) => void>();
+
+/** Replaces `forecastOf` for the clients of a swarm. */
+export function setForecaster(swarm: Swarm, forecaster: typeof forecastOf): void {
+  forecasters.set(swarm, forecaster);
+}
+
+/** From now on no result is repeated. That adds events, and changes nothing else in the swarm. */
+export function sendEveryRequest(swarm: Swarm): void {
+  setForecaster(swarm, () => undefined);
+}
+
+/** For the one observer of a swarm that counts all requests: those that are not sent leave no note. */
+export function onRepeatedResult(swarm: Swarm, listener: (hasFailed: boolean) => void): void {
+  repeatListeners.set(swarm, listener);
+}
 
 export function clientStates(swarm: Swarm): SavedClients {
   return new Map(Array.from(shared.get(swarm) ?? [], ([key, { state }]) => [key, state]));
@@ -62,8 +97,7 @@ export function restoreClients(swarm: Swarm, states: SavedClients): void {
 }
 
 /**
- * Listeners with the same path and pace share the requests: two clients in step could each be given the same
- * container every time.
+ * Listeners with the same path and pace share the requests.
  * @returns a function that unsubscribes
  */
 export function listenToRequests(
@@ -73,7 +107,7 @@ export function listenToRequests(
   listener: Listener,
 ): () => void {
   const clients = shared.get(swarm) ?? new Map<string, ServiceClient>();
-  const key = [path.service, path.port, path.via, path.from, pace.interval, pace.width].join(' ');
+  const key = [path.service, path.port, path.via, path.from, pace.interval, pace.width, pace.sends].join(' ');
   const client = clients.get(key) ?? new ServiceClient(swarm, path, pace, restored.get(swarm)?.get(key));
   restored.get(swarm)?.delete(key);
   shared.set(swarm, clients.set(key, client));
@@ -85,46 +119,81 @@ export function listenToRequests(
   };
 }
 
+function isBorneOut({ batch, forecast }: Example): boolean {
+  return batch.open.size === 0 && (batch.failure === undefined) === (forecast.kind === 'served');
+}
+
 class ServiceClient {
   readonly listeners = new Set<Listener>();
   readonly #swarm: Swarm;
   readonly #path: RequestPath;
   readonly #client: RequestClient;
-  /** Sends the requests that only move a round robin on. */
-  readonly #shifter: RequestClient;
   readonly state: ServiceClientState;
   #routes: CurrentRoutes | undefined;
 
-  constructor(swarm: Swarm, path: RequestPath, { interval, width }: Pace, saved?: ServiceClientState) {
+  constructor(swarm: Swarm, path: RequestPath, pace: Pace, saved?: ServiceClientState) {
     this.#swarm = swarm;
     this.#path = path;
     const spread = { machines: 0, containers: 0 };
-    this.state = saved ?? { client: { pending: [] }, shifter: { pending: [] }, spread, turn: 0 };
-    this.#shifter = new RequestClient(swarm, () => {}, this.state.shifter);
+    // One command after another tries other paths.
+    const turn = Math.floor(swarm.world.now / pace.interval);
+    this.state = saved ?? { client: { pending: [] }, spread, turn, examples: [] };
     const onResult = (batch: Batch): void => {
       for (const listener of this.listeners) listener(batch, this.state.spread);
     };
     this.#client = new RequestClient(swarm, onResult, this.state.client);
-    this.#client.poll(interval, () => this.#nextRoutes(width));
+    this.#client.poll(pace.interval, () => this.#poll(pace));
   }
 
   close(): void {
     this.#client.close();
-    this.#shifter.close();
   }
 
-  #nextRoutes(width: number): readonly Route[] {
+  #poll({ width, sends }: Pace): void {
+    const swarm = this.#swarm;
+    const routes = this.#nextRoutes(width);
+    const [route] = routes;
+    if (route === undefined || width > 1 || sends === 'all') {
+      this.#client.send(routes);
+      this.state.examples = [];
+      return;
+    }
+    const forecaster = forecasters.get(swarm) ?? forecastOf;
+    const forecast = forecaster(swarm.world, route.from, route.target, route.probe);
+    const example = this.state.examples.find(
+      (each) => this.#isCurrent(each) && equalData(each.forecast, forecast),
+    );
+    if (example !== undefined && isBorneOut(example)) {
+      const { failure } = example.batch;
+      this.#client.repeat(failure && { ...failure, target: route.target });
+      repeatListeners.get(swarm)?.(failure !== undefined);
+      return;
+    }
+    const batch = this.#client.send(routes);
+    if (sends === 'changes')
+      this.state.examples = forecast === undefined || forecast.kind === 'lost' ? [] : [{ batch, forecast }];
+    else if (forecast !== undefined && example === undefined)
+      this.state.examples = [
+        ...this.state.examples.filter((each) => this.#isCurrent(each)),
+        { batch, forecast },
+      ];
+  }
+
+  #isCurrent({ batch }: Example): boolean {
+    const { now, struck } = this.#swarm.world;
+    return batch.struck === struck && now - batch.sentAt < repeatTime;
+  }
+
+  #nextRoutes(width: number): readonly Required<Route>[] {
     const { routes, spread } = this.#currentRoutes();
     this.state.spread = spread;
-    // A load balancer takes its backends in turn. Beside another client with the same pace, this one would always
-    // get the same backend, so it skips one at irregular intervals.
-    if (routes.length > 0 && !spread.isIdeal && Math.imul(this.state.turn + 1, goldenRatio) >>> 30 === 0)
-      this.#shifter.send(routes);
     const length = routes.length === 0 ? 0 : Math.min(width, Math.max(routes.length, spread.machines));
-    const chosen: Route[] = [];
+    const chosen: Required<Route>[] = [];
     for (let i = 0; i < length; i++) {
-      const route = routes[this.state.turn++ % routes.length];
-      if (route !== undefined) chosen.push(route);
+      const serial = this.state.turn++;
+      const route = routes[serial % routes.length];
+      const probe = sharedAmong(routes.length, { serial, turn: serial });
+      if (route !== undefined) chosen.push({ from: route.from, target: route.target, probe });
     }
     return chosen;
   }

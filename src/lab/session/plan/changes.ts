@@ -12,6 +12,7 @@ export function isMutation(body: SwarmTypes['body']): boolean {
     case 'node.look-up':
     case 'requests.start':
     case 'requests.stop':
+    case 'requests.alarm':
       return false;
     default:
       return true;

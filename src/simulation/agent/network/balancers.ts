@@ -11,6 +11,7 @@
 // A table of backends on every node would take memory for nodes x tasks. In a large swarm, a balancer
 // therefore has none until its first request, and then builds it from the node's gossip records.
 
+import { type ProbeMark, probedAmong } from '../../model/networking/probe.ts';
 import type { Protocol, ServiceEndpoint } from '../../model/networking/traffic.ts';
 import { balancerKey, differenceOf } from './endpoint-changes.ts';
 import { type Backend, type Balancer, largeSwarm, type NetworkState, recordsOf } from './state.ts';
@@ -171,11 +172,28 @@ export function balancerOfAddress(
   return undefined;
 }
 
-/** Picks the next task in round-robin order, newest first. Undefined if none accepts new connections. */
-export function nextTask(network: NetworkState, balancer: Balancer): string | undefined {
+/** The table of a balancer that gets a request. It keeps it from then on. */
+export function tableInUse(network: NetworkState, balancer: Balancer): ReadonlyMap<string, Backend> {
   const table = network.tables.get(balancer.key) ?? buildTable(network, balancer);
   if (!balancer.needsTable) network.tables.set(balancer.key, table);
   balancer.needsTable = true;
+  return table;
+}
+
+/** As `nextTask`, for a probe that has passed `depth` services. */
+export function probedTask(
+  table: ReadonlyMap<string, Backend>,
+  probe: ProbeMark,
+  depth: number,
+): string | undefined {
+  const open: string[] = [];
+  for (const [taskId, { weight }] of table) if (weight > 0) open.push(taskId);
+  return probedAmong(open, probe, depth);
+}
+
+/** Picks the next task in round-robin order, newest first. Undefined if none accepts new connections. */
+export function nextTask(network: NetworkState, balancer: Balancer): string | undefined {
+  const table = tableInUse(network, balancer);
   let next: string | undefined;
   let newest: string | undefined;
   for (const [taskId, { weight }] of table) {

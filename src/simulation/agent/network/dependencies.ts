@@ -64,6 +64,7 @@ function callDependency(
     taskId: container.key,
     place,
     key,
+    probe: served?.probe,
     sentAt: context.now(),
     ...(trace && { http: { ...unloggedRequest, trace } }),
     ...(isGroup && { group: { id: nextQueryId(context, state, served), missing } }),
@@ -78,7 +79,7 @@ function callDependency(
 }
 
 /** Where several must answer, each container counts. */
-function membersOf(state: AgentState, container: Container, need: Need): readonly NeededHost[] {
+export function membersOf(state: AgentState, container: Container, need: Need): readonly NeededHost[] {
   if ((need.atLeast ?? 1) === 1) return hostsOfNeed(need);
   const member = state.tasks.get(container.taskId)?.task ?? container;
   return hostsOfNeed(need).flatMap(({ name, port }) =>

@@ -12,9 +12,10 @@ import type { Container } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { findByHostPort } from '../ports.ts';
 import type { AgentState } from '../state.ts';
-import { balancerOfAddress, balancerOfPort, nextTask } from './balancers.ts';
+import { balancerOfAddress, balancerOfPort, nextTask, probedTask, tableInUse } from './balancers.ts';
 import { containerOfTask, endpointsOnLocalNetwork, withoutPrefix } from './endpoints.ts';
 import type { StopReason } from './path-note.ts';
+import { depthOf } from './query-ids.ts';
 import { endConnection, requestKey, sendAnswer, serve } from './serve.ts';
 import { type Backend, type Balancer, type NetworkState, recordsOf, type Waiting } from './state.ts';
 
@@ -29,13 +30,20 @@ const icmpInterval = second;
  * @returns false if there is no such container
  */
 export function serveOnHostPort(context: AgentContext, state: AgentState, request: PortRequest): boolean {
-  const { id, route, client, port, protocol, confirm, http } = request;
+  const { id, route, client, port, protocol, confirm, http, probe } = request;
   const container = findByHostPort(state, port, protocol, route[0] === context.host);
   if (container === undefined) return false;
   const networks = state.tasks.get(container.taskId)?.task.networks ?? [];
   if (networks.some(({ addresses }) => isShadowed(context, request, addresses[0])))
     noteStop(context, request, 'subnet overlap');
-  else serve(context, state, container, { id, route, overlay: false, client, mtu: undefined, http }, confirm);
+  else
+    serve(
+      context,
+      state,
+      container,
+      { id, route, overlay: false, client, mtu: undefined, http, probe },
+      confirm,
+    );
   return true;
 }
 
@@ -49,7 +57,7 @@ function noteStop(
 
 /** Picks a container for a request to a service. If the service has none, the connection is refused. */
 export function balance(context: AgentContext, state: AgentState, waiting: Waiting): void {
-  const { id, connection = id, route, client, confirm, http } = waiting;
+  const { id, connection = id, route, client, confirm, http, probe } = waiting;
   const { network } = state;
   expireIdleConnections(context, network);
   const key = requestKey({ id: connection, route });
@@ -65,7 +73,7 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
       waiting.to === 'port' ? balancerOfPort(network, waiting.port, waiting.protocol) : undefined;
     if (draining !== undefined || waiting.to === 'service') noteStop(context, waiting, 'no task');
     if (draining !== undefined && !takeIcmpToken(context, draining, client)) return;
-    sendAnswer(context, { id, route, overlay: false }, { kind: 'refused' });
+    sendAnswer(context, { id, route, probe, overlay: false }, { kind: 'refused' });
     return;
   }
   if (waiting.to === 'port' && isShadowed(context, waiting, network.ingressAddress)) {
@@ -96,6 +104,7 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
     client: sourceAddress,
     confirm,
     http,
+    probe,
   });
 }
 
@@ -117,8 +126,8 @@ function takeIcmpToken(context: AgentContext, balancer: Balancer, client: string
  * then routed into the overlay and lost, so it cannot connect (R-N20).
  * @param attachment an address on that network, with its prefix length
  */
-function isShadowed(
-  { host }: AgentContext,
+export function isShadowed(
+  { host }: Pick<AgentContext, 'host'>,
   { client, route }: Pick<PortRequest, 'client' | 'route'>,
   attachment: string | undefined,
 ): boolean {
@@ -158,7 +167,10 @@ function choose(network: NetworkState, waiting: Waiting): Selection | undefined 
       ? balancerOfPort(network, waiting.port, waiting.protocol)
       : balancerOfAddress(network, waiting.networkId, waiting.virtualIp);
   if (balancer === undefined) return undefined;
-  const taskId = nextTask(network, balancer);
+  const { id, probe } = waiting;
+  const taskId = probe
+    ? probedTask(tableInUse(network, balancer), probe, depthOf(id))
+    : nextTask(network, balancer);
   const backend = taskId === undefined ? undefined : network.tables.get(balancer.key)?.get(taskId);
   return taskId !== undefined && backend ? { balancer, taskId, backend } : undefined;
 }
@@ -203,7 +215,7 @@ function forward(
 ): void {
   if (host === context.host) deliver(context, state, request, false);
   else {
-    const { id, route, networkId, address, port, client, confirm, http } = request;
+    const { id, route, networkId, address, port, client, confirm, http, probe } = request;
     const passed = [...route, context.host];
     context.send(host, {
       kind: 'overlay.request',
@@ -215,6 +227,7 @@ function forward(
       client,
       confirm,
       ...(http && { http }),
+      ...(probe && { probe }),
     });
   }
 }
@@ -231,7 +244,7 @@ export function handleOverlayRequest(
 function deliver(
   context: AgentContext,
   state: AgentState,
-  { id, route, networkId, address, port, client, confirm, http }: Omit<OverlayRequest, 'kind'>,
+  { id, route, networkId, address, port, client, confirm, http, probe }: Omit<OverlayRequest, 'kind'>,
   overlay: boolean,
 ): void {
   const found = findByAddress(state, networkId, address);
@@ -242,7 +255,7 @@ function deliver(
     context,
     state,
     found?.container,
-    { id, route, overlay, client, mtu: found?.mtu, http },
+    { id, route, overlay, client, mtu: found?.mtu, http, probe },
     confirm,
     !isClosed,
   );
@@ -250,15 +263,15 @@ function deliver(
 
 /** Forwards a response from the overlay network towards the client. */
 export function forwardAnswer(context: AgentContext, state: AgentState, message: OverlayAnswer): void {
-  const { id, route, answer } = message;
+  const { id, route, answer, probe } = message;
   // The client is on this node.
   const back = route.length === 0 ? [context.host] : route;
   endConnection(state, { id, route: back });
-  sendAnswer(context, { id, route: back, overlay: false }, answer);
+  sendAnswer(context, { id, route: back, probe, overlay: false }, answer);
 }
 
 /** The container that has an address, and the network's MTU. */
-function findByAddress(
+export function findByAddress(
   state: AgentState,
   networkId: string,
   address: string,

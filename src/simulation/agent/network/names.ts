@@ -29,7 +29,7 @@ export interface Resolution {
  * @returns undefined if the name resolves on none of the task's networks
  */
 export function resolveName(state: AgentState, task: NetworkMember, name: string): Resolution | undefined {
-  const wanted = name.replace(/\.$/, '');
+  const wanted = name.endsWith('.') ? name.slice(0, -1) : name;
   const own = searchOrder(state, task);
   const onAny = resolveOnNetworks(state, own, wanted);
   if (onAny !== undefined) return onAny;
@@ -52,52 +52,69 @@ function resolveOnNetworks(
 ): Resolution | undefined {
   const name = query.toLowerCase();
   for (const networkId of networks) {
-    const addresses = new Set([
-      ...virtualIpsOf(state, networkId, name),
-      ...containersOf(state, networkId, name),
-    ]);
-    if (addresses.size > 0) return { networkId, addresses: inAscendingOrder(addresses) };
+    const endpoints = endpointsOn(state, networkId);
+    const addresses = virtualIpsOf(state, networkId, endpoints, name).concat(containersOf(endpoints, name));
+    if (addresses.length > 0) return { networkId, addresses: inAscendingOrder(addresses) };
   }
   return undefined;
 }
 
 /** Parses each address once, because `tasks.NAME` can give thousands. */
-function inAscendingOrder(addresses: ReadonlySet<string>): readonly string[] {
-  return [...addresses]
+function inAscendingOrder(addresses: readonly string[]): readonly string[] {
+  if (addresses.length === 1) return addresses;
+  return [...new Set(addresses)]
     .map((address) => ({ address, number: parseIpv4(address) ?? 0 }))
     .sort((a, b) => a.number - b.number)
     .map(({ address }) => address);
 }
 
 /** A service's name resolves until its last container on the network has exited (R-N10). */
-function virtualIpsOf(state: AgentState, networkId: string, name: string): readonly string[] {
-  const current = hasChange(state.description.engineVersion, 'staleAliases')
-    ? endpointsOn(state, networkId)
-    : undefined;
+function virtualIpsOf(
+  state: AgentState,
+  networkId: string,
+  endpoints: readonly ServiceEndpoint[],
+  name: string,
+): readonly string[] {
+  const hasCurrentAliases = hasChange(state.description.engineVersion, 'staleAliases');
   const found: string[] = [];
   for (const balancer of state.network.balancers.values()) {
     if (balancer.networkId !== networkId || balancer.virtualIp === '') continue;
-    const tasks = current?.filter(({ serviceId }) => serviceId === balancer.serviceId);
-    const aliases = tasks?.flatMap((task) => task.aliases) ?? balancer.aliases;
-    if (includesName([balancer.serviceName, ...aliases], name)) found.push(balancer.virtualIp);
+    const isAlias = hasCurrentAliases
+      ? endpoints.some(
+          ({ serviceId, aliases }) => serviceId === balancer.serviceId && includesName(aliases, name),
+        )
+      : includesName(balancer.aliases, name);
+    if (isAlias || isName(balancer.serviceName, name)) found.push(balancer.virtualIp);
   }
   return found;
 }
 
-function containersOf(state: AgentState, networkId: string, name: string): readonly string[] {
+function containersOf(endpoints: readonly ServiceEndpoint[], name: string): readonly string[] {
   const ofTasks = name.startsWith('tasks.') ? name.slice('tasks.'.length) : undefined;
-  return endpointsOn(state, networkId)
-    .filter(({ disabled }) => !disabled)
-    .filter(({ names, serviceName, aliases, virtualIp }) => {
-      const service = [serviceName, ...aliases];
-      if (ofTasks !== undefined && includesName(service, ofTasks)) return true;
-      return includesName(virtualIp === '' ? [...names, ...service] : names, name);
-    })
-    .map(({ address }) => address);
+  const found: string[] = [];
+  for (const endpoint of endpoints) {
+    if (endpoint.disabled) continue;
+    const isMeant =
+      includesName(endpoint.names, name) ||
+      (ofTasks !== undefined && isOfService(endpoint, ofTasks)) ||
+      (endpoint.virtualIp === '' && isOfService(endpoint, name));
+    if (isMeant) found.push(endpoint.address);
+  }
+  return found;
+}
+
+function isOfService({ serviceName, aliases }: ServiceEndpoint, wanted: string): boolean {
+  return isName(serviceName, wanted) || includesName(aliases, wanted);
 }
 
 function includesName(names: readonly string[], wanted: string): boolean {
-  return names.some((name) => name.toLowerCase() === wanted);
+  for (const name of names) if (isName(name, wanted)) return true;
+  return false;
+}
+
+/** @param wanted in lower case */
+function isName(name: string, wanted: string): boolean {
+  return name.length === wanted.length && name.toLowerCase() === wanted;
 }
 
 /**
@@ -148,7 +165,7 @@ function endpointsOn(daemon: AgentState, networkId: string): readonly ServiceEnd
   const found = known.has(networkId) ? [] : [...endpointsOnLocalNetwork(daemon, networkId)];
   for (const { state, endpoints } of recordsOf(daemon.network)) {
     if (state === 'failed') continue;
-    found.push(...endpoints.filter((endpoint) => endpoint.networkId === networkId));
+    for (const endpoint of endpoints) if (endpoint.networkId === networkId) found.push(endpoint);
   }
   return found;
 }

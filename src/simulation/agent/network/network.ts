@@ -86,7 +86,7 @@ export function handleNetworkMessage(
   switch (message.kind) {
     case 'request': {
       if (serveOnHostPort(context, state, message)) return;
-      const { id, connection, route, client, port, protocol, confirm, http } = message;
+      const { id, connection, route, client, port, protocol, confirm, http, probe } = message;
       sendToService(context, state, {
         to: 'port',
         id,
@@ -97,6 +97,7 @@ export function handleNetworkMessage(
         protocol,
         confirm,
         http,
+        probe,
       });
       return;
     }

@@ -3,6 +3,7 @@
 import { millisecond, second } from '../../model/duration.ts';
 import { addressInHosts } from '../../model/networking/hosts-file.ts';
 import { parseIpv4 } from '../../model/networking/ip.ts';
+import { probedAmong } from '../../model/networking/probe.ts';
 import type { PortRequest } from '../../model/networking/traffic.ts';
 import { hasGateway } from '../commands/addresses.ts';
 import { type Container, isStandalone } from '../container.ts';
@@ -14,6 +15,7 @@ import { balance, sendToContainer } from './forward.ts';
 import { announce } from './gossip.ts';
 import { networkOfAddress, resolveName } from './names.ts';
 import { peersOf, sampleHosts } from './peers.ts';
+import { depthOf } from './query-ids.ts';
 import { largeSwarm, type Waiting } from './state.ts';
 
 /** How long requests wait for the initial gossip sync of a node that has not joined yet. */
@@ -86,15 +88,20 @@ export interface Destination {
 export function requestFrom(
   context: AgentContext,
   state: AgentState,
-  { id, connection, http, confirm }: Pick<PortRequest, 'id' | 'connection' | 'http' | 'confirm'>,
+  {
+    id,
+    connection,
+    http,
+    confirm,
+    probe,
+  }: Pick<PortRequest, 'id' | 'connection' | 'http' | 'confirm' | 'probe'>,
   { taskId, to, port, key: served }: Destination,
 ): string | undefined {
   const container = state.containers.get(taskId);
   if (container?.phase !== 'running') return undefined;
   const task = isStandalone(container) ? container : state.tasks.get(taskId)?.task;
   if (task === undefined) return undefined;
-  const { extraHosts } = container.config;
-  const fixed = parseIpv4(to) === undefined ? extraHosts && addressInHosts(extraHosts, to) : to;
+  const fixed = fixedAddressOf(container, to);
   const found = fixed !== undefined || context.isDaemonKilled() ? undefined : resolveName(state, task, to);
   const route = [context.host];
   const noteSent = (address: string | undefined, networkId: string | undefined, machine?: string): void =>
@@ -115,14 +122,12 @@ export function requestFrom(
     noteSent(undefined, undefined);
     return undefined;
   }
-  // A client takes the first address of an answer, and the answer is shuffled.
   const addresses = found?.addresses ?? [fixed ?? to];
-  const index = addresses.length > 1 ? context.random(`names/${context.host}`, addresses.length) : 0;
-  const address = addresses[index] ?? to;
+  const address = (probe ? probedAmong(addresses, probe, depthOf(id)) : firstOf(context, addresses)) ?? to;
   const networkId = found?.networkId ?? networkOfAddress(state, task, address);
   const machine = networkId === undefined ? machineAt(context, state, container, address) : undefined;
   noteSent(address, networkId, machine);
-  if (machine !== undefined) sendToMachine(context, machine, { id, connection, port, http, confirm });
+  if (machine !== undefined) sendToMachine(context, machine, { id, connection, port, http, confirm, probe });
   // If no machine has the address either, the request is lost.
   if (networkId === undefined) return address;
   const attached = container.networks.find((each) => each.networkId === networkId);
@@ -139,9 +144,21 @@ export function requestFrom(
       port,
       http,
       confirm,
+      probe,
     });
-  } else sendToContainer(context, state, { id, route, client, networkId, address, port, http, confirm });
+  } else
+    sendToContainer(context, state, { id, route, client, networkId, address, port, http, confirm, probe });
   return address;
+}
+
+/** The address of a destination that needs no DNS. */
+export function fixedAddressOf({ config: { extraHosts } }: Container, to: string): string | undefined {
+  return parseIpv4(to) === undefined ? extraHosts && addressInHosts(extraHosts, to) : to;
+}
+
+/** A client takes the first address of an answer, and the answer is shuffled. */
+function firstOf(context: AgentContext, addresses: readonly string[]): string | undefined {
+  return addresses[addresses.length > 1 ? context.random(`names/${context.host}`, addresses.length) : 0];
 }
 
 /** The machine that has an address, if the container has a route to it. */
@@ -164,7 +181,8 @@ export function sendToMachine(
     port,
     http,
     confirm,
-  }: Pick<PortRequest, 'id' | 'connection' | 'port' | 'http' | 'confirm'>,
+    probe,
+  }: Pick<PortRequest, 'id' | 'connection' | 'port' | 'http' | 'confirm' | 'probe'>,
 ): void {
   context.send(machine, {
     kind: 'request',
@@ -176,5 +194,6 @@ export function sendToMachine(
     ...(http && { http }),
     ...(connection !== undefined && { connection }),
     ...(confirm && { confirm }),
+    ...(probe && { probe }),
   });
 }

@@ -5,25 +5,15 @@ import type { Hop, HttpRequest, PortAnswer } from '../../model/networking/traffi
 import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import { requestFrom } from './outgoing.ts';
+import { depthOf, maxCallDepth, queryId } from './query-ids.ts';
 import type { Query, Serving } from './state.ts';
 
 /** How long a program waits for a response. Lost packets are retransmitted meanwhile, as in TCP. */
 const queryTimeout = 5 * second;
 const firstRetransmission = second;
-/** The maximum depth of nested calls for one request. Without it, a dependency cycle would never end. */
-const maxCallDepth = 8;
-/**
- * Query IDs are negative, so that they never collide with a client's. Their multiple of this unit is the call
- * depth.
- */
-const depthUnit = 2 ** 40;
 
 export function isQuery({ id }: Pick<PortAnswer, 'id'>): boolean {
   return id < 0;
-}
-
-function depthOf(id: number): number {
-  return id < 0 ? Math.floor(-id / depthUnit) : 0;
 }
 
 export function isTooDeep({ id }: Serving): boolean {
@@ -38,7 +28,7 @@ export function nextQueryId(
 ): number {
   network.queries ??= { last: context.random(`needs/${context.host}`, 2 ** 30), pending: new Map() };
   network.queries.last += 1;
-  return -((served === undefined ? 1 : depthOf(served.id) + 1) * depthUnit + network.queries.last);
+  return queryId(served === undefined ? 1 : depthOf(served.id) + 1, network.queries.last);
 }
 
 /**
@@ -51,12 +41,12 @@ export function sendQuery(
   id: number,
   query: Omit<Query, 'timer'>,
 ): boolean {
-  const { http, upstream, sentAt } = query;
+  const { http, probe, upstream, sentAt } = query;
   const waited = Math.max(0, context.now() - sentAt);
   const left = (upstream?.timeout ?? queryTimeout) - waited;
   // A proxy has to tell a slow backend from one to which it cannot connect.
   const confirm = upstream && waited > 0;
-  const address = left > 0 ? requestFrom(context, state, { id, http, confirm }, query) : undefined;
+  const address = left > 0 ? requestFrom(context, state, { id, http, confirm, probe }, query) : undefined;
   if (address === undefined) return false;
   const wait = Math.min(waited + firstRetransmission, left);
   const timer = context.later(wait, { kind: 'agent.network', what: 'query', id });

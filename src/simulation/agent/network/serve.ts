@@ -15,7 +15,7 @@ import { handleHttp } from './http.ts';
 import type { Serving } from './state.ts';
 
 /** The response time if the image's script sets none. */
-const defaultServeTime = 2 * millisecond;
+export const defaultServeTime = 2 * millisecond;
 const ok = 200;
 const internalServerError = 500;
 
@@ -47,7 +47,7 @@ export function serve(
   // The network may duplicate a request, and clients retransmit. A repeat is a duplicate segment of the same
   // connection.
   if (!state.network.serving.has(key)) {
-    const reason = container && refusalReason(context, container, arrival.client, isPortOpen);
+    const reason = container && refusalReason(context.now(), container, arrival.client, isPortOpen);
     if (container !== undefined && reason !== undefined) {
       const listensAfter = container.behaviour.serves?.after ?? 0;
       context.note({ kind: 'container.refused', container: container.key, reason, listensAfter });
@@ -80,16 +80,15 @@ function begin(
   arrival: IncomingRequest,
   key: string,
 ): void {
-  const { behaviour, health, key: taskId } = container;
-  // A hung program accepts connections and never responds.
-  const hangs = health.hungAt !== undefined || container.paused !== undefined || hasHung(context, container);
-  if (!hangs) countRequest(context, state, container);
+  const { behaviour, key: taskId } = container;
+  const isHung = hangs(context.now(), container);
+  if (!isHung && arrival.probe === undefined) countRequest(context, state, container);
   const callsOthers = behaviour.needs !== undefined || behaviour.proxy !== undefined;
-  const hasDependencies = callsOthers && !hangs && arrival.http?.path !== serverPing.path;
-  const timer = hangs || hasDependencies ? undefined : startProcessingTimer(context, container, key);
+  const hasDependencies = callsOthers && !isHung && arrival.http?.path !== serverPing.path;
+  const timer = isHung || hasDependencies ? undefined : startProcessingTimer(context, container, key);
   // Copied field by field: this runs for every request, and a spread is several times slower.
-  const { id, route, overlay, client, mtu, http } = arrival;
-  const serving = { taskId, id, route, overlay, client, mtu, http, timer };
+  const { id, route, overlay, client, mtu, http, probe } = arrival;
+  const serving = { taskId, id, route, overlay, client, mtu, http, probe, timer };
   state.network.serving.set(key, hasDependencies ? { ...serving, askedAt: context.now() } : serving);
   if (hasDependencies) context.later(0, { kind: 'agent.network', what: 'asks', key });
 }
@@ -114,8 +113,8 @@ export function startProcessing(context: AgentContext, state: AgentState, key: s
 export type RefusalReason = 'stopped' | 'no-server' | 'port' | 'loopback' | 'dependency' | 'starting';
 
 /** Why a container refuses a connection; undefined if it accepts it. */
-function refusalReason(
-  context: AgentContext,
+export function refusalReason(
+  now: number,
   container: Container,
   client: string,
   isPortOpen: boolean,
@@ -127,7 +126,7 @@ function refusalReason(
   if (!isPortOpen) return 'port';
   if (behaviour.serves?.loopback && !isLoopback(client)) return 'loopback';
   if (lacks !== undefined) return 'dependency';
-  return context.now() - startedAt < (behaviour.serves?.after ?? 0) ? 'starting' : undefined;
+  return now - startedAt < (behaviour.serves?.after ?? 0) ? 'starting' : undefined;
 }
 
 /** A simulated command opens no port, unless the image's profile says how it serves. */
@@ -136,8 +135,11 @@ function hasServer(container: Container): boolean {
   return serves !== undefined || needs !== undefined || !runsSimulatedCommand(container);
 }
 
-function hasHung(context: AgentContext, { behaviour: { health }, startedAt }: Container): boolean {
-  return health?.kind === 'passes' && health.until !== undefined && context.now() - startedAt >= health.until;
+/** A hung program accepts connections and never responds. */
+export function hangs(now: number, container: Container): boolean {
+  if (container.health.hungAt !== undefined || container.paused !== undefined) return true;
+  const { health } = container.behaviour;
+  return health?.kind === 'passes' && health.until !== undefined && now - container.startedAt >= health.until;
 }
 
 /** Sends the response when the processing time has passed. */
@@ -177,9 +179,12 @@ function respond(
   const container = state.containers.get(serving.taskId);
   assert(container?.phase === 'running', 'only a container that runs answers');
   const { fails, time = defaultServeTime } = container.behaviour.serves ?? {};
+  const stream = serving.probe === undefined ? 'serve' : 'probe-serve';
   const failed =
     errorStatus !== undefined ||
-    (fails !== undefined && fails.num > 0 && context.random(`serve/${context.host}`, fails.den) < fails.num);
+    (fails !== undefined &&
+      fails.num > 0 &&
+      context.random(`${stream}/${context.host}`, fails.den) < fails.num);
   const task = state.tasks.get(serving.taskId)?.task;
   const response = {
     kind: 'response',
@@ -235,20 +240,20 @@ export function endConnection({ network }: AgentState, request: Pick<IncomingReq
 /** Sends an answer to the previous hop. */
 export function sendAnswer(
   context: Pick<AgentContext, 'send'>,
-  { id, route, overlay }: Pick<IncomingRequest, 'id' | 'route' | 'overlay'>,
+  { id, route, overlay, probe }: Pick<IncomingRequest, 'id' | 'route' | 'overlay' | 'probe'>,
   answer: Answer,
 ): void {
   const kind = overlay ? 'overlay.answered' : 'request.answered';
-  context.send(senderOf(route), { kind, id, route: route.slice(0, -1), answer });
+  context.send(senderOf(route), { kind, id, route: route.slice(0, -1), answer, ...(probe && { probe }) });
 }
 
 /** Notifies the previous hop that a request's connection is established. */
 export function sendConnected(
   context: Pick<AgentContext, 'send'>,
-  { id, route, overlay }: Pick<IncomingRequest, 'id' | 'route' | 'overlay'>,
+  { id, route, overlay, probe }: Pick<IncomingRequest, 'id' | 'route' | 'overlay' | 'probe'>,
 ): void {
   const kind = overlay ? 'overlay.connected' : 'request.connected';
-  context.send(senderOf(route), { kind, id, route: route.slice(0, -1) });
+  context.send(senderOf(route), { kind, id, route: route.slice(0, -1), ...(probe && { probe }) });
 }
 
 function senderOf(route: readonly string[]): string {

@@ -100,6 +100,7 @@ export interface Query {
   readonly sentAt: number;
   readonly timer: number;
   readonly http?: PortRequest['http'];
+  readonly probe?: PortRequest['probe'];
   /** Set if it is one of several calls, of which `missing` more must succeed. */
   readonly group?: { readonly id: number; readonly missing: number };
   /** Set for a proxy: for how many microseconds it waits, and its status afterwards. */
@@ -173,7 +174,10 @@ export interface Connection {
 }
 
 /** A request to a service, before a backend is chosen. */
-export type Waiting = Pick<PortRequest, 'id' | 'connection' | 'route' | 'client' | 'confirm' | 'http'> &
+export type Waiting = Pick<
+  PortRequest,
+  'id' | 'connection' | 'route' | 'client' | 'confirm' | 'http' | 'probe'
+> &
   (
     | { readonly to: 'port'; readonly port: number; readonly protocol: Protocol }
     | {
@@ -195,6 +199,7 @@ export interface Serving {
   /** The MTU option of the network that it arrived on; undefined: the default. */
   readonly mtu: number | undefined;
   readonly http?: PortRequest['http'];
+  readonly probe?: PortRequest['probe'];
   /** The processing timer; undefined if the program hangs or is waiting for its dependencies. */
   readonly timer: number | undefined;
   /** When the program started calling its dependencies, by this host's clock; absent if it has none. */

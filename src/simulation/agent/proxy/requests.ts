@@ -2,13 +2,15 @@
 
 import { minute, second } from '../../model/duration.ts';
 import { randomDuration } from '../../model/images/image-behaviour.ts';
-import type { Answer, Hop } from '../../model/networking/traffic.ts';
-import type { ProxyBackend } from '../../model/proxy/table.ts';
+import { probedAmong } from '../../model/networking/probe.ts';
+import type { Answer, Hop, HttpRequest } from '../../model/networking/traffic.ts';
+import type { ProxyBackend, ProxyRoute } from '../../model/proxy/table.ts';
 import { findWantedRoute } from '../../model/proxy/wanted.ts';
 import { type Container, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { endpointAt } from '../network/names.ts';
 import { isTooDeep, nextQueryId, noteHop, sendQuery } from '../network/queries.ts';
+import { depthOf } from '../network/query-ids.ts';
 import { failRequest, relayAnswer } from '../network/serve.ts';
 import type { Query } from '../network/state.ts';
 import type { AgentState } from '../state.ts';
@@ -31,21 +33,13 @@ export function passToBackend(context: AgentContext, state: AgentState, key: str
   if (serving?.http?.site === undefined || container?.behaviour.proxy === undefined || isTooDeep(serving))
     return false;
   const { site, ...http } = serving.http;
-  const [product, { routes, missing, turns, failures }, from] = [
-    productOf(container),
-    proxyStateOf(container),
-    ownerOf(container),
-  ];
-  const published = state.tasks.get(container.taskId)?.task.endpoint?.ports;
-  const port = published?.find(({ publishedPort }) => publishedPort === site.port)?.targetPort;
-  const route = findWantedRoute(routes, missing, site.host, http.path, port);
-  if (route === undefined ? product === undefined : route.backends === undefined) return false;
-  const { name = '', backends = [] } = route ?? {};
-  const turn =
-    product?.balancing === 'random'
-      ? context.random(`proxy/${context.host}`, 2 ** 30)
-      : (turns.get(name) ?? 0);
-  const backend = backends[turn % backends.length];
+  const [product, { failures }, from] = [productOf(container), proxyStateOf(container), ownerOf(container)];
+  const route = routeFor(state, container, serving.http);
+  if (route === 'own') return false;
+  const { probe } = serving;
+  const backend = probe
+    ? probedAmong(route?.backends ?? [], probe, depthOf(serving.id) + 1)
+    : nextBackend(context, container, route);
   if (backend === undefined) {
     const status = route === undefined ? product?.noRoute : product?.noBackend;
     noteHop(context, http, { service: from, problem: failures > 0 ? 'no manager' : 'no route' });
@@ -53,14 +47,52 @@ export function passToBackend(context: AgentContext, state: AgentState, key: str
     else failRequest(context, state, key, status);
     return true;
   }
-  turns.set(name, turn + 1);
   const problem = problemOf(state, container, backend);
   noteHop(context, http, { from, service: backend.service, problem });
   const upstream = dialOf(context, container, backend);
-  const query = { taskId: container.key, place: 0, key, to: backend.to, port: backend.port, http, upstream };
+  const query = {
+    taskId: container.key,
+    place: 0,
+    key,
+    to: backend.to,
+    port: backend.port,
+    http,
+    upstream,
+    probe,
+  };
   if (!sendQuery(context, state, nextQueryId(context, state, serving), { ...query, sentAt: context.now() }))
     failRequest(context, state, key, badGateway);
   return true;
+}
+
+/** @returns `own` if the container answers the request itself; undefined if it has no route for it */
+export function routeFor(
+  state: AgentState,
+  proxy: Container,
+  { site, path }: HttpRequest,
+): ProxyRoute | 'own' | undefined {
+  if (site === undefined) return 'own';
+  const { routes, missing } = proxyStateOf(proxy);
+  const published = state.tasks.get(proxy.taskId)?.task.endpoint?.ports;
+  const port = published?.find(({ publishedPort }) => publishedPort === site.port)?.targetPort;
+  const route = findWantedRoute(routes, missing, site.host, path, port);
+  const isOwn = route === undefined ? productOf(proxy) === undefined : route.backends === undefined;
+  return isOwn ? 'own' : route;
+}
+
+function nextBackend(
+  context: AgentContext,
+  proxy: Container,
+  route: ProxyRoute | undefined,
+): ProxyBackend | undefined {
+  const { name = '', backends = [] } = route ?? {};
+  const { turns } = proxyStateOf(proxy);
+  const turn =
+    productOf(proxy)?.balancing === 'random'
+      ? context.random(`proxy/${context.host}`, 2 ** 30)
+      : (turns.get(name) ?? 0);
+  if (backends.length > 0) turns.set(name, turn + 1);
+  return backends[turn % backends.length];
 }
 
 /** How a connection ends that is not accepted: as a timeout or, once the kernel has forgotten the address, as "no route to host". */
@@ -95,10 +127,10 @@ export function backendConnected({ network: { queries } }: AgentState, id: numbe
 export function backendAnswered(
   context: AgentContext,
   state: AgentState,
-  { key = '', upstream, taskId, to }: Query,
+  { key = '', upstream, taskId, to, probe }: Query,
   answer: Answer | undefined,
 ): void {
-  if (answer !== undefined) {
+  if (answer !== undefined && probe === undefined) {
     const time = randomDuration(neighbourTime, (bound) =>
       context.random(`neighbours/${context.host}`, bound),
     );

@@ -2,6 +2,7 @@
 // after a failure.
 
 import { second } from '../../model/duration.ts';
+import { type ProbeMark, probedAmong } from '../../model/networking/probe.ts';
 import { assert } from '../../sim/assert.ts';
 
 /** Plain data. */
@@ -44,11 +45,13 @@ export function nextBackend(
   memory: Backends,
   failed: readonly number[],
   now: number,
+  probe?: ProbeMark,
 ): number | 'avoided' | 'none' {
   const count = memory.backends.length;
   let fallback: 'avoided' | 'none' = 'none';
-  for (let step = 1; step <= count; step++) {
-    const index = (memory.turn + step) % count;
+  const first = (probe && probedAmong(backendsUp(memory), probe, 0)) ?? memory.turn + 1;
+  for (let step = 0; step < count; step++) {
+    const index = (first + step) % count;
     const backend = memory.backends[index];
     if (!backend?.up || failed.includes(index)) continue;
     if (backend.failure !== undefined) {
@@ -57,10 +60,15 @@ export function nextBackend(
       // This request tests whether it has recovered. Until that is known, it gets no other.
       backend.failure = { ...backend.failure, triedAt: now };
     }
-    memory.turn = index;
+    if (probe === undefined) memory.turn = index;
     return index;
   }
   return fallback;
+}
+
+/** The indexes of those that pass their health checks. */
+export function backendsUp({ backends }: Backends): readonly number[] {
+  return backends.flatMap(({ up }, index) => (up ? index : []));
 }
 
 /** Avoids a backend for `failTimeout`. A sole backend is never avoided. */

@@ -4,6 +4,7 @@
 // timeout. `retries` decides what happens to a failed request.
 
 import { requestKey, sendAnswer, sendConnected } from '../../agent/network/serve.ts';
+import { type ProbeMark, sharedAmong } from '../../model/networking/probe.ts';
 import type { Answer, PortAnswer, PortConnected, PortRequest } from '../../model/networking/traffic.ts';
 import { assert, unreachable } from '../../sim/assert.ts';
 import type { Context } from '../../sim/context.ts';
@@ -12,6 +13,7 @@ import {
   applyCheckResult,
   avoidBackend,
   type Backends,
+  backendsUp,
   createBackends,
   nextBackend,
   recordSuccess,
@@ -56,6 +58,7 @@ interface Pending {
   readonly backend: number;
   /** Undefined for a check. */
   readonly passed: Passed | undefined;
+  readonly probe?: ProbeMark | undefined;
   /** When it was last sent, by this host's clock. */
   sentAt: number;
   connected: boolean;
@@ -159,7 +162,7 @@ function dispatch(
   passed: Passed,
   failure: BackendFailure | undefined,
 ): void {
-  const next = nextBackend(memory, passed.failed, context.now());
+  const next = nextBackend(memory, passed.failed, context.now(), passed.request.probe);
   if (typeof next === 'number') sendToBackend(context, config, memory, next, passed);
   else fail(context, config, memory, passed, next === 'avoided' ? undefined : failure);
 }
@@ -178,6 +181,7 @@ function sendToBackend(
   const pending: Pending = {
     backend,
     passed,
+    probe: passed && probeForBackend(memory, passed),
     sentAt: context.now(),
     connected: false,
     timer: context.later(passed === undefined ? timeout : connectTimeout, { kind: 'balancer.timeout', id }),
@@ -187,11 +191,18 @@ function sendToBackend(
   transmit(context, config, id, pending);
 }
 
+/** A retry is a new connection, which gets the next turn on its machine. */
+function probeForBackend(memory: LoadBalancerMemory, { request, failed }: Passed): ProbeMark | undefined {
+  if (request.probe === undefined) return undefined;
+  const { serial, turn } = sharedAmong(Math.max(1, backendsUp(memory).length), request.probe);
+  return { serial, turn: turn + failed.length };
+}
+
 function transmit(
   context: BalancerContext,
   config: LoadBalancerConfig,
   id: number,
-  { backend, passed }: Pending,
+  { backend, passed, probe }: Pending,
 ): void {
   const { host, port } = config.backends[backend] ?? {};
   assert(host !== undefined && port !== undefined, 'the balancer knows its backends');
@@ -204,6 +215,7 @@ function transmit(
     client: config.addr,
     confirm: passed !== undefined,
     ...(passed?.request.http && { http: passed.request.http }),
+    ...(probe && { probe }),
   });
 }
 
@@ -319,9 +331,9 @@ function fail(
 function answer(
   context: BalancerContext,
   memory: LoadBalancerMemory,
-  { request: { id, route } }: Passed,
+  { request: { id, route, probe } }: Passed,
   reply: Answer,
 ): void {
   memory.taken.delete(requestKey({ id, route }));
-  sendAnswer(context, { id, route, overlay: false }, reply);
+  sendAnswer(context, { id, route, probe, overlay: false }, reply);
 }

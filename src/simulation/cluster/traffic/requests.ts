@@ -4,6 +4,7 @@
 
 import { sendAnswer } from '../../agent/network/serve.ts';
 import { second } from '../../model/duration.ts';
+import type { ProbeMark } from '../../model/networking/probe.ts';
 import type {
   Answer,
   HttpRequest,
@@ -47,6 +48,7 @@ export interface Stream {
   connection: number | undefined;
   /** How many requests are still to be sent. */
   left: number;
+  readonly probe?: ProbeMark | undefined;
 }
 
 /** Plain data. */
@@ -94,7 +96,10 @@ export type RequestsCommand =
       readonly timeout: number;
       readonly keepAlive?: boolean;
       readonly count: number;
+      readonly probe?: ProbeMark;
     }
+  /** Sets a `requests.next` timer for a stream that does not exist. Observers use it as their clock. */
+  | { readonly kind: 'requests.alarm'; readonly stream: number; readonly after: number }
   | { readonly kind: 'requests.stop'; readonly stream: number };
 
 /** Reports the start and the outcome of every request to watchers. */
@@ -110,7 +115,7 @@ export type RequestsNote =
     };
 
 /** The ID of a request and, on a keep-alive connection, of the request that opened it. */
-type Numbers = Pick<PortRequest, 'id' | 'connection'>;
+type Numbers = Pick<PortRequest, 'id' | 'connection' | 'probe'>;
 
 /** What the clients of a machine need. On a machine without containers `sendFrom` always fails. */
 export interface RequestsContext
@@ -161,12 +166,23 @@ export function handleRequests(
   const { requests } = memory;
   switch (event.kind) {
     case 'requests.start': {
-      const { stream, target, every, timeout, keepAlive = false, count } = event;
+      const { stream, target, every, timeout, keepAlive = false, count, probe } = event;
       assert(every > 0 && count > 0, 'a request stream has a positive interval and count');
-      requests.streams.set(stream, { target, every, timeout, keepAlive, connection: undefined, left: count });
+      requests.streams.set(stream, {
+        target,
+        every,
+        timeout,
+        keepAlive,
+        connection: undefined,
+        left: count,
+        probe,
+      });
       sendNext(context, requests, stream);
       return;
     }
+    case 'requests.alarm':
+      context.later(event.after, { kind: 'requests.next', stream: event.stream });
+      return;
     case 'requests.stop':
       requests.streams.delete(event.stream);
       return;
@@ -210,8 +226,8 @@ function sendNext(context: RequestsContext, requests: Requests, number: number):
       : { ...stream.target, http: { ...http, trace: { stream: number, id } } };
   const now = context.now();
   if (stream.keepAlive) stream.connection ??= id;
-  const { connection } = stream;
-  const numbers = { id, connection };
+  const { connection, probe } = stream;
+  const numbers = { id, connection, probe };
   const address = transmit(context, numbers, target);
   if (address === undefined) {
     context.note({ kind: 'request.ended', stream: number, id, ending: { kind: 'unknown' }, time: 0 });
@@ -238,7 +254,7 @@ function sendNext(context: RequestsContext, requests: Requests, number: number):
 function transmit(context: RequestsContext, numbers: Numbers, target: Target): string | undefined {
   if (target.kind === 'container') return context.sendFrom(numbers, target);
   const { host, port, protocol, http } = target;
-  const { id, connection } = numbers;
+  const { id, connection, probe } = numbers;
   context.send(host, {
     kind: 'request',
     id,
@@ -248,6 +264,7 @@ function transmit(context: RequestsContext, numbers: Numbers, target: Target): s
     protocol,
     client: context.addr,
     ...(http && { http }),
+    ...(probe && { probe }),
   });
   return host;
 }

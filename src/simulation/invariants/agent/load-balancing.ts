@@ -33,7 +33,7 @@ export const loadBalancing: Invariant = {
       if (request.id <= last || connection === undefined || balancer === undefined) return;
       const serving = [...backendsOf(network, balancer).values()].filter(({ weight }) => weight > 0).length;
       assert(
-        serving < 2 || connection.taskId !== lastPicks.get(balancer),
+        serving < 2 || request.probe !== undefined || connection.taskId !== lastPicks.get(balancer),
         () => `${host} chooses task ${connection.taskId} twice in a row, out of ${serving} backends`,
       );
       assert(

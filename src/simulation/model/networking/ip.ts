@@ -105,6 +105,8 @@ function isIpv4(ip: Ip): boolean {
 }
 
 function parseIpv4Bytes(text: string): number[] | undefined {
+  // Every request asks whether its destination is an address, and most are names.
+  if (!text.includes('.')) return undefined;
   const parts = text.split('.');
   if (parts.length !== 4) return undefined;
   const bytes: number[] = [];

@@ -1,6 +1,8 @@
 // Data plane messages: requests to services, their responses, and the gossip with which nodes share service
 // endpoints. All are plain data.
 
+import type { ProbeMark } from './probe.ts';
+
 /** The usual MTU between machines, in bytes. */
 export const defaultMtu = 1_500;
 /** Bytes that VXLAN adds to each packet of an overlay network. */
@@ -148,6 +150,7 @@ interface Request {
   /** The sender wants to be notified when the connection is established, before the response. */
   readonly confirm?: boolean | undefined;
   readonly http?: HttpRequest | undefined;
+  readonly probe?: ProbeMark | undefined;
 }
 
 /** A request to a port of a machine. */
@@ -197,6 +200,7 @@ export interface Responder {
 /** A message that returns along a request's route. */
 interface ReturnMessage {
   readonly id: number;
+  readonly probe?: ProbeMark | undefined;
   /** The hosts it still has to pass. */
   readonly route: readonly string[];
 }

@@ -1,0 +1,249 @@
+// Reads from the nodes' tables how a probe would end, without sending it. It knows only the plain cases. Wherever
+// chance or a change in progress has a say, there is no forecast, and the probe has to be sent.
+
+import { type Container, ownerOf } from '../../simulation/agent/container.ts';
+import {
+  balancerOfAddress,
+  balancerOfPort,
+  isVirtualIp,
+  probedTask,
+} from '../../simulation/agent/network/balancers.ts';
+import { membersOf } from '../../simulation/agent/network/dependencies.ts';
+import { findByAddress, hostOf, isShadowed } from '../../simulation/agent/network/forward.ts';
+import { networkOfAddress, resolveName } from '../../simulation/agent/network/names.ts';
+import { fixedAddressOf } from '../../simulation/agent/network/outgoing.ts';
+import { maxCallDepth } from '../../simulation/agent/network/query-ids.ts';
+import { defaultServeTime, hangs, refusalReason } from '../../simulation/agent/network/serve.ts';
+import type { Balancer } from '../../simulation/agent/network/state.ts';
+import { findByHostPort } from '../../simulation/agent/ports.ts';
+import { routeFor } from '../../simulation/agent/proxy/requests.ts';
+import type { AgentState } from '../../simulation/agent/state.ts';
+import { overlayPortOf } from '../../simulation/cluster/ports.ts';
+import type { Target } from '../../simulation/cluster/traffic/requests.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { millisecond } from '../../simulation/model/duration.ts';
+import type { Need } from '../../simulation/model/images/needs.ts';
+import { type ProbeMark, probedAmong, sharedAmong } from '../../simulation/model/networking/probe.ts';
+import type { HttpRequest } from '../../simulation/model/networking/traffic.ts';
+import { readClock } from '../../simulation/sim/clock.ts';
+import { isSteady } from '../../simulation/sim/network.ts';
+
+/** Probes with equal forecasts end in the same way. */
+export type Forecast =
+  | { readonly kind: 'served' | 'refused' | 'unknown name' }
+  /** It is sent to a machine that is off or cut off, and times out. */
+  | { readonly kind: 'lost' }
+  | { readonly kind: 'no backend'; readonly hasPolled: boolean }
+  /** A service gets no good answer from another. */
+  | { readonly kind: 'call fails'; readonly from: string; readonly to: string; readonly cause: Forecast };
+
+/** During a slower request, too much can change. */
+const maxDuration = 50 * millisecond;
+
+export function forecastOf(
+  world: SwarmWorld,
+  from: string,
+  target: Target,
+  probe: ProbeMark,
+): Forecast | undefined {
+  const walk = new RouteWalk(world);
+  const request = { probe, depth: 0, http: target.http };
+  const forecast =
+    target.kind === 'port' ? walk.toPort(from, target, request) : walk.fromTask(from, target, request);
+  return walk.duration <= maxDuration ? forecast : undefined;
+}
+
+interface Node {
+  readonly host: string;
+  readonly agent: AgentState;
+}
+
+interface Request {
+  readonly probe: ProbeMark;
+  /** How many services it has passed. */
+  readonly depth: number;
+  readonly http: HttpRequest | undefined;
+}
+
+interface MachinePort {
+  readonly host: string;
+  readonly port: number;
+}
+
+class RouteWalk {
+  readonly #world: SwarmWorld;
+  /** The longest time that the steps so far can take, in microseconds. */
+  duration = 0;
+
+  constructor(world: SwarmWorld) {
+    this.#world = world;
+  }
+
+  toPort(from: string, { host, port }: MachinePort, request: Request): Forecast | undefined {
+    const world = this.#world;
+    const sender = world.configOf(from);
+    if (sender.role === 'registry' || !this.#isAwake(from) || !this.#isAwake(host)) return undefined;
+    if (world.isClosed(host, `${port}/tcp`, from) || !this.#roundTrip(from, host)) return undefined;
+    const node = this.#nodeOf(host);
+    if (node === undefined) return this.#throughLoadBalancer(host, request);
+
+    const { agent } = node;
+    const hidesSender = (attachment: string | undefined): boolean =>
+      isShadowed(node, { client: sender.addr, route: [from] }, attachment);
+    const container = findByHostPort(agent, port, 'tcp', false);
+    if (container !== undefined) {
+      const isHidden = container.networks.some(({ addresses }) => hidesSender(addresses[0]));
+      return isHidden ? undefined : this.#serve(node, container, request);
+    }
+    if (!hasJoinedGossip(node) || hidesSender(agent.network.ingressAddress)) return undefined;
+    return this.#balance(node, balancerOfPort(agent.network, port, 'tcp'), request);
+  }
+
+  fromTask(
+    host: string,
+    target: Extract<Target, { kind: 'container' }>,
+    request: Request,
+  ): Forecast | undefined {
+    const node = this.#nodeOf(host);
+    const container = node?.agent.containers.get(target.taskId);
+    return node && container && this.#call(node, container, target.to, request);
+  }
+
+  /** A failure makes it retry or avoid a backend, so only success is forecast. */
+  #throughLoadBalancer(host: string, request: Request): Forecast | undefined {
+    const [config, memory] = [this.#world.configOf(host), this.#world.stateOf(host)];
+    if (config.role !== 'load-balancer' || memory?.role !== 'load-balancer') return undefined;
+    const { timeout, connectTimeout = timeout } = config;
+    if (Math.min(timeout, connectTimeout) <= maxDuration) return undefined;
+    if (memory.backends.some(({ failure }) => failure !== undefined)) return undefined;
+    const up = config.backends.filter((_, index) => memory.backends[index]?.up);
+    const backend = probedAmong(up, request.probe, 0);
+    if (backend === undefined) return undefined;
+    const forecast = this.toPort(host, backend, { ...request, probe: sharedAmong(up.length, request.probe) });
+    return forecast?.kind === 'served' ? forecast : undefined;
+  }
+
+  #balance(node: Node, balancer: Balancer | undefined, request: Request): Forecast | undefined {
+    if (balancer === undefined) return { kind: 'refused' };
+    const table = node.agent.network.tables.get(balancer.key);
+    const backend = table?.get(probedTask(table, request.probe, request.depth) ?? '');
+    return backend && this.#forward(node, backend.host, balancer.networkId, backend.address, request);
+  }
+
+  #forward(
+    from: Node,
+    host: string,
+    networkId: string,
+    address: string,
+    request: Request,
+  ): Forecast | undefined {
+    if (host !== from.host && this.#isOutOfReach(host, from.host)) return { kind: 'lost' };
+    const node = this.#nodeOf(host);
+    if (node === undefined) return undefined;
+    if (host !== from.host) {
+      const isOpen = this.#takesOverlay(host, from.host) && this.#takesOverlay(from.host, host);
+      if (!isOpen || !this.#roundTrip(from.host, host)) return undefined;
+    }
+    const container = findByAddress(node.agent, networkId, address)?.container;
+    return container && this.#serve(node, container, request);
+  }
+
+  #serve(node: Node, container: Container, request: Request): Forecast | undefined {
+    const { serves, needs, proxy } = container.behaviour;
+    const now = readClock(this.#world.hostOf(node.host).clock, this.#world.now);
+    const refusal = refusalReason(now, container, '', true);
+    if (container.stopping !== undefined || hangs(now + maxDuration, container)) return undefined;
+    if (refusal !== refusalReason(now + maxDuration, container, '', true)) return undefined;
+    if (refusal !== undefined) return { kind: 'refused' };
+    if ((serves?.fails?.num ?? 0) > 0 || request.depth >= maxCallDepth) return undefined;
+
+    const next = { probe: request.probe, depth: request.depth + 1, http: undefined };
+    if (proxy !== undefined && request.http?.site !== undefined) {
+      if (container.proxy === undefined) return undefined;
+      const route = routeFor(node.agent, container, request.http);
+      if (route !== 'own') {
+        const backend = probedAmong(route?.backends ?? [], next.probe, next.depth);
+        if (backend === undefined) return { kind: 'no backend', hasPolled: container.proxy.failures === 0 };
+        return callResult(container, backend.service, this.#call(node, container, backend.to, next));
+      }
+    }
+    for (const need of needs?.services ?? []) {
+      const forecast = this.#callNeed(node, container, need, next);
+      if (forecast?.kind !== 'served') return callResult(container, need.name, forecast);
+    }
+    this.duration += serves?.time ?? defaultServeTime;
+    return { kind: 'served' };
+  }
+
+  #callNeed(node: Node, container: Container, need: Need, request: Request): Forecast | undefined {
+    let { atLeast: missing = 1 } = need;
+    if (missing === 0) return { kind: 'served' };
+    let failure: Forecast = { kind: 'unknown name' };
+    for (const { name } of membersOf(node.agent, container, need)) {
+      const forecast = this.#call(node, container, name, request);
+      if (forecast === undefined) return undefined;
+      if (forecast.kind === 'served') missing -= 1;
+      else if (failure.kind !== 'lost') failure = forecast;
+    }
+    return missing > 0 ? failure : { kind: 'served' };
+  }
+
+  /** @param to a name or an address */
+  #call(node: Node, container: Container, to: string, request: Request): Forecast | undefined {
+    const { agent } = node;
+    const task = agent.tasks.get(container.taskId)?.task;
+    if (task === undefined || !hasJoinedGossip(node)) return undefined;
+    const fixed = fixedAddressOf(container, to);
+    const found = fixed === undefined ? resolveName(agent, task, to) : undefined;
+    const address = fixed ?? probedAmong(found?.addresses ?? [], request.probe, request.depth);
+    if (address === undefined) return { kind: 'unknown name' };
+    const networkId = found?.networkId ?? networkOfAddress(agent, task, address);
+    if (networkId === undefined) return undefined;
+    if (isVirtualIp(agent.network, networkId, address))
+      return this.#balance(node, balancerOfAddress(agent.network, networkId, address), request);
+    const host = hostOf(agent, networkId, address);
+    return host === undefined ? undefined : this.#forward(node, host, networkId, address, request);
+  }
+
+  /** Undefined unless it is a node of a swarm, and its engine runs undisturbed. */
+  #nodeOf(host: string): Node | undefined {
+    const memory = this.#world.stateOf(host);
+    if (memory?.role !== 'node' || memory.shutdown !== undefined || !this.#isAwake(host)) return undefined;
+    return memory.agent && { host, agent: memory.agent };
+  }
+
+  #isAwake(host: string): boolean {
+    return this.#world.isUp(host) && !this.#world.isPaused(host);
+  }
+
+  #isOutOfReach(host: string, from: string): boolean {
+    const world = this.#world;
+    const isOff = !world.isUp(host) && !world.hasExited(host);
+    return world.isCut(from, host) || (isOff && isSteady(world.linkOf(from, host)));
+  }
+
+  #takesOverlay(host: string, from: string): boolean {
+    return !this.#world.isClosed(host, overlayPortOf(this.#world.stateOf(host)), from);
+  }
+
+  /** Adds the time of a message and its answer. False if one of them may not arrive. */
+  #roundTrip(one: string, other: string): boolean {
+    return this.#cross(one, other) && this.#cross(other, one);
+  }
+
+  #cross(from: string, to: string): boolean {
+    const link = this.#world.linkOf(from, to);
+    this.duration += link.latency + link.jitter;
+    return isSteady(link) && link.mtu === undefined && !this.#world.isCut(from, to);
+  }
+}
+
+/** Before that, a request makes the node join, and waits. */
+function hasJoinedGossip({ host, agent: { network } }: Node): boolean {
+  return network.members.has(host) && network.introduction === undefined;
+}
+
+function callResult(caller: Container, to: string, cause: Forecast | undefined): Forecast | undefined {
+  if (cause === undefined || cause.kind === 'served' || cause.kind === 'lost') return cause;
+  return { kind: 'call fails', from: ownerOf(caller), to, cause };
+}

@@ -1,0 +1,98 @@
+// Conditions skip the requests whose result is known. The reference is the same run with every request sent.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import process from 'node:process';
+import fc from 'fast-check';
+import { expect, onTestFinished, test } from 'vitest';
+import { sendEveryRequest, setForecaster } from '../../../src/lab/properties/conditions/service-client.ts';
+import type { Outage } from '../../../src/lab/properties/result.ts';
+import type { Session } from '../../../src/lab/session/session.ts';
+import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
+import { millisecond, second } from '../../../src/simulation/model/duration.ts';
+import { openSource, readSource } from '../../../src/tools/project/source.ts';
+import { checkSubject } from '../../../src/tools/run/check-test.ts';
+import { isFullRun } from '../../full-run.ts';
+import { type PollingCase, pollingCases } from './polling-cases.ts';
+
+const seed = Number(process.env.FIRST_SEED ?? 1);
+const cases = fc.sample(fc.noBias(pollingCases), { seed, numRuns: isFullRun ? 300 : 4 });
+
+function subjectOf({ files, script }: PollingCase) {
+  const folder = mkdtempSync(join(tmpdir(), 'swarmlab-polling-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries({ ...files, 'faults.sh': script }))
+    writeFileSync(join(folder, name), text);
+  const source = readSource(join(folder, 'faults.sh'), { project: folder });
+  return { ...openSource(source.spec, source.files, false).subject([]), keepsGoing: true };
+}
+
+async function observe(given: PollingCase, prepare: (swarm: Swarm) => void) {
+  const blamed = new Map<string, string | undefined>();
+  const onSession = (session: Session): void => {
+    session.properties.onStated = () => prepare(session.swarm);
+    session.properties.onFailure = ({ promise }, probed) => blamed.set(promise, probed?.probe.brokenAt?.());
+  };
+  const { run, failed, workloadFailure } = await checkSubject(subjectOf(given), given, { onSession });
+  expect({ failed, workloadFailure }).toEqual({ failed: [], workloadFailure: undefined });
+  const { properties, swarm, story } = run.session;
+  return {
+    verdicts: Object.fromEntries(properties.failures.map(({ promise, verdict }) => [promise, verdict])),
+    blamed,
+    results: properties.results,
+    story: story.filter(({ at, kind }) => at <= run.workloadEnd && kind !== 'trouble'),
+    events: swarm.world.handled,
+  };
+}
+
+type Observation = Awaited<ReturnType<typeof observe>>;
+
+function expectClose(
+  actual: readonly Outage[],
+  wanted: readonly Outage[],
+  interval: number,
+  text: string,
+): void {
+  const near = (time: number) =>
+    expect.toSatisfy((other) => Math.abs(other - time) <= interval, `near ${time}`);
+  const outages = wanted.map(({ from, to }) => ({
+    from: near(from),
+    ...(to !== undefined && { to: near(to) }),
+  }));
+  expect(actual, text).toMatchObject(outages);
+}
+
+function expectSame(actual: Observation, reference: Observation): void {
+  expect(actual.story).toEqual(reference.story);
+  expect(actual.verdicts).toEqual(reference.verdicts);
+  expect(actual.blamed).toEqual(reference.blamed);
+  // A request takes a few milliseconds itself.
+  const interval = second + 50 * millisecond;
+  for (const [i, { text, outages, disruptions = [] }] of reference.results.entries()) {
+    expectClose(actual.results[i]?.outages ?? [], outages, interval, text);
+    expectClose(actual.results[i]?.disruptions ?? [], disruptions, interval, `the disruptions of ${text}`);
+  }
+}
+
+test.each([...cases.entries()])('case %i has the same results with fewer events', async (_, given) => {
+  const [quiet, reference] = [await observe(given, () => {}), await observe(given, sendEveryRequest)];
+  expectSame(quiet, reference);
+  expect(quiet.story).not.toEqual([]);
+  expect(quiet.events).toBeLessThan(reference.events);
+});
+
+test('the comparison fails if one successful request is trusted until the next fault', async () => {
+  const app = 'services: { web: { image: nginx, ports: ["80:80"], deploy: { mode: global } } }';
+  const given = {
+    seed: '1',
+    files: { 'app.yml': app, 'swarmlab.yml': '{ stacks: { app: app.yml }, managers: 1, workers: 2 }' },
+    script:
+      "lab property 'app_web.success >= 90% over 30s'; sleep 5; lab partition worker1 worker2; sleep 30",
+  };
+  const reference = await observe(given, sendEveryRequest);
+  expectSame(await observe(given, () => {}), reference);
+  const trusting = await observe(given, (swarm) => setForecaster(swarm, () => ({ kind: 'served' })));
+  expect([Object.values(reference.verdicts), trusting.verdicts]).toEqual([['violated'], {}]);
+  expect(() => expectSame(trusting, reference)).toThrow();
+});
