@@ -4,6 +4,7 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { type Hit, watchHits } from '../../simulation/faults/hits.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { ContainerTracker } from '../observe/running.ts';
 import { type Condition, conditionOf } from './conditions/condition.ts';
 import { type Dependency, dependenciesOf, managersOf, servicesBehind } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
@@ -29,6 +30,8 @@ export interface Impact {
 export class Exposures {
   readonly #host: PropertyHost;
   #lasting: Impact[] = [];
+  /** The versions of what `recheck` reads, and when it first saw them. */
+  #seen = { versions: '', at: 0 };
   readonly #obligations: Obligations;
 
   constructor(host: PropertyHost) {
@@ -36,6 +39,7 @@ export class Exposures {
     this.#obligations = new Obligations(host);
     host.onWorldReplaced(() => {
       this.#lasting = [];
+      this.#seen = { versions: '', at: 0 };
     });
   }
 
@@ -89,7 +93,7 @@ export class Exposures {
   recheck(): void {
     this.#obligations.check();
     this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.());
-    if (this.#lasting.length === 0) return;
+    if (this.#lasting.length === 0 || this.#isUnchanged()) return;
     const { properties, swarm } = this.#host;
     const unexposed = properties.inForce.filter(
       ({ monitor }) => monitor.result.exposure !== 'exposed' || monitor.isStarting,
@@ -99,6 +103,17 @@ export class Exposures {
         if (apply(impact, stated, dependencies, false, swarm))
           this.#obligations.follow(this.#obligations.open(stated, dependencies), impact.hosts);
     }
+  }
+
+  /** A change needs a second look, because a task without a node counts only after it has waited. */
+  #isUnchanged(): boolean {
+    const { properties, swarm } = this.#host;
+    const { now, struck } = swarm.world;
+    const stores = swarm.managers().map(([, { store }]) => store.version);
+    const containers = ContainerTracker.of(swarm).version;
+    const versions = [struck, this.#lasting.length, properties.changes, containers, ...stores].join();
+    if (versions !== this.#seen.versions) this.#seen = { versions, at: now };
+    return now > this.#seen.at + second;
   }
 
   /** The end of a run follows each outage before it repairs anything, so a machine that is still off is lost for good. */
