@@ -117,12 +117,17 @@ function longestPause({ spec, updateStatus }: Service): number {
   return delay + Math.max(monitor, delay);
 }
 
-/** Changes that may take longer than the quiet period: reconnects, elections, missed heartbeats, restart delays, pulls. */
-function willManagersAct(swarm: Swarm, state: Reader | undefined): boolean {
-  const electable = swarm
+/** Those that can vote, and reach a majority. */
+export function electableManagers(swarm: Swarm): ReturnType<Swarm['managers']> {
+  return swarm
     .managers()
     .filter(([host, { members }]) => countReachedMembers(swarm, host) >= majority(members.size))
     .filter(([host]) => isAbleToVote(swarm, host));
+}
+
+/** Changes that may take longer than the quiet period: reconnects, elections, missed heartbeats, restart delays, pulls. */
+function willManagersAct(swarm: Swarm, state: Reader | undefined): boolean {
+  const electable = electableManagers(swarm);
   if (state === undefined || electable.length === 0) return false;
   const hosts = electable.map(([host]) => host);
   return (

@@ -196,7 +196,7 @@ export class Monitor {
   }
 
   #extendLimit(): void {
-    if (this.result.extendsTo === undefined || this.probe.stuck?.() !== undefined) return;
+    if (this.result.extendsTo === undefined || this.probe.isOnItsWay?.() !== true) return;
     this.state.extendedLimit = this.result.extendsTo;
     this.#updateDeadline();
   }

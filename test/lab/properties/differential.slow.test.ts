@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Condition, Operator } from '../../../src/lab/properties/conditions/condition.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
+import { isFullRun } from '../../full-run.ts';
 import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
 import { type Line, runLines } from './run.ts';
 
@@ -101,6 +102,12 @@ const whileStarting = {
   within: 2,
 };
 
+/** The conditions for which a crash loop is no recovery. */
+const needingContainers: Partial<Record<Operator, RegExp>> = {
+  always: /running [>=]|converged|tasks|image/,
+  never: /running [<=]|tasks/,
+};
+
 const seen = new Set<string>();
 
 test.each(Object.entries(conditions))(
@@ -142,6 +149,7 @@ test.each(Object.entries(conditions))(
             within,
             skipsStartup ? withoutStartup(all, timeline) : all,
             timeline,
+            { needsContainers: needingContainers[operator]?.test(condition) },
           );
           // The evaluator knows only a necessary condition of `all settled`, and of a `responds` that keeps failing.
           if (kind === 'all settled' && expected === 'held') {
@@ -183,4 +191,59 @@ test.each(Object.entries(conditions))(
 
 test('each operator has both held and failed', () => {
   expect(seen.size).toBe(8);
+});
+
+const outages = fc.record({
+  seed: fc.nat(999).map(String),
+  exitsAfter: fc.constantFrom('', '2s', '20s', '40s'),
+  fault: fc.constantFrom('crash', 'pause', 'isolate', 'kill web'),
+  /** The fault comes at 20 s. */
+  statedAt: fc.constantFrom(15, 21, 24, 36),
+  within: fc.constantFrom(0, 3, 12, 30, 60),
+  operator: fc.constantFrom<Operator>('always', 'never'),
+});
+
+test('so do those of a property that is stated during an outage, or that a crash loop meets', async () => {
+  const verdicts = new Set<string>();
+  const check = fc.asyncProperty(
+    fc.noBias(outages),
+    async ({ seed, exitsAfter, fault, statedAt, within, operator }) => {
+      const image = exitsAfter && `lab image app:1 --exit 1 --after ${exitsAfter}; `;
+      const lines: Line[] = [
+        ['5s', 'docker service create -d --name web --constraint node.role==worker app:1'],
+        ['20s', `${image}lab ${fault} worker1`],
+        ['30s', 'lab repair'],
+      ];
+      const setup = { managers: 3, workers: 1, seed, until: '150s' };
+      const recorded = await record(lines, setup, { sendsRequests: false, repairs: false, tail: 0 });
+      const start = statedAt * second;
+      // An outage that is open at the end of the trace is left out.
+      const states = recorded.states
+        .slice(
+          recorded.states.findLastIndex(({ at }) => at <= start),
+          recorded.states.findLastIndex(({ healthy }) => healthy > 0) + 1,
+        )
+        .map((state) => ({ ...state, at: Math.max(state.at, start) }));
+      const values = states.map(({ healthy }) => healthy >= 1 === (operator === 'always'));
+      const expected = naiveVerdict(
+        operator,
+        within,
+        values,
+        { states, end: 0 },
+        { needsContainers: true, hasRunBefore: true },
+      );
+      const text = `${operator} web.running ${operator === 'always' ? '>=' : '<'} 1 within ${within}s`;
+      const stated: Line = [`${statedAt}s`, `lab property '${text}'`];
+      const inOrder = [...lines, stated].sort(
+        ([one], [other]) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
+      );
+      const [failure] = (await runLines(inOrder, setup)).properties.failures;
+      expect(failure === undefined ? 'held' : `violated at ${failure.at}`).toBe(expected);
+      verdicts.add(
+        failure?.found.match(/crashes soon|when it was stated/)?.[0] ?? failure?.verdict ?? 'held',
+      );
+    },
+  );
+  await fc.assert(check, { numRuns: isFullRun ? 500 : 25, seed: 1, endOnFailure: true });
+  expect(verdicts).toEqual(new Set(['held', 'violated', 'crashes soon', 'when it was stated']));
 });

@@ -40,6 +40,11 @@ function snapshot(swarm: Swarm, replies: readonly boolean[], homes: Map<number, 
     containers: containers.length,
     healthy: containers.filter(({ health }) => health === 'none' || health === 'healthy').length,
     hasData: homes.size > 0 && containers.every(({ slot, machine }) => homes.get(slot) === machine),
+    /** Only a program that ends by itself has the exit code 1 here. */
+    crashes: machines
+      .flatMap((name) => [...(swarm.memoryOf(name)?.daemon.containers.values() ?? [])])
+      .filter(({ exitCode }) => exitCode === 1)
+      .map(({ startedAt, finishedAt }) => ({ startedAt, finishedAt })),
     replies,
     tasks: running.length,
     images: [...new Set(running.map(({ spec }) => spec.container.image.replace(/@.*/, '')))].join(),
@@ -119,6 +124,7 @@ export function naiveVerdict(
   within: number,
   values: readonly (boolean | undefined)[],
   { states, end }: Timeline,
+  { needsContainers = false, hasRunBefore = false } = {},
 ): string {
   const timeOf = (index: number) => states[index]?.at ?? Number.POSITIVE_INFINITY;
   const limit = within * second;
@@ -126,12 +132,20 @@ export function naiveVerdict(
   if (operator === 'sometimes') return met.includes(true) ? 'held' : 'failed';
   if (operator === 'eventually')
     return timeOf(Math.max(end, met.lastIndexOf(false) + 1)) <= timeOf(end) + limit ? 'held' : 'failed';
-  if (operator === 'always' ? !met.includes(true) : values.every((value) => value === undefined))
+  if (
+    !hasRunBefore &&
+    (operator === 'always' ? !met.includes(true) : values.every((value) => value === undefined))
+  )
     return 'failed';
-  for (let i = 0; i < met.length; i++) {
-    if (met[i] || !(met[i - 1] ?? operator === 'never')) continue;
-    if (limit === 0 || timeOf(met.indexOf(true, i)) > timeOf(i) + limit)
-      return `violated at ${timeOf(i) + limit}`;
+  let last = { from: Number.NEGATIVE_INFINITY, to: Number.NEGATIVE_INFINITY };
+  for (const [i, { at, crashes }] of states.entries()) {
+    if (met[i] || !(met[i - 1] ?? (operator === 'never' || hasRunBefore))) continue;
+    const isCrash = crashes.some(
+      ({ startedAt, finishedAt }) => startedAt >= last.from && at - finishedAt <= 2 * second,
+    );
+    const continues = needsContainers && isCrash && at - last.to < 30 * second;
+    last = { from: continues ? last.from : at, to: timeOf(met.indexOf(true, i)) };
+    if (limit === 0 || last.to > last.from + limit) return `violated at ${Math.max(at, last.from + limit)}`;
   }
   return 'held';
 }

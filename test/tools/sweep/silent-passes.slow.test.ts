@@ -87,8 +87,10 @@ test('the default limit of the quorum waits for a long election, and not for a l
   const rejoin = { seed: '42', faults: 'one-way manager5 at 6s for 1m30s' };
   expect(await run([five, property('has quorum within 1m')], rejoin)).toBe('failed');
   expect(await run([five, property('has quorum')], rejoin)).not.toBe('failed');
-  const faults = 'crash manager1,manager2,manager3 for 70s';
-  expect(await run([five, property('has quorum')], { faults })).toBe('failed');
+  for (const kind of ['crash', 'isolate']) {
+    const faults = `${kind} manager1,manager2,manager3 for 70s`;
+    expect(await run([five, property('has quorum')], { faults })).toBe('failed');
+  }
 });
 
 describe('a fault', () => {

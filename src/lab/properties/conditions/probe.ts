@@ -34,6 +34,8 @@ export interface Probe {
   readonly impossible?: () => string | undefined;
   /** Why it will not become true unless a user steps in. */
   readonly stuck?: () => string | undefined;
+  /** Whether nothing but time keeps it from becoming true. */
+  readonly isOnItsWay?: () => boolean;
   /** What keeps it false, if that says more than `found`. */
   readonly blocker?: () => string | undefined;
   /** Why it has not held although it is true, if the run ends now. */

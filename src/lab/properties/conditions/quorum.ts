@@ -4,6 +4,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { cachedUntilChange, countReachedMembers, leaderBlocker } from '../../observe/blockers.ts';
 import { ManagerChanges } from '../../observe/manager-changes.ts';
+import { electableManagers } from '../../observe/quiescence.ts';
 import { inputsOf, type Probe } from './probe.ts';
 
 export function quorumProbe(swarm: Swarm): Probe {
@@ -15,6 +16,7 @@ export function quorumProbe(swarm: Swarm): Probe {
     inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => reason() === undefined,
     found: () => reason() ?? 'the leader reaches a majority',
+    isOnItsWay: () => electableManagers(swarm).length > 0,
     stuck: () => leaderBlocker(swarm),
   };
 }

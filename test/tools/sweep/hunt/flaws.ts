@@ -9,8 +9,14 @@ export interface Flaw {
   plant(system: System): System;
   /** Machines, or a zone, whose crash for ten minutes violates the property. Which of several depends on placement. */
   readonly witnesses: readonly string[];
-  /** The fault of the witness, if it is no crash. */
-  readonly kind?: 'daemon-restart';
+  /** Set if the witness is no single crash. */
+  readonly other?: {
+    readonly faults: (witness: string) => string;
+    /** The caveat of a front end that cannot try it. */
+    readonly caveat: string;
+  };
+  /** The stack check cannot show it: it runs no script, and takes a limit of attempts for a choice. */
+  readonly skipsCheck?: true;
   /** Default faults leave the managers their quorum. */
   readonly costsQuorum?: true;
 }
@@ -77,7 +83,52 @@ export const flaws: readonly Flaw[] = [
     plant: (system) =>
       withWeb({ replicas: 1, restart_policy: { condition: 'on-failure' } })(webAlone(system)),
     witnesses: anyWorker,
-    kind: 'daemon-restart',
+    other: { faults: (witness) => `daemon-restart ${witness}`, caveat: 'engine-never-restarted' },
+  },
+  {
+    name: 'a limit of restart attempts',
+    property: running,
+    plant: (system) => withWeb({ replicas: 1, restart_policy: { max_attempts: 4 } })(webAlone(system)),
+    witnesses: ['app_web'],
+    other: {
+      faults: (witness) => [0, 1, 2, 3, 4].map((minute) => `kill ${witness} at ${minute}m`).join('; '),
+      caveat: 'restart-attempts',
+    },
+    skipsCheck: true,
+  },
+  {
+    name: 'a service that must not run twice',
+    property: 'app_web.running <= 1',
+    plant: (system) => withWeb({ replicas: 1 })(webAlone(system)),
+    witnesses: anyWorker,
+    other: { faults: (witness) => `isolate ${witness} for 2m`, caveat: 'never-isolated' },
+  },
+  {
+    name: 'two eligible machines, which can fail together',
+    property: running,
+    plant: (system) =>
+      withWeb({ placement: { constraints: [...onWorkers.constraints, 'node.hostname != worker3'] } })(
+        resized(webAlone(system), 3),
+      ),
+    witnesses: ['worker1,worker2'],
+    skipsCheck: true,
+  },
+  {
+    name: 'a replacement that crashes after each start',
+    property: running,
+    plant: (system) => ({
+      ...withWeb({ replicas: 1 })(webAlone(system)),
+      script: ['lab image shop/web:1 --exit 1 --after 10s'],
+    }),
+    witnesses: anyWorker,
+    skipsCheck: true,
+  },
+  {
+    name: 'data in an anonymous volume of a pinned service',
+    property: 'app_db keeps its data',
+    plant: (system) =>
+      withService(resized(system, system.managers), 'db', { ...database, volumes: [] }, pinned('worker2')),
+    witnesses: ['worker2'],
   },
   {
     name: 'a restart delay above the limit',

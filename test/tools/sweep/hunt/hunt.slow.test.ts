@@ -37,8 +37,9 @@ function covers({ id, kind, text, properties }: Caveat, flaw: Flaw, frontEnd: st
   if (kind !== 'not tested' || properties?.includes(flaw.property) === false) return false;
   // A search that is required to tolerate a failure has to expose its properties.
   if (id === 'not-exposed') return frontEnd !== 'tolerance';
-  const isAboutRestarts = id === 'engine-never-restarted';
-  return isAboutRestarts === (flaw.kind !== undefined) && flaw.witnesses.some((each) => text.includes(each));
+  if (flaw.other !== undefined) return id === flaw.other.caveat;
+  const machines = flaw.witnesses.flatMap((each) => each.split(','));
+  return id !== 'engine-never-restarted' && machines.some((each) => text.includes(each));
 }
 
 test.each(cases)('$i: a sound system passes', async ({ i, sound, options }) => {
@@ -55,22 +56,25 @@ test.each(cases)('$i: a sound system passes', async ({ i, sound, options }) => {
 });
 
 test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, options, flaw }) => {
-  const { property, witnesses, costsQuorum, kind } = flaw;
+  const { property, witnesses, costsQuorum, other, skipsCheck } = flaw;
   const flawed = { ...flaw.plant(sound), properties: [property] };
   const project = projectOf(`flawed-${i}`, flawed);
   let hasWitness = false;
   // A task comes through one engine restart of five by chance (R-N24).
-  for (const runSeed of kind ? ['1', '2', '3', '4'] : ['1'])
+  for (const runSeed of other ? ['1', '2', '3', '4'] : ['1'])
     for (const witness of witnesses) {
-      const faults = kind ? `${kind} ${witness}` : `crash ${witness} for 10m`;
+      const faults = other?.faults(witness) ?? `crash ${witness} for 10m`;
       hasWitness ||= await isViolatedBy(project, property, faults, runSeed);
     }
   expect(hasWitness, JSON.stringify(flawed)).toBe(true);
   const needsOneFault = !costsQuorum && witnesses.every((witness) => !witness.includes('='));
   const mustFail = needsOneFault && Object.keys(options.narrowing).length === 0;
-  for (const answer of await answersOf(project, flawed, options)) {
+  const search = skipsCheck && options.search === 'check' ? 'tolerance' : options.search;
+  for (const answer of await answersOf(project, flawed, { ...options, search })) {
+    // The search is only asked about single machines.
+    if (answer.frontEnd === 'tolerance' && witnesses.every((each) => each.includes(','))) continue;
     // A search tries one kind of fault, which is a crash by default.
-    const isInReach = mustFail && (kind === undefined || answer.frontEnd !== 'tolerance');
+    const isInReach = mustFail && (other === undefined || answer.frontEnd !== 'tolerance');
     const isCovered = !isInReach && answer.caveats.some((caveat) => covers(caveat, flaw, answer.frontEnd));
     expect
       .soft(answer.verdict !== 'held' || isCovered, JSON.stringify({ answer, options, flawed }))

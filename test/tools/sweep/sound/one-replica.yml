@@ -1,0 +1,4 @@
+# One replica that any machine can take over.
+services:
+  worker:
+    image: example/worker:1
