@@ -9,7 +9,6 @@ import { Command, CommanderError, Option } from 'commander';
 import type { CampaignFlags } from './apps/cli/campaign/campaign.ts';
 import { addProgramOptions, programOf } from './apps/cli/campaign/program-options.ts';
 import type { CheckFlags } from './apps/cli/check/check.ts';
-import { checkOutputs, OutputRefused } from './apps/cli/check-outputs.ts';
 import { enableCompileCache } from './apps/cli/compile-cache.ts';
 import {
   collect,
@@ -42,16 +41,14 @@ import {
   strictOption,
   warnAboutIgnored,
 } from './apps/cli/options.ts';
-import { OutputOption } from './apps/cli/output-option.ts';
+import { OutputOption, OutputRefused } from './apps/cli/output-option.ts';
 import type { PlayFlags } from './apps/cli/play.ts';
 import type { RunFlags } from './apps/cli/run/flags.ts';
 import type { ServeFlags } from './apps/cli/serve.ts';
 import type { ToleranceFlags } from './apps/cli/tolerance.ts';
 import type { Speed } from './apps/serve/pacer.ts';
 import { exitCodes } from './lab/base/exit-codes.ts';
-import { ScenarioFailure } from './lab/base/failure.ts';
 import { release } from './lab/base/release.ts';
-import { printError } from './tools/io/output.ts';
 import { outputKinds } from './tools/io/output-kinds.ts';
 import type { WorkerFlags } from './tools/jobs/queue/worker.ts';
 
@@ -76,7 +73,10 @@ const program = new Command('swarmlab')
   )
   .version(release, '--version', 'print the version')
   .showHelpAfterError('(run swarmlab --help for usage)')
-  .hook('preAction', (_program, command) => checkOutputs(command))
+  .hook('preAction', async (_program, command) => {
+    const { checkOutputs } = await import('./apps/cli/check-outputs.ts');
+    await checkOutputs(command);
+  })
   .exitOverride();
 
 let exitCode: number = exitCodes.passed;
@@ -497,13 +497,8 @@ try {
     process.exitCode = error.exitCode;
   } else if (error instanceof CommanderError) {
     process.exitCode = error.exitCode === 0 ? exitCodes.passed : exitCodes.usage;
-  } else if (error instanceof ScenarioFailure) {
-    // A command could not write the report of its own error.
-    printError(error.message);
-    process.exitCode = exitCodes.failed;
   } else {
-    const message = error instanceof Error ? error.message : String(error);
-    printError(`internal error, which is a bug in swarmlab: ${message}`);
+    (await import('./apps/cli/report-failure.ts')).reportUnhandled(error);
     process.exitCode = exitCodes.failed;
   }
 }

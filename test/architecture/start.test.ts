@@ -26,15 +26,18 @@ test('the command line is read without the lab', () => {
     'commander',
     'package.json',
     'src/apps/cli/campaign/program-options.ts',
+    'src/apps/cli/compile-cache.ts',
     'src/apps/cli/flag-groups.ts',
     'src/apps/cli/flag-values.ts',
     'src/apps/cli/help.ts',
     'src/apps/cli/options.ts',
+    'src/apps/cli/output-option.ts',
     'src/cli.ts',
     'src/lab/base/exit-codes.ts',
     'src/lab/base/release.ts',
     'src/simulation/model/engine-versions.ts',
     'src/simulation/model/failure.ts',
+    'src/tools/io/output-kinds.ts',
   ]);
 });
 

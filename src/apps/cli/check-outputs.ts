@@ -1,16 +1,13 @@
 // Checks every file that a command line names as an output, before the command starts and before any is written.
 
-import { type Command, CommanderError, type Option } from 'commander';
+import type { Command, Option } from 'commander';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { OutputFile } from '../../tools/io/output-file.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
 import { FlagAlias } from './options.ts';
-import { OutputOption } from './output-option.ts';
-
-/** Ends a command whose refusal has been printed. */
-export class OutputRefused extends CommanderError {}
+import { OutputOption, OutputRefused } from './output-option.ts';
 
 interface Input {
   /** The name under which its argument or flag is stored. */

@@ -1,6 +1,6 @@
 // A flag that names a file to write. `check-outputs.ts` finds these in the definition of a command.
 
-import { Option } from 'commander';
+import { CommanderError, Option } from 'commander';
 import type { OutputKind } from '../../tools/io/output-kinds.ts';
 
 export class OutputOption extends Option {
@@ -21,3 +21,6 @@ export class OutputOption extends Option {
     return this;
   }
 }
+
+/** Ends a command whose refusal has been printed. */
+export class OutputRefused extends CommanderError {}

@@ -21,3 +21,11 @@ export async function reportingFailure(
     return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
   }
 }
+
+/** Prints an error that no command has handled, such as the failure to write the report of another error. */
+export function reportUnhandled(error: unknown): void {
+  const message = error instanceof Error ? error.message : String(error);
+  printError(
+    error instanceof ScenarioFailure ? message : `internal error, which is a bug in swarmlab: ${message}`,
+  );
+}

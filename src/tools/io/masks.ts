@@ -5,6 +5,8 @@ export interface Mask {
   /** What must not be shown. */
   readonly text: string;
   readonly replacement: string;
+  /** It matches only in this case, and not as the start of a longer word. */
+  readonly isExact?: true;
 }
 
 /** The longest text comes first, because it may contain another. */
@@ -13,7 +15,7 @@ const masks: (Mask & { readonly pattern: RegExp })[] = [];
 export function addMasks(added: readonly Mask[]): void {
   for (const mask of added) {
     if (masks.some(({ text }) => text === mask.text)) continue;
-    masks.push({ ...mask, pattern: patternOf(mask.text) });
+    masks.push({ ...mask, pattern: patternOf(mask) });
   }
   masks.sort((one, other) => other.text.length - one.text.length);
 }
@@ -23,12 +25,12 @@ export function masked(text: string): string {
 }
 
 /** Also matches the text after it was wrapped, or escaped for JSON, HTML, Markdown or a shell. */
-function patternOf(text: string): RegExp {
+function patternOf({ text, isExact }: Mask): RegExp {
   const source = text.replace(/\s+|[^\p{L}\p{N}]/gu, (sign) => {
     if (sign.trim() === '') return String.raw`(?:\s|\\+[nrt]|&#10;)+`;
     if (sign === "'") return String.raw`(?:'\\+''|'|&#?\w+;)`;
     const literal = `\\u{${sign.codePointAt(0)?.toString(16)}}`;
     return '&<>"'.includes(sign) ? `(?:&#?\\w+;|\\\\*${literal})` : `\\\\*${literal}`;
   });
-  return new RegExp(source, 'giu');
+  return isExact ? new RegExp(`${source}(?![\\w-])`, 'gu') : new RegExp(source, 'giu');
 }

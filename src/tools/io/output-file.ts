@@ -56,7 +56,7 @@ export class OutputFile {
    * @throws ScenarioFailure if the write fails. The earlier file is then unchanged
    */
   write(content: string | Uint8Array): void {
-    const data = typeof content === 'string' ? masked(content) : content;
+    const data = typeof content === 'string' && !this.#kind.hasRealValues ? masked(content) : content;
     this.#attempt(() => {
       const standard = standardStreamAt(this.path);
       if (standard !== undefined) standard.write(data);

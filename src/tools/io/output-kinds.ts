@@ -10,6 +10,8 @@ export interface OutputKind {
   readonly extension?: RegExp;
   /** The mode of a new file. */
   readonly mode?: number;
+  /** It must open exactly as it was saved, so it keeps the values that all other text loses. */
+  readonly hasRealValues?: true;
 }
 
 /** One of swarmlab's JSON formats, which name themselves. */
@@ -38,7 +40,7 @@ export const outputKinds = {
     extension: /\.sarif$/i,
   },
   trace: { name: 'a trace', example: 'trace.jsonl', content: /^\{"at":\d+,"seq":/, extension: /\.jsonl$/i },
-  session: jsonFormat('session', 'a saved session'),
+  session: { ...jsonFormat('session', 'a saved session'), hasRealValues: true, mode: 0o600 },
   regressions: jsonFormat('regressions', 'a file of counterexamples'),
   progress: jsonFormat('progress', 'a file of progress'),
   plan: {

@@ -74,7 +74,7 @@ export class ShownValues {
   #maskWhole(value: string, shown: string, uses: readonly Use[]): void {
     for (const use of uses) {
       const [key = ''] = /[\w.-]+[= ]["']?$/.exec(settingBefore(use)) ?? [];
-      if (key !== '') this.masks.push({ text: key + value, replacement: key + shown });
+      if (key !== '') this.masks.push({ text: key + value, replacement: key + shown, isExact: true });
     }
   }
 
@@ -134,7 +134,7 @@ function isSetting(before: string, text: string, after: string): boolean {
   if (commonWord.test(text) || quantity.test(text) || flagName.test(text)) return true;
   if (before.endsWith('-XX:') || after.startsWith('://')) return true;
   const isHost =
-    /(?:\/\/(?:\S*@)?|(?:host(?:name)?|addr(?:ess)?|domain)s?=)$/i.test(before) || /^:\d+\b/.test(after);
+    /(?:\/\/(?:\S*@)?|(?:host(?:name)?|addr(?:ess)?|domain)s?=)$/i.test(before) || /^:\d{2,5}\b/.test(after);
   if (isHost) return /^[a-z0-9._-]+$/.test(text);
   const isKey = /^=[^=]/.test(after);
   const isInPath = /(?:^|[\s=,"'])(?:\w+:\/\/)?\.{0,2}\/(?:[^\s/]+\/)*$/.test(before);

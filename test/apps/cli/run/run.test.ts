@@ -115,7 +115,7 @@ describe.concurrent('swarmlab run', () => {
     }
     const nowhere = await swarmlab('run', file, '--trace', join(folder, 'no', 'trace'));
     expect(nowhere.code).toBe(1);
-    expect(nowhere.err).toMatch(/^--trace .*: ENOENT: no such file or directory/);
+    expect(nowhere.err).toMatch(/^--trace .*: there is no folder .* to write to/);
     expect(nowhere.err).not.toMatch(stack);
   });
 

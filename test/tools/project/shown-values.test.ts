@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { quoted } from '../../../src/lab/base/shell-words.ts';
+import { addMasks, masked } from '../../../src/tools/io/masks.ts';
+import { ShownValues } from '../../../src/tools/project/load/shown-values.ts';
+import { openStack } from '../../../src/tools/project/load/stack-file.ts';
+
+function shownValues(name: string, value: string, use = `environment: [${name}=$${name}]`) {
+  const text = `services:\n  db:\n    image: postgres\n    ${use}\n`;
+  return new ShownValues([openStack({ stack: 'shop', text, env: new Map([[name, value]]) })]);
+}
+
+test.each([
+  ['PGDATA', '/var/lib/pg_data'],
+  ['PEER', 'tasks.shop_db'],
+  ['SMTP_HOST', 'mail.example.com'],
+  ['JAVA_OPTS', '-Xms2g -XX:+AlwaysPreTouch'],
+  ['FLAGS', '--appendonly yes --port=6380'],
+  ['TLS_KEY', '/run/secrets/tls.key'],
+  ['STORE', 'sqlite:///data/app.db'],
+])('%s=%s is shown', (name, value) => {
+  expect(shownValues(name, value).of('shop').get(name)).toBe(value);
+});
+
+test.each([
+  ['DB_PASSWORD', 'postgres', 'redacted'],
+  ['DB_PASSWORD', '1234', 'redacted'],
+  ['ANYTHING', 'hunter2', 'redacted'],
+  ['ANYTHING', '/Zm9vQmFy==', '/redacted=='],
+  ['URL', 'postgres://shop:a@1/2@db:5432/shop', 'postgres://shop:redacted@db:5432/shop'],
+  ['HOOK', 'https://chat.example/abcdef', 'https://chat.example/redacted'],
+  ['FLAGS', '--requirepass 1234 -pword', '--requirepass redacted redacted-2'],
+  ['LOGIN', 'admin:12345678', 'redacted:redacted-2'],
+])('%s=%s is shown as %s', (name, value, shown) => {
+  expect(shownValues(name, value).of('shop').get(name)).toBe(shown);
+});
+
+test('a password that reports use as a word is masked only after its key', () => {
+  addMasks(shownValues('SHOP_PW', 'worker1').masks);
+  expect(masked('worker1 SHOP_PW=worker1 SHOP_PW=worker10')).toBe(
+    'worker1 SHOP_PW=redacted SHOP_PW=worker10',
+  );
+});
+
+test('a file that docker rejects is reported without its secret', () => {
+  expect(() => shownValues('TOKEN', 'Qz7-4711', 'deploy: { replicas: $TOKEN }')).toThrow(
+    /^(?!.*Qz7).*\$TOKEN/s,
+  );
+});
+
+test('a mask finds its text in JSON, HTML, a shell word and wrapped lines', () => {
+  const text = `Qz7"a\\b'c <d`;
+  addMasks([{ text, replacement: 'redacted' }]);
+  const forms = [JSON.stringify(quoted(text)), 'Qz7&quot;a\\b&#39;c &lt;d', text.replace(' ', '\n   ')];
+  expect(forms.map(masked)).toEqual([`"'redacted'"`, 'redacted', 'redacted']);
+});
