@@ -11,8 +11,8 @@ import type { TestPlan } from './plan-options.ts';
 /** Set only inside `withPlanStream`. `chain` has no other way to pass something to the arbitrary that it creates. */
 let planStream: fc.Random | undefined;
 
-function withPlanStream<R>(start: fc.Random, generate: () => R): R {
-  planStream = start.clone();
+function withPlanStream<R>(stream: fc.Random, generate: () => R): R {
+  planStream = stream;
   try {
     return generate();
   } finally {
@@ -60,11 +60,11 @@ export class WithChainedValues extends fc.Arbitrary<TestPlan> {
 
   generate(random: fc.Random, bias: number | undefined): fc.Value<TestPlan> {
     const start = random.clone();
-    for (let i = 0; i < numbersForPlan; i++) random.nextInt(0, 1);
-    return this.#annotate(
-      withPlanStream(start, () => this.#plans.generate(random, bias)),
-      start,
-    );
+    const userStream = random.clone();
+    for (let i = 0; i < numbersForPlan; i++) userStream.nextInt(0, 1);
+    // Plans get the original, so that a seed gives the same ones as under `fc.assert`.
+    const generated = withPlanStream(random, () => this.#plans.generate(userStream, bias));
+    return this.#annotate(generated, start);
   }
 
   canShrinkWithoutContext(_value: unknown): _value is TestPlan {
@@ -89,7 +89,7 @@ export class WithChainedValues extends fc.Arbitrary<TestPlan> {
     const { generated, start } = origin;
     const candidates = this.#plans.shrink(generated.value, generated.context);
     for (;;) {
-      const next = withPlanStream(start, () => candidates.next());
+      const next = withPlanStream(start.clone(), () => candidates.next());
       if (next.done) return;
       yield this.#annotate(next.value, start);
     }

@@ -54,9 +54,17 @@ describe('a plan', () => {
     await expect(holds('db.running >= 1 within 1m').assert(swarms, once)).rejects.toThrow('after the loss');
   });
 
+  test('is the one that fast-check generates from the seed', async () => {
+    const seeds = new Set<string>();
+    const swarms = plans({ cluster, setup: (lab) => seeds.add(lab.seed) });
+    const parameters = { seed: 1, numRuns: 3 };
+    await holds().assert(swarms, parameters);
+    expect([...seeds]).toEqual(fc.sample(swarms, parameters).map(({ seed }) => seed));
+  });
+
   test('opens as a file', () => {
     const [plan] = fc.sample(plans({ setup: [web] }), once);
-    expect(readPlan(JSON.stringify(plan)).lines).toEqual(plan?.lines);
+    expect(readPlan(JSON.stringify({ ...plan, chainedValues: ['3'] })).lines).toEqual(plan?.lines);
   });
 
   test('gets its faults where a script of its setup begins them', async () => {

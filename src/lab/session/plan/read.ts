@@ -25,7 +25,7 @@ export const maxPlanTime = 24 * 60 * minute;
 export const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 
 /** A plan before validation: fields may be omitted, and the seed may be a number. */
-type RawPlan = { readonly [K in keyof Plan | 'faultLines']?: unknown };
+type RawPlan = { readonly [K in keyof Plan | 'faultLines' | 'chainedValues']?: unknown };
 
 const acceptAny = () => {};
 const shape: Shape<RawPlan> = {
@@ -37,7 +37,8 @@ const shape: Shape<RawPlan> = {
   fresh: boolean,
   lines: list(options<PlanLine>({ at: time, on: text, type: text })),
   until: time,
-  // In a plan of `plans()`, the data from which some of the lines were printed.
+  // In a plan of `plans()`, the data from which the lines were made.
+  chainedValues: acceptAny,
   faultLines: acceptAny,
 };
 const check = options<RawPlan>(shape);
