@@ -20,9 +20,9 @@ test('a session that was saved while an engine restarted goes on', () => {
 });
 
 test('a saved counterexample runs first, and fails', () => {
-  expect(project.run('swarmlab campaign deploy.sh --seeds 1 --regressions regressions.json')).toEqual(
-    printing(1, /^saved counterexample, seed 1: db\.running >= 1 within 2m: violated/),
-  );
+  expect(
+    project.run('swarmlab campaign deploy.sh --seeds 1 --verbose --regressions regressions.json'),
+  ).toEqual(printing(1, /^saved counterexample, seed 1: db\.running >= 1 within 2m: violated/m));
 });
 
 test('the shards of a campaign have six failed seeds', () => {

@@ -2,7 +2,7 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
-import { type Brief, numbered, verdictTags } from '../../tools/brief/brief.ts';
+import { type Brief, listRows, numbered, verdictTags } from '../../tools/brief/brief.ts';
 import { caveatRows, footerOf } from '../../tools/brief/caveat-rows.ts';
 import { failureEntry } from '../../tools/brief/failure-entry.ts';
 import { scheduleReport } from '../../tools/campaign/report-text.ts';
@@ -47,7 +47,10 @@ export function searchBrief(
     verdict: verdictTags[verdict],
     headline: `${name}: ${hasFailed ? failures : runs}`,
     entries: numbered(findings.map((finding, i) => failureEntry(finding, replays[i]))),
-    notes: [...(hasFailed ? [] : heldRows(properties)), ...caveatRows(caveats, hasFailed)],
+    notes: [
+      ...(hasFailed ? [] : [...heldRows(properties), ...listRows('accepted', acceptedTexts(outcomes))]),
+      ...caveatRows(caveats, hasFailed),
+    ],
     footer: footerOf(`${runs}: ${countsText(result)}`, caveats, more),
   };
 }
@@ -65,8 +68,6 @@ export function summaryLines({
   properties,
   caveats,
 }: SearchResult & Review): readonly string[] {
-  const remarks = outcomes.flatMap((outcome) => outcome.remarks);
-  const accepted = groupsOf(remarks, String).map((same) => `${same[0]} (${count(same.length, 'run')})`);
   const evidence = properties.map((each) => withRunNumber(each, outcomes));
   return [
     ...(requests === undefined
@@ -75,10 +76,18 @@ export function summaryLines({
           `Requests without faults: ${requests.sent} (${count(requests.writes, 'write')}), with faults at ${requests.tried}`,
         ]),
     `Faults injected: ${injectedText({ outcomes, faults })}`,
-    ...[propertySection(evidence, 'run'), listed('Accepted', accepted), ...caveatSections(caveats)].flatMap(
-      sectionLines,
-    ),
+    ...[
+      propertySection(evidence, 'run'),
+      listed('Accepted', acceptedTexts(outcomes)),
+      ...caveatSections(caveats),
+    ].flatMap(sectionLines),
   ];
+}
+
+/** What was not held against a program, such as an exit code that the user allows. */
+function acceptedTexts(outcomes: SearchResult['outcomes']): readonly string[] {
+  const remarks = outcomes.flatMap((outcome) => outcome.remarks);
+  return groupsOf(remarks, String).map((same) => `${same[0]} (${count(same.length, 'run')})`);
 }
 
 /** Reports call a run by its number. */

@@ -75,7 +75,10 @@ function diagnosisOf({ failure, checked }: RunFailure): Diagnosis {
       fix: `Retry the command, or send it to another manager. To keep faults away from that machine, add --spare ${ownMachine}.`,
     };
   if (promise !== workloadSucceeds || checked?.run.session.faults.hasInjected !== true) return { title };
-  return { title, fix: 'Make this step survive the fault: wait for what it needs, or retry it.' };
+  return {
+    title,
+    fix: 'Make it cope with the fault: check the result of each step, and wait or retry until that is right.',
+  };
 }
 
 function causeRows({ failure, checked, culprit }: RunFailure, { why, fix }: Diagnosis): readonly Row[] {

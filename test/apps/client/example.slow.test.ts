@@ -8,6 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { cli } from '../../built.ts';
 import { isInstalled } from '../../installed.ts';
+import { unwrapped } from '../../tools/brief/unwrapped.ts';
 
 const page = readFileSync('docs/guides/programs.md', 'utf8');
 const [setup = '', flawed = '', command = '', corrected = ''] = Array.from(
@@ -30,11 +31,11 @@ test.runIf(hasDocker)(
   () => {
     const claim = 'it reports success, but "image web nginx:1.28" is false';
     const { status, stdout } = run(command, flawed);
-    expect(stdout).toContain(`fails because of a fault: ${claim}`);
-    expect(stdout).toMatch(/The end of its output:\n\n(?: {4}.*\n)* {4}deployed\n/);
+    expect(unwrapped(stdout)).toContain(`fails because of a fault: ${claim}`);
+    expect(stdout).toMatch(/\n {2}output .* deployed\n/s);
     expect(status).toBe(1);
     const [replay = ''] = /swarmlab campaign .*--faults .*/.exec(stdout) ?? [];
-    expect(run(replay, flawed).stdout).toContain(claim);
+    expect(unwrapped(run(replay, flawed).stdout)).toContain(claim);
   },
   180_000,
 );
@@ -43,8 +44,8 @@ test.runIf(hasDocker)(
   'the corrected script passes',
   () => {
     const { status, stdout } = run(command, corrected);
-    expect(stdout).toMatch(/^\d\d runs: \d\d passed, 0 failed \(/);
-    expect(stdout).toContain('it exits with 1, which is allowed');
+    expect(stdout).toMatch(/^\d\d runs: \d\d passed, 0 failed/m);
+    expect(unwrapped(stdout)).toContain('it exits with 1, which is allowed');
     expect(status).toBe(0);
   },
   180_000,

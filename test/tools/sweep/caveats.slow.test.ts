@@ -57,7 +57,7 @@ test('the stack check fails on a guess until it is accepted', async () => {
   write('swarmlab.yml', ...settings, ...pasted(open.err));
   const accepted = await captured(() => stackCommand([file], { failOn }));
   expect(accepted.code).toBe(0);
-  expect(accepted.out).toContain('It has 1 accepted caveat.');
+  expect(accepted.out).toContain('1 accepted caveat.');
 });
 
 test.each([
@@ -69,15 +69,13 @@ test.each([
   expect((await run(script)).code).toBe(0);
 });
 
-test('a pass has its margin, and the table of faults only with --verbose', async () => {
+test('a pass has its tightest property, and the table of faults only with --verbose', async () => {
   const limits = ['2m', '3m', '4m', '1m'].map((limit) => `lab property 'has quorum within ${limit}'`);
   const lines = ['lab cluster --managers 3 --workers 0', ...limits];
   const flags = { seeds: ['1'], targets: ['leader'], faultKinds: ['crash'], rounds: 1 };
-  const { out } = await campaign(lines, flags);
-  expect(out).toMatch(
-    /All 4 properties held\. Nearest to their limits:\n {2}has quorum within 1m: .*; margin [\d.]+s\n/,
-  );
-  expect(out).not.toMatch(/within 4m: held|Faults by machine/);
+  const { out } = await campaign(lines, { ...flags, verbose: false });
+  expect(out).toMatch(/held +has quorum within 1m \(slowest recovery [\d.]+s\)\n/);
+  expect(out).not.toMatch(/within 4m|Faults by machine/);
   expect((await campaign(lines, { ...flags, verbose: true })).out).toMatch(
     /within 4m: held.*Faults by machine.*Outside this campaign/s,
   );

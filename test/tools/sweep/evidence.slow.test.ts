@@ -59,7 +59,7 @@ describe('exposure', () => {
       faultDuration: '5s',
     };
     const { out } = await campaign(['lab cluster --managers 3 --workers 0'], flags);
-    expect([/violated at/.test(out), /the loss of/.test(out)]).toEqual([true, false]);
+    expect([/violated at/.test(out), /the loss of a majority/.test(out)]).toEqual([true, false]);
   });
 });
 
@@ -280,8 +280,8 @@ test('the shards of a search may stand in one file', async () => {
   const shard = async (number: number) =>
     (await search([small], { shard: { number, of: 2 }, json: true })).out;
   const file = write('both.json', (await shard(1)) + (await shard(2)));
-  const { code, out } = await captured(() => toleranceMergeCommand([file], {}));
-  expect([code, out]).toEqual([0, (await search([small])).out]);
+  const { code, out } = await captured(() => toleranceMergeCommand([file], { json: true }));
+  expect([code, out]).toEqual([0, (await search([small], { json: true })).out]);
 });
 
 test('SIGTERM to the process group lets the seeds in progress finish', async () => {

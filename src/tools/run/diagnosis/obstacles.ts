@@ -1,7 +1,7 @@
 // What keeps Swarm from replacing a task: the managers have no quorum, or no machine can take it.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
-import { count, listOf } from '../../../lab/base/wording.ts';
+import { compareStrings, count, listOf } from '../../../lab/base/wording.ts';
 import { allowedMachinesOf } from '../../../lab/observe/allowed-machines.ts';
 import { desiredTaskCount, shouldRun } from '../../../lab/observe/converged.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
@@ -80,7 +80,7 @@ function allowedText(allowed: readonly string[]): string {
 function missingText(missing: readonly UnavailableMachine[]): string {
   if (missing.length === 0) return 'no machine can take its task';
   const parts = groupsOf(missing, ({ state }) => state).map((alike) => {
-    const names = listOf(alike.map(({ machine }) => machine));
+    const names = listOf(alike.map(({ machine }) => machine).sort(compareStrings));
     return `${names} ${alike.length === 1 ? 'is' : 'are'} ${alike[0].state}`;
   });
   return listOf(parts);

@@ -33,11 +33,11 @@ export function surplusContainers(swarm: Swarm, service: Service): Diagnosis | u
     return { title, key, why, fix: 'Set its update order to stop-first.' };
   }
   const lost = unavailableMachines(swarm).find(({ machine }) => machines.includes(machine));
-  const where = lost?.machine ?? 'a machine that they gave up';
+  const what = lost === undefined ? 'a task' : `the task on ${lost.machine}`;
   return {
     title,
     key,
-    why: `The managers replaced the task on ${where}, but its container has not stopped. Swarm cannot stop a container on a machine that it does not reach.`,
+    why: `The managers gave up ${what}, but its container has not stopped yet. On a machine that is cut off, it runs until they reach that again.`,
     fix: 'Pin the service to one machine with a constraint, or make the program take a lock.',
   };
 }

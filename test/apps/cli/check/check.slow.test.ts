@@ -40,7 +40,7 @@ test('workers and shards give the results of a single run, and merge reports the
   const junit = join(folder, 'results.xml');
   const merged = await check('merge', shards, '--junit', junit);
   expect(merged.code).toBe(1);
-  expect(merged.out).toMatch(/^seed \d: web\.running >= 3: violated at /);
+  expect(merged.out).toMatch(/^FAILED .*web\.running >= 3: violated at /s);
   expect(merged.out).toMatch(/\n3 seeds: \d passed, \d failed \(/);
   expect(readFileSync(junit, 'utf8')).toContain('tests="3"');
 });
