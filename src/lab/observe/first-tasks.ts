@@ -39,6 +39,11 @@ export function firstTaskLike(swarm: Swarm, task: Task): FirstTask | undefined {
   return firstTasks.get(swarm)?.get(taskName(task));
 }
 
+/** Whether a task of the service has run since `watchFirstTasks`. */
+export function hasFirstTask(swarm: Swarm, serviceId: string): boolean {
+  return [...(firstTasks.get(swarm)?.values() ?? [])].some(({ task }) => task.serviceId === serviceId);
+}
+
 /** Undefined also while the node's daemon does not run. */
 export function volumeOfNode(swarm: Swarm, nodeId: string, name: string): VolumeInfo | undefined {
   const machine = swarm.machines.find((each) => swarm.memoryOf(each.name)?.identity?.nodeId === nodeId);

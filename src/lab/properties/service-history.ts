@@ -9,17 +9,17 @@ import { isJob } from '../../simulation/model/job.ts';
 import type { Service, Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
-import { firstTaskLike } from '../observe/first-tasks.ts';
+import { firstTaskLike, hasFirstTask } from '../observe/first-tasks.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import { boundsOf } from './bounds.ts';
 import { type Condition, isAboutRequests } from './conditions/condition.ts';
-import { servicesBehind } from './dependencies.ts';
-import type { PropertyCaveat, PropertyResult } from './result.ts';
+import { managersOf, servicesBehind } from './dependencies.ts';
+import { limitsOutages, type PropertyCaveat, type PropertyResult } from './result.ts';
 
 /** The managers learn of the end of a container within this time. */
 const reportTime = 2 * second;
 /** This many crashes of one spec are a loop. */
-const loopLength = 3;
+const loopLength = 2;
 
 /** A container that has exited or turned unhealthy by itself. Times are in microseconds. */
 interface Crash {
@@ -41,16 +41,21 @@ export class ServiceHistory {
   isPastStartup(): boolean {
     const swarm = this.#swarm;
     const { condition } = this.#result;
-    if (condition !== undefined && isAboutHealthyMachines(condition)) return isDisturbed(swarm);
+    if (condition !== undefined && isAboutHealthyMachines(condition, swarm)) return isDisturbed(swarm);
     const { atLeast, hasUpperBound } = boundsOf(this.#result);
     if ((atLeast === 0 && !hasUpperBound) || condition?.kind === 'image') return false;
     const state = swarm.state();
     if (state === undefined) return isDisturbed(swarm);
-    const tasks = this.#services().map(({ id }) =>
-      state.tasksOfService(id).filter((task) => hasSlotRun(swarm, task)),
-    );
-    if (tasks.length === 0 || tasks.some(({ length }) => length === 0)) return false;
-    return isDisturbed(swarm) || tasks.flat().some((task) => !isHealthy(swarm, task));
+    const services = this.#services();
+    const startedTasks = ({ id }: Service) =>
+      state.tasksOfService(id).filter((task) => hasSlotRun(swarm, task));
+    const hasRun = (service: Service): boolean =>
+      startedTasks(service).length > 0 || hasFirstTask(swarm, service.id);
+    if (services.length === 0 || !services.every(hasRun)) return false;
+    // While all that has started still runs, the other replicas or the program itself are in their first start.
+    const isIntact = (tasks: readonly Task[]): boolean =>
+      tasks.length > 0 && tasks.every((task) => isHealthy(swarm, task));
+    return isDisturbed(swarm) || !services.map(startedTasks).every(isIntact);
   }
 
   /** The service of a container that has started since a virtual time, and has just crashed. */
@@ -65,6 +70,7 @@ export class ServiceHistory {
 
   /** For each service in a crash loop that is too slow to violate the property, or that other replicas hide. */
   caveats(): readonly PropertyCaveat[] {
+    if (!limitsOutages(this.#result)) return [];
     const state = this.#swarm.state();
     return this.#services().flatMap((service) => {
       const crashes = this.#crashesOf(service).filter(
@@ -93,10 +99,12 @@ export class ServiceHistory {
   #crashesOf({ spec }: Service): readonly Crash[] {
     if (boundsOf(this.#result).atLeast === 0) return [];
     const { world, machines } = this.#swarm;
+    const mayFinish = (spec.task.restart?.condition ?? 'any') !== 'any';
     const crashes: Crash[] = [];
     for (const { name } of machines)
       for (const container of this.#swarm.memoryOf(name)?.daemon.containers.values() ?? []) {
         if (!hasCrashed(container) || ownerOf(container) !== spec.name) continue;
+        if (container.phase === 'exited' && container.exitCode === 0 && mayFinish) continue;
         const now = readClock(world.hostOf(name).clock, world.now);
         const endedAgo = container.phase === 'exited' ? now - container.finishedAt : 0;
         crashes.push({ container, startedAgo: now - container.startedAt, endedAgo });
@@ -105,7 +113,8 @@ export class ServiceHistory {
   }
 }
 
-function isAboutHealthyMachines(condition: Condition): boolean {
+function isAboutHealthyMachines(condition: Condition, swarm: Swarm): boolean {
+  if (condition.kind === 'managers') return condition.count === managersOf(swarm).size;
   if (condition.kind === 'leader') return condition.node === undefined;
   return condition.kind === 'has quorum' || (condition.kind === 'node' && condition.state === 'ready');
 }

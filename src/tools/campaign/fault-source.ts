@@ -51,7 +51,7 @@ export function fromRounds(
     const losses = meetsObligations ? new Losses(session, options) : undefined;
     listSimplifications(session, options);
     for (const round of inOrder) {
-      yield* recover();
+      if (lastHit !== undefined) yield* recover();
       yield* play(round);
     }
     if (losses === undefined) return;

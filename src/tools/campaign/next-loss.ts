@@ -72,8 +72,14 @@ export class Losses {
     const { swarm, properties } = this.#session;
     const options = this.#options;
     const layout = layoutOf(swarm);
+    // A joint loss that only the choice of targets prevents stays open, and so becomes a caveat.
+    const anywhere = {
+      ...options,
+      spare: [],
+      ...(options.targets && { targets: layout.machines.map(({ name }) => name) }),
+    };
     const open = properties.exposures
-      .targets((machines) => hasRecovered && mayFailTogether(layout, options, machines))
+      .targets((machines) => hasRecovered && mayFailTogether(layout, anywhere, machines))
       .filter((target) => this.#isDue(target) && fitsDuration(target, options));
     return faultsFor.flatMap(([wanted, kinds]) => {
       const kind = kinds.find((each) => kindsOf(options).includes(each));
@@ -103,7 +109,7 @@ function choicesFor(
   options: FaultOptions,
 ): readonly (readonly string[])[] {
   const { obligation, hosts } = target;
-  if (obligation.kind === 'together') return [hosts];
+  if (obligation.kind === 'together') return mayFailTogether(layout, options, hosts) ? [hosts] : [];
   const { singles, groups } = firstTargets(layout, options);
   if (obligation.zone !== undefined || options.by !== undefined)
     return groups.filter((machines) => isHitBy(target, machines));

@@ -60,6 +60,8 @@ export interface TestRun {
   readonly workloadEnd: number;
   /** Whether a violation has ended the run before the workload's last line. */
   readonly wasCutShort: boolean;
+  /** Whether a script has ended before its background jobs, which then do nothing more. */
+  readonly hasUnfinishedJobs: boolean;
   /** The record of the run; undefined if its world was saved without commands. */
   plan(): Plan | undefined;
 }
@@ -145,6 +147,7 @@ function* stepsOf(
     remarks: execution.remarks?.() ?? [],
     workloadEnd: workloadEnd ?? now(),
     wasCutShort,
+    hasUnfinishedJobs: execution.location() !== undefined && execution.jobs?.areRunning() === true,
     plan: () => session.history?.plan(session.beginning, planEnd ?? now()),
   };
 }

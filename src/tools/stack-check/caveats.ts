@@ -1,11 +1,15 @@
 // The caveats of a stack check: those of every command, with its own wording of startup times and variables.
 
 import { groupsOf } from '../../lab/base/groups.ts';
+import { boundsOf } from '../../lab/properties/bounds.ts';
+import { limitsOutages } from '../../lab/properties/result.ts';
 import { type Assumption, assumptionInEnglish, withAssumedStartup } from '../project/assumptions.ts';
 import { list, type Message, msg } from '../project/catalogue/message.ts';
+import { userProperties } from '../project/properties.ts';
 import type { StackService } from '../project/services/services.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
 import { caveatOfGuess, caveatsOf } from '../sweep/caveats.ts';
+import { msg as checkMessage, inEnglish } from './catalogue/message.ts';
 import type { StackCaveat } from './result.ts';
 
 /** @param guesses those of the project, as every command has them */
@@ -31,4 +35,25 @@ export function stackCaveats(
     })),
     ...caveatsOf({ outcomes: [trials], properties: [], notes: [] }),
   ];
+}
+
+/** No trial cuts a machine off, which is what breaks an upper bound. */
+export function upperBoundCaveats(
+  lines: readonly string[],
+  services: readonly StackService[],
+): readonly StackCaveat[] {
+  return userProperties(lines, services, true).flatMap((property) => {
+    const { condition, text } = property;
+    if (condition.kind !== 'running' || !limitsOutages(property) || !boundsOf(property).hasUpperBound)
+      return [];
+    const message = checkMessage('neverCutOff', condition.service, text);
+    return {
+      id: 'never-isolated',
+      kind: 'condition',
+      subject: condition.service,
+      properties: [text],
+      text: inEnglish(message),
+      message,
+    };
+  });
 }

@@ -16,7 +16,7 @@ import { review } from '../sweep/review.ts';
 import { withAcceptances } from './acceptance.ts';
 import { inEnglish, list, msg } from './catalogue/message.ts';
 import { byCause, type Locate } from './causes.ts';
-import { stackCaveats } from './caveats.ts';
+import { stackCaveats, upperBoundCaveats } from './caveats.ts';
 import type { Finding } from './finding.ts';
 import {
   fixedFiles,
@@ -149,7 +149,10 @@ async function resultOf(
   }));
   const judged = withAcceptances({ cells, findings: located }, services, settings.accept);
   const assumptions = assumptionsOf(project, services);
-  const caveats = stackCaveats(assumptions, services, guessesOf(project, services), { notSimulated });
+  const caveats = [
+    ...stackCaveats(assumptions, services, guessesOf(project, services), { notSimulated }),
+    ...upperBoundCaveats(settings.properties, services),
+  ];
   return {
     failOn: settings.failOn,
     ...trials,

@@ -12,6 +12,7 @@ import { describedData } from '../../lab/properties/conditions/keeps-data.ts';
 import { servicesBehind } from '../../lab/properties/dependencies.ts';
 import type { PropertyCaveat, PropertyResult } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { ownerOf } from '../../simulation/agent/container.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { dependencyFinder } from '../project/services/dependencies.ts';
@@ -33,6 +34,21 @@ export function ignoredBy(result: PropertyResult, session: Session): readonly Pr
     ...(isAboutRequests(condition) ? ignoredNeeds(spec, session) : []),
     ...(faults.hasInjected ? unwatchedData(spec, session) : []),
   ]);
+}
+
+/** For the services that have answered a request, which an assertion or a script may have relied on. */
+export function needsIgnoredByRequests(session: Session): readonly PropertyCaveat[] {
+  const { swarm, subjects } = session;
+  const containers = swarm.machines.flatMap(({ name }) => [
+    ...(swarm.memoryOf(name)?.daemon.containers.values() ?? []),
+  ]);
+  const serving = new Set([
+    ...subjects.state.requested,
+    ...containers.filter(({ served = 0 }) => served > 0).map(ownerOf),
+  ]);
+  return subjects.specs
+    .filter(({ name }) => serving.has(name) && !subjects.state.described.has(name))
+    .flatMap((spec) => ignoredNeeds(spec, session));
 }
 
 function ignoredNeeds(spec: ServiceSpec, { swarm, subjects }: Session): readonly PropertyCaveat[] {

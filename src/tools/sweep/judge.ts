@@ -121,8 +121,7 @@ export function judge<O extends RunOutcome>(plan: SweepPlan, given: readonly O[]
   const notes = [
     ...gapsThat(false),
     ...open,
-    ...ownCaveats(properties),
-    ...uncheckedFaultGap(outcomes),
+    ...ownCaveats(properties, outcomes),
     ...outcomes.filter(({ isStale }) => isStale).map(staleGap),
     ...waitGap(outcomes),
   ];
@@ -151,27 +150,24 @@ function whyIncomplete(
   return [{ subject: 'the runs', message: `not tested: ${what}` }];
 }
 
-/** The caveats of the properties that held, each once. */
-export function ownCaveats(properties: readonly PropertyEvidence[]): readonly Gap[] {
-  const all = properties
+/** The caveats of the properties that held and of the runs that passed, each once. */
+export function ownCaveats(
+  properties: readonly PropertyEvidence[],
+  outcomes: readonly RunOutcome[],
+): readonly Gap[] {
+  const ofProperties = properties
     .filter(({ verdict }) => verdict === 'held')
     .flatMap(({ property, caveats = [] }) =>
-      caveats.map((caveat) => ({ subject: property, ...caveat, property })),
+      caveats.map((caveat) => ({ subject: property, ...caveat, affects: [property] })),
     );
-  return groupsOf(all, ({ subject, text }) => [subject, text]).map((alike) => {
+  const ofWorkload = outcomes
+    .flatMap((each) => (hasFailed(each) ? [] : (each.workloadCaveats ?? [])))
+    .map((caveat) => ({ subject: 'the workload', ...caveat, affects: [] }));
+  return groupsOf([...ofProperties, ...ofWorkload], ({ id, subject }) => [id, subject]).map((alike) => {
     const [{ id, subject, text, remedy }] = alike;
-    return { id, subject, message: text, remedy, properties: alike.map(({ property }) => property) };
+    const affected = alike.flatMap(({ affects }) => affects);
+    return { id, subject, message: text, remedy, ...(affected.length > 0 && { properties: affected }) };
   });
-}
-
-function uncheckedFaultGap(outcomes: readonly RunOutcome[]): readonly Gap[] {
-  const faults = outcomes.find(
-    (each) => each.uncheckedFaults !== undefined && !hasFailed(each),
-  )?.uncheckedFaults;
-  if (faults === undefined) return [];
-  const message = `no assertion came after the fault "${faults}"`;
-  const remedy = 'wait for the fault before the last assertion, or state a property';
-  return [{ id: 'unchecked-fault', subject: 'the workload', message, remedy }];
 }
 
 function staleGap({ run }: RunOutcome): Gap {

@@ -15,6 +15,7 @@ import type { CheckedRun } from '../run/check-test.ts';
 import type { FaultCounts } from '../run/fault-counts.ts';
 import type { WithNotSimulated } from '../run/not-simulated.ts';
 import { ignoredBy } from './ignored.ts';
+import { workloadCaveats } from './workload-caveats.ts';
 
 export interface Failure extends Cause {
   readonly verdict: FailedVerdict;
@@ -72,8 +73,8 @@ export interface RunOutcome extends WithNotSimulated {
   readonly faults?: FaultCounts;
   /** The commands that failed without stopping the workload, by their lines. Absent if none did. */
   readonly failedCommands?: readonly string[];
-  /** As `FaultInjector.uncheckedFaults`. */
-  readonly uncheckedFaults?: string;
+  /** What the checks of its workload leave out. Absent if nothing. */
+  readonly workloadCaveats?: readonly PropertyCaveat[];
   /** Set for a saved counterexample that did not fail, but no longer touches its property. */
   readonly isStale?: true;
   /** As in `CheckedRun`. */
@@ -96,7 +97,7 @@ export function hasFailed({ properties, workload }: RunOutcome): boolean {
 
 export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
   const { run, faults, failed, broken, waitedForRepair } = checked;
-  const { uncheckedFaults } = run.session.faults;
+  const caveats = workloadCaveats(run);
   const commands = [...new Set(failed.map(({ location, line }) => location ?? line))];
   return {
     run: name,
@@ -104,7 +105,7 @@ export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
     properties: propertyOutcomes(checked),
     workload: workloadVerdict(checked),
     ...(broken === undefined && commands.length > 0 && { failedCommands: commands }),
-    ...(uncheckedFaults !== undefined && { uncheckedFaults }),
+    ...(caveats.length > 0 && { workloadCaveats: caveats }),
     ...(waitedForRepair && { waitedForRepair }),
     ...run.session.notSimulated.member,
   };

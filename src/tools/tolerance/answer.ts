@@ -106,7 +106,7 @@ export function answerOf(
   const gaps = [
     ...answers.flatMap((each) => each.gaps),
     ...openObligations(evidence),
-    ...ownCaveats(evidence),
+    ...ownCaveats(evidence, made),
   ];
   // A property that fails for some sets holds for others, so what it assumes still counts.
   const tolerated = evidence.map((each) => ({ ...each, failed: 0 }));
@@ -308,7 +308,7 @@ function propertyAnswer(
   const failing = all.flatMap(({ set, runs, closer }) =>
     minimalFailures.includes(set) ? { set, runs: [...runs, ...closer] } : [],
   );
-  const gaps = whole.notes.filter(({ properties }) => properties === undefined);
+  const gaps = whole.notes.filter(({ subject, properties }) => subject === text && properties === undefined);
   return {
     answer,
     closer,

@@ -71,6 +71,10 @@ describe('the time to start', () => {
     ['lab kill web worker1', 'web.running >= 1 within 3s'],
     ['lab kill web worker1; sleep 1', 'converged web within 3s'],
     ['lab crash worker1', 'web responds within 3s'],
+    [
+      'docker service scale -d web=0; sleep 9; (sleep 9; docker service scale -d web=1) &',
+      'web.running >= 1 within 3s',
+    ],
     ['lab pause manager1', 'has quorum within 3s'],
   ])('is over after `%s`, for "%s"', async (fault, text) => {
     expect(await late(fault, text)).toBe('failed');
@@ -99,6 +103,12 @@ describe('a fault', () => {
     expect(await run(lines, { faults: 'crash worker1' })).toEqual(['fault-repaired']);
     expect(await run([...lines, 'lab crash worker1'])).toEqual(['fault-repaired']);
     expect(await run(lines, { faults: 'crash worker1 for 1m' })).toEqual([]);
+  });
+
+  test('that a background job never gets to is a caveat', async () => {
+    const lines = [small, create(), runs, '(sleep 1m; lab crash worker1) &'];
+    expect(await run(lines)).toEqual(['unfinished-job']);
+    for (const end of ['wait', 'kill %1']) expect(await run([...lines, end])).toEqual([]);
   });
 
   test('after the last assertion is a caveat', async () => {
@@ -152,6 +162,7 @@ test('a need that only the spec shows is a caveat, whose remedy includes it', as
     'lab crash worker1; sleep 40; docker service rm web db',
   ];
   expect(await run([small, ...lines])).toContain('ignored-need');
+  expect(await run([small, ...lines.slice(0, 3), 'lab expect web responds'])).toEqual(['ignored-need']);
   expect(await run([small, 'lab program web --needs db', ...lines])).toBe('failed');
 });
 
@@ -172,8 +183,8 @@ describe('an obligation', () => {
   });
 
   test.each([
-    ['', 1, 3],
-    ['--replicas 2 --replicas-max-per-node 1', 2, 2],
+    ['--replicas 3', 1, 3],
+    ['--replicas 3 --replicas-max-per-node 1', 2, 2],
   ])('is the loss of all room for a service with "%s"', async (flags, count, concurrent) => {
     const lines = [
       'lab cluster --managers 1 --workers 7 --label worker2:ssd=1,worker5:ssd=1,worker7:ssd=1',
@@ -181,6 +192,9 @@ describe('an obligation', () => {
       property(`web.running >= ${count} within 1m`),
     ];
     expect(await campaign(lines, { concurrent, spare: ['managers'] })).toBe('failed');
+    expect(await campaign(lines, { concurrent, spare: ['managers', 'worker5', 'worker7'] })).toContain(
+      'never-lost-together',
+    );
     expect(await campaign(lines, { concurrent: concurrent - 1, spare: ['managers'] })).toEqual([]);
   });
 

@@ -10,9 +10,10 @@ import {
 } from '../../observe/blockers.ts';
 import { ManagerChanges } from '../../observe/manager-changes.ts';
 import { servicePrograms } from '../../observe/programs.ts';
+import { servicesOnPath } from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
 import type { PropertyHost } from '../host.ts';
-import type { Condition } from './condition.ts';
+import { type Condition, isAboutRequests } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe, describedData } from './keeps-data.ts';
 import { inputsOf, type Probe, type ProbeState, type ProbeUse } from './probe.ts';
 import { programDataProbe } from './program-data.ts';
@@ -32,6 +33,8 @@ export function createProbe(
 ): Probe {
   const { swarm } = host;
   const startup = saved?.kind === 'startup' ? saved : undefined;
+  if (use === 'command' && isAboutRequests(condition))
+    for (const service of servicesOnPath(condition, swarm)) host.subjects.state.requested.add(service);
   switch (condition.kind) {
     case 'running':
       return afterStartup(runningProbe(condition, swarm, use, within), condition.service, host, use, startup);

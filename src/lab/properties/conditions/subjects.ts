@@ -19,13 +19,20 @@ export interface SubjectsState {
   readonly removed: Map<string, ServiceSpec>;
   /** The services of a project, which has inferred their needs and data. */
   readonly described: Set<string>;
+  /** The services to which an assertion or a wait has sent requests. */
+  readonly requested: Set<string>;
 }
 
 /** Remembers the names of all services of a world, including removed ones. */
 export class Subjects implements Watcher<SwarmTypes> {
   readonly noteKinds = ['store.changed'] as const;
   readonly #swarm: Swarm;
-  state: SubjectsState = { services: new Set(), removed: new Map(), described: new Set() };
+  state: SubjectsState = {
+    services: new Set(),
+    removed: new Map(),
+    described: new Set(),
+    requested: new Set(),
+  };
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;

@@ -34,10 +34,11 @@ function projectOf(name: string, system: System): string {
 }
 
 function covers({ id, kind, text, properties }: Caveat, flaw: Flaw, frontEnd: string): boolean {
+  if (id === flaw.other?.caveat) return true;
   if (kind !== 'not tested' || properties?.includes(flaw.property) === false) return false;
   // A search that is required to tolerate a failure has to expose its properties.
   if (id === 'not-exposed') return frontEnd !== 'tolerance';
-  if (flaw.other !== undefined) return id === flaw.other.caveat;
+  if (flaw.other !== undefined) return false;
   const machines = flaw.witnesses.flatMap((each) => each.split(','));
   return id !== 'engine-never-restarted' && machines.some((each) => text.includes(each));
 }
@@ -73,8 +74,8 @@ test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, option
   for (const answer of await answersOf(project, flawed, { ...options, search })) {
     // The search is only asked about single machines.
     if (answer.frontEnd === 'tolerance' && witnesses.every((each) => each.includes(','))) continue;
-    // A search tries one kind of fault, which is a crash by default.
-    const isInReach = mustFail && (other === undefined || answer.frontEnd !== 'tolerance');
+    // A search tries one kind of fault, which is a crash by default. The stack check cuts nothing off.
+    const isInReach = mustFail && (other === undefined || ['campaign', 'holds'].includes(answer.frontEnd));
     const isCovered = !isInReach && answer.caveats.some((caveat) => covers(caveat, flaw, answer.frontEnd));
     expect
       .soft(answer.verdict !== 'held' || isCovered, JSON.stringify({ answer, options, flawed }))

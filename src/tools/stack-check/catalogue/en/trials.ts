@@ -42,6 +42,8 @@ export const trials = {
   waitsForRoom: () => 'fewer replicas while a machine is down, because the others have no room',
   limitedAttempts: () =>
     'a replica stays down once it has used up max_attempts. A lost machine counts as an attempt, and without a window they add up until the next update',
+  neverCutOff: (service: string, property: string) =>
+    `no machine of ${service} is cut off: swarm then starts another container, which can break "${property}". Test that with swarmlab campaign`,
   togetherOnOne: () =>
     'all replicas can end up on one machine, because swarm does not rebalance tasks, and are then lost together (max_replicas_per_node: 1 prevents that)',
   badRelease: () =>
