@@ -4,7 +4,6 @@
 
 import { readFileSync, utimesSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vite';
-import { justBashParser } from './bundling/just-bash-parser.ts';
 import { licenses } from './bundling/licenses.ts';
 import manifest from './package.json' with { type: 'json' };
 import { runnerFiles } from './src/tools/export/runner.ts';
@@ -29,13 +28,11 @@ const buildTime: Plugin = {
 };
 
 export default defineConfig({
-  plugins: [justBashParser(), licenses().build, exportRunner, buildTime],
-  // Everything is bundled that a user does not install. Of the peers, just-bash is there for its commands only.
+  plugins: [licenses().build, exportRunner, buildTime],
+  // Everything is bundled that a user does not install.
   ssr: {
     noExternal: true,
-    external: Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }).filter(
-      (name) => name !== 'just-bash',
-    ),
+    external: Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }),
   },
   build: {
     ssr: true,

@@ -1,7 +1,6 @@
 // The playground: static files for any web host and any path, with the world in a worker.
 
 import { defineConfig } from 'vite';
-import { justBashParser } from './bundling/just-bash-parser.ts';
 import { licenses } from './bundling/licenses.ts';
 import { firstPlan } from './src/apps/web/first-plan.ts';
 import { firstFrame } from './src/apps/web/worker/first-frame.ts';
@@ -14,7 +13,7 @@ export default defineConfig({
   define: { FIRST_FRAME: JSON.stringify(firstFrame(firstPlan)) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   plugins: [licensePlugins.build],
-  worker: { format: 'es', plugins: () => [justBashParser(), licensePlugins.worker] },
+  worker: { format: 'es', plugins: () => [licensePlugins.worker] },
   build: {
     outDir: '../../../../dist/web',
     emptyOutDir: true,

@@ -4,7 +4,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
 import { expect, test } from 'vitest';
-import manifest from '../../package.json' with { type: 'json' };
 import { cli } from '../built.ts';
 
 type Files = ReadonlyMap<string, string>;
@@ -31,8 +30,8 @@ async function page(): Promise<Files> {
 }
 
 test.each([
-  ['the library', library, ['commander', 'just-bash', 'seedrandom', 'yaml']],
-  ['the page and its workers', page, ['preact', 'immer', 'just-bash', 'marked', 'seedrandom', 'yaml']],
+  ['the library', library, ['commander', 'unbash', 'seedrandom', 'yaml']],
+  ['the page and its workers', page, ['preact', 'immer', 'unbash', 'marked', 'seedrandom', 'yaml']],
 ])('licenses.md of %s has the license text of each bundled package', async (_, read, some) => {
   const files = await read();
   const code = [...files].flatMap(([name, text]) => (name.endsWith('.js') ? text : [])).join('\n');
@@ -45,8 +44,4 @@ test.each([
   ];
   expect(new Set(sections.map(([, name]) => name))).toEqual(bundled);
   for (const [, name, , text] of sections) expect(text, name).toMatch(/permission|redistribution/i);
-
-  // Of just-bash only the parser, in the version that the other tests use.
-  expect(sections.find(([, name]) => name === 'just-bash')?.[2]).toBe(manifest.devDependencies['just-bash']);
-  expect(/from "just-bash"|import\("\.\/chunks\//.exec(code)?.[0]).toBeUndefined();
 });

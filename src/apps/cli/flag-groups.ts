@@ -24,6 +24,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     '--from',
     '--cluster',
     '--engine',
+    '--stand-in',
     '--fresh',
   ],
   'Faults:': [

@@ -91,6 +91,11 @@ export function addStackOptions(command: Command): Command {
       'use a real swarm, described by saved docker output; without a stack file, its own services',
     )
     .addOption(engineOption())
+    .option(
+      '--stand-in <command>',
+      'replace a command of a script, such as git or "git rev-parse=echo 1a2b"; repeatable',
+      collect,
+    )
     .option('--name <stack>', 'the name of the stack of a stack file')
     .option(
       '--env-file <file>',

@@ -1,12 +1,15 @@
 // Conditional expressions: `[[ $x == a* ]]`, `test` and `[`.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { Matcher } from '../../simulation/text/matcher/matcher.ts';
+import { ToolFailure } from '../../simulation/text/failure.ts';
+import type { Matcher } from '../../simulation/text/matcher/matcher.ts';
 import { matchesShellPattern } from '../../simulation/text/pattern.ts';
+import { compileRegex, posixSource } from '../../simulation/text/regex.ts';
 import { compareWords, evaluateTest } from '../../simulation/text/test-expression.ts';
-import { ShellError } from './errors.ts';
+import { BuiltinError } from './errors.ts';
 import { patternOf, piecesOf, textOf } from './expand.ts';
 import { trace } from './interpreter.ts';
+import { isSet } from './parameters.ts';
 import { quoteIfNeeded } from './quote.ts';
 import type { Shell } from './shell.ts';
 import { Input } from './streams.ts';
@@ -14,7 +17,17 @@ import type { Condition, WordNode } from './syntax.ts';
 import { evaluateArithmetic } from './variable-access.ts';
 import { ShellArray } from './variables.ts';
 
-export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boolean> {
+/** Runs `[[ ... ]]`, and returns its status: 2 for an invalid regular expression. */
+export function* runConditional(shell: Shell, condition: Condition): Fiber<number> {
+  try {
+    return Number(!(yield* conditionHolds(shell, condition)));
+  } catch (error) {
+    if (error instanceof ToolFailure) return 2;
+    throw error;
+  }
+}
+
+function* conditionHolds(shell: Shell, condition: Condition): Fiber<boolean> {
   switch (condition.type) {
     case 'CondNot':
       return !(yield* conditionHolds(shell, condition.operand));
@@ -26,13 +39,10 @@ export function* conditionHolds(shell: Shell, condition: Condition): Fiber<boole
       return (
         (yield* conditionHolds(shell, condition.left)) || (yield* conditionHolds(shell, condition.right))
       );
-    case 'CondGroup':
-      return yield* conditionHolds(shell, condition.expression);
-    case 'CondWord':
-      return (yield* textOf(shell, condition.word)) !== '';
     case 'CondUnary': {
       const operand = yield* textOf(shell, condition.operand);
       yield* trace(shell, `[[ ${condition.operator} ${quoteIfNeeded(operand)} ]]`);
+      if (condition.operator === '-v') return yield* isSet(shell, operand);
       return unaryTest(shell, condition.operator, operand);
     }
     case 'CondBinary': {
@@ -56,35 +66,31 @@ function* matches(shell: Shell, text: string, word: WordNode): Fiber<boolean> {
   let source = '';
   for (const piece of yield* piecesOf(shell, word)) {
     if (piece === 'next') source += ' ';
-    else source += piece.isQuoted ? piece.text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : piece.text;
+    else if (!piece.isQuoted || endsInBrackets(source)) source += piece.text;
+    else source += piece.text.replace(/[\\^$.*+?()[{|]/g, '\\$&');
   }
-  const regex = source
-    .replace(/\[\[:(\w+):\]\]/g, (all, name) => posix.get(name) ?? all)
-    .replace(/\[:(\w+):\]/g, (all, name) => posix.get(name)?.slice(1, -1) ?? all);
-  let matcher: Matcher;
-  try {
-    matcher = new Matcher(regex, shell.options.has('nocasematch') ? 'i' : '');
-  } catch {
-    throw new ShellError(`[[: invalid regular expression \`${source}'`);
-  }
-  const found = matcher.find(text);
+  const found = compile(source, shell.options.has('nocasematch')).find(text);
   shell.variables.findOrCreate('BASH_REMATCH').value = ShellArray.list(
     [...(found ?? [])].map((each) => each ?? ''),
   );
   return found !== undefined;
 }
 
-const posix: ReadonlyMap<string, string> = new Map([
-  ['alpha', '[a-zA-Z]'],
-  ['digit', '[0-9]'],
-  ['alnum', '[a-zA-Z0-9]'],
-  ['upper', '[A-Z]'],
-  ['lower', '[a-z]'],
-  ['space', '[\\s]'],
-  ['blank', '[ \\t]'],
-  ['punct', '[!-\\/:-@\\[-`{-~]'],
-  ['xdigit', '[0-9a-fA-F]'],
-]);
+const escapesAndBrackets = /\\.|\[\^?\]?(?:\[:\w+:\]|(?!\[:\w+:\])[^\]])*(?<!\[\^?)\]/gs;
+
+/** A backslash would be a member of a bracket expression. */
+function endsInBrackets(regex: string): boolean {
+  return regex.replace(escapesAndBrackets, '').includes('[');
+}
+
+/** @throws ToolFailure */
+function compile(regex: string, ignoreCase: boolean): Matcher {
+  if (/(?:^|[(|])[*+?{]/.test(regex.replace(escapesAndBrackets, '.')))
+    throw new ToolFailure('nothing to repeat');
+  return compileRegex(posixSource(regex, { extended: true, tool: 'grep' }), ignoreCase ? 'si' : 's');
+}
+
+const modeBits: Readonly<Record<string, number>> = { '-x': 0o111, '-k': 0o1000, '-g': 0o2000, '-u': 0o4000 };
 
 function unaryTest(shell: Shell, operator: string, operand: string): boolean {
   const node = (follow = true) =>
@@ -109,7 +115,10 @@ function unaryTest(shell: Shell, operator: string, operand: string): boolean {
       return found?.kind === 'folder' || (found?.kind === 'file' && found.size > 0);
     }
     case '-x':
-      return ((node()?.mode ?? 0) & 0o111) !== 0;
+    case '-k':
+    case '-g':
+    case '-u':
+      return ((node()?.mode ?? 0) & (modeBits[operator] ?? 0)) !== 0;
     case '-r':
     case '-w':
     case '-O':
@@ -121,15 +130,10 @@ function unaryTest(shell: Shell, operator: string, operand: string): boolean {
       return operand === '/var/run/docker.sock' || operand === '/run/docker.sock';
     case '-t':
       return isTerminal(shell, Number(operand));
-    case '-v': {
-      const [, name = operand, key] = /^(\w+)\[(.*)\]$/s.exec(operand) ?? [];
-      const value = shell.variables.find(name)?.value;
-      return value instanceof ShellArray ? value.get(key ?? '0') !== undefined : value !== undefined;
-    }
     case '-o':
       return shell.options.has(operand);
     case '-R':
-      return shell.variables.find(operand)?.reference === true;
+      return shell.variables.own(operand)?.reference === true;
     default:
       return false;
   }
@@ -149,7 +153,7 @@ function binaryTest(
 ): boolean {
   const number = (text: string): bigint => {
     if (isArithmetic) return evaluateArithmetic(shell, text);
-    if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new ShellError(`${text}: integer expression expected`);
+    if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new BuiltinError(`${text}: integer expression expected`, 2);
     return BigInt(text.trim().replace(/^\+/, ''));
   };
   const time = (text: string): number => shell.files.find(shell.path(text))?.time ?? Number.NEGATIVE_INFINITY;
@@ -160,27 +164,28 @@ function binaryTest(
       return time(left) > time(right);
     case '-ot':
       return time(left) < time(right);
-    case '-ef':
-      return shell.files.realPath(shell.path(left)) === shell.files.realPath(shell.path(right));
+    case '-ef': {
+      const file = shell.files.find(shell.path(left));
+      return file !== undefined && file === shell.files.find(shell.path(right));
+    }
     default:
-      throw new ShellError(`${operator}: binary operator expected`);
+      throw new BuiltinError(`${operator}: binary operator expected`, 2);
   }
 }
 
 export function* test(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
   const words = name === '[' ? args.slice(0, -1) : args;
-  try {
-    if (name === '[' && args.at(-1) !== ']') throw new ShellError("missing `]'");
-    const holds = evaluateTest(words, {
-      unary: (operator, operand) => unaryTest(shell, operator, operand),
-      binary: (left, operator, right) => binaryTest(shell, left, operator, right, false),
-      failure: (problem, word) =>
-        new ShellError(problem === 'unary operator expected' ? `${word}: ${problem}` : problem),
-    });
-    return Number(!holds);
-  } catch (error) {
-    if (!(error instanceof ShellError)) throw error;
-    yield* shell.printError(`${name}: ${error.message}`);
-    return 2;
-  }
+  if (name === '[' && args.at(-1) !== ']') throw new BuiltinError("missing `]'", 2);
+  // A subscript may run commands, so the operands of `-v` are looked up first.
+  const setNames = new Set<string>();
+  for (const [i, word] of words.entries())
+    if (words[i - 1] === '-v' && (yield* isSet(shell, word))) setNames.add(word);
+  const holds = evaluateTest(words, {
+    unary: (operator, operand) =>
+      operator === '-v' ? setNames.has(operand) : unaryTest(shell, operator, operand),
+    binary: (left, operator, right) => binaryTest(shell, left, operator, right, false),
+    failure: (problem, word) =>
+      new BuiltinError(problem === 'unary operator expected' ? `${word}: ${problem}` : problem, 2),
+  });
+  return Number(!holds);
 }

@@ -49,6 +49,35 @@ export class ShellError extends Error {
   }
 }
 
+/** An error in arithmetic. It aborts its line, and the script continues even under `set -e`. */
+export class CalculationError extends ShellError {}
+
+/** Fails a builtin, whose name is printed before the message. */
+export class BuiltinError extends Error {
+  override readonly name = 'BuiltinError';
+  readonly status: number;
+
+  /** @param status 2 for wrong usage */
+  constructor(message: string, status = 1) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** A syntax error, worded as in bash. */
+export class ShellSyntaxError extends Error {
+  override readonly name = 'ShellSyntaxError';
+  readonly line: number;
+  /** The input ended in the middle of a command. */
+  readonly atEnd: boolean;
+
+  constructor(message: string, line: number, atEnd: boolean) {
+    super(message);
+    this.line = line;
+    this.atEnd = atEnd;
+  }
+}
+
 /** Aborts the whole run, which would never end or would exhaust memory. */
 export class LimitExceeded extends Error {
   override readonly name = 'LimitExceeded';

@@ -3,12 +3,13 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { escaped, isPattern } from '../../simulation/text/pattern.ts';
 import { ShellError } from './errors.ts';
-import { expandGlob } from './glob.ts';
+import { expandGlob, matchesPath } from './glob.ts';
 import { checkSize } from './memory.ts';
 import { expandParameter } from './parameters.ts';
+import { rejoined } from './parser/braces.ts';
 import type { Shell } from './shell.ts';
 import { substituteCommand, substituteProcess } from './substitute.ts';
-import type { Part, PartOf, WordNode } from './syntax.ts';
+import type { Part, PartOf, Range, WordNode } from './syntax.ts';
 import { expandArithmetic } from './variable-access.ts';
 import { sizeOfText } from './variables.ts';
 
@@ -20,6 +21,8 @@ export type Piece =
       readonly isQuoted: boolean;
       /** Whether field splitting applies. */
       readonly splits: boolean;
+      /** For a separator between the items of a list: its text where nothing is split. */
+      readonly joint?: string;
     }
   | 'next';
 
@@ -32,7 +35,7 @@ export function* fieldsOf(shell: Shell, words: readonly WordNode[]): Fiber<strin
   const fields: string[] = [];
   let size = 0;
   for (const word of words) {
-    for (const single of expandBraces(word)) {
+    for (const single of wordsOf(shell, word)) {
       for (const { text, pattern } of split(yield* piecesOf(shell, single), separators(shell))) {
         for (const name of fileNames(shell, text, pattern)) {
           size += sizeOfText(name);
@@ -48,15 +51,16 @@ export function* fieldsOf(shell: Shell, words: readonly WordNode[]): Fiber<strin
 /** Expands a word to one string, without field splitting or globbing. */
 export function* textOf(shell: Shell, word: WordNode): Fiber<string> {
   let text = '';
-  for (const piece of yield* piecesOf(shell, word)) text += piece === 'next' ? ' ' : piece.text;
+  for (const piece of yield* piecesOf(shell, word))
+    text += piece === 'next' ? ' ' : (piece.joint ?? piece.text);
   return text;
 }
 
 /** Expands a word to a pattern in which quoted characters are literal. */
-export function* patternOf(shell: Shell, word: WordNode): Fiber<string> {
+export function* patternOf(shell: Shell, word: WordNode, quote = escaped): Fiber<string> {
   let pattern = '';
   for (const piece of yield* piecesOf(shell, word)) {
-    pattern += piece === 'next' ? ' ' : piece.isQuoted ? escaped(piece.text) : piece.text;
+    pattern += piece === 'next' ? ' ' : piece.isQuoted ? quote(piece.text) : piece.text;
   }
   return pattern;
 }
@@ -84,19 +88,19 @@ function* expandPart(shell: Shell, part: Part, isQuoted: boolean): Fiber<readonl
     case 'SingleQuoted':
     case 'Escaped':
       return [quoted(part.value)];
-    case 'DoubleQuoted': {
-      const pieces = yield* piecesOf(shell, { type: 'Word', parts: part.parts }, true);
+    case 'DoubleQuoted':
       // `""` is an empty field, but `"$@"` without items is no field.
-      return pieces.length === 0 && !part.parts.some(isList) ? [quoted('')] : pieces;
-    }
-    case 'Glob':
-      return [{ text: part.pattern, isQuoted, splits: false }];
+      return part.parts.length === 0
+        ? [quoted('')]
+        : yield* piecesOf(shell, { type: 'Word', parts: part.parts }, true);
+    case 'BadSubstitution':
+      throw new ShellError(`${part.text}: bad substitution`);
     case 'ParameterExpansion':
       return yield* expandParameter(shell, part, isQuoted);
     case 'CommandSubstitution':
       return found(yield* substituteCommand(shell, part.body));
     case 'ArithmeticExpansion':
-      return found(String(yield* expandArithmetic(shell, part.expression.originalText ?? '')));
+      return found(String(yield* expandArithmetic(shell, part.expression.text)));
     case 'ProcessSubstitution':
       return [quoted(yield* substituteProcess(shell, part))];
     case 'TildeExpansion':
@@ -105,13 +109,6 @@ function* expandPart(shell: Shell, part: Part, isQuoted: boolean): Fiber<readonl
       // Braces are literal where a word expands to one string.
       return [{ text: bracesText(part), isQuoted, splits: false }];
   }
-}
-
-function isList(part: Part): boolean {
-  if (part.type !== 'ParameterExpansion') return false;
-  const { parameter, operation } = part;
-  if (operation?.type === 'ArrayKeys' || operation?.type === 'VarNamePrefix') return !operation.star;
-  return /^@$|\[@\]$/.test(parameter);
 }
 
 function homeOf(shell: Shell, { user }: PartOf<'TildeExpansion'>): string {
@@ -124,6 +121,12 @@ function homeOf(shell: Shell, { user }: PartOf<'TildeExpansion'>): string {
 // Braces.
 
 /** Brace expansion. */
+export function wordsOf(shell: Shell, word: WordNode): readonly WordNode[] {
+  if (!shell.options.has('braceexpand') || !word.parts.some(({ type }) => type === 'BraceExpansion'))
+    return [word];
+  return expandBraces(word).map(({ parts }) => rejoined(parts));
+}
+
 function expandBraces(word: WordNode): readonly WordNode[] {
   const at = word.parts.findIndex(({ type }) => type === 'BraceExpansion');
   const part = word.parts[at];
@@ -151,21 +154,18 @@ function checkCount(count: number): void {
   }
 }
 
-type Range = Extract<PartOf<'BraceExpansion'>['items'][number], { type: 'Range' }>;
-
 /** `{1..3}`, `{01..10..3}`, `{a..e}`. */
-function rangeOf({ start, end, step, startStr = '', endStr = '' }: Range): readonly string[] {
-  const number = (value: string | number): number =>
-    typeof value === 'number' ? value : value.charCodeAt(0);
+function rangeOf({ start, end, step }: Range): readonly string[] {
+  const hasLetters = /[a-z]/i.test(start);
+  const number = (text: string): number => (hasLetters ? text.charCodeAt(0) : Number(text));
   const [from, to] = [number(start), number(end)];
-  const size = Math.abs(step || 1);
-  const count = Math.floor(Math.abs(to - from) / size) + 1;
+  const count = Math.floor(Math.abs(to - from) / step) + 1;
   checkCount(count);
-  const isPadded = /^-?0\d/.test(startStr) || /^-?0\d/.test(endStr);
-  const width = isPadded ? Math.max(startStr.length, endStr.length) : 0;
+  const isPadded = /^-?0\d/.test(start) || /^-?0\d/.test(end);
+  const width = isPadded ? Math.max(start.length, end.length) : 0;
   return Array.from({ length: count }, (_, i) => {
-    const value = from < to ? from + i * size : from - i * size;
-    if (typeof start === 'string') return String.fromCharCode(value);
+    const value = from < to ? from + i * step : from - i * step;
+    if (hasLetters) return String.fromCharCode(value);
     return value < 0 ? `-${String(-value).padStart(width - 1, '0')}` : String(value).padStart(width, '0');
   });
 }
@@ -173,8 +173,8 @@ function rangeOf({ start, end, step, startStr = '', endStr = '' }: Range): reado
 function bracesText({ items }: PartOf<'BraceExpansion'>): string {
   const [first] = items;
   if (first?.type === 'Range') {
-    const step = first.step === undefined ? '' : `..${first.step}`;
-    return `{${first.startStr ?? first.start}..${first.endStr ?? first.end}${step}}`;
+    const step = first.step === 1 ? '' : `..${first.step}`;
+    return `{${first.start}..${first.end}${step}}`;
   }
   const texts = items.map((item) =>
     item.type === 'Word' ? item.word.parts.map((part) => ('value' in part ? part.value : '')).join('') : '',
@@ -209,7 +209,7 @@ function split(pieces: readonly Piece[], ifs: string): readonly Field[] {
   };
   const blank = [...ifs].filter((letter) => /[ \t\n]/.test(letter)).join('');
   for (const piece of pieces) {
-    if (piece === 'next') finish();
+    if (piece === 'next' || (piece.joint !== undefined && ifs === '')) finish();
     else if (!piece.splits || ifs === '') {
       if (piece.isQuoted || piece.text !== '') add(piece.text, piece.isQuoted);
     } else {
@@ -255,7 +255,13 @@ function* fieldsIn(
 function fileNames(shell: Shell, text: string, pattern: string): readonly string[] {
   const { options, files, cwd } = shell;
   if (options.has('noglob') || !isPattern(pattern)) return [text];
-  const found = expandGlob(pattern, cwd, files, options);
+  const ignored = shell.variables.text('GLOBIGNORE')?.match(/(?:\[:\w+:\]|[^:])+/g) ?? [];
+  const found = expandGlob(
+    pattern,
+    cwd,
+    files,
+    ignored.length > 0 ? new Set([...options, 'dotglob']) : options,
+  ).filter((path) => !ignored.some((each) => matchesPath(path, each)));
   if (found.length === 0 && options.has('failglob')) throw new ShellError(`no match: ${text}`);
   return found.length > 0 || options.has('nullglob') ? found : [text];
 }

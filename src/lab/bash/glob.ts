@@ -16,14 +16,22 @@ export function expandGlob(
   let found = [start];
   for (const [i, part] of parts.entries()) {
     const isLast = i === parts.length - 1;
+    // `**/` also matches no folder at all.
+    const kept = part === '**' && options.has('globstar') ? found : [];
     found = found.flatMap((base) => below(base, part, cwd, files, options));
     if (!isLast) {
       found = found
         .filter((path) => files.find(absolute(path, cwd))?.kind === 'folder')
         .map((path) => `${path}/`);
     }
+    found = [...new Set([...kept, ...found])];
   }
-  return found.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  return found.filter((path) => path !== '').sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+}
+
+/** No wildcard matches a slash. */
+export function matchesPath(path: string, pattern: string): boolean {
+  return new Matcher(`^(?:${regexOf(pattern, '[^/]')})$`).test(path);
 }
 
 function below(
@@ -43,7 +51,8 @@ function below(
   if (folder?.kind !== 'folder') return [];
   const regex = new Matcher(`^(?:${regexOf(part)})$`, options.has('nocaseglob') ? 'i' : '');
   const seesHidden = part.startsWith('.') || options.has('dotglob');
-  return [...folder.entries.keys()]
+  const dots = part.startsWith('.') && !options.has('globskipdots') ? ['.', '..'] : [];
+  return [...dots, ...folder.entries.keys()]
     .filter((name) => (seesHidden || !name.startsWith('.')) && regex.test(name))
     .map((name) => base + name);
 }

@@ -3,14 +3,16 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { RegexTooComplex } from '../../simulation/text/matcher/compile.ts';
 import { matchesShellPattern } from '../../simulation/text/pattern.ts';
-import { conditionHolds } from './conditions.ts';
-import { Exit, LoopControl, ShellError } from './errors.ts';
-import { fieldsOf, patternOf, textOf } from './expand.ts';
+import { runConditional } from './conditions.ts';
+import { CalculationError, Exit, ShellError } from './errors.ts';
+import { patternOf, textOf } from './expand.ts';
 import { FileSystemError } from './files.ts';
-import { runPendingTraps, runShellToExit, runTrap, startShell } from './lifecycle.ts';
+import { failingOnError, runPendingTraps, runShellToExit, runTrap, startShell } from './lifecycle.ts';
+import { runArithmeticFor, runFor, runSelect, runWhile } from './loops.ts';
+import { statementText } from './parser/print.ts';
 import { Killed, type Process, turn, until } from './processes.ts';
 import { quoteIfNeeded } from './quote.ts';
-import { inputOf, redirected } from './redirect.ts';
+import { redirected } from './redirect.ts';
 import type { Shell } from './shell.ts';
 import { runSimple } from './simple-command.ts';
 import { markTested } from './status-causes.ts';
@@ -19,52 +21,50 @@ import { closeProcessSubstitutions } from './substitute.ts';
 import {
   type Command,
   type CommandNode,
-  misreadArithmetic,
   type PipelineNode,
+  parseExpandableText,
   type ScriptNode,
-  ShellSyntaxError,
   type StatementNode,
-  selectMark,
-  sourceOf,
 } from './syntax.ts';
 import { expandArithmetic, formatElapsed } from './variable-access.ts';
 
-/** Runs a script in a shell, and returns its status. */
-export function* evaluate(shell: Shell, { statements }: ScriptNode): Fiber<number> {
+/**
+ * Runs a script in a shell, and returns its status.
+ * @throws ShellSyntaxError after the lines before it have run
+ */
+export function* evaluate(shell: Shell, script: ScriptNode): Fiber<number> {
   let status = 0;
-  /** The line that an error aborted. Its remaining statements are skipped. */
-  let abortedLine = 0;
-  for (const statement of statements) {
-    if (abortedLine > 0 && lineOf(statement) === abortedLine) continue;
+  let isLineAborted = false;
+  for (const statement of script.statements) {
     try {
-      status = yield* runStatement(shell, statement);
+      if (!isLineAborted) status = yield* runStatement(shell, statement);
     } catch (error) {
-      const abortsLine = error instanceof ShellError && (error.aborts === 'line' || shell.isInteractive);
-      if (!abortsLine || (shell.options.has('errexit') && !shell.isInteractive)) throw error;
-      yield* shell.printError(error.message);
-      shell.reportFailure({ status: 1, message: error.message });
-      status = 1;
-      shell.status = status;
-      abortedLine = lineOf(statement);
+      if (!(error instanceof ShellError && (error.aborts === 'line' || shell.isInteractive))) throw error;
+      status = yield* onAbortedLine(shell, error);
+      isLineAborted = true;
     }
+    if (statement.endsLine) isLineAborted = false;
   }
+  if (script.error !== undefined) throw script.error;
   return status;
 }
 
-function lineOf(statement: StatementNode | undefined): number {
-  return statement?.pipelines[0]?.commands[0]?.line ?? 0;
+function* onAbortedLine(shell: Shell, error: ShellError): Fiber<number> {
+  yield* shell.printError(error.message);
+  shell.reportFailure({ status: 1, message: error.message });
+  if (shell.options.has('errexit') && !shell.isInteractive && !(error instanceof CalculationError))
+    throw new Exit(1);
+  shell.status = 1;
+  return 1;
 }
 
-function* runStatements(shell: Shell, statements: readonly StatementNode[]): Fiber<number> {
+export function* runStatements(shell: Shell, statements: readonly StatementNode[]): Fiber<number> {
   let status = 0;
   for (const statement of statements) status = yield* runStatement(shell, statement);
   return status;
 }
 
 function* runStatement(shell: Shell, statement: StatementNode): Fiber<number> {
-  if (statement.deferredError !== undefined) {
-    throw new ShellSyntaxError(statement.deferredError.message, statement.line ?? shell.line, false);
-  }
   if (shell.options.has('noexec')) return 0;
   if (statement.background) return yield* startJob(shell, statement);
   return yield* runList(shell, statement);
@@ -78,20 +78,21 @@ function* runList(shell: Shell, { pipelines, operators }: StatementNode): Fiber<
     if ((operator === '&&' && status !== 0) || (operator === '||' && status === 0)) continue;
     const isLast = i === pipelines.length - 1;
     const { mark } = shell.proc.causes;
+    const hadTrap = shell.traps.has('ERR');
     status = isLast
       ? yield* runPipeline(shell, pipeline)
       : yield* runAsCondition(shell, () => runPipeline(shell, pipeline), operators.includes('||', i));
     shell.status = status;
     shell.statusCauses = shell.proc.causes.behind(mark, status);
-    if (status !== 0 && isLast && !pipeline.negated && countsFailures(pipeline))
-      yield* onUntestedFailure(shell);
+    if (status !== 0 && isLast && !pipeline.negated && countsFailures(pipeline.commands))
+      yield* onUntestedFailure(shell, hadTrap);
     if (shell.pendingSignals.length > 0) yield* runPendingTraps(shell);
   }
   return status;
 }
 
 /** Runs a command as a condition: its failure does not trigger `set -e` or the ERR trap. */
-function* runAsCondition(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
+export function* runAsCondition(shell: Shell, run: () => Fiber<number>, isHandled = true): Fiber<number> {
   shell.conditionDepth += 1;
   if (isHandled) shell.handledDepth += 1;
   const { mark } = shell.proc.causes;
@@ -106,7 +107,7 @@ function* runAsCondition(shell: Shell, run: () => Fiber<number>, isHandled = tru
 }
 
 /** False for groups, loops and `if`, whose failing inner command was already counted. */
-function countsFailures({ commands }: PipelineNode): boolean {
+function countsFailures(commands: readonly CommandNode[]): boolean {
   const [command, ...others] = commands;
   return (
     others.length > 0 ||
@@ -119,13 +120,14 @@ function countsFailures({ commands }: PipelineNode): boolean {
 
 /**
  * Handles an untested failure.
+ * @param hadTrap whether there was an ERR trap when the command started
  * @throws Exit under `set -e`
  */
-function* onUntestedFailure(shell: Shell): Fiber<void> {
+function* onUntestedFailure(shell: Shell, hadTrap: boolean): Fiber<void> {
   if (shell.conditionDepth > 0) return;
   const { status } = shell;
   shell.reportFailure({ status });
-  if (!shell.isInFunction || shell.options.has('errtrace')) yield* runTrap(shell, 'ERR');
+  if (hadTrap) yield* runTrap(shell, 'ERR');
   if (shell.options.has('errexit')) throw new Exit(status);
 }
 
@@ -149,7 +151,7 @@ function* runPipeline(shell: Shell, pipeline: PipelineNode): Fiber<number> {
 function* runAlone(shell: Shell, command: CommandNode): Fiber<number> {
   const { mark } = shell.proc.causes;
   const status = yield* runCommand(shell, command);
-  if (command.type === 'SimpleCommand') {
+  if (countsFailures([command])) {
     shell.pipeStatus = [status];
     shell.pipeCauses = shell.proc.causes.behind(mark, status);
   }
@@ -157,7 +159,7 @@ function* runAlone(shell: Shell, command: CommandNode): Fiber<number> {
 }
 
 /** Runs the commands of a pipeline concurrently, each in a subshell. */
-function* runStages(shell: Shell, { commands, pipeStderr }: PipelineNode): Fiber<number> {
+function* runStages(shell: Shell, { commands }: PipelineNode): Fiber<number> {
   const stages: Process[] = [];
   let before: Pipe | undefined;
   // With `lastpipe` the last command runs in this shell, so the variables that it sets stay.
@@ -169,7 +171,8 @@ function* runStages(shell: Shell, { commands, pipeStderr }: PipelineNode): Fiber
     if (before !== undefined) descriptors.set(0, before.input);
     before = i === commands.length - 1 ? undefined : new Pipe();
     if (before !== undefined) descriptors.set(1, before.output);
-    if (before !== undefined && pipeStderr?.[i] === true) descriptors.set(2, before.output);
+    moveTo(shell, command);
+    if (command.type === 'SimpleCommand' && !shell.isInTrap) shell.command = command;
     stages.push(startShell(shell, (inner) => runCommand(inner, command), descriptors));
   }
   try {
@@ -203,13 +206,23 @@ function* startJob(shell: Shell, statement: StatementNode): Fiber<number> {
   const proc = startShell(shell, function* (inner) {
     // A script's background job does not share its standard input.
     if (!shell.isInteractive) inner.descriptors.set(0, new TextInput(''));
+    // The status of a job triggers no ERR trap.
+    if (statement.pipelines.every(({ commands }) => isProgramCall(inner, commands)))
+      inner.traps.delete('ERR');
     return yield* runList(inner, statement);
   });
   const number = Math.max(0, ...shell.jobs.map((job) => job.number)) + 1;
-  shell.jobs.push({ number, proc, text: sourceOf(statement) });
+  shell.jobs.push({ number, proc, text: statementText(statement) });
   shell.lastJob = proc;
   if (shell.isInteractive) yield* shell.write(2, `[${number}] ${proc.pid}\n`);
+  shell.status = 0;
   return 0;
+}
+
+function isProgramCall(shell: Shell, commands: readonly CommandNode[]): boolean {
+  return commands.every(
+    (each) => each.type === 'SimpleCommand' && !shell.functions.has(each.name?.text ?? ''),
+  );
 }
 
 // Commands.
@@ -217,23 +230,31 @@ function* startJob(shell: Shell, statement: StatementNode): Fiber<number> {
 /** The number of commands after which a shell yields to other processes. */
 const commandsPerTurn = 500;
 
+function moveTo(shell: Shell, { line }: CommandNode): void {
+  if (line > 0) shell.line = line + shell.lineOffset;
+}
+
 export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
   const { system } = shell;
   system.commands += 1;
   if (system.commands % commandsPerTurn === 0 || system.processes.memory.takeTurn()) yield turn;
   if (system.takeInterrupt()) throw new Killed('INT');
-  const line = command.type === 'Subshell' ? lineOf(command.body[0]) : command.line;
-  if (line !== undefined && line > 0) shell.line = line + shell.lineOffset;
+  moveTo(shell, command);
   system.at = shell;
   const opened = shell.substitutionDescriptors.length;
   try {
     if (command.type === 'SimpleCommand') return yield* runSimple(shell, command);
     if (command.type === 'FunctionDef') {
+      if (/[$`'"\\]/.test(command.name)) return yield* rejectName(shell, command.name);
       shell.functions.set(command.name, { ...command, sourceFile: shell.source });
       return 0;
     }
     if (command.redirections.length === 0) return yield* runCompound(shell, command);
-    return yield* redirected(shell, command.redirections, () => runCompound(shell, command));
+    const status = yield* redirected(shell, command.redirections, () => runCompound(shell, command));
+    if (status !== undefined) return status;
+    shell.status = 1;
+    if (!countsFailures([command])) yield* onUntestedFailure(shell, true);
+    return 1;
   } catch (error) {
     if (error instanceof RegexTooComplex) throw new ShellError(error.message, 'shell');
     // A file error that the command does not report itself fails only that command.
@@ -245,6 +266,11 @@ export function* runCommand(shell: Shell, command: CommandNode): Fiber<number> {
   }
 }
 
+export function* rejectName(shell: Shell, name: string): Fiber<number> {
+  yield* shell.printError(`\`${name}': not a valid identifier`);
+  return 1;
+}
+
 function* runCompound(
   shell: Shell,
   command: Exclude<CommandNode, { type: 'SimpleCommand' | 'FunctionDef' }>,
@@ -253,17 +279,15 @@ function* runCompound(
     case 'Group':
       return yield* runStatements(shell, command.body);
     case 'Subshell': {
-      const text = misreadArithmetic(command);
-      if (text !== undefined) return Number((yield* expandArithmetic(shell, text)) === 0n);
       const inner = shell.copy(shell.proc);
       return yield* runShellToExit(inner, () => runStatements(inner, command.body));
     }
     case 'If':
       return yield* runIf(shell, command);
     case 'For':
-      return yield* command.variable.startsWith(selectMark)
-        ? runSelect(shell, command)
-        : runFor(shell, command);
+      return yield* runFor(shell, command);
+    case 'Select':
+      return yield* runSelect(shell, command);
     case 'CStyleFor':
       return yield* runArithmeticFor(shell, command);
     case 'While':
@@ -271,20 +295,29 @@ function* runCompound(
       return yield* runWhile(shell, command);
     case 'Case':
       return yield* runCase(shell, command);
-    case 'ArithmeticCommand': {
-      const text = command.expression.originalText ?? '';
-      if (shell.isTraced) yield* trace(shell, `(( ${text.trim()} ))`);
-      return Number((yield* expandArithmetic(shell, text)) === 0n);
-    }
+    case 'ArithmeticCommand':
+      return yield* failingOnError(shell, '((', runArithmetic(shell, command.expression.text));
     case 'ConditionalCommand':
-      return Number(!(yield* conditionHolds(shell, command.expression)));
+      return yield* failingOnError(shell, '[[', runConditional(shell, command.expression));
   }
+}
+
+function* runArithmetic(shell: Shell, text: string): Fiber<number> {
+  if (shell.isTraced) yield* trace(shell, `(( ${text} ))`);
+  return Number((yield* expandArithmetic(shell, text)) === 0n);
 }
 
 /** Prints a line of `set -x`. */
 export function* trace(shell: Shell, text: string): Fiber<void> {
   shell.system.onTrace?.(text);
-  if (shell.options.has('xtrace')) yield* shell.write(2, `${shell.variables.text('PS4') ?? '+ '}${text}\n`);
+  if (!shell.options.has('xtrace')) return;
+  // The commands in `PS4` are not traced, and leave the status alone.
+  const { status, substitutionStatus } = shell;
+  shell.options.delete('xtrace');
+  const prefix = yield* textOf(shell, parseExpandableText(shell.variables.text('PS4') ?? ''));
+  shell.options.add('xtrace');
+  Object.assign(shell, { status, substitutionStatus });
+  yield* shell.write(2, `${prefix.charAt(0).repeat(shell.substitutionDepth)}${prefix}${text}\n`);
 }
 
 function* runIf(shell: Shell, { clauses, elseBody }: Command<'If'>): Fiber<number> {
@@ -293,86 +326,6 @@ function* runIf(shell: Shell, { clauses, elseBody }: Command<'If'>): Fiber<numbe
     if (status === 0) return yield* runStatements(shell, body);
   }
   return elseBody === null ? 0 : yield* runStatements(shell, elseBody);
-}
-
-/**
- * Runs one iteration of a loop.
- * @returns whether the loop continues
- */
-function* runIteration(shell: Shell, body: readonly StatementNode[]): Fiber<boolean> {
-  shell.loops += 1;
-  try {
-    shell.status = yield* runStatements(shell, body);
-    return true;
-  } catch (error) {
-    if (!(error instanceof LoopControl)) throw error;
-    shell.status = 0;
-    if (error.loops > 1 && shell.loops > 1) throw new LoopControl(error.keyword, error.loops - 1);
-    return error.keyword === 'continue';
-  } finally {
-    shell.loops -= 1;
-  }
-}
-
-function* runFor(shell: Shell, { variable, words, body }: Command<'For'>): Fiber<number> {
-  const values = words === null ? shell.positional : yield* fieldsOf(shell, words);
-  shell.status = 0;
-  for (const value of values) {
-    if (shell.isTraced) {
-      yield* trace(shell, `for ${variable} in ${values.map(quoteIfNeeded).join(' ')}`);
-    }
-    shell.assign(variable, value);
-    if (!(yield* runIteration(shell, body))) break;
-  }
-  return shell.status;
-}
-
-function* runSelect(shell: Shell, { variable, words, body }: Command<'For'>): Fiber<number> {
-  const name = variable.slice(selectMark.length);
-  const values = words === null ? shell.positional : yield* fieldsOf(shell, words);
-  const menu = values.map((value, i) => `${i + 1}) ${value}\n`).join('');
-  shell.status = 0;
-  for (let isAsked = false; values.length > 0; isAsked = true) {
-    yield* shell.write(2, `${isAsked ? '' : menu}${shell.variables.text('PS3') ?? '#? '}`);
-    const line = yield* inputOf(shell).line();
-    if (line === '') {
-      yield* shell.write(2, '\n');
-      return 1;
-    }
-    const reply = line.trim();
-    shell.variables.set('REPLY', reply);
-    shell.variables.set(name, /^\d+$/.test(reply) ? (values[Number(reply) - 1] ?? '') : '');
-    if (reply === '') isAsked = false;
-    else if (!(yield* runIteration(shell, body))) break;
-  }
-  return shell.status;
-}
-
-function* runArithmeticFor(
-  shell: Shell,
-  { init, condition, update, body }: Command<'CStyleFor'>,
-): Fiber<number> {
-  const calculate = (part: typeof init): Fiber<bigint> => expandArithmetic(shell, part?.originalText ?? '1');
-  yield* calculate(init);
-  shell.status = 0;
-  while ((yield* calculate(condition)) !== 0n) {
-    if (!(yield* runIteration(shell, body))) break;
-    yield* calculate(update);
-  }
-  return shell.status;
-}
-
-function* runWhile(shell: Shell, { type, condition, body }: Command<'While' | 'Until'>): Fiber<number> {
-  let status = 0;
-  for (;;) {
-    shell.loops += 1;
-    const answer = yield* runAsCondition(shell, () => runStatements(shell, condition));
-    shell.loops -= 1;
-    if ((answer === 0) !== (type === 'While')) return status;
-    const continues = yield* runIteration(shell, body);
-    status = shell.status;
-    if (!continues) return status;
-  }
 }
 
 function* runCase(shell: Shell, { word, items }: Command<'Case'>): Fiber<number> {

@@ -1,20 +1,21 @@
 // The lifecycle of a shell: subshells, nesting limits, traps and cleanup.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { Exit, LimitExceeded, LoopControl, Return, ShellError } from './errors.ts';
-import { Killed, onNewStack, type Process } from './processes.ts';
+import { CalculationError, Exit, LimitExceeded, LoopControl, Return, ShellError } from './errors.ts';
+import { Killed, onNewStack, type Process, type Signal } from './processes.ts';
 import type { Shell } from './shell.ts';
-import { parseBash, ShellSyntaxError } from './syntax.ts';
+import { parseScript, ShellSyntaxError } from './syntax.ts';
 
 /** Runs a shell's body and its EXIT trap, closes its descriptors, and returns its status. */
 export function* runShellToExit(shell: Shell, body: () => Fiber<number>): Fiber<number> {
   const { proc } = shell;
   const outerHandler = proc.onSignal;
-  proc.onSignal = (signal) => {
-    if (!shell.traps.has(signal)) return outerHandler?.(signal) ?? false;
-    if (shell.traps.get(signal) !== '') shell.pendingSignals.push(signal);
-    return true;
+  const takeSignal = (signal: Signal): boolean => {
+    if (shell.traps.get(signal)) shell.pendingSignals.push(signal);
+    return shell.traps.has(signal);
   };
+  proc.onSignal = (signal) => takeSignal(signal) || (outerHandler?.(signal) ?? false);
+  proc.shells.set(shell.id, takeSignal);
   const { memory } = shell.system.processes;
   memory.enter(shell);
   try {
@@ -26,8 +27,10 @@ export function* runShellToExit(shell: Shell, body: () => Fiber<number>): Fiber<
       shell.status = error.status;
       yield* runTrap(shell, 'EXIT');
     }
+    if (error instanceof Killed && error.shellId === shell.id) return error.status;
     throw error;
   } finally {
+    proc.shells.delete(shell.id);
     memory.leave(shell);
     proc.onSignal = outerHandler;
     shell.descriptors.closeAll();
@@ -102,7 +105,23 @@ function* runToExit(shell: Shell, body: () => Fiber<number>): Fiber<number> {
     }
     if (!(error instanceof ShellError)) throw error;
     yield* shell.printError(error.message);
-    return error.aborts === 'shell' && shell.name === 'bash' && !/readonly/.test(error.message) ? 127 : 1;
+    return error.aborts === 'shell' &&
+      shell.name === 'bash' &&
+      shell.subshellDepth === 0 &&
+      !shell.options.has('errexit')
+      ? 127
+      : 1;
+  }
+}
+
+/** Runs a builtin, or a command such as `((...))`, which an error fails without aborting the line. */
+export function* failingOnError(shell: Shell, name: string, command: Fiber<number>): Fiber<number> {
+  try {
+    return yield* command;
+  } catch (error) {
+    if (!(error instanceof ShellError) || error.aborts === 'shell') throw error;
+    yield* shell.printError(error instanceof CalculationError ? `${name}: ${error.message}` : error.message);
+    return 1;
   }
 }
 
@@ -110,8 +129,9 @@ function* runToExit(shell: Shell, body: () => Fiber<number>): Fiber<number> {
 export function* runTrap(shell: Shell, name: string): Fiber<void> {
   const text = shell.traps.get(name);
   if (text === undefined || text === '') return;
-  const { status, statusCauses, line, isInTrap } = shell;
-  shell.isInTrap = true;
+  const { status, statusCauses, pipeStatus, line, runningTraps } = shell;
+  if (name !== 'EXIT' && runningTraps.some((trap) => trap.name === name)) return;
+  shell.runningTraps = [{ name, status }, ...runningTraps];
   // A trap that logs `$?` has not dealt with the failure.
   shell.statusCauses = [];
   // An `exit` inside the EXIT trap must not run it again.
@@ -120,12 +140,17 @@ export function* runTrap(shell: Shell, name: string): Fiber<void> {
     yield* evaluateText(shell, text);
     shell.status = status;
   } catch (error) {
-    if (name !== 'EXIT' || !(error instanceof Exit)) throw error;
-    shell.status = error.status;
+    if (name !== 'EXIT') throw error;
+    if (error instanceof Exit) shell.status = error.status;
+    else if (error instanceof ShellError) {
+      yield* shell.printError(error.message);
+      shell.status = shell.options.has('errexit') ? 1 : status;
+    } else throw error;
   } finally {
     shell.statusCauses = statusCauses;
     shell.line = line;
-    shell.isInTrap = isInTrap;
+    shell.pipeStatus = pipeStatus;
+    shell.runningTraps = runningTraps;
   }
 }
 
@@ -145,7 +170,7 @@ export function* evaluateText(shell: Shell, text: string): Fiber<number> {
   const { lineOffset } = shell;
   shell.lineOffset = shell.line - 1;
   try {
-    return yield* nested(shell, 'eval', 'eval', () => shell.system.evaluate(shell, parseBash(text)));
+    return yield* nested(shell, 'eval', 'eval', () => shell.system.evaluate(shell, parseScript(text)));
   } catch (error) {
     if (!(error instanceof ShellSyntaxError)) throw error;
     shell.line = error.line + shell.lineOffset;

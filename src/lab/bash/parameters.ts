@@ -2,18 +2,26 @@
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { type Match, Matcher } from '../../simulation/text/matcher/matcher.ts';
-import { regexOf, stripPattern } from '../../simulation/text/pattern.ts';
-import { ShellError } from './errors.ts';
+import { escaped, regexOf, stripPattern } from '../../simulation/text/pattern.ts';
+import { attributes, declarationText, keyText } from './declaration-text.ts';
+import { CalculationError, ShellError } from './errors.ts';
 import { type Piece, patternOf, piecesOf, quoted, separators, textOf } from './expand.ts';
-import { quotedWord } from './quote.ts';
+import { optionLetters } from './option-names.ts';
+import { decodeAnsiC, doubleQuoted, quotedWord } from './quote.ts';
 import type { Shell } from './shell.ts';
 import { markTested } from './status-causes.ts';
-import type { PartOf } from './syntax.ts';
-import { expandArithmetic, keyOf, lookUp, setVariable, splitSubscript } from './variable-access.ts';
-import { ShellArray, type Variable } from './variables.ts';
+import type { Operation, PartOf } from './syntax.ts';
+import {
+  expandArithmetic,
+  isAssignable,
+  keyOf,
+  lookUp,
+  setVariable,
+  splitSubscript,
+} from './variable-access.ts';
+import { itemsOf, referenceOf, ShellArray } from './variables.ts';
 
 type Parameter = PartOf<'ParameterExpansion'>;
-type Operation = NonNullable<Parameter['operation']>;
 type OperationOf<Type extends Operation['type']> = Extract<Operation, { type: Type }>;
 
 /** The value of a parameter. */
@@ -22,6 +30,8 @@ interface Value {
   readonly values: readonly string[] | undefined;
   /** In quotes, `@` gives one field per value and `*` joins the values. */
   readonly list?: '@' | '*';
+  /** The array of a list, unless that is of the positional parameters. */
+  readonly array?: ShellArray;
 }
 
 export function* expandParameter(
@@ -31,33 +41,19 @@ export function* expandParameter(
 ): Fiber<readonly Piece[]> {
   const pieces = (found: Value): readonly Piece[] => piecesIn(shell, found, isQuoted);
   switch (operation?.type) {
-    case 'ArrayKeys': {
-      const value = lookUp(shell, operation.array);
-      const keys =
-        value instanceof ShellArray ? value.entries.map(([key]) => key) : value === undefined ? [] : ['0'];
-      return pieces({ values: keys, list: operation.star ? '*' : '@' });
-    }
+    case 'ArrayKeys':
+      return pieces({
+        values: itemsOf(lookUp(shell, parameter)).entries.map(([key]) => key),
+        list: operation.list,
+      });
     case 'VarNamePrefix': {
-      const names = shell.variables.all
-        .map(([name]) => name)
-        .filter((name) => name.startsWith(operation.prefix));
-      return pieces({ values: names, list: operation.star ? '*' : '@' });
-    }
-    case 'Indirection': {
-      const name = shell.variables.find(parameter)?.reference
-        ? parameter
-        : (yield* readParameter(shell, parameter)).values?.[0];
-      if (name === undefined || name === '') throw new ShellError(`${parameter}: invalid indirect expansion`);
-      return yield* expandParameter(
-        shell,
-        { type: 'ParameterExpansion', parameter: name, operation: operation.innerOp ?? null },
-        isQuoted,
+      const found = shell.variables.all.filter(
+        ([name, { value }]) => name.startsWith(parameter) && value !== undefined,
       );
+      return pieces({ values: found.map(([name]) => name), list: operation.list });
     }
-    case 'BadSubstitution':
-      throw new ShellError(`\${${operation.text}}: bad substitution`, 'shell');
-    case 'LengthSliceError':
-      throw new ShellError(`\${#${parameter}}: bad substitution`, 'shell');
+    case 'Indirection':
+      return yield* expandIndirect(shell, parameter, operation.inner, isQuoted);
     case 'DefaultValue':
     case 'AssignDefault':
     case 'ErrorIfUnset':
@@ -72,20 +68,53 @@ export function* expandParameter(
   }
 }
 
+/** `${!x}`: the variable that `x` names, or the name in a nameref. */
+function* expandIndirect(
+  shell: Shell,
+  parameter: string,
+  operation: Operation | null,
+  isQuoted: boolean,
+): Fiber<readonly Piece[]> {
+  const { variables } = shell;
+  if (referenceOf(variables.own(parameter)) !== undefined)
+    return piecesIn(shell, { values: [variables.resolve(parameter)] }, isQuoted);
+  const name = (yield* readParameter(shell, parameter)).values?.join(' ');
+  if (
+    name === undefined &&
+    isAssignable(parameter) &&
+    variables.find(splitSubscript(parameter)[0]) === undefined
+  )
+    throw new ShellError(`${parameter}: invalid indirect expansion`);
+  if (name !== undefined && !isAssignable(name) && !/^(?:\d+|[@*#?$!-])$/.test(name))
+    throw new ShellError(`${name}: invalid variable name`);
+  return yield* expandParameter(
+    shell,
+    { type: 'ParameterExpansion', parameter: name ?? parameter, operation },
+    isQuoted,
+  );
+}
+
 function piecesIn(shell: Shell, { values = [], list }: Value, isQuoted: boolean): readonly Piece[] {
-  if (list === '*' && isQuoted) return [quoted(values.join(separators(shell).slice(0, 1)))];
-  return values.flatMap((text, i): readonly Piece[] => [
-    ...(i > 0 ? (['next'] as const) : []),
-    { text, isQuoted, splits: !isQuoted },
-  ]);
+  if (list === undefined) return [{ text: values[0] ?? '', isQuoted, splits: !isQuoted }];
+  const separator = separators(shell).slice(0, 1);
+  if (list === '*' && isQuoted) return [quoted(values.join(separator))];
+  const joint = list === '*' ? separator : ' ';
+  const between: Piece = isQuoted ? 'next' : { text: separator, isQuoted, splits: true, joint };
+  return values.flatMap((text) => [between, { text, isQuoted, splits: !isQuoted }]).slice(1);
 }
 
 /** @throws ShellError for an unset parameter under `set -u` */
 function checkSet(shell: Shell, parameter: string, found: Value): Value {
   if (found.values === undefined && shell.options.has('nounset')) {
-    throw new ShellError(`${parameter}: unbound variable`, 'shell');
+    throw new ShellError(`${parameter.replace(/^(?=\d)/, '$')}: unbound variable`, 'shell');
   }
   return found;
+}
+
+/** `test -v`. */
+export function* isSet(shell: Shell, parameter: string): Fiber<boolean> {
+  const { values = [] } = yield* readParameter(shell, parameter);
+  return values.length > 0;
 }
 
 function* readParameter(shell: Shell, parameter: string): Fiber<Value> {
@@ -96,15 +125,17 @@ function* readParameter(shell: Shell, parameter: string): Fiber<Value> {
   }
   const special = specials.get(parameter);
   if (special !== undefined) return one(special(shell));
-  const [name, subscript] = splitSubscript(parameter);
+  const [name, subscript] = splitSubscript(shell.variables.resolve(parameter));
   const value = lookUp(shell, name);
   if (subscript === '@' || subscript === '*') {
-    const values = value instanceof ShellArray ? value.values : value === undefined ? [] : [value];
-    return { values, list: subscript };
+    const array = itemsOf(value);
+    return { values: array.values, list: subscript, array };
   }
   if (subscript === undefined) return one(value instanceof ShellArray ? value.get('0') : value);
-  const key = yield* keyOf(shell, name, subscript);
-  return one(value instanceof ShellArray ? value.get(key) : key === '0' ? value : undefined);
+  const key = yield* keyOf(shell, value, subscript);
+  if (key !== undefined) return one(itemsOf(value).get(key));
+  yield* shell.printError(`${name}: bad array subscript`);
+  return one(undefined);
 }
 
 const specials: ReadonlyMap<string, (shell: Shell) => string | undefined> = new Map([
@@ -126,22 +157,6 @@ const specials: ReadonlyMap<string, (shell: Shell) => string | undefined> = new 
   ],
 ]);
 
-/** The letters of `set`. */
-export const optionLetters: ReadonlyMap<string, string> = new Map([
-  ['a', 'allexport'],
-  ['e', 'errexit'],
-  ['f', 'noglob'],
-  ['h', 'hashall'],
-  ['n', 'noexec'],
-  ['u', 'nounset'],
-  ['v', 'verbose'],
-  ['x', 'xtrace'],
-  ['B', 'braceexpand'],
-  ['C', 'noclobber'],
-  ['E', 'errtrace'],
-  ['T', 'functrace'],
-]);
-
 type DefaultOperation = OperationOf<'DefaultValue' | 'AssignDefault' | 'ErrorIfUnset' | 'UseAlternative'>;
 
 /** Expands `${x:-y}`, `${x:=y}`, `${x:?y}` and `${x:+y}`. */
@@ -153,25 +168,26 @@ function* expandDefault(
 ): Fiber<readonly Piece[]> {
   const found = yield* readParameter(shell, parameter);
   const values = found.list !== undefined && found.values?.length === 0 ? undefined : found.values;
-  const isSet = values !== undefined && !(operation.checkEmpty && values.join('') === '');
+  const joint = found.list === '*' && isQuoted ? separators(shell).slice(0, 1) : ' ';
+  const hasValue = values !== undefined && !(operation.checkEmpty && values.join(joint) === '');
   const other = function* (): Fiber<readonly Piece[]> {
-    if (operation.word === null) return [];
     const pieces = yield* piecesOf(shell, operation.word, isQuoted);
+    if (isQuoted && pieces.length === 0) return [quoted('')];
     // Unquoted literal text here is subject to field splitting.
     return pieces.map((piece) => (piece === 'next' || piece.isQuoted ? piece : { ...piece, splits: true }));
   };
-  if (operation.type === 'UseAlternative') return isSet ? yield* other() : [];
-  if (isSet) return piecesIn(shell, found, isQuoted);
+  if (operation.type === 'UseAlternative')
+    return hasValue ? yield* other() : piecesIn(shell, found, isQuoted);
+  if (hasValue) return piecesIn(shell, found, isQuoted);
   if (operation.type === 'DefaultValue') return yield* other();
-  const text = operation.word === null ? '' : yield* textOf(shell, operation.word);
+  const text = yield* textOf(shell, operation.word);
   if (operation.type === 'ErrorIfUnset') {
     const why = text || (operation.checkEmpty ? 'parameter null or not set' : 'parameter not set');
     throw new ShellError(`${parameter}: ${why}`, 'shell');
   }
-  if (!/^[A-Za-z_]/.test(parameter))
-    throw new ShellError(`$${parameter}: cannot assign in this way`, 'shell');
+  if (!/^[A-Za-z_]/.test(parameter)) throw new ShellError(`$${parameter}: cannot assign in this way`);
   yield* setVariable(shell, parameter, text);
-  return piecesIn(shell, { values: [text] }, isQuoted);
+  return piecesIn(shell, yield* readParameter(shell, parameter), isQuoted);
 }
 
 type StringOperation = OperationOf<
@@ -180,7 +196,8 @@ type StringOperation = OperationOf<
 
 /** Applies an operator that computes new strings from the values. */
 function* applyOperation(shell: Shell, parameter: string, operation: StringOperation): Fiber<Value> {
-  const found = checkSet(shell, parameter, yield* readParameter(shell, parameter));
+  const found = yield* readParameter(shell, parameter);
+  if (operation.type !== 'Length' || !parameter.endsWith(']')) checkSet(shell, parameter, found);
   const { values = [], list } = found;
   const each = (change: (value: string) => string): Value => ({
     ...found,
@@ -190,7 +207,7 @@ function* applyOperation(shell: Shell, parameter: string, operation: StringOpera
     case 'Length':
       return { values: [String(list === undefined ? [...(values[0] ?? '')].length : values.length)] };
     case 'Substring':
-      return yield* substring(shell, parameter, found, operation);
+      return yield* substring(shell, found, operation);
     case 'PatternRemoval': {
       const pattern = yield* patternOf(shell, operation.pattern);
       return each((value) => stripPattern(value, pattern, operation.side, operation.greedy));
@@ -198,15 +215,13 @@ function* applyOperation(shell: Shell, parameter: string, operation: StringOpera
     case 'PatternReplacement':
       return each(yield* replacing(shell, operation));
     case 'CaseModification': {
-      const pattern = operation.pattern && (yield* patternOf(shell, operation.pattern));
-      const letter = new Matcher(pattern === null ? '[^]' : regexOf(pattern), 'u');
-      const change = ([text = '']: Match): string =>
-        operation.direction === 'upper' ? text.toUpperCase() : text.toLowerCase();
-      return each((value) =>
-        operation.all
-          ? letter.replace(value, true, change)
-          : letter.replace(value.slice(0, 1), false, change) + value.slice(1),
-      );
+      const pattern = yield* patternOf(shell, operation.pattern);
+      const letter = new Matcher(`^(?:${regexOf(pattern || '?')})$`);
+      const change = (text: string): string => {
+        if (!letter.test(text)) return text;
+        return operation.operator.startsWith('^') ? text.toUpperCase() : text.toLowerCase();
+      };
+      return each((value) => value.replace(operation.operator.length === 2 ? /./gsu : /./su, change));
     }
     case 'Transform':
       return transformed(shell, parameter, operation, found);
@@ -215,34 +230,58 @@ function* applyOperation(shell: Shell, parameter: string, operation: StringOpera
 
 function* substring(
   shell: Shell,
-  parameter: string,
-  { values = [], list }: Value,
+  { values, list, array }: Value,
   { offset, length }: OperationOf<'Substring'>,
 ): Fiber<Value> {
-  const from = Number(yield* expandArithmetic(shell, offset.originalText ?? ''));
+  if (values === undefined) return { values };
+  const from = Number(yield* expandArithmetic(shell, offset.text));
   const count =
-    length === null ? undefined : Number(yield* expandArithmetic(shell, length.originalText ?? ''));
-  const whole: readonly string[] =
-    list === undefined ? [...(values[0] ?? '')] : /^[@*]$/.test(parameter) ? [shell.name, ...values] : values;
-  const begin = from < 0 ? whole.length + from : from;
-  if (count !== undefined && count < 0 && (list !== undefined || whole.length + count < begin)) {
-    throw new ShellError(`${count}: substring expression < 0`);
+    length === null ? Number.POSITIVE_INFINITY : Number(yield* expandArithmetic(shell, length.text));
+  if (list !== undefined) {
+    if (count < 0) throw new CalculationError(`${count}: substring expression < 0`);
+    return {
+      values: itemsFrom(array ?? ShellArray.list([shell.name, ...values]), from).slice(0, count),
+      list,
+    };
   }
-  const end = count === undefined ? whole.length : count < 0 ? whole.length + count : begin + count;
-  const part = begin < 0 ? [] : whole.slice(begin, end);
-  return list === undefined ? { values: [part.join('')] } : { values: part, list };
+  const letters = [...(values[0] ?? '')];
+  const begin = from < 0 ? letters.length + from : from;
+  if (begin < 0 || begin > letters.length) return { values: [''] };
+  const end = count < 0 ? letters.length + count : begin + count;
+  if (end < begin) throw new CalculationError(`${count}: substring expression < 0`);
+  return { values: [letters.slice(begin, end).join('')] };
+}
+
+/** In an indexed array, which may have gaps, the offset is an index. In an associative one it counts from 1. */
+function itemsFrom(array: ShellArray, offset: number): readonly string[] {
+  if (array.isAssociative) return array.values.slice(offset > 0 ? offset - 1 : offset);
+  const first = offset < 0 ? array.end + offset : offset;
+  return first < 0 ? [] : array.entries.flatMap(([key, value]) => (Number(key) >= first ? value : []));
 }
 
 function* replacing(
   shell: Shell,
-  { pattern, replacement, all, anchor }: OperationOf<'PatternReplacement'>,
+  { pattern, replacement, all }: OperationOf<'PatternReplacement'>,
 ): Fiber<(value: string) => string> {
-  const source = regexOf(yield* patternOf(shell, pattern));
-  const text = replacement === null ? '' : yield* textOf(shell, replacement);
-  if (source === '' && anchor === null) return (value) => value;
-  const anchored = anchor === 'start' ? `^(?:${source})` : anchor === 'end' ? `(?:${source})$` : source;
-  const regex = new Matcher(anchored);
-  return (value) => regex.replace(value, all, () => text);
+  const written = yield* patternOf(shell, pattern, (text) => escaped(text).replace(/^[#%]/, '\\$&'));
+  const template = yield* piecesOf(shell, replacement);
+  if (written === '') return (value) => value;
+  let source = regexOf(written);
+  if (!all && written.startsWith('#')) source = `^(?:${regexOf(written.slice(1))})`;
+  if (!all && written.startsWith('%')) source = `(?:${regexOf(written.slice(1))})$`;
+  const regex = new Matcher(source, shell.options.has('nocasematch') ? 'i' : '', source.includes('|'));
+  return (value) =>
+    regex.replace(value, all, ([match = '']: Match) => {
+      if (all && match === '' && value !== '') return '';
+      return template.map((piece) => replacementText(shell, piece, match)).join('');
+    });
+}
+
+/** Since bash 5.2, an unquoted `&` stands for the match. */
+function replacementText(shell: Shell, piece: Piece, match: string): string {
+  if (piece === 'next') return ' ';
+  if (piece.isQuoted || !shell.options.has('patsub_replacement')) return piece.text;
+  return piece.text.replace(/\\[\\&]|&/g, (sign) => (sign === '&' ? match : sign.slice(1)));
 }
 
 function transformed(
@@ -266,37 +305,27 @@ function transformed(
       return each((value) => value.toLowerCase());
     case 'u':
       return each((value) => value.slice(0, 1).toUpperCase() + value.slice(1));
+    case 'E':
+      return each(decodeAnsiC);
     case 'a':
-      return { values: [attributes(variable)] };
+      return found.list === undefined ? { values: [attributes(variable)] } : each(() => attributes(variable));
     case 'A':
+      if (found.array !== undefined && variable !== undefined)
+        return { values: [declarationText(name, variable)] };
       return each((value) => {
         const letters = attributes(variable);
         return `${letters === '' ? '' : `declare -${letters} `}${name}=${quotedWord(value)}`;
       });
     case 'K':
     case 'k': {
-      const { value } = variable ?? {};
-      if (!(value instanceof ShellArray)) return each(quotedWord);
-      return { values: [value.entries.map(([key, item]) => `${key} ${JSON.stringify(item)}`).join(' ')] };
+      const { array } = found;
+      if (array === undefined) return each(quotedWord);
+      if (operator === 'k') return { ...found, values: array.entries.flat() };
+      const pairs = array.entries.map(([key, item]) => `${keyText(key)} ${doubleQuoted(item)} `).join('');
+      return { values: [array.isAssociative ? pairs : pairs.trimEnd()] };
     }
     default:
-      return found;
+      if (!found.values?.some((value) => /[\\$`]/.test(value))) return found;
+      throw new ShellError(shell.omit('bash', { what: 'the expansion of prompts with @P is not simulated' }));
   }
-}
-
-/** A variable's attributes as `declare` prints them: `ax`. */
-export function attributes(variable: Variable | undefined): string {
-  if (variable === undefined) return '';
-  const { value, integer, reference, readonly, exported, letters } = variable;
-  return [
-    value instanceof ShellArray && (value.isAssociative ? 'A' : 'a'),
-    integer && 'i',
-    letters === 'lower' && 'l',
-    reference && 'n',
-    readonly && 'r',
-    letters === 'upper' && 'u',
-    exported && 'x',
-  ]
-    .filter((letter) => typeof letter === 'string')
-    .join('');
 }

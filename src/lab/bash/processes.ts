@@ -10,23 +10,52 @@ export const signals = {
   HUP: 1,
   INT: 2,
   QUIT: 3,
+  ILL: 4,
+  TRAP: 5,
+  ABRT: 6,
+  BUS: 7,
+  FPE: 8,
   KILL: 9,
   USR1: 10,
+  SEGV: 11,
   USR2: 12,
   PIPE: 13,
   ALRM: 14,
   TERM: 15,
+  STKFLT: 16,
+  CHLD: 17,
+  CONT: 18,
+  STOP: 19,
+  TSTP: 20,
+  TTIN: 21,
+  TTOU: 22,
+  URG: 23,
+  XCPU: 24,
+  XFSZ: 25,
+  VTALRM: 26,
+  PROF: 27,
+  WINCH: 28,
+  IO: 29,
+  PWR: 30,
+  SYS: 31,
 } as const;
 
 export type Signal = keyof typeof signals;
+
+/** They would suspend a process, which is not simulated. */
+export const stopSignals: readonly string[] = ['STOP', 'TSTP', 'TTIN', 'TTOU'];
+const harmlessSignals: readonly string[] = ['CHLD', 'CONT', 'URG', 'WINCH', ...stopSignals];
 
 /** Thrown into a process to kill it. Its descriptors are closed as the stack unwinds. */
 export class Killed extends Error {
   override readonly name = 'Killed';
   readonly signal: Signal;
+  /** Set if it ends only this shell of the process, with those inside it. */
+  readonly shellId: number | undefined;
 
-  constructor(signal: Signal) {
+  constructor(signal: Signal, shellId?: number) {
     super(signal);
+    this.shellId = shellId;
     this.signal = signal;
   }
 
@@ -55,7 +84,9 @@ export class Process {
   onEnd: () => void = () => {};
   /** Whether a shell already uses this process ID. */
   hasShell = false;
-  #killed: Signal | undefined;
+  /** The nested shells that run in it, by their IDs, each with its own `onSignal`. */
+  readonly shells = new Map<number, (signal: Signal) => boolean>();
+  #killed: Killed | undefined;
   #wait: Wait = turn;
   readonly #fiber: Fiber<number>;
 
@@ -70,10 +101,11 @@ export class Process {
     return status ?? 0;
   }
 
-  /** Does nothing if the process has ended. */
-  kill(signal: Signal): void {
-    if (this.status !== undefined || (signal !== 'KILL' && this.onSignal?.(signal))) return;
-    this.#killed ??= signal;
+  /** Does nothing if the process has ended. @param shellId one of its shells, if the signal is for that one */
+  kill(signal: Signal, shellId?: number): void {
+    const onSignal = shellId === undefined ? this.onSignal : this.shells.get(shellId);
+    if (this.status !== undefined || (signal !== 'KILL' && onSignal?.(signal))) return;
+    if (!harmlessSignals.includes(signal)) this.#killed ??= new Killed(signal, shellId);
   }
 
   get isReady(): boolean {
@@ -82,10 +114,10 @@ export class Process {
 
   /** Runs until the next wait, or to the end. */
   advance(): void {
-    const signal = this.#killed;
+    const killed = this.#killed;
     this.#killed = undefined;
     try {
-      const step = signal === undefined ? this.#fiber.next() : this.#fiber.throw(new Killed(signal));
+      const step = killed === undefined ? this.#fiber.next() : this.#fiber.throw(killed);
       if (step.done === true) this.status = step.value;
       else this.#wait = step.value;
     } catch (error) {
@@ -141,7 +173,7 @@ export class Processes {
   }
 
   find(pid: number): Process | undefined {
-    return this.#running.get(pid);
+    return this.#running.get(pid) ?? [...this.#running.values()].find(({ shells }) => shells.has(pid));
   }
 
   get size(): number {

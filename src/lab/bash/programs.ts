@@ -3,6 +3,7 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { decodeFile } from '../base/file-text.ts';
 import { runShellToExit } from './lifecycle.ts';
+import { optionLetters } from './option-names.ts';
 import type { Process } from './processes.ts';
 import type { Call, Program, Shell, System } from './shell.ts';
 import { Shell as NewShell } from './shell.ts';
@@ -25,20 +26,24 @@ export function locate(shell: Shell, name: string): Lookup {
     if (node === undefined) return { problem: 'No such file or directory', status: 127 };
     if (node.kind !== 'file') return { problem: 'Is a directory', status: 126 };
     if ((node.mode & 0o111) === 0) return { problem: 'Permission denied', status: 126 };
-    return { path, program: programAt(system, files.realPath(path) ?? path) };
+    return { path: name, program: programAt(system, files.realPath(path) ?? path) };
   }
-  const path = findOnPath(shell, name);
-  if (path !== undefined) return { path, program: programAt(system, files.realPath(path) ?? path) };
+  const paths = filesOnPath(shell, name);
+  const path = paths.find((each) => isExecutable(shell, each)) ?? paths[0];
+  if (path !== undefined) return locate(shell, path);
   return { problem: system.whyNotInstalled?.(name) ?? 'command not found', status: 127 };
 }
 
-export function findOnPath(shell: Shell, name: string): string | undefined {
-  for (const folder of (shell.variables.text('PATH') ?? defaultPath).split(':')) {
-    const path = shell.path(`${folder || '.'}/${name}`);
-    const node = shell.files.find(path);
-    if (node?.kind === 'file' && (node.mode & 0o111) !== 0) return path;
-  }
-  return undefined;
+/** The files of this name in the folders of `PATH`, executable or not. */
+export function filesOnPath(shell: Shell, name: string): readonly string[] {
+  return (shell.variables.text('PATH') ?? defaultPath)
+    .split(':')
+    .map((folder) => `${folder.replace(/\/$/, '') || '.'}/${name}`)
+    .filter((path) => shell.files.find(shell.path(path))?.kind === 'file');
+}
+
+export function isExecutable(shell: Shell, path: string): boolean {
+  return ((shell.files.find(shell.path(path))?.mode ?? 0) & 0o111) !== 0;
 }
 
 /** Built-in programs are in `/usr/bin`. A script elsewhere may have the same name as one. */
@@ -51,7 +56,12 @@ function programAt(system: System, path: string): Program | undefined {
 const programCost = 25;
 
 /** Runs a command that is neither a function nor a builtin, and returns its status. */
-export function* runProgram(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
+export function runProgram(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
+  const program = locateAndRun(shell, name, args);
+  return shell.system.interceptor?.run(shell, [name, ...args], program) ?? program;
+}
+
+function* locateAndRun(shell: Shell, name: string, args: readonly string[]): Fiber<number> {
   const found = locate(shell, name);
   if ('problem' in found) {
     const message = `${name}: ${found.problem}`;
@@ -74,7 +84,7 @@ function callOf(shell: Shell, args: readonly string[], env = shell.variables.exp
   };
   return {
     args,
-    env: env.set('HOSTNAME', shell.host),
+    env: env.set('HOSTNAME', env.get('HOSTNAME') ?? shell.host),
     input: input instanceof Input ? input : new TextInput(''),
     output: output(1),
     errors: output(2),
@@ -90,7 +100,7 @@ const nowhere = new (class extends Output {
 const shells = /^(?:ba|da|a|k|z)?sh$/;
 
 function* runFile(shell: Shell, name: string, path: string, args: readonly string[]): Fiber<number> {
-  const text = decodeFile(shell.files.read(path));
+  const text = decodeFile(shell.files.read(shell.path(path)));
   const interpreter = interpreterOf(text);
   if (interpreter !== undefined && !shells.test(interpreter)) {
     yield* shell.printError(
@@ -98,7 +108,15 @@ function* runFile(shell: Shell, name: string, path: string, args: readonly strin
     );
     return 126;
   }
-  return yield* runScript(shell, text, { name, positional: args });
+  return yield* runScript(shell, text, { name: path, positional: args, options: shebangOptions(text) });
+}
+
+/** The options in a first line such as `#!/bin/bash -eu`, by their long names. */
+export function shebangOptions(text: string): readonly string[] {
+  const [, words = ''] = /^#!.*?sh[ \t]+(-.*)/.exec(text) ?? [];
+  return [...words.matchAll(/(?<!\S)-(\w+)(?:(?<=o) +(\w+))?/g)].flatMap(([, letters = '', name]) =>
+    [...letters].flatMap((letter) => (letter === 'o' ? name : optionLetters.get(letter)) ?? []),
+  );
 }
 
 /** The interpreter in a script's `#!` line, if it has one: `bash` for `#!/usr/bin/env bash`. */
@@ -163,11 +181,13 @@ export function createShell(
   for (const [variable, value] of env)
     Object.assign(shell.variables.findOrCreate(variable), { value, exported: true });
   const set = (variable: string, value: string) => shell.variables.set(variable, value);
-  shell.variables.findOrCreate('HOSTNAME').value = host;
+  shell.variables.findOrCreate('HOSTNAME').value ??= host;
   shell.variables.findOrCreate('PWD').exported = true;
   set('PWD', cwd);
   set('IFS', ' \t\n');
   set('OPTIND', '1');
+  set('PS4', '+ ');
+  shell.variables.findOrCreate('OLDPWD').exported = true;
   set('OSTYPE', 'linux-gnu');
   set('MACHTYPE', 'x86_64-pc-linux-gnu');
   set('HOSTTYPE', 'x86_64');

@@ -17,44 +17,60 @@ import {
 import type { Redirection } from './syntax.ts';
 
 /**
- * Runs a command with temporary redirections.
- * @returns its status; 1 if a redirection fails
+ * Runs a command with temporary redirections. What it does to other descriptors with `exec` stays.
+ * @returns its status; undefined if a redirection fails
  */
 export function* redirected(
   shell: Shell,
   redirections: readonly Redirection[],
   run: () => Fiber<number>,
-): Fiber<number> {
+): Fiber<number | undefined> {
   if (redirections.length === 0) return yield* run();
-  const outer = shell.descriptors;
-  const inner = outer.copy();
+  const { descriptors } = shell;
+  const saved = descriptors.copy();
   try {
-    shell.descriptors = inner;
-    for (const redirection of redirections) {
-      const problem = yield* redirect(shell, redirection);
-      if (problem === undefined) continue;
-      shell.descriptors = outer;
-      yield* shell.printError(problem);
-      return 1;
-    }
-    return yield* run();
+    return (yield* redirectAll(shell, redirections)) ? yield* run() : undefined;
   } finally {
-    shell.descriptors = outer;
-    inner.closeAll();
+    for (const descriptor of redirections.flatMap(descriptorsOf)) {
+      const stream = saved.get(descriptor);
+      if (stream === undefined) descriptors.close(descriptor);
+      else descriptors.set(descriptor, stream);
+    }
+    saved.closeAll();
   }
 }
 
-/**
- * Applies a redirection to the shell's descriptors.
- * @returns an error message if it fails
- */
-export function* redirect(shell: Shell, redirection: Redirection): Fiber<string | undefined> {
-  const { operator, target, fdVariable } = redirection;
+/** The descriptors that a redirection may replace. One that it opens for `{name}` outlives the command. */
+function descriptorsOf({ fd, fdVariable, operator }: Redirection): readonly number[] {
+  if (fdVariable !== undefined) return [];
+  if (operator.startsWith('<')) return [fd ?? 0];
+  return (fd ?? 1) === 1 && operator.includes('&') ? [1, 2] : [fd ?? 1];
+}
+
+/** Applies redirections to the shell's descriptors. @returns false after it has printed why one fails */
+export function* redirectAll(shell: Shell, redirections: readonly Redirection[]): Fiber<boolean> {
+  for (const redirection of redirections) {
+    const problem = yield* redirect(shell, redirection);
+    if (problem === undefined) continue;
+    yield* shell.printError(problem);
+    return false;
+  }
+  return true;
+}
+
+/** `{name}>&-` closes the descriptor in the variable. Any other such redirection puts a new one there. */
+function namedDescriptor(shell: Shell, { fdVariable = '', target }: Redirection): number {
+  if (target.type === 'Word' && target.text === '-') return Number(shell.variables.text(fdVariable));
+  const descriptor = shell.descriptors.free(firstNamedDescriptor);
+  shell.assign(fdVariable, String(descriptor));
+  return descriptor;
+}
+
+/** @returns an error message if it fails */
+function* redirect(shell: Shell, redirection: Redirection): Fiber<string | undefined> {
+  const { operator, target } = redirection;
   const { descriptors } = shell;
-  const isInput = operator.startsWith('<');
-  const targetFd =
-    fdVariable === undefined ? (redirection.fd ?? (isInput ? 0 : 1)) : descriptors.free(firstNamedDescriptor);
-  if (fdVariable !== undefined) shell.variables.set(fdVariable, String(targetFd));
+  const [targetFd = namedDescriptor(shell, redirection), errorFd] = descriptorsOf(redirection);
   if (target.type === 'HereDoc') {
     const text = yield* textOf(shell, target.content);
     if (target.terminated === false) {
@@ -71,16 +87,23 @@ export function* redirect(shell: Shell, redirection: Redirection): Fiber<string 
   }
   const words = yield* fieldsOf(shell, [target]);
   const [word] = words;
-  if (word === undefined || words.length > 1) return `${yield* textOf(shell, target)}: ambiguous redirect`;
+  if (word === undefined || words.length > 1) return `${target.text}: ambiguous redirect`;
   if ((operator === '>&' || operator === '<&') && /^(?:\d+-?|-)$/.test(word)) {
     return duplicate(descriptors, targetFd, word);
   }
+  if (operator.endsWith('&') && errorFd === undefined) return `${word}: ambiguous redirect`;
+  if (word === '') return ': No such file or directory';
+  if (/^\/dev\/(?:tcp|udp)\//.test(word))
+    return shell.omit('bash', {
+      what: '/dev/tcp and /dev/udp are not simulated',
+      remedy: 'test a port with `nc -z HOST PORT`',
+    });
+  if (operator === '<>')
+    yield* shell.printError(shell.omit('bash', { what: '<> opens a file only for appending in swarmlab' }));
   try {
-    const stream = isInput && operator !== '<>' ? openInput(shell, word) : openOutput(shell, word, operator);
+    const stream = operator === '<' ? openInput(shell, word) : openOutput(shell, word, operator);
     descriptors.set(targetFd, stream);
-    // `&> file` and `>& file` redirect standard error too.
-    if (operator.startsWith('&') || (operator === '>&' && redirection.fd === null))
-      descriptors.set(2, stream);
+    if (errorFd !== undefined) descriptors.set(errorFd, stream);
     return undefined;
   } catch (error) {
     if (error instanceof FileSystemError) return `${word}: ${error.message}`;
@@ -96,6 +119,7 @@ function duplicate(descriptors: Descriptors, targetFd: number, word: string): st
     return undefined;
   }
   const source = Number.parseInt(word, 10);
+  if (source === targetFd) return undefined;
   const stream = descriptors.get(source);
   if (stream === undefined) return `${source}: Bad file descriptor`;
   descriptors.set(targetFd, stream);
@@ -131,7 +155,12 @@ export function openOutput(shell: Shell, word: string, operator: string): Output
   if (stream instanceof Output) return stream;
   if (stream !== undefined) throw new FileSystemError('Permission denied');
   const exists = shell.files.find(path)?.kind === 'file';
-  if (operator === '>' && exists && shell.options.has('noclobber') && path !== '/dev/null') {
+  if (
+    ['>', '&>', '>&'].includes(operator) &&
+    exists &&
+    shell.options.has('noclobber') &&
+    path !== '/dev/null'
+  ) {
     throw new FileSystemError('cannot overwrite existing file');
   }
   const file = shell.files.findOrCreate(path);

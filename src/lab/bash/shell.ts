@@ -3,6 +3,7 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { type Omission, omissionOf, omissionText } from '../../simulation/model/not-simulated.ts';
 import { absolute, type FileTree } from './files.ts';
+import { defaultOptions } from './option-names.ts';
 import type { Process, Processes, Signal } from './processes.ts';
 import type { Place, StatusCause } from './status-causes.ts';
 import { Descriptors, type Input, Output } from './streams.ts';
@@ -29,6 +30,8 @@ export interface System {
   readonly draw: (bound: number) => number;
   /** Looks up a program that is not a builtin: `docker`, `ssh`, `grep`. */
   readonly program: (name: string) => Program | undefined;
+  /** Runs each program and builtin, which it may watch or replace. */
+  readonly interceptor?: Interceptor;
   /** A message to print in place of `command not found`. */
   readonly whyNotInstalled?: (name: string) => string | undefined;
   /** Receives what a program or a builtin is asked for and does not simulate, wherever standard error goes. */
@@ -50,6 +53,11 @@ export interface System {
   readonly onError?: ((failure: CommandFailure) => void) | undefined;
   /** Receives what `set -x` would print, without the script noticing. */
   readonly onTrace?: ((text: string) => void) | undefined;
+}
+
+export interface Interceptor {
+  run(shell: Shell, words: readonly string[], program: Fiber<number>): Fiber<number>;
+  runBuiltin(shell: Shell, words: readonly string[], builtin: Fiber<number>): Fiber<number>;
 }
 
 export interface CommandFailure {
@@ -116,13 +124,19 @@ export class Shell {
   cwd: string;
   readonly options: Set<string>;
   readonly aliases: Map<string, string>;
+  /** The aliases whose text is running, and which do not expand again. */
+  activeAliases: readonly string[] = [];
   /** Trap commands by signal name: `EXIT`, `ERR`, `TERM` ... */
   readonly traps: Map<string, string>;
+  /** The traps of its parent, which a subshell lists until it sets one. */
+  parentTraps: ReadonlyMap<string, string> | undefined;
   readonly pendingSignals: Signal[] = [];
   readonly jobs: Job[] = [];
+  /** The jobs of its parent, which a subshell lists, as in `kill $(jobs -p)`. */
+  parentJobs: readonly Job[] = [];
   lastJob: Process | undefined;
   status = 0;
-  pipeStatus: readonly number[] = [0];
+  pipeStatus: readonly number[] = [];
   /** The failures that `status` and `pipeStatus` report. */
   statusCauses: readonly StatusCause[] = [];
   pipeCauses: readonly StatusCause[] = [];
@@ -141,19 +155,21 @@ export class Shell {
   frames: readonly Frame[] = [];
   /** The nesting depth of scripts, functions and subshells. */
   depth = 0;
+  subshellDepth = 0;
+  /** The nesting depth of command substitutions, which `set -x` shows. */
+  substitutionDepth = 0;
   /** Descriptors opened by the current command's process substitutions. */
   readonly substitutionDescriptors: number[] = [];
   lastArgument = '';
   /** `$BASH_COMMAND`: the simple command that is running, or that triggered the running trap. */
   command: Command<'SimpleCommand'> | undefined;
-  isInTrap = false;
+  /** The running traps, innermost first, each with the status before it. */
+  runningTraps: readonly { readonly name: string; readonly status: number }[] = [];
   readonly isInteractive: boolean;
   /** The start time, in microseconds since 1970. */
   startedAt: number;
   /** The position of `getopts` within a group of letters such as `-abc`. */
   optionLetter = 0;
-  /** The index of the argument that `getopts` is reading. */
-  optionWord = 1;
   /** The directory stack of `pushd`. */
   readonly directoryStack: string[] = [];
 
@@ -170,7 +186,7 @@ export class Shell {
     this.functions = new Map();
     this.exportedFunctions = new Set();
     this.descriptors = new Descriptors();
-    this.options = new Set(isInteractive ? ['braceexpand', 'expand_aliases'] : ['braceexpand']);
+    this.options = new Set(isInteractive ? [...defaultOptions, 'expand_aliases'] : defaultOptions);
     this.aliases = new Map();
     this.traps = new Map();
     this.startedAt = system.now();
@@ -189,7 +205,16 @@ export class Shell {
     for (const option of this.options) copy.options.add(option);
     for (const [name, text] of this.aliases) copy.aliases.set(name, text);
     // Ignored signals stay ignored.
-    for (const [name, text] of this.traps) if (text === '') copy.traps.set(name, text);
+    for (const [name, text] of this.traps) if (text === '' || this.passesOn(name)) copy.traps.set(name, text);
+    copy.parentTraps = this.parentTraps ?? this.traps;
+    copy.parentJobs = [...this.jobs];
+    copy.runningTraps = this.runningTraps;
+    copy.command = this.command;
+    copy.lastArgument = this.lastArgument;
+    copy.activeAliases = this.activeAliases;
+    copy.directoryStack.push(...this.directoryStack);
+    copy.subshellDepth = this.subshellDepth + 1;
+    copy.substitutionDepth = this.substitutionDepth;
     copy.positional = this.positional;
     copy.status = this.status;
     copy.pipeStatus = this.pipeStatus;
@@ -205,6 +230,17 @@ export class Shell {
     copy.depth = proc === this.proc ? this.depth : 0;
     copy.startedAt = this.startedAt;
     return copy;
+  }
+
+  /** Whether functions and subshells inherit this trap. */
+  passesOn(trap: string): boolean {
+    return (
+      (trap === 'ERR' && this.options.has('errtrace')) || (trap === 'RETURN' && this.options.has('functrace'))
+    );
+  }
+
+  get isInTrap(): boolean {
+    return this.runningTraps.length > 0;
   }
 
   get host(): string {

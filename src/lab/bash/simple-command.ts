@@ -1,100 +1,136 @@
 // Executes simple commands: expands the words, applies assignments and redirections, and calls the command.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { assignTo } from './assignments.ts';
+import { assignTo, expandAssignment, flattened, tracedText } from './assignments.ts';
 import { builtins } from './builtins/builtins.ts';
-import { declareWords, isDeclaration } from './builtins/declare.ts';
-import { ShellError } from './errors.ts';
+import { declare, expandDeclared, isDeclaration } from './builtins/declare.ts';
+import { BuiltinError, ShellError } from './errors.ts';
 import { fieldsOf } from './expand.ts';
-import { runCommand, trace } from './interpreter.ts';
-import { nested, runUntilReturn } from './lifecycle.ts';
+import { runCommand, runStatements, trace } from './interpreter.ts';
+import { failingOnError, nested, runUntilReturn } from './lifecycle.ts';
+import { literal } from './parser/parts.ts';
+import { commandText } from './parser/print.ts';
 import { runProgram } from './programs.ts';
 import { quoteIfNeeded } from './quote.ts';
-import { redirect, redirected } from './redirect.ts';
+import { redirectAll, redirected } from './redirect.ts';
 import type { Shell } from './shell.ts';
-import { type Command, type CommandNode, parseBash } from './syntax.ts';
+import { type Command, parseScript, type WordNode } from './syntax.ts';
+import { isName, type Variable } from './variables.ts';
 
 type SimpleCommand = Command<'SimpleCommand'>;
 
-export function* runSimple(shell: Shell, written: SimpleCommand): Fiber<number> {
+export function* runSimple(shell: Shell, command: SimpleCommand): Fiber<number> {
   shell.substitutionStatus = undefined;
-  if (!shell.isInTrap) shell.command = written;
-  const command = expandAlias(shell, written);
-  const { assignments, name, args, redirections } = command;
-  const isDeclaring = name !== null && isDeclaration(name);
-  const words = name === null ? [] : yield* fieldsOf(shell, isDeclaring ? [name] : [name, ...args]);
-  const [first] = words;
-  if (first === undefined) {
-    if (redirections.length === 0) return yield* assignAll(shell, assignments);
-    return yield* redirected(shell, redirections, () => assignAll(shell, assignments));
+  if (!shell.isInTrap) shell.command = command;
+  const { name, args, redirections } = command;
+  if (name === null) return yield* assignAll(shell, command);
+  if (aliasOf(shell, name) !== undefined) return yield* runAlias(shell, command, [name, ...args]);
+  const { text = '' } = name;
+  if (isDeclaration(text) && !shell.functions.has(text)) {
+    const declared = yield* expandDeclared(shell, args);
+    const words = [text, ...declared.map((each) => (typeof each === 'string' ? each : each.name))];
+    return yield* runExpanded(shell, command, words, () =>
+      runBuiltin(shell, text, declare(shell, text, declared)),
+    );
   }
-  if (first === 'exec' && words.length === 1) {
-    for (const redirection of redirections) {
-      const problem = yield* redirect(shell, redirection);
-      if (problem !== undefined) throw new ShellError(problem, 'shell');
-    }
-    return 0;
+  const words = yield* fieldsOf(shell, [name, ...args]);
+  if (words.length === 0) return yield* assignAll(shell, command);
+  if (words[0] === 'exec' && words.slice(1).every((word) => word === '--'))
+    return Number(!(yield* redirectAll(shell, redirections)));
+  return yield* runExpanded(shell, command, words, () => runWords(shell, words));
+}
+
+/** The assignments hold only for the command, and neither they nor the redirections see the other. */
+function* runExpanded(
+  shell: Shell,
+  { assignments, redirections }: SimpleCommand,
+  words: readonly string[],
+  run: () => Fiber<number>,
+): Fiber<number> {
+  const temporary = new Map<string, Variable>();
+  const runWithVariables = assignments.length === 0 ? run : () => inScope(shell, temporary, run());
+  if (assignments.length > 0)
+    yield* inScope(shell, temporary, assignTemporary(shell, assignments, temporary));
+  if (shell.isTraced) yield* trace(shell, words.map(quoteIfNeeded).join(' '));
+  const status = yield* redirected(shell, redirections, runWithVariables);
+  shell.lastArgument = words.at(-1) ?? '';
+  return status ?? 1;
+}
+
+function* inScope<R>(shell: Shell, temporary: Map<string, Variable>, fiber: Fiber<R>): Fiber<R> {
+  shell.variables.pushScope('temporary', temporary);
+  try {
+    return yield* fiber;
+  } finally {
+    shell.variables.popScope();
   }
-  const { isTraced } = shell;
-  if (isTraced && !isDeclaring && assignments.length === 0)
-    yield* trace(shell, words.map(quoteIfNeeded).join(' '));
-  if (redirections.length + assignments.length === 0 && !isDeclaring) {
-    const status = yield* runWords(shell, words);
-    shell.lastArgument = words.at(-1) ?? '';
-    return status;
+}
+
+function* assignTemporary(
+  shell: Shell,
+  assignments: SimpleCommand['assignments'],
+  temporary: Map<string, Variable>,
+): Fiber<void> {
+  for (const written of assignments) {
+    const assignment = yield* expandAssignment(shell, written);
+    const name = shell.variables.resolve(assignment.name);
+    const before = assignment.append ? (shell.variables.text(name) ?? '') : '';
+    if (shell.isTraced) yield* trace(shell, tracedText(assignment));
+    if (!isName(name)) yield* shell.printError(`\`${name}': not a valid identifier`);
+    else if (shell.variables.find(name)?.readonly) yield* shell.printError(`${name}: readonly variable`);
+    else temporary.set(name, { value: before + flattened(assignment), exported: true });
   }
-  return yield* redirected(shell, redirections, function* () {
-    if (assignments.length > 0) shell.variables.pushScope();
-    try {
-      for (const assignment of assignments) {
-        // The value may refer to the variable that it is about to hide.
-        const variable = { value: shell.variables.text(assignment.name), exported: true };
-        yield* assignTo(shell, assignment, variable);
-        Object.assign(shell.variables.local(assignment.name), variable);
-        if (isTraced) yield* traceAssignment(shell, assignment.name);
-      }
-      if (isTraced && !isDeclaring && assignments.length > 0)
-        yield* trace(shell, words.map(quoteIfNeeded).join(' '));
-      if (isDeclaring) return yield* declareWords(shell, first, args);
-      const status = yield* runWords(shell, words);
-      shell.lastArgument = words.at(-1) ?? '';
-      return status;
-    } finally {
-      if (assignments.length > 0) shell.variables.popScope();
-    }
-  });
 }
 
 /**
- * Runs a command that has only assignments.
+ * Runs a command that has no words.
  * @returns the status of its last command substitution
  */
-function* assignAll(shell: Shell, assignments: SimpleCommand['assignments']): Fiber<number> {
-  for (const assignment of assignments) {
+function* assignAll(shell: Shell, { assignments, redirections }: SimpleCommand): Fiber<number> {
+  for (const written of assignments) {
+    const assignment = yield* expandAssignment(shell, written);
+    if (shell.isTraced) yield* trace(shell, tracedText(assignment));
     yield* assignTo(shell, assignment);
-    if (shell.isTraced) yield* traceAssignment(shell, assignment.name);
   }
-  return shell.substitutionStatus ?? 0;
+  shell.lastArgument = '';
+  const status = yield* redirected(shell, redirections, () => runStatements(shell, []));
+  return status === undefined ? 1 : (shell.substitutionStatus ?? 0);
 }
 
-function* traceAssignment(shell: Shell, name: string): Fiber<void> {
-  yield* trace(shell, `${name}=${quoteIfNeeded(shell.variables.text(name) ?? '')}`);
+function aliasOf(shell: Shell, { text = '' }: WordNode): string | undefined {
+  return shell.options.has('expand_aliases') && !shell.activeAliases.includes(text)
+    ? shell.aliases.get(text)
+    : undefined;
 }
 
-/** Expands an alias in the command's first word. */
-function expandAlias(shell: Shell, command: SimpleCommand): SimpleCommand {
-  const [part, ...more] = command.name?.parts ?? [];
-  if (part?.type !== 'Literal' || more.length > 0 || !shell.options.has('expand_aliases')) return command;
-  const text = shell.aliases.get(part.value);
-  const [long]: readonly (CommandNode | undefined)[] =
-    text === undefined ? [] : (parseBash(text).statements[0]?.pipelines[0]?.commands ?? []);
-  if (long?.type !== 'SimpleCommand') return command;
-  return {
-    ...command,
-    name: long.name,
-    assignments: [...command.assignments, ...long.assignments],
-    args: [...long.args, ...command.args],
-  };
+/** Parses the command again with the text of its alias. After one that ends with a blank, the next word may be one too. */
+function* runAlias(shell: Shell, command: SimpleCommand, words: readonly WordNode[]): Fiber<number> {
+  const { activeAliases, lineOffset } = shell;
+  const count = words.findIndex((word) => !aliasOf(shell, word)?.endsWith(' ')) + 1 || words.length;
+  const start = words.slice(0, count).map((word) => aliasOf(shell, word) ?? word.text);
+  const { statements, error } = parseScript(
+    commandText({ ...command, name: literal(start.join('')), args: words.slice(count) }),
+  );
+  if (error !== undefined)
+    throw new ShellError(shell.omit('alias', { what: 'an alias for a part of a command is not simulated' }));
+  shell.activeAliases = [...activeAliases, command.name?.text ?? ''];
+  shell.lineOffset = shell.line - 1;
+  try {
+    return yield* runStatements(shell, statements);
+  } finally {
+    shell.activeAliases = activeAliases;
+    shell.lineOffset = lineOffset;
+  }
+}
+
+function* runBuiltin(shell: Shell, name: string, builtin: Fiber<number>): Fiber<number> {
+  try {
+    return yield* failingOnError(shell, name, builtin);
+  } catch (error) {
+    if (!(error instanceof BuiltinError)) throw error;
+    yield* shell.printError(`${name}: ${error.message}`);
+    return error.status;
+  }
 }
 
 /**
@@ -106,31 +142,36 @@ export function* runWords(shell: Shell, words: readonly string[], skipFunctions 
   const called = skipFunctions ? undefined : shell.functions.get(name);
   if (called !== undefined) return yield* callFunction(shell, called, args);
   const builtin = builtins.get(name);
-  if (builtin !== undefined) return yield* builtin(shell, args);
-  return yield* runProgram(shell, name, args);
+  if (builtin === undefined) return yield* runProgram(shell, name, args);
+  const running = runBuiltin(shell, name, builtin(shell, args));
+  return yield* shell.system.interceptor?.runBuiltin(shell, words, running) ?? running;
 }
 
 function* callFunction(
   shell: Shell,
-  { name, body, redirections, sourceFile = shell.name }: Command<'FunctionDef'>,
+  { name, body, sourceFile = shell.name }: Command<'FunctionDef'>,
   args: readonly string[],
 ): Fiber<number> {
-  const { positional, frames, loops, lineOffset } = shell;
+  const { positional, frames, loops, line, lineOffset } = shell;
   const release = shell.system.processes.memory.hold(args);
-  shell.variables.pushScope();
+  shell.variables.pushScope('function');
   shell.positional = args;
   shell.frames = [{ name, source: sourceFile, line: shell.line }, ...frames];
   shell.loops = 0;
   shell.lineOffset = 0;
-  // A function does not inherit the RETURN trap, but one that it sets stays.
-  const outerTrap = shell.traps.get('RETURN');
-  shell.traps.delete('RETURN');
+  // A function does not inherit these traps, but one that it sets stays.
+  const hiddenTraps = [...shell.traps].filter(
+    ([trap]) => (trap === 'ERR' || trap === 'RETURN') && !shell.passesOn(trap),
+  );
+  for (const [trap] of hiddenTraps) shell.traps.delete(trap);
   try {
-    return yield* runUntilReturn(shell, () =>
-      nested(shell, 'function', name, () => redirected(shell, redirections, () => runCommand(shell, body))),
+    const status = yield* runUntilReturn(shell, () =>
+      nested(shell, 'function', name, () => runCommand(shell, body)),
     );
+    shell.line = line;
+    return status;
   } finally {
-    if (outerTrap !== undefined && !shell.traps.has('RETURN')) shell.traps.set('RETURN', outerTrap);
+    for (const [trap, text] of hiddenTraps) if (!shell.traps.has(trap)) shell.traps.set(trap, text);
     release();
     shell.variables.popScope();
     shell.positional = positional;

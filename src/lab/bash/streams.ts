@@ -122,6 +122,13 @@ export class TextInput extends Input {
   }
 }
 
+/** The standard input of a script, at which nobody types. */
+export class AbsentKeyboard extends TextInput {
+  constructor() {
+    super('');
+  }
+}
+
 /** Reads `/dev/zero` or `/dev/urandom`. */
 export class DeviceInput extends Input {
   readonly #device: Device;

@@ -1,12 +1,14 @@
 // Command substitution, `$(command)`, and process substitution, `<(command)`.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { bytesOfText, textOfBytes } from '../../simulation/model/encoding/bytes.ts';
+import { runStatements } from './interpreter.ts';
 import { runShellToExit, startShell } from './lifecycle.ts';
+import { literal } from './parser/parts.ts';
 import { until } from './processes.ts';
+import { decodeBytes } from './quote.ts';
 import type { Shell } from './shell.ts';
 import { Capture, Input, Output, Pipe } from './streams.ts';
-import { literal, type PartOf, type ScriptNode } from './syntax.ts';
+import type { PartOf, ScriptNode } from './syntax.ts';
 
 /**
  * Runs a script in a subshell.
@@ -16,10 +18,9 @@ export function* substituteCommand(shell: Shell, body: ScriptNode): Fiber<string
   const capture = new Capture();
   const inner = shell.copy(shell.proc);
   inner.descriptors.set(1, capture);
-  // The parser counts the lines of the body from 1.
-  inner.lineOffset = shell.line - 1;
+  inner.substitutionDepth += 1;
   if (!shell.options.has('inherit_errexit')) inner.options.delete('errexit');
-  shell.substitutionStatus = yield* runShellToExit(inner, () => inner.system.evaluate(inner, withCat(body)));
+  shell.substitutionStatus = yield* runShellToExit(inner, () => runBody(inner, withCat(body)));
   // A background job may still write to it.
   if (capture.isOpen) yield until(() => !capture.isOpen);
   shell.status = shell.substitutionStatus;
@@ -28,9 +29,11 @@ export function* substituteCommand(shell: Shell, body: ScriptNode): Fiber<string
     .replace(/(?<!\n)\n+$/, '');
 }
 
-/** Decodes UTF-8 sequences that were written byte by byte. */
-function decodeBytes(text: string): string {
-  return /[\udc80-\udcff]/.test(text) ? textOfBytes(bytesOfText(text)) : text;
+function* runBody(shell: Shell, { statements, error }: ScriptNode): Fiber<number> {
+  const status = yield* runStatements(shell, statements);
+  if (error === undefined) return status;
+  yield* shell.printError(error.message);
+  return 2;
 }
 
 /** Rewrites `$(< file)` to `$(cat < file)`. */
@@ -58,7 +61,7 @@ export function* substituteProcess(
   const isRead = direction === 'input';
   const descriptors = shell.descriptors.copy();
   descriptors.set(isRead ? 1 : 0, isRead ? pipe.output : pipe.input);
-  startShell(shell, (inner) => inner.system.evaluate(inner, body), descriptors);
+  shell.lastJob = startShell(shell, (inner) => runBody(inner, body), descriptors);
   let descriptor = firstDescriptor;
   while (shell.files.find(pathOf(descriptor)) !== undefined) descriptor += 1;
   // Reserve the descriptor number.

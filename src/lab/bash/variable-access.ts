@@ -4,17 +4,25 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { ArithmeticError, evaluate, type VariableAccess } from '../../simulation/text/arithmetic.ts';
-import { ShellError } from './errors.ts';
+import { CalculationError, ShellError } from './errors.ts';
 import { textOf } from './expand.ts';
+import { setOptions, shoptOptions } from './option-names.ts';
+import { literalPart, wordOf } from './parser/parts.ts';
+import { commandText } from './parser/print.ts';
 import type { Shell } from './shell.ts';
 import { markTested } from './status-causes.ts';
-import { commandText, parseExpandableText } from './syntax.ts';
-import { assign, ShellArray, type Variable, withCaseAttribute } from './variables.ts';
+import { parseExpandableText, parseKey } from './syntax.ts';
+import { assign, isName, itemsOf, ShellArray, type Variable, withCaseAttribute } from './variables.ts';
 
 /** Splits `a[2]` into name and subscript. */
 export function splitSubscript(name: string): readonly [name: string, subscript: string | undefined] {
   const [, base = name, subscript] = /^([A-Za-z_]\w*)\[([\s\S]*)\]$/.exec(name) ?? [];
   return [base, subscript];
+}
+
+/** Whether it is a name, with or without a subscript. */
+export function isAssignable(text: string): boolean {
+  return isName(splitSubscript(text)[0]);
 }
 
 /** The value of a special variable; undefined for any other name. */
@@ -61,7 +69,13 @@ function specialValue(shell: Shell, name: string): string | ShellArray | undefin
     case 'BASH_LINENO':
       return ShellArray.list([...frames.map(({ line }) => String(line)), '0']);
     case 'SHELLOPTS':
-      return [...shell.options].filter((option) => !option.includes('_')).join(':');
+      return setOptions.filter((option) => shell.options.has(option)).join(':');
+    case 'BASHOPTS':
+      return shoptOptions.filter((option) => shell.options.has(option)).join(':');
+    case 'BASH_SUBSHELL':
+      return String(shell.subshellDepth);
+    case 'DIRSTACK':
+      return ShellArray.list([shell.cwd, ...shell.directoryStack]);
     default:
       return undefined;
   }
@@ -72,25 +86,20 @@ export function lookUp(shell: Shell, name: string): string | ShellArray | undefi
   return variable === undefined ? specialValue(shell, name) : variable.value;
 }
 
-/**
- * Evaluates a subscript to an array key.
- * @throws ShellError if a negative index is out of range
- */
-export function* keyOf(shell: Shell, name: string, subscript: string): Fiber<string> {
-  const value = lookUp(shell, name);
-  const text = yield* expandText(shell, subscript);
-  if (value instanceof ShellArray && value.isAssociative) return text;
-  const number = evaluateArithmetic(shell, text);
-  if (number >= 0n) return String(number);
-  const end = value instanceof ShellArray ? value.end : value === undefined ? 0 : 1;
-  if (-number > BigInt(end)) throw new ShellError(`${name}[${subscript}]: bad array subscript`);
-  return String(BigInt(end) + number);
+export function isAssociative(value: Variable['value']): boolean {
+  return value instanceof ShellArray && value.isAssociative;
 }
 
-/** Removes quotes, and expands variables and commands. */
-function* expandText(shell: Shell, text: string): Fiber<string> {
-  const bare = text.replace(/(["'])(.*?)\1/gs, '$2');
-  return /[$`]/.test(bare) ? yield* textOf(shell, parseExpandableText(bare)) : bare;
+/** Evaluates a subscript to a key of this array; undefined if it is empty, or an index before the start. */
+export function* keyOf(shell: Shell, array: Variable['value'], subscript: string): Fiber<string | undefined> {
+  if (isAssociative(array)) return (yield* textOf(shell, parseKey(subscript))) || undefined;
+  return subscript === '' ? undefined : indexIn(array, yield* expandArithmetic(shell, subscript));
+}
+
+/** A negative index counts from the end. */
+export function indexIn(array: Variable['value'], index: bigint): string | undefined {
+  const fromStart = index < 0n ? index + BigInt(itemsOf(array).end) : index;
+  return fromStart < 0n ? undefined : String(fromStart);
 }
 
 /**
@@ -98,8 +107,11 @@ function* expandText(shell: Shell, text: string): Fiber<string> {
  * @throws ShellError
  */
 export function* expandArithmetic(shell: Shell, text: string): Fiber<bigint> {
-  // The parser inserts a space between the operator characters of `((i>=3))`.
-  return evaluateArithmetic(shell, yield* expandText(shell, text.replace(/([<>=!]) (?=[<>=])/g, '$1')));
+  if (!/[$`\\"]/.test(text)) return evaluateArithmetic(shell, text);
+  const parts = parseExpandableText(text).parts.map((part) =>
+    part.type === 'Literal' ? literalPart(part.value.replaceAll('"', '')) : part,
+  );
+  return evaluateArithmetic(shell, yield* textOf(shell, wordOf(parts)));
 }
 
 /**
@@ -110,29 +122,29 @@ export function evaluateArithmetic(shell: Shell, text: string): bigint {
   try {
     return evaluate(text, namesOf(shell));
   } catch (error) {
-    if (error instanceof ArithmeticError) throw new ShellError(error.message);
+    if (error instanceof ArithmeticError) throw new CalculationError(error.message);
     throw error;
   }
 }
 
 function namesOf(shell: Shell): VariableAccess {
-  const keyAt = (name: string, subscript: string): string => {
-    const value = lookUp(shell, name);
-    if (value instanceof ShellArray && value.isAssociative) return subscript;
-    const number = evaluateArithmetic(shell, subscript);
-    return String(number < 0n && value instanceof ShellArray ? BigInt(value.end) + number : number);
-  };
+  const keyAt = (array: Variable['value'], subscript: string): string | undefined =>
+    isAssociative(array)
+      ? subscript.replace(/^(["'])(.*)\1$/s, '$2')
+      : indexIn(array, evaluateArithmetic(shell, subscript));
   return {
     get: (name, subscript) => {
       const value = lookUp(shell, name);
       if (value === undefined && shell.options.has('nounset'))
         throw new ShellError(`${name}: unbound variable`, 'shell');
-      if (value instanceof ShellArray) return value.get(keyAt(name, subscript ?? '0')) ?? '';
-      return subscript === undefined || evaluateArithmetic(shell, subscript) === 0n ? (value ?? '') : '';
+      if (subscript === undefined && typeof value === 'string') return value;
+      return itemsOf(value).get(keyAt(value, subscript ?? '0') ?? '') ?? '';
     },
     set: (name, subscript, value) => {
-      if (subscript === undefined) shell.assign(name, value);
-      else setItem(shell.variables.findOrCreate(name), name, keyAt(name, subscript), value);
+      if (subscript === undefined) return shell.assign(name, value);
+      const key = keyAt(lookUp(shell, name), subscript);
+      if (key === undefined) throw new ShellError(`${name}[${subscript}]: bad array subscript`);
+      setItem(shell.variables.findOrCreate(name), name, key, value);
     },
   };
 }
@@ -153,24 +165,34 @@ export function* setVariable(
     shell.startedAt = shell.system.now() - (Number.parseInt(value, 10) || 0) * second;
     return;
   }
-  const [base, subscript] = splitSubscript(name);
+  // An assignment only seeds it, and the numbers come from the world.
+  if (name === 'RANDOM' && variable === undefined) return;
+  if (name === 'OPTIND') shell.optionLetter = 0;
+  const [base, subscript] = splitSubscript(variable === undefined ? shell.variables.resolve(name) : name);
   const target = variable ?? shell.variables.findOrCreate(base);
-  const key = subscript === undefined ? undefined : yield* keyOf(shell, base, subscript);
-  const before = target.value instanceof ShellArray ? target.value.get(key ?? '0') : target.value;
-  const made =
-    target.integer === true
-      ? String(evaluateArithmetic(shell, append ? `${before || 0}+(${value || 0})` : value))
-      : append
-        ? `${before ?? ''}${value}`
-        : value;
-  if (key === undefined) assign(base, target, made);
+  const key = subscript === undefined ? '0' : yield* keyOf(shell, target.value, subscript);
+  if (key === undefined) throw new ShellError(`${name}: bad array subscript`);
+  const made = combined(shell, target, append ? itemsOf(target.value).get(key) : undefined, value);
+  if (subscript === undefined) assign(base, target, made);
   else setItem(target, base, key, made);
   if (shell.options.has('allexport')) target.exported = true;
 }
 
+/** The result of `+=`, which adds if the variable is an integer. */
+export function combined(
+  shell: Shell,
+  { integer }: Variable,
+  before: string | undefined,
+  value: string,
+): string {
+  if (integer !== true) return (before ?? '') + value;
+  return String(
+    BigInt.asIntN(64, evaluateArithmetic(shell, before ?? '') + evaluateArithmetic(shell, value)),
+  );
+}
+
 function setItem(variable: Variable, name: string, key: string, value: string): void {
-  const items = variable.value instanceof ShellArray ? variable.value : new ShellArray(false);
-  if (typeof variable.value === 'string') items.set('0', variable.value);
+  const items = itemsOf(variable.value);
   // Throws if the variable is read-only.
   assign(name, variable, items);
   items.set(key, withCaseAttribute(value, variable));

@@ -1,6 +1,7 @@
 // Shell variables: strings, indexed and associative arrays, and their attributes. Scoping is dynamic: a
 // function's locals hide those of its callers.
 
+import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 import { LimitExceeded, ShellError } from './errors.ts';
 
 /** Roughly the bytes that a string takes in a list or table. */
@@ -62,10 +63,11 @@ export class ShellArray {
     }
   }
 
-  /** An indexed array is sorted by index. */
+  /** An indexed array is sorted by index, and an associative one is in the order of bash's hash table. */
   get entries(): readonly (readonly [key: string, value: string])[] {
     const entries = [...this.#items];
-    return this.isAssociative || this.#isSorted ? entries : entries.sort(([a], [b]) => Number(a) - Number(b));
+    if (this.isAssociative) return inHashOrder(entries);
+    return this.#isSorted ? entries : entries.sort(([a], [b]) => Number(a) - Number(b));
   }
 
   get values(): readonly string[] {
@@ -82,8 +84,28 @@ export class ShellArray {
   }
 }
 
+/** Bash has 1,024 buckets, by the FNV-1 hash of the key. In a bucket, the newest key is first. */
+function inHashOrder(entries: readonly [string, string][]): readonly [string, string][] {
+  const bucketOf = (key: string): number =>
+    new Int8Array(bytesOfText(key)).reduce(
+      (hash, byte) => Math.imul(hash, 16_777_619) ^ byte,
+      2_166_136_261,
+    ) & 1_023;
+  return entries
+    .map((entry) => ({ entry, bucket: bucketOf(entry[0]) }))
+    .sort((a, b) => b.bucket - a.bucket)
+    .map(({ entry }) => entry)
+    .reverse();
+}
+
+export function isName(text: string): boolean {
+  return /^[A-Za-z_]\w*$/.test(text);
+}
+
 export interface Variable {
   value: string | ShellArray | undefined;
+  /** An array that is declared, and has not been assigned. */
+  isBareArray?: boolean;
   exported?: boolean;
   readonly?: boolean;
   integer?: boolean;
@@ -95,28 +117,54 @@ export interface Variable {
 /** The maximum length of a string. */
 const maxLength = 64 * 2 ** 20;
 
-type Scope = Map<string, Variable>;
+/** The longest chain of namerefs. */
+const maxReferences = 8;
+
+interface Scope {
+  /** A temporary scope has the assignments before a command. */
+  readonly kind: 'global' | 'function' | 'temporary';
+  readonly variables: Map<string, Variable>;
+}
 
 export class Variables {
   readonly #scopes: Scope[];
 
-  constructor(scopes: Scope[] = [new Map()]) {
+  constructor(scopes: Scope[] = [{ kind: 'global', variables: new Map() }]) {
     this.#scopes = scopes;
   }
 
-  find(name: string): Variable | undefined {
-    const found = this.#own(name);
-    return found?.reference === true && typeof found.value === 'string' && found.value !== ''
-      ? this.find(found.value)
-      : found;
+  /** Follows namerefs. The result may have a subscript. */
+  resolve(name: string): string {
+    let target = name;
+    for (let i = 0; i < maxReferences; i++) {
+      const next = referenceOf(this.own(target));
+      if (next === undefined) break;
+      target = next;
+    }
+    return target;
   }
 
-  #own(name: string): Variable | undefined {
-    for (let i = this.#scopes.length - 1; i >= 0; i--) {
-      const found = this.#scopes[i]?.get(name);
-      if (found !== undefined) return found;
-    }
-    return undefined;
+  /** A circular nameref, as after `local -n list=list`, stands for the global variable. */
+  find(name: string): Variable | undefined {
+    const own = this.own(name);
+    if (referenceOf(own) === undefined) return own;
+    const target = this.resolve(name);
+    return [this.own(target), this.#scopes[0]?.variables.get(target)].find(
+      (each) => referenceOf(each) === undefined,
+    );
+  }
+
+  /** As `find`, but a nameref is returned itself. */
+  own(name: string): Variable | undefined {
+    return this.#scopeOf(name)?.variables.get(name);
+  }
+
+  #scopeOf(name: string): Scope | undefined {
+    return this.#scopes.findLast(({ variables }) => variables.has(name));
+  }
+
+  get #localScope(): Scope | undefined {
+    return this.#scopes.findLast(({ kind }) => kind !== 'temporary');
   }
 
   /** The value of a variable; for an array, element 0. */
@@ -127,22 +175,35 @@ export class Variables {
 
   /** Returns a variable, and creates it globally if it does not exist. */
   findOrCreate(name: string): Variable {
-    const own = this.#own(name);
-    if (own?.reference === true && typeof own.value === 'string' && own.value !== '')
-      return this.findOrCreate(own.value);
-    return own ?? this.#create(name, 0);
+    const found = this.find(name);
+    if (found !== undefined) return found;
+    const target = this.resolve(name);
+    if (target !== name && !isName(target)) throw new ShellError(`\`${target}': not a valid identifier`);
+    if (this.isGlobal(target)) throw new ShellError(`warning: ${name}: circular name reference`);
+    return this.global(target);
   }
 
-  /** Returns a local variable of the current function, and creates it if necessary. */
+  /** Returns a global variable, also if a local one hides it, and creates it if necessary. */
+  global(name: string): Variable {
+    return findOrAdd(this.#scopes[0], name, { value: undefined });
+  }
+
+  /**
+   * Returns a local variable of the current function, and creates it if necessary. It is exported if the one that it
+   * hides is, and takes the value of an assignment before the call.
+   */
   local(name: string): Variable {
-    const inner = this.#scopes.length - 1;
-    return this.#scopes[inner]?.get(name) ?? this.#create(name, inner);
+    const { value, exported = false } = this.own(name) ?? {};
+    const isPassed = this.#scopeOf(name)?.kind === 'temporary';
+    return findOrAdd(this.#localScope, name, { value: isPassed ? value : undefined, exported });
   }
 
-  #create(name: string, scope: number): Variable {
-    const variable: Variable = { value: undefined };
-    this.#scopes[scope]?.set(name, variable);
-    return variable;
+  isLocal(name: string): boolean {
+    return this.#localScope?.variables.has(name) === true;
+  }
+
+  isGlobal(name: string): boolean {
+    return this.#scopeOf(name)?.kind === 'global';
   }
 
   /** @throws ShellError if the variable is read-only */
@@ -152,18 +213,16 @@ export class Variables {
 
   /** @throws ShellError if the variable is read-only */
   unset(name: string): void {
-    for (let i = this.#scopes.length - 1; i >= 0; i--) {
-      const found = this.#scopes[i]?.get(name);
-      if (found === undefined) continue;
-      if (found.readonly === true) throw new ShellError(`${name}: cannot unset: readonly variable`);
-      this.#scopes[i]?.delete(name);
-      return;
-    }
+    if (this.own(name)?.readonly === true) throw new ShellError(`${name}: cannot unset: readonly variable`);
+    const scope = this.#scopeOf(name);
+    // A variable of the running function stays local.
+    if (scope?.kind === 'function' && scope === this.#localScope)
+      scope.variables.set(name, { value: undefined });
+    else scope?.variables.delete(name);
   }
 
-  /** Starts a new local scope. */
-  pushScope(): void {
-    this.#scopes.push(new Map());
+  pushScope(kind: 'function' | 'temporary', variables = new Map<string, Variable>()): void {
+    this.#scopes.push({ kind, variables });
   }
 
   popScope(): void {
@@ -173,7 +232,8 @@ export class Variables {
   /** All visible variables, sorted by name. */
   get all(): readonly (readonly [name: string, variable: Variable])[] {
     const seen = new Map<string, Variable>();
-    for (const scope of this.#scopes) for (const [name, variable] of scope) seen.set(name, variable);
+    for (const scope of this.#scopes)
+      for (const [name, variable] of scope.variables) seen.set(name, variable);
     return [...seen].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
@@ -181,7 +241,7 @@ export class Variables {
   get size(): number {
     let size = 0;
     for (const scope of this.#scopes) {
-      for (const [name, { value = '' }] of scope)
+      for (const [name, { value = '' }] of scope.variables)
         size += name.length + (typeof value === 'string' ? sizeOfText(value) : value.size);
     }
     return size;
@@ -189,37 +249,52 @@ export class Variables {
 
   /** The environment for programs. */
   get exported(): Map<string, string> {
-    return new Map(
-      this.all.flatMap(([name, { value, exported }]) =>
-        exported === true && typeof value === 'string' ? [[name, value] as const] : [],
-      ),
-    );
+    const environment = new Map<string, string>();
+    for (const { variables } of this.#scopes) {
+      for (const [name, { value, exported }] of variables)
+        if (exported === true && typeof value === 'string') environment.set(name, value);
+    }
+    return new Map([...environment].sort(([a], [b]) => (a < b ? -1 : 1)));
   }
 
   copy(): Variables {
-    return new Variables(
-      this.#scopes.map(
-        (scope) =>
-          new Map(
-            [...scope].map(([name, variable]) => [
-              name,
-              {
-                ...variable,
-                value: variable.value instanceof ShellArray ? variable.value.copy() : variable.value,
-              },
-            ]),
-          ),
-      ),
-    );
+    return new Variables(this.#scopes.map(copyScope));
   }
+}
+
+function copyScope({ kind, variables }: Scope): Scope {
+  const copies = new Map<string, Variable>();
+  for (const [name, variable] of variables) {
+    const { value } = variable;
+    copies.set(name, { ...variable, value: value instanceof ShellArray ? value.copy() : value });
+  }
+  return { kind, variables: copies };
+}
+
+function findOrAdd(scope: Scope | undefined, name: string, added: Variable): Variable {
+  const variable = scope?.variables.get(name) ?? added;
+  scope?.variables.set(name, variable);
+  return variable;
+}
+
+/** The name that a nameref holds. */
+export function referenceOf(variable: Variable | undefined): string | undefined {
+  if (variable?.reference !== true || typeof variable.value !== 'string') return undefined;
+  return variable.value || undefined;
+}
+
+/** A string counts as an array of one item. */
+export function itemsOf(value: Variable['value']): ShellArray {
+  return value instanceof ShellArray ? value : ShellArray.list(value === undefined ? [] : [value]);
 }
 
 /** @throws ShellError if the variable is read-only */
 export function assign(name: string, variable: Variable, value: string | ShellArray): void {
-  if (variable.readonly === true) throw new ShellError(`${name}: readonly variable`, 'shell');
+  if (variable.readonly === true) throw new ShellError(`${name}: readonly variable`);
   if (typeof value === 'string' && value.length > maxLength) {
     throw new LimitExceeded(`stopped: ${name} grows beyond ${maxLength / 2 ** 20} MiB`);
   }
+  variable.isBareArray = false;
   if (value instanceof ShellArray) variable.value = value;
   else if (variable.value instanceof ShellArray) variable.value.set('0', withCaseAttribute(value, variable));
   else variable.value = withCaseAttribute(value, variable);

@@ -17,6 +17,8 @@ const maxEntries = 200;
 const maxLocations = 10;
 
 export class NotSimulatedList {
+  /** What a command was last asked for: another object each time, also if the list has it already. */
+  latestCommand: Omission | undefined;
   readonly #entries = new Map<string, NotSimulatedEntry>();
   readonly #listeners = new Set<(entry: NotSimulatedEntry) => void>();
   #simplifications: SimplificationWatcher | undefined;
@@ -46,6 +48,7 @@ export class NotSimulatedList {
 
   /** Adds what a command was asked for. @param place the line of the script */
   addCommand(omission: Omission, place?: Place): void {
+    this.latestCommand = { ...omission };
     const locations = place && [`${place.file}: line ${place.line}`];
     this.add({ kind: 'command', ...omission, ...(locations && { locations }) });
   }

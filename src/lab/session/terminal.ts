@@ -33,6 +33,8 @@ export interface Terminal {
    */
   readonly writeFile: (path: string, text: string, kind?: 'plan' | 'session') => void;
   readonly env: ReadonlyMap<string, string>;
+  /** The machine that it is logged in to. Default: the first one. */
+  readonly machine?: string;
   readonly cwd: string;
   /** Ctrl-C was pressed since the command began. */
   readonly interrupted: () => boolean;
@@ -68,9 +70,8 @@ export interface Attempt {
   readonly isFatal: boolean;
 }
 
-/** The machine that a terminal is logged in to, from `HOSTNAME`. Default: the first machine. */
-export function machineAt({ env }: Pick<Terminal, 'env'>, session: Session): string {
-  return env.get('HOSTNAME') ?? session.swarm.machines[0]?.name ?? '';
+export function machineAt({ machine }: Pick<Terminal, 'machine'>, session: Session): string {
+  return machine ?? session.swarm.machines[0]?.name ?? '';
 }
 
 /**

@@ -5,7 +5,7 @@ import { LineBuffer } from '../bash/interact.ts';
 import { turn, until } from '../bash/processes.ts';
 import { runText } from '../bash/programs.ts';
 import type { Shell } from '../bash/shell.ts';
-import { parseBash, ShellSyntaxError } from '../bash/syntax.ts';
+import { parseScript } from '../bash/syntax.ts';
 import { lineByLine } from '../session/export/script-text.ts';
 import type { Session } from '../session/session.ts';
 
@@ -15,8 +15,15 @@ export function isLineByLine(text: string): boolean {
 
 /** @returns the status of the last command. */
 export function* runMainScript(shell: Shell, text: string, session: Session): Fiber<number> {
+  // Bash would run the lines before a syntax error, but no verdict about a part of a script is of use.
+  const { error } = parseScript(text);
+  if (error !== undefined) {
+    shell.line = error.line;
+    yield* shell.printError(error.message);
+    return 2;
+  }
   const lines = text.split(/\r?\n/);
-  if (!isLineByLine(text) || !isValid(text)) return yield* runText(shell, text);
+  if (!isLineByLine(text)) return yield* runText(shell, text);
   const isMomentOver = (): boolean => {
     const { now, nextAt = Number.POSITIVE_INFINITY } = session.swarm.world;
     return nextAt > now;
@@ -32,15 +39,4 @@ export function* runMainScript(shell: Shell, text: string, session: Session): Fi
     shell.status = yield* runText(shell, command);
   }
   return shell.status;
-}
-
-/** A script with a syntax error is rejected as a whole, before any line runs. */
-function isValid(text: string): boolean {
-  try {
-    parseBash(text);
-    return true;
-  } catch (error) {
-    if (error instanceof ShellSyntaxError) return false;
-    throw error;
-  }
 }

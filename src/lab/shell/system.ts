@@ -6,7 +6,7 @@ import { scriptFolder } from '../base/script-folder.ts';
 import type { FileTree } from '../bash/files.ts';
 import { evaluate } from '../bash/interpreter.ts';
 import { Processes } from '../bash/processes.ts';
-import type { Program, Shell, System } from '../bash/shell.ts';
+import type { Interceptor, Program, Shell, System } from '../bash/shell.ts';
 import type { Place } from '../bash/status-causes.ts';
 import { launcherPrograms } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
@@ -55,6 +55,7 @@ export class LabSystem implements System {
   readonly files: MachineFiles;
   commands = 0;
   at?: Shell;
+  interceptor?: Interceptor;
   readonly evaluate = evaluate;
   readonly onFailure: System['onFailure'];
   readonly onError: System['onError'];

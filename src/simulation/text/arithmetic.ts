@@ -26,12 +26,14 @@ const levels: readonly (readonly string[])[] = [
 ];
 
 const tokens =
-  /\s*(?:(\d+#[\w@]+|0[xX][\da-fA-F]+|\d+)|([A-Za-z_]\w*)|(<<=|>>=|\*\*|\+\+|--|&&|\|\||<<|>>|[-+*/%&|^<>=!]=|[-+*/%&|^<>=!~?:,()[\]]))/y;
+  /\s*(?:([1-9]\d*#[\w@]+|0[xX][\da-fA-F]+|\d+)|([A-Za-z_]\w*)|(<<=|>>=|\*\*|\+\+|--|&&|\|\||<<|>>|[-+*/%&|^<>=!]=|[-+*/%&|^<>=!~?:,()]))/y;
 
 interface Token {
   readonly kind: 'number' | 'name' | 'sign';
   readonly text: string;
   readonly at: number;
+  /** The text in brackets after a name. It may be any key of an associative array. */
+  readonly subscript: string | undefined;
 }
 
 /** A variable, or an item of an array. */
@@ -85,9 +87,26 @@ class Evaluator {
       if (match === null) throw this.#problem('syntax error: operand expected', at);
       const [, number, name, sign] = match;
       const kind = number !== undefined ? 'number' : name !== undefined ? 'name' : 'sign';
-      found.push({ kind, text: number ?? name ?? sign ?? '', at });
+      const subscript = kind === 'name' ? this.#subscriptAt(tokens.lastIndex) : undefined;
+      if (subscript !== undefined) tokens.lastIndex += subscript.length + 2;
+      // After an operand that is no variable, `--` and `++` are two signs, as in `1--2`.
+      const last = found.at(-1);
+      const isSplit = (sign === '--' || sign === '++') && (last?.kind === 'number' || last?.text === ')');
+      if (isSplit) tokens.lastIndex -= 1;
+      found.push({ kind, text: isSplit ? sign.charAt(0) : (number ?? name ?? sign ?? ''), at, subscript });
     }
     return found;
+  }
+
+  #subscriptAt(start: number): string | undefined {
+    if (this.#text[start] !== '[') return undefined;
+    let depth = 0;
+    for (let at = start; at < this.#text.length; at++) {
+      if (this.#text[at] === '[') depth += 1;
+      if (this.#text[at] === ']') depth -= 1;
+      if (depth === 0) return this.#text.slice(start + 1, at);
+    }
+    throw this.#problem('bad array subscript', start);
   }
 
   #problem(what: string, at = this.#tokens[this.#next]?.at ?? this.#text.length): ArithmeticError {
@@ -279,19 +298,7 @@ class Evaluator {
   #name(): Target {
     const token = this.#tokens[this.#next];
     this.#next += 1;
-    const name = token?.text ?? '';
-    if (!this.#peek('[')) return { name, subscript: undefined };
-    const begin = (this.#tokens[this.#next]?.at ?? 0) + 1;
-    let depth = 0;
-    do {
-      const next = this.#tokens[this.#next];
-      if (next === undefined) throw this.#problem("missing `]'");
-      if (next.text === '[') depth += 1;
-      if (next.text === ']') depth -= 1;
-      this.#next += 1;
-    } while (depth > 0);
-    const end = this.#text.lastIndexOf(']', this.#tokens[this.#next]?.at ?? this.#text.length);
-    return { name, subscript: this.#text.slice(begin, end).replace(/^\[/, '') };
+    return { name: token?.text ?? '', subscript: token?.subscript };
   }
 
   #read({ name, subscript }: Target): bigint {

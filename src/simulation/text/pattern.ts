@@ -2,7 +2,7 @@
 
 import { Matcher } from './matcher/matcher.ts';
 
-const special = /[\\*?[\]()|+@!]/g;
+const special = /[\\*?[\]()|+@!^-]/g;
 
 /** Returns a pattern that matches only this text. */
 export function escaped(text: string): string {
@@ -11,7 +11,8 @@ export function escaped(text: string): string {
 
 /** Whether it has unescaped wildcards. */
 export function isPattern(pattern: string): boolean {
-  return /(?<!\\)(?:\\\\)*(?:[*?[]|[+@!]\()/.test(pattern);
+  const bare = pattern.replace(/\\./gs, '_');
+  return /[*?]|[+@!]\(/.test(bare) || (bare.includes('[') && bare.indexOf('[') < bare.lastIndexOf(']'));
 }
 
 export function unescaped(pattern: string): string {
@@ -29,6 +30,7 @@ const classes: ReadonlyMap<string, string> = new Map([
   ['punct', '!-\\/:-@\\[-`{-~'],
   ['xdigit', '0-9a-fA-F'],
   ['word', '\\w'],
+  ['graph', '!-~'],
   ['print', ' -~'],
   ['cntrl', '\\x00-\\x1f\\x7f'],
 ]);
@@ -38,10 +40,16 @@ function bracket(pattern: string, at: number): readonly [source: string, end: nu
   const [whole, not, inner = ''] =
     /^\[([!^]?)(\]?(?:\[:\w+:\]|\\[\s\S]|[^\]])*)\]/.exec(pattern.slice(at)) ?? [];
   if (whole === undefined || inner === '') return undefined;
-  const source = inner.replace(/\[:(\w+):\]|\\?([\s\S])/g, (_all, name?: string, letter = '') => {
-    if (name !== undefined) return classes.get(name) ?? '';
-    return /[[\]\\^&]/.test(letter) ? `\\${letter}` : letter;
-  });
+  const member = (letter: string): string => letter.replace(/[[\]\\^-]/, '\\$&');
+  const source = inner.replace(
+    /\[:(\w+):\]|\\?(.)(?:-\\?(.))?/gs,
+    (_all, name?: string, from = '', to?: string) => {
+      if (name !== undefined) return classes.get(name) ?? '';
+      if (to === undefined) return member(from);
+      // A range that runs backwards is empty.
+      return from <= to ? `${member(from)}-${member(to)}` : '';
+    },
+  );
   return [`[${not === '' ? '' : '^'}${source}]`, at + whole.length];
 }
 
@@ -75,7 +83,11 @@ export function regexOf(pattern: string, any = '[^]', many = `${any}*`): string 
     if (letter === '\\' && next !== '') {
       source += literal(next);
       at += 1;
-    } else if (next === '(' && (groups.has(letter) || letter === '!')) {
+    } else if (
+      next === '(' &&
+      (groups.has(letter) || letter === '!') &&
+      closingAt(pattern, at + 1) < pattern.length
+    ) {
       source += letter === '!' ? '(?:(?!(?:' : '(?:';
       open.push(groups.get(letter) ?? `)$)${any}*)`);
       at += 1;

@@ -13,12 +13,16 @@ import {
 } from './format.ts';
 import { fromBytes, toBytes } from './text.ts';
 
-/** @param readsEscapes whether it does so without `-e` */
-export function echoText(args: readonly string[], readsEscapes = false): string {
+/**
+ * @param readsEscapes whether it does so without `-e`
+ * @param literalEscapes the characters before which a backslash stays
+ */
+export function echoText(args: readonly string[], readsEscapes = false, literalEscapes = ''): string {
   const count = [...args, ''].findIndex((arg) => !/^-[neE]+$/.test(arg));
   const flags = (readsEscapes ? 'e' : '') + args.slice(0, count).join('');
   const line = args.slice(count).join(' ');
-  const { text, isEnd } = /e[^E]*$/.test(flags) ? readEscapes(line, '\\0') : { text: line, isEnd: false };
+  const kept = line.replace(/\\(.)/gs, (pair, next) => (literalEscapes.includes(next) ? `\\${pair}` : pair));
+  const { text, isEnd } = /e[^E]*$/.test(flags) ? readEscapes(kept, '\\0') : { text: line, isEnd: false };
   return isEnd || flags.includes('n') ? text : `${text}\n`;
 }
 
@@ -115,6 +119,7 @@ class Printer {
     const [sign, digits = '0'] = this.#number(integerPattern);
     const size = BigInt(digits.replace(/^0(?=\d)/, '0o'));
     const limit = isSigned ? 2n ** 63n - (sign === '-' ? 0n : 1n) : 2n ** 64n - 1n;
+    if (!isSigned && size > limit) return limit;
     return (size < limit ? size : limit) * (sign === '-' ? -1n : 1n);
   }
 

@@ -40,7 +40,8 @@ export async function runBaseline(
     new ScenarioFailure(`${location ?? 'it'} fails even without faults, so fix that first: ${what}`);
   if (broken?.verdict === 'not tested')
     throw new ScenarioFailure(`it fails even without faults, so fix that first: ${verdictText(broken)}`);
-  if (failure !== undefined && session.failedAssertions.length === 0) throw fixFirst(failure.message);
+  if (failure !== undefined && session.failedAssertions.length === 0)
+    throw fixFirst([failure.message, ...(failure.advice ?? [])].join('\n'));
   const command = await firstUnexplained(test, failed);
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
   const layout = layoutOf(session.swarm);

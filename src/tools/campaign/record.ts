@@ -2,7 +2,7 @@
 
 import { isRecord } from '../../simulation/model/is-record.ts';
 import type { Assumption } from '../project/assumptions.ts';
-import type { StackOptions } from '../project/load/files.ts';
+import type { SourceOptions } from '../project/load/files.ts';
 import type { ProjectAddress } from '../project/routes/addresses.ts';
 import { isShardRecord, type ShardRecord } from '../sweep/shard.ts';
 import type { Inventory } from './gaps.ts';
@@ -24,7 +24,7 @@ export interface TestRecord {
   readonly source?: string;
   readonly inventory?: Inventory;
   /** Only for a stack file or a real swarm: its flags. `file` is the swarm's if there is no stack file. */
-  readonly stack?: StackOptions;
+  readonly stack?: SourceOptions;
 }
 
 /** The file that the command line has named. Undefined for the services of a real swarm. */

@@ -4,10 +4,11 @@ import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import { readFolder } from '../io/folder.ts';
 import type { Subject } from '../run/check-test.ts';
+import { parseStandIn } from '../run/stand-ins.ts';
 import { onEngine, type Workload } from '../run/workload.ts';
-import { filesBeside, readWorkload, type WorkloadSpec, workloadOf } from '../run/workload-file.ts';
+import { filesBeside, readWorkload, type WorkloadSpec, withFiles, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import { isProject, rejectStackOptions, type StackOptions } from './load/files.ts';
+import { isProject, rejectStackOptions, type SourceOptions, type StackOptions } from './load/files.ts';
 import { commonFolder, type ReadOptions, readProject, readStart } from './load/read-project.ts';
 import { folder } from './load/stack-file.ts';
 import { type ChosenSwarm, onSwarm, type Project } from './project.ts';
@@ -22,8 +23,11 @@ export type SourceSpec =
 export function optionsOf(spec: {
   readonly project?: Project | undefined;
   readonly engine?: string | undefined;
-}): StackOptions | undefined {
-  return spec.project?.options ?? (spec.engine === undefined ? undefined : { engine: spec.engine });
+  readonly workload?: WorkloadSpec | undefined;
+}): SourceOptions | undefined {
+  const options = spec.project?.options ?? (spec.engine === undefined ? undefined : { engine: spec.engine });
+  const standIn = spec.workload?.kind === 'script' ? spec.workload.standIn : undefined;
+  return standIn === undefined ? options : { ...options, standIn };
 }
 
 export interface Source {
@@ -39,10 +43,11 @@ export interface Source {
  */
 export function readSource(
   file: string | undefined,
-  options: StackOptions,
-  how: ReadOptions = {},
+  options: SourceOptions,
+  { isExported, ...how }: ReadOptions & { readonly isExported?: boolean } = {},
 ): { readonly spec: SourceSpec; readonly files: WorkloadFiles } {
   if (file === undefined || isProject(file)) {
+    if (options.standIn !== undefined) throw new UsageError(onlyScripts);
     if (options.project !== undefined)
       throw new UsageError('--project is for a script or a scenario: name one, or remove the flag');
     return {
@@ -53,12 +58,14 @@ export function readSource(
   if (options.project === undefined) {
     asUsageError(() => rejectStackOptions(options));
     const { engine } = options;
-    const workload = readWorkload(file);
+    const workload = withStandIns(readWorkload(file), options);
     if (engine !== undefined && workload.kind === 'session')
       throw new UsageError('a saved session has its own engines: remove --engine');
-    return { spec: { workload, engine }, files: filesBeside(file) };
+    // An exported script runs in a copy of its own folder.
+    const placed = isExported ? { workload, files: filesBeside(file) } : withFiles(workload);
+    return { spec: { workload: placed.workload, engine }, files: placed.files };
   }
-  const workload = readWorkload(file);
+  const workload = withStandIns(readWorkload(file), options);
   if (workload.kind === 'plan' || workload.kind === 'session')
     throw new UsageError('a recording has its own swarm: remove --project');
   const { root, path } = commonFolder(file, options.project);
@@ -72,6 +79,16 @@ export function readSource(
     },
     files: new WorkloadFiles(readFolder(root)),
   };
+}
+
+const onlyScripts = 'only a script takes --stand-in: remove it';
+
+/** @throws UsageError if one is invalid */
+function withStandIns(workload: WorkloadSpec, { standIn }: SourceOptions): WorkloadSpec {
+  if (standIn === undefined) return workload;
+  if (workload.kind !== 'script') throw new UsageError(onlyScripts);
+  for (const text of standIn) parseStandIn(text);
+  return { ...workload, standIn };
 }
 
 /**

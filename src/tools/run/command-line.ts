@@ -9,6 +9,7 @@ export interface ReplayFlags {
   readonly seed: string;
   readonly engine?: string | undefined;
   readonly cluster?: string | undefined;
+  readonly standIn?: readonly string[] | undefined;
   readonly property?: readonly string[];
   readonly faults?: string;
   readonly invariants?: boolean;
@@ -34,6 +35,7 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
     ...(name === undefined ? [] : ['--name', name]),
     ...envFile.flatMap((path) => ['--dotenv', path]),
     ...(cluster === undefined ? [] : ['--cluster', cluster]),
+    ...(flags.standIn ?? []).flatMap((text) => ['--stand-in', text]),
     ...property.flatMap((text) => ['--property', text]),
     ...(faults === undefined ? [] : ['--faults', scheduleText(parseSchedule('--faults', faults), usualName)]),
     ...(invariants === true ? ['--invariants'] : []),

@@ -8,10 +8,10 @@ import type { BackgroundJobs } from '../../lab/bash/background-jobs.ts';
 import { LimitExceeded } from '../../lab/bash/errors.ts';
 import { runShellToExit } from '../../lab/bash/lifecycle.ts';
 import type { Process } from '../../lab/bash/processes.ts';
-import { createShell } from '../../lab/bash/programs.ts';
+import { createShell, shebangOptions } from '../../lab/bash/programs.ts';
 import type { CommandFailure, Shell } from '../../lab/bash/shell.ts';
 import type { Place } from '../../lab/bash/status-causes.ts';
-import { Printer, TextInput } from '../../lab/bash/streams.ts';
+import { AbsentKeyboard, Printer } from '../../lab/bash/streams.ts';
 import { Tools } from '../../lab/bash/tools/tools.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Terminal } from '../../lab/session/terminal.ts';
@@ -22,6 +22,7 @@ import { Recorder } from '../../lab/shell/recorder.ts';
 import { startsWithCluster, stopOnFailedSetup } from '../../lab/shell/setup-guard.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
 import { hour, second } from '../../simulation/model/duration.ts';
+import { refusalLines, StandIns } from './stand-ins.ts';
 import {
   type Execution,
   errorLine,
@@ -50,7 +51,14 @@ export interface Script {
   /** The swarm until the script calls `lab cluster`. Default: 3 managers and 3 workers. */
   readonly cluster?: ClusterRequest;
   /** The folder of the first machine that has its files, and its path in that. Default: the folder that all machines share. */
-  readonly place?: { readonly folder: string; readonly path: string };
+  readonly place?: {
+    readonly folder: string;
+    readonly path: string;
+    /** Default: `folder`. */
+    readonly cwd?: string;
+  };
+  /** The values of `--stand-in`. */
+  readonly standIn?: readonly string[];
 }
 
 export function scriptWorkload(script: Script, fill: Fill): Workload {
@@ -71,6 +79,7 @@ class ScriptExecution implements Execution {
   readonly #script: Script;
   readonly #session: Session;
   readonly #io: WorkloadIo;
+  readonly #standIns: StandIns;
   readonly #tools = new Tools();
   /** The latest failure that the script has not handled. With `set -e`, it is the one that ends the script. */
   #lastFailure: WorkloadFailure | undefined;
@@ -103,6 +112,9 @@ class ScriptExecution implements Execution {
       onTrace,
       withRealFiles: withNoticeOfWrites,
     });
+    this.#standIns = new StandIns(script.standIn ?? [], () => session.notSimulated);
+    this.system.interceptor = this.#standIns;
+    this.system.files.install(this.#standIns.programs);
     this.jobs = jobsOf(session, this.system, this.#tools);
   }
 
@@ -128,12 +140,13 @@ class ScriptExecution implements Execution {
       const shell = createShell(system, proc, {
         name: nameOf(this.#script),
         host,
-        cwd: this.#script.place?.folder ?? scriptFolder,
+        cwd: this.#script.place?.cwd ?? this.#script.place?.folder ?? scriptFolder,
         env: loginEnvironment,
+        options: shebangOptions(text),
       });
       stopOnFailedSetup(system, shell);
       if (startsWithCluster(text)) countSecondsInNextWorld(shell, session);
-      shell.descriptors.set(0, new TextInput(''));
+      shell.descriptors.set(0, new AbsentKeyboard());
       shell.descriptors.set(1, new Printer(out));
       shell.descriptors.set(2, new Printer(printError));
       return runShellToExit(shell, () => runMainScript(shell, text, session));
@@ -147,7 +160,20 @@ class ScriptExecution implements Execution {
     if (exitCode === 0) return undefined;
     const last = this.#lastFailure;
     const failure = last?.exitCode === exitCode ? last : { exitCode, message: this.#messageOf(exitCode) };
-    return { ...this.#withCause(failure), ...(isLineByLine(text) && { isComplete: true }) };
+    return {
+      ...this.#withCause(failure),
+      ...this.#adviceAfter(failure),
+      ...(isLineByLine(text) && { isComplete: true }),
+    };
+  }
+
+  #adviceAfter(failure: WorkloadFailure): Pick<WorkloadFailure, 'advice'> {
+    const { refusal } = this.#standIns;
+    if (refusal === undefined) return {};
+    const location = this.location(refusal.place);
+    const isCertain = refusal.effect === 'fatal' || location === (failure.location ?? this.location());
+    if (!isCertain && this.#session.faults.schedule.faults.length > 0) return {};
+    return { advice: refusalLines(refusal, location, isCertain) };
   }
 
   /** Names the program whose error has led to a failure, which the script may have hidden, or answered with `exit`. */

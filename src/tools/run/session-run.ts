@@ -61,6 +61,7 @@ export function problemLines(run: TestRun): readonly string[] {
     ...failedAssertions.map((check) => (check.place === undefined ? check.message : checkText(check))),
     ...(faults.problem === undefined ? [] : [`the faults were not tested: ${faults.problem}`]),
     ...(run.strictProblem === undefined ? [] : [run.strictProblem]),
+    ...(run.failure?.advice ?? []),
   ];
 }
 

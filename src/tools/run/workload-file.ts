@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve, sep } from 'node:path';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
 import { embeddedPlan } from '../../lab/session/export/embedded.ts';
@@ -14,6 +14,7 @@ import { readFolder } from '../io/folder.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
 import { planWorkload, sessionWorkload } from './plan-workload.ts';
 import { scenariosIn } from './scenario-file.ts';
+import { placeBelow } from './script-place.ts';
 import { type Script, scriptWorkload } from './script-workload.ts';
 import type { Workload } from './workload.ts';
 import { WorkloadFiles } from './workload-files.ts';
@@ -43,6 +44,19 @@ export function readWorkload(file: string, kind = fileKindOf(file)): WorkloadSpe
   } catch (error) {
     throw new ScenarioFailure(`${file}: ${messageOf(error)}`);
   }
+}
+
+/** A workload that is started from the current folder, with the files that it sees. */
+export function withFiles(spec: WorkloadSpec): {
+  readonly workload: WorkloadSpec;
+  readonly files: WorkloadFiles;
+} {
+  if (spec.kind === 'script') {
+    const start = readFolder(resolve('.'));
+    const place = placeBelow(start, relative('.', spec.file).split(sep), spec.text);
+    if (place !== undefined) return { workload: { ...spec, place }, files: new WorkloadFiles(start) };
+  }
+  return { workload: spec, files: filesBeside(spec.file) };
 }
 
 /** The files beside a workload's file. */

@@ -111,6 +111,8 @@ export interface WorkloadFailure {
   readonly isComplete?: true;
   /** A limit in real time has ended it, so another try would take as long. */
   readonly hasTimedOut?: true;
+  /** Lines for the reader, if a script has stopped at something that is not simulated. */
+  readonly advice?: readonly string[];
   /** What a client or a scenario has thrown. */
   readonly cause?: unknown;
 }

@@ -49,11 +49,14 @@ export async function runBaseline(subject: Subject, seed: string): Promise<Basel
     [settled, fork] = [observe(session), forkOf(session)];
   };
   const checked = await checkSubject(subject, { seed, faults });
-  const { session, error } = checked.run;
+  const { session, error, failure } = checked.run;
   if (error instanceof ScenarioFailure) throw error;
   if (checked.workloadFailure !== undefined)
     throw new ScenarioFailure(
-      `it fails even without faults, so fix that first: ${checked.workloadFailure.found}`,
+      [
+        `it fails even without faults, so fix that first: ${checked.workloadFailure.found}`,
+        ...(failure?.advice ?? []),
+      ].join('\n'),
     );
   const command = await firstUnexplained({ ...subject, seed, faults }, checked.failed);
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));

@@ -113,7 +113,7 @@ lab expect db.running = 7\n`;
   const { exitCode, output } = await folder.simulate(
     `${cluster}${confirm}; s=$?; test -e evaluated && echo was evaluated; exit $s`,
   );
-  expect(output).toMatch(/fault: isolate worker2\n.*repair: heal worker1\n.*\nworker2\non worker1\n/s);
+  expect(output).toMatch(/fault: isolate worker2\n.*repair: heal worker2\n.*\nworker2\non worker1\n/s);
   expect(output).not.toContain('was evaluated');
   expect(verdictsIn(output)).toEqual({ 'db.running >= 1 within 1m': 'held', [workload]: 'violated' });
   expect([code, exitCode]).toEqual([1, 1]);

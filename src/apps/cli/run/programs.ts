@@ -41,7 +41,8 @@ const onlyScripts = 'only a script takes --cluster: this file has its own swarm'
 export async function programsIn(file: string | undefined, flags: RunFlags): Promise<readonly Program[]> {
   const { property: properties = [], swarm, project, envFile, cluster } = flags;
   const name = basename(file ?? swarm ?? '');
-  const isPlain = file !== undefined && (swarm ?? project ?? flags.name ?? envFile) === undefined;
+  const isPlain =
+    file !== undefined && (swarm ?? project ?? flags.name ?? envFile ?? flags.standIn) === undefined;
   if (!isPlain || fileKindOf(file) !== 'scenario' || !/\.[cm]?[jt]sx?$/.test(name))
     return [await programOf(file, name, flags)];
   if (cluster !== undefined) throw new UsageError(onlyScripts);
@@ -58,7 +59,10 @@ async function programOf(file: string | undefined, name: string, flags: RunFlags
     import('../../../tools/project/source.ts'),
     import('../../../tools/run/plan.ts'),
   ]);
-  const { spec: given, files } = readSource(file, flags);
+  const isExported = flags.export !== undefined;
+  if (isExported && flags.standIn !== undefined)
+    throw new UsageError('an exported script would run the real commands: remove --stand-in or --export');
+  const { spec: given, files } = readSource(file, flags, { isExported });
   const spec = asUsageError(() => withCluster(given, cluster));
   const { project, workload: read } = spec;
   const { subject, deployments } = openSource(spec, files, true);

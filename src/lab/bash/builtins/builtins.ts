@@ -5,24 +5,16 @@ import { test } from '../conditions.ts';
 import type { Shell } from '../shell.ts';
 import { expandArithmetic } from '../variable-access.ts';
 import { compgen } from './compgen.ts';
-import { declareBuiltin, unset } from './declare.ts';
+import { declareBuiltin } from './declare.ts';
 import { cd, dirs, popd, pushd, pwd } from './directories.ts';
-import {
-  command,
-  evalWords,
-  exec,
-  exit,
-  hash,
-  loopControlBuiltin,
-  returnBuiltin,
-  source,
-  trapSignals,
-  type,
-} from './flow.ts';
-import { foreground, jobs, kill, wait } from './jobs.ts';
+import { evalWords, exec, exit, loopControlBuiltin, returnBuiltin, source } from './flow.ts';
+import { disown, foreground, jobs, kill, wait } from './jobs.ts';
+import { builtin, command, hash, type } from './lookup.ts';
 import { alias, getopts, set, shift, shopt, unalias } from './options.ts';
 import { echo, printf } from './print.ts';
 import { mapFile, readLine } from './read.ts';
+import { trap } from './trap.ts';
+import { unset } from './unset.ts';
 
 export type Builtin = (shell: Shell, args: readonly string[]) => Fiber<number>;
 
@@ -54,13 +46,29 @@ function* history(shell: Shell, [count = '']: readonly string[]): Fiber<number> 
 
 function* printUmask(shell: Shell, args: readonly string[]): Fiber<number> {
   if (args.length === 0) yield* shell.write(1, '0022\n');
+  else if (!/^0*22$/.test(args.join()))
+    shell.omit('umask', { what: 'new files keep the modes 644 and 755 in swarmlab' });
   return 0;
 }
 
 function* printLimit(shell: Shell, args: readonly string[]): Fiber<number> {
-  if (args.every((arg) => arg.startsWith('-')))
+  if (args.every((arg) => /^-[a-z]+$/i.test(arg)))
     yield* shell.write(1, args.includes('-n') ? '1048576\n' : 'unlimited\n');
+  else yield* shell.printError(shell.omit('ulimit', { what: 'limits have no effect in swarmlab' }));
   return 0;
+}
+
+/** Prints where the running function was called, or the one that is `depth` calls further out. */
+function* caller(shell: Shell, [depth]: readonly string[]): Fiber<number> {
+  const [frame, outer = { name: 'main', source: shell.name }] = shell.frames.slice(Number(depth ?? 0));
+  if (frame === undefined) return 1;
+  yield* shell.write(1, `${frame.line} ${depth === undefined ? '' : `${outer.name} `}${outer.source}\n`);
+  return 0;
+}
+
+function* coproc(shell: Shell): Fiber<number> {
+  yield* shell.printError(shell.omit('coproc', { what: 'not supported in swarmlab' }));
+  return 1;
 }
 
 export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
@@ -75,17 +83,16 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['unalias', unalias],
   ['bg', constantStatus(0)],
   ['break', loopControlBuiltin('break')],
-  [
-    'builtin',
-    (shell, [name = '', ...args]) => builtins.get(name)?.(shell, args) ?? command(shell, [name, ...args]),
-  ],
+  ['builtin', builtin],
+  ['caller', caller],
   ['cd', cd],
   ['command', command],
   ['compgen', compgen],
   ['continue', loopControlBuiltin('continue')],
+  ['coproc', coproc],
   ['declare', declareBuiltin('declare')],
   ['dirs', dirs],
-  ['disown', constantStatus(0)],
+  ['disown', disown],
   ['echo', echo],
   ['enable', constantStatus(0)],
   ['eval', evalWords],
@@ -114,7 +121,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['shift', shift],
   ['shopt', shopt],
   ['times', constantStatus(0)],
-  ['trap', trapSignals],
+  ['trap', trap],
   ['type', type],
   ['typeset', declareBuiltin('typeset')],
   ['ulimit', printLimit],

@@ -58,7 +58,7 @@ function wordsOf(shell: Shell, action: string, prefix: string): readonly string[
     case 'variable':
       return variables.all.flatMap(([name, { value }]) => (value === undefined ? [] : name));
     default:
-      return expandGlob(`${escaped(prefix)}*`, cwd, files, new Set(['dotglob'])).filter(
+      return expandGlob(`${escaped(prefix)}*`, cwd, files, new Set(['dotglob', 'globskipdots'])).filter(
         (path) => action === 'file' || files.find(shell.path(path))?.kind === 'folder',
       );
   }

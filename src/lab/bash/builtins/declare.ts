@@ -1,203 +1,214 @@
-// `declare`, `local`, `export`, `readonly` and `unset`. The arguments of the first four are parsed as
-// assignments.
+// `declare`, `local`, `export` and `readonly`. Their arguments are expanded as assignments.
 
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
-import { assignmentIn, assignTo } from '../assignments.ts';
-import { ShellError } from '../errors.ts';
-import { fieldsOf, textOf } from '../expand.ts';
-import { trace } from '../interpreter.ts';
-import { attributes } from '../parameters.ts';
-import { quoteIfNeeded } from '../quote.ts';
+import { assignTo, type ExpandedAssignment, expandAssignment, expandElements } from '../assignments.ts';
+import { attributes, declarationText, settingsText } from '../declaration-text.ts';
+import { BuiltinError } from '../errors.ts';
+import { fieldsOf, textOf, wordsOf } from '../expand.ts';
+import { commandText } from '../parser/print.ts';
 import type { Shell } from '../shell.ts';
-import { type Assignment, commandText, parseBash, type WordNode } from '../syntax.ts';
-import { keyOf } from '../variable-access.ts';
-import { ShellArray, type Variable } from '../variables.ts';
+import { parseArray, type WordNode } from '../syntax.ts';
+import { isAssignable, splitSubscript } from '../variable-access.ts';
+import { isName, itemsOf, ShellArray, type Variable } from '../variables.ts';
 
-const names: ReadonlySet<string> = new Set(['declare', 'typeset', 'local', 'export', 'readonly']);
+/** An expanded argument. All but `NAME=(...)` are strings. */
+type Argument = string | ExpandedAssignment;
 
-export function isDeclaration({ parts }: WordNode): boolean {
-  const [part, ...more] = parts;
-  return part?.type === 'Literal' && more.length === 0 && names.has(part.value);
+interface Declaration {
+  readonly builtin: string;
+  /** The letters after `-`, and those after `+`. */
+  readonly on: Set<string>;
+  readonly off: Set<string>;
 }
 
-export function* declareWords(shell: Shell, name: string, args: readonly WordNode[]): Fiber<number> {
-  const given: (Assignment | string)[] = [];
-  for (const word of args) {
-    const assignment = assignmentIn(word);
-    if (assignment === undefined) given.push(...(yield* fieldsOf(shell, [word])));
-    else if (assignment.value === null) given.push(assignment);
-    else given.push({ ...assignment, value: quotedText(yield* textOf(shell, assignment.value)) });
+const assignmentStart = /^([A-Za-z_]\w*(?:\[.*?\])?)(\+?)=/s;
+
+export function isDeclaration(name: string): boolean {
+  return ['declare', 'typeset', 'local', 'export', 'readonly'].includes(name);
+}
+
+export function* expandDeclared(shell: Shell, words: readonly WordNode[]): Fiber<readonly Argument[]> {
+  const args: Argument[] = [];
+  for (const word of words) {
+    if (word.assignment !== undefined) args.push(yield* expandAssignment(shell, word.assignment));
+    else if (!assignmentStart.test(word.text ?? '')) args.push(...(yield* fieldsOf(shell, [word])));
+    else for (const each of wordsOf(shell, word)) args.push(yield* textOf(shell, each));
   }
-  const shown = given.map((each) =>
-    quoteIfNeeded(
-      typeof each === 'string' ? each : `${each.name}=${each.value ? plainText(each.value) : '(...)'}`,
-    ),
-  );
-  yield* trace(shell, [name, ...shown].join(' '));
-  return yield* declare(shell, name, given);
+  return args;
 }
 
-function quotedText(value: string): WordNode {
-  return { type: 'Word', parts: [{ type: 'SingleQuoted', value }] };
-}
-
-function plainText({ parts }: WordNode): string {
-  return parts.map((part) => (part.type === 'SingleQuoted' ? part.value : '')).join('');
-}
-
-/** The same builtins, for arguments that are already expanded. */
+/** The same builtins, for arguments that are expanded as ordinary words. */
 export function declareBuiltin(name: string): (shell: Shell, args: readonly string[]) => Fiber<number> {
   return (shell, args) => declare(shell, name, args);
 }
 
-/** `NAME=value` that came from an expansion or from quotes. The value is not expanded again, except `(...)` for an array. */
-function expandedAssignment(text: string, isArray: boolean): Assignment | undefined {
-  const [, name, plus, value = ''] = /^([A-Za-z_]\w*(?:\[[^\]]*\])?)(\+?)=(.*)$/s.exec(text) ?? [];
-  if (name === undefined) return undefined;
-  if (isArray && /^\(.*\)$/s.test(value)) {
-    const [command] = parseBash(text).statements[0]?.pipelines[0]?.commands ?? [];
-    if (command?.type === 'SimpleCommand') return command.assignments[0];
-  }
-  return { type: 'Assignment', name, append: plus === '+', value: quotedText(value), array: null };
-}
-
-function* declare(shell: Shell, name: string, given: readonly (Assignment | string)[]): Fiber<number> {
-  const set = new Set<string>();
-  const unset = new Set<string>();
-  const rest: (Assignment | string)[] = [];
-  for (const each of given) {
-    if (typeof each !== 'string' || !/^[-+]\w+$/.test(each) || rest.length > 0) {
-      if (each !== '--') rest.push(each);
-    } else for (const letter of each.slice(1)) (each.startsWith('-') ? set : unset).add(letter);
-  }
-  if (name === 'export') set.add(set.has('n') ? 'X' : 'x');
-  if (name === 'export' && set.has('n')) set.delete('n');
-  if (name === 'readonly') set.add('r');
-  if (name === 'local' && !shell.isInFunction) throw new ShellError('local: can only be used in a function');
-  if (set.has('f') || set.has('F')) return yield* functions(shell, name, set, rest);
-  if (set.has('p') || rest.length === 0) return yield* show(shell, name, set, rest);
+export function* declare(shell: Shell, builtin: string, args: readonly Argument[]): Fiber<number> {
+  if (builtin === 'local' && !shell.isInFunction) throw new BuiltinError('can only be used in a function');
+  const operands = [...args];
+  const declaration = takeOptions(builtin, operands);
+  const { on } = declaration;
+  const names = operands.map((each) => (typeof each === 'string' ? each : each.name));
+  if (on.has('f') || on.has('F')) return yield* declareFunctions(shell, declaration, names);
+  if (operands.length === 0) return yield* showAll(shell, declaration);
+  if (on.has('p') && !onlyMarks(declaration)) return yield* show(shell, builtin, names);
   let status = 0;
-  for (const word of rest) {
-    const each =
-      typeof word === 'string' ? (expandedAssignment(word, set.has('a') || set.has('A')) ?? word) : word;
-    const target = typeof each === 'string' ? each : each.name;
-    const base = target.replace(/\[.*\]$/s, '');
-    if (!/^[A-Za-z_]\w*$/.test(base)) {
-      yield* shell.printError(`${name}: \`${target}': not a valid identifier`);
-      status = 1;
-      continue;
-    }
-    const isLocal = (name === 'local' || name === 'declare' || name === 'typeset') && shell.isInFunction;
-    const variable = isLocal && !set.has('g') ? shell.variables.local(base) : variableOf(shell, base, set);
-    if (variable.readonly === true && typeof each !== 'string') {
-      const prefix = name === 'export' || name === 'readonly' ? '' : `${name}: `;
-      yield* shell.printError(`${prefix}${base}: readonly variable`);
-      status = 1;
-      continue;
-    }
-    if (set.has('A') && !(variable.value instanceof ShellArray)) variable.value = new ShellArray(true);
-    if (set.has('a') && !(variable.value instanceof ShellArray)) {
-      variable.value =
-        variable.value === undefined ? new ShellArray(false) : ShellArray.list([variable.value]);
-    }
-    mark(variable, set, unset);
-    if (typeof each !== 'string') yield* assignTo(shell, each, variable);
-    // Set last, so that this command can still assign the value.
-    if (set.has('r')) variable.readonly = true;
+  for (const operand of operands) {
+    const problem = yield* declareVariable(shell, declaration, operand);
+    if (problem === undefined) continue;
+    yield* shell.printError(problem);
+    status = 1;
   }
   return status;
 }
 
-/** With `-n`, the nameref itself changes, not its target. */
-function variableOf(shell: Shell, name: string, set: ReadonlySet<string>): Variable {
-  return set.has('n') ? shell.variables.local(name) : shell.variables.findOrCreate(name);
+/** `export` and `readonly` create no local variables. */
+function onlyMarks({ builtin }: Declaration): boolean {
+  return builtin === 'export' || builtin === 'readonly';
 }
 
-function mark(variable: Variable, set: ReadonlySet<string>, unset: ReadonlySet<string>): void {
-  if (set.has('x')) variable.exported = true;
-  if (unset.has('x') || set.has('X')) variable.exported = false;
-  if (set.has('i')) variable.integer = true;
-  if (unset.has('i')) variable.integer = false;
-  if (set.has('n')) variable.reference = true;
-  if (set.has('u')) variable.letters = 'upper';
-  if (set.has('l')) variable.letters = 'lower';
+/** Removes the options from the arguments. */
+function takeOptions(builtin: string, args: Argument[]): Declaration {
+  const [on, off] = [new Set<string>(), new Set<string>()];
+  for (let [word] = args; typeof word === 'string' && /^[-+]./.test(word); [word] = args) {
+    args.shift();
+    if (word === '--') break;
+    for (const letter of word.slice(1)) {
+      if (!'aAfFgilnprtux'.includes(letter)) throw new BuiltinError(`-${letter}: invalid option`, 2);
+      (word.startsWith('-') ? on : off).add(letter);
+    }
+  }
+  if (builtin === 'export') (on.delete('n') ? off : on).add('x');
+  if (builtin === 'readonly') on.add('r');
+  return { builtin, on, off };
 }
 
-function* functions(
+function assignmentOf(operand: Argument): ExpandedAssignment | undefined {
+  if (typeof operand !== 'string') return operand;
+  const [start, name = '', plus] = assignmentStart.exec(operand) ?? [];
+  return start === undefined ? undefined : { name, append: plus === '+', value: operand.slice(start.length) };
+}
+
+/** @returns an error message if it fails */
+function* declareVariable(
   shell: Shell,
-  name: string,
-  set: ReadonlySet<string>,
-  given: readonly (Assignment | string)[],
+  declaration: Declaration,
+  operand: Argument,
+): Fiber<string | undefined> {
+  const { builtin, on, off } = declaration;
+  const assignment = assignmentOf(operand);
+  const target = assignment?.name ?? String(operand);
+  const [name] = splitSubscript(target);
+  if (!isName(onlyMarks(declaration) ? target : name))
+    return `${builtin}: \`${target}': not a valid identifier`;
+  const variable = variableOf(shell, declaration, name);
+  const { value } = assignment ?? variable;
+  if (on.has('n') && typeof value === 'string' && !isAssignable(value))
+    return `${builtin}: \`${value}': invalid variable name for name reference`;
+  if (variable.readonly && (assignment !== undefined || off.has('r')))
+    return `${onlyMarks(declaration) ? '' : `${builtin}: `}${name}: readonly variable`;
+  if ((on.has('a') || on.has('A')) && (assignment !== undefined || !onlyMarks(declaration))) {
+    const conversion = on.has('A') ? 'indexed to associative' : 'associative to indexed';
+    if (!makeArray(variable, on.has('A'))) return `${builtin}: ${name}: cannot convert ${conversion} array`;
+  }
+  mark(variable, declaration);
+  if (assignment !== undefined)
+    yield* assignTo(shell, yield* withQuotedArray(shell, assignment, variable), variable);
+  // Set last, so that this command can still assign the value.
+  if (on.has('r')) variable.readonly = true;
+  return undefined;
+}
+
+function variableOf({ variables, isInFunction }: Shell, declaration: Declaration, name: string): Variable {
+  const { on, off } = declaration;
+  if (onlyMarks(declaration)) return variables.findOrCreate(name);
+  // No local variable may hide a global one that is read-only.
+  const isGlobal =
+    on.has('g') || !isInFunction || (variables.isGlobal(name) && variables.own(name)?.readonly);
+  const own = isGlobal ? variables.global(name) : variables.local(name);
+  return own.reference && !on.has('n') && !off.has('n') ? variables.findOrCreate(name) : own;
+}
+
+/** @returns false if it is an array of the other kind */
+function makeArray(variable: Variable, isAssociative: boolean): boolean {
+  const { value } = variable;
+  if (value instanceof ShellArray) return value.isAssociative === isAssociative;
+  variable.isBareArray = value === undefined;
+  variable.value = new ShellArray(isAssociative, itemsOf(value).entries);
+  return true;
+}
+
+/** For an array, bash parses and expands a string such as `'(a b)'`. */
+function* withQuotedArray(
+  shell: Shell,
+  assignment: ExpandedAssignment,
+  variable: Variable,
+): Fiber<ExpandedAssignment> {
+  const { name, value } = assignment;
+  if (typeof value !== 'string' || !isName(name) || !(variable.value instanceof ShellArray))
+    return assignment;
+  const words = parseArray(value);
+  return words === undefined ? assignment : { ...assignment, value: yield* expandElements(shell, words) };
+}
+
+function mark(variable: Variable, { on, off }: Declaration): void {
+  if (on.has('x') || off.has('x')) variable.exported = !off.has('x');
+  if (on.has('i') || off.has('i')) variable.integer = !off.has('i');
+  if (on.has('n') || off.has('n')) variable.reference = !off.has('n');
+  if (off.has('u') || off.has('l')) variable.letters = undefined;
+  if (on.has('u')) variable.letters = 'upper';
+  if (on.has('l')) variable.letters = 'lower';
+}
+
+function* declareFunctions(
+  shell: Shell,
+  { builtin, on, off }: Declaration,
+  names: readonly string[],
 ): Fiber<number> {
-  const wanted =
-    given.length === 0 ? [...shell.functions.keys()] : given.filter((each) => typeof each === 'string');
+  const all = [...(on.has('x') ? shell.exportedFunctions : shell.functions.keys())].sort((a, b) =>
+    a < b ? -1 : 1,
+  );
   let status = 0;
-  for (const each of wanted) {
-    const body = shell.functions.get(each);
+  for (const name of names.length === 0 ? all : names) {
+    const body = shell.functions.get(name);
     if (body === undefined) {
-      if (name === 'export') yield* shell.printError(`export: ${each}: not a function`);
+      if (builtin === 'export') yield* shell.printError(`export: ${name}: not a function`);
       status = 1;
-    } else if (name === 'export') shell.exportedFunctions.add(each);
-    else if (set.has('F')) yield* shell.write(1, given.length === 0 ? `declare -f ${each}\n` : `${each}\n`);
-    else yield* shell.write(1, `${commandText(body)}\n`);
+    } else if (on.has('x') && names.length > 0) shell.exportedFunctions.add(name);
+    else if (off.has('x')) shell.exportedFunctions.delete(name);
+    else if (on.has('F')) yield* shell.write(1, names.length === 0 ? `declare -f ${name}\n` : `${name}\n`);
+    else if (!on.has('r')) yield* shell.write(1, `${commandText(body)}\n`);
   }
   return status;
 }
 
-function* show(
-  shell: Shell,
-  name: string,
-  set: ReadonlySet<string>,
-  given: readonly (Assignment | string)[],
-): Fiber<number> {
-  const { all } = shell.variables;
-  const wanted =
-    given.length > 0
-      ? given.map((each) => (typeof each === 'string' ? each : each.name))
-      : all
-          .filter(
-            ([, variable]) => (!set.has('x') || variable.exported) && (!set.has('r') || variable.readonly),
-          )
-          .map(([each]) => each);
+function* showAll(shell: Shell, { builtin, on }: Declaration): Fiber<number> {
+  const { variables } = shell;
+  if (on.size === 0 && builtin !== 'local') {
+    yield* shell.write(1, settingsText(variables.all));
+    return 0;
+  }
+  const letters = [...on].filter((letter) => letter !== 'p' && letter !== 'g');
+  const names = variables.all
+    .filter(
+      ([, variable]) =>
+        letters.length === 0 || letters.some((letter) => attributes(variable).includes(letter)),
+    )
+    .map(([name]) => name);
+  return yield* show(
+    shell,
+    builtin,
+    builtin === 'local' ? names.filter((name) => variables.isLocal(name)) : names,
+  );
+}
+
+function* show(shell: Shell, builtin: string, names: readonly string[]): Fiber<number> {
   let status = 0;
-  for (const each of wanted) {
-    const variable = shell.variables.find(each);
+  for (const name of names) {
+    const variable = shell.variables.own(name);
     if (variable === undefined) {
-      yield* shell.printError(`${name}: ${each}: not found`);
+      yield* shell.printError(`${builtin}: ${name}: not found`);
       status = 1;
-    } else yield* shell.write(1, `declare -${attributes(variable) || '-'} ${each}${valueText(variable)}\n`);
+    } else yield* shell.write(1, `${declarationText(name, variable)}\n`);
   }
   return status;
-}
-
-function valueText({ value }: Variable): string {
-  const text = (item: string): string =>
-    /\p{Cc}/u.test(item) ? quoteIfNeeded(item) : `"${item.replace(/["\\$`]/g, '\\$&')}"`;
-  if (value === undefined) return '';
-  if (typeof value === 'string') return `=${text(value)}`;
-  const items = value.entries.map(([key, item]) => `[${quoteIfNeeded(key)}]=${text(item)}`);
-  return `=(${items.join(' ')}${value.isAssociative && items.length > 0 ? ' ' : ''})`;
-}
-
-export function* unset(shell: Shell, args: readonly string[]): Fiber<number> {
-  const isFunction = args[0] === '-f';
-  let status = 0;
-  for (const name of args.filter((arg) => !/^-[fvn]$/.test(arg))) {
-    const [, base = '', subscript] = /^(\w+)\[(.*)\]$/s.exec(name) ?? [];
-    if (subscript !== undefined) yield* unsetItem(shell, base, subscript);
-    else if (isFunction || (shell.variables.find(name) === undefined && args[0] !== '-v'))
-      shell.functions.delete(name);
-    else if (shell.variables.find(name)?.readonly === true) {
-      yield* shell.printError(`unset: ${name}: cannot unset: readonly variable`);
-      status = 1;
-    } else shell.variables.unset(name);
-  }
-  return status;
-}
-
-function* unsetItem(shell: Shell, name: string, subscript: string): Fiber<void> {
-  const value = shell.variables.find(name)?.value;
-  if (!(value instanceof ShellArray)) return;
-  if (subscript === '@' || subscript === '*') return shell.variables.unset(name);
-  value.delete(yield* keyOf(shell, name, subscript));
 }

@@ -7,16 +7,18 @@ import { echoText, type PrintfDialect, printfText } from '../../../simulation/te
 import { backslashed } from '../quote.ts';
 import type { Shell } from '../shell.ts';
 import { setVariable } from '../variable-access.ts';
+import { builtinOptions, checkAssignable } from './arguments.ts';
 
 export function* echo(shell: Shell, args: readonly string[]): Fiber<number> {
-  yield* shell.write(1, echoText(args, shell.options.has('xpg_echo')));
+  yield* shell.write(1, echoText(args, shell.options.has('xpg_echo'), `1234567'"`));
   return 0;
 }
 
 export function* printf(shell: Shell, given: readonly string[]): Fiber<number> {
-  const variable = given[0] === '-v' ? given[1] : undefined;
-  const words = variable === undefined ? given : given.slice(2);
-  const [format, ...args] = words.slice(words[0] === '--' ? 1 : 0);
+  const { values, rest } = builtinOptions(given, 'v', '');
+  const variable = values.get('v');
+  if (variable !== undefined) checkAssignable(variable, 2);
+  const [format, ...args] = rest;
   if (format === undefined) {
     yield* shell.printError('printf: usage: printf [-v var] format [arguments]');
     return 2;

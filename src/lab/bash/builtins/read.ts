@@ -1,6 +1,7 @@
 // `read` and `mapfile`.
 
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
+import { BuiltinError } from '../errors.ts';
 import { separators } from '../expand.ts';
 import { startShell } from '../lifecycle.ts';
 import { checkSize } from '../memory.ts';
@@ -9,16 +10,18 @@ import { inputOf } from '../redirect.ts';
 import type { Shell } from '../shell.ts';
 import { parseShortOptions, type ShortOptions } from '../short-options.ts';
 import { runWords } from '../simple-command.ts';
-import { Descriptors, type Input } from '../streams.ts';
+import { AbsentKeyboard, Descriptors, type Input } from '../streams.ts';
 import { setVariable } from '../variable-access.ts';
-import { ShellArray, sizeOfText } from '../variables.ts';
+import { assign, itemsOf, ShellArray, sizeOfText } from '../variables.ts';
+import { builtinOptions, checkAssignable, countOf } from './arguments.ts';
 
 export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> {
-  const options = parseShortOptions(args, 'adinNptu', 'ers');
-  const { values, unknown } = options;
+  const options = builtinOptions(args, 'adinNptu', 'ers');
+  const { values } = options;
   const timeout = values.get('t');
-  if (unknown !== undefined) return yield* reject(shell, `read: ${unknown}: invalid option`);
-  if (timeout !== undefined && !(/^\d*\.?\d+$/.test(timeout) && Number(timeout) > 0))
+  if (timeout !== undefined && !/^\d*\.?\d+$/.test(timeout))
+    throw new BuiltinError(`${timeout}: invalid timeout specification`);
+  if (Number(timeout) === 0)
     return yield* reject(
       shell,
       shell.omit('read', {
@@ -27,6 +30,11 @@ export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> 
       }),
     );
   const input = inputOf(shell, Number(values.get('u') ?? 0));
+  if (input instanceof AbsentKeyboard)
+    shell.omit('read', {
+      what: 'a script has no keyboard, so the answer was empty',
+      remedy: 'run another script that gives the answers, such as `yes | bash deploy.sh`',
+    });
   if (input.isTerminal && values.has('p')) yield* shell.write(2, values.get('p') ?? '');
   const reading = assignLine(shell, input, options);
   return yield* timeout === undefined ? reading : withTimeout(shell, timeout, reading);
@@ -58,80 +66,103 @@ function* withTimeout(shell: Shell, seconds: string, reading: Fiber<number>): Fi
   }
 }
 
-function* assignLine(
-  shell: Shell,
-  input: Input,
-  { letters, values, rest: names }: ShortOptions,
-): Fiber<number> {
-  const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
-  const limit = values.get('N') ?? values.get('n');
-  const isRaw = letters.has('r');
-  let text =
-    limit === undefined
-      ? yield* input.line(delimiter)
-      : yield* input.characters(Number(limit), values.has('N') ? '' : delimiter);
-  // A backslash joins the next line.
-  while (!isRaw && limit === undefined && /(?<!\\)(?:\\\\)*\\\n$/.test(text)) {
-    text = text.slice(0, -2) + (yield* input.line(delimiter));
-  }
-  const isComplete = limit === undefined ? text.endsWith(delimiter) : text !== '';
-  const line = text.endsWith(delimiter) && !values.has('N') ? text.slice(0, -1) : text;
-  shell.produce(line);
+function* assignLine(shell: Shell, input: Input, options: ShortOptions): Fiber<number> {
+  const { values, rest: names } = options;
+  for (const name of names) checkAssignable(name);
+  const line = yield* readUnescaped(input, options);
+  shell.produce(line.text);
   const list = values.get('a');
-  const ifs = separators(shell);
+  const ifs = values.has('N') ? '' : separators(shell);
   if (list !== undefined) {
-    shell.variables.findOrCreate(list).value = ShellArray.list(
-      splitFields(line, ifs, Number.POSITIVE_INFINITY, isRaw),
+    assign(
+      list,
+      shell.variables.findOrCreate(list),
+      ShellArray.list(splitFields(line, ifs, Number.POSITIVE_INFINITY)),
     );
-  } else if (names.length === 0) yield* setVariable(shell, 'REPLY', isRaw ? line : unescaped(line));
+  } else if (names.length === 0) yield* setVariable(shell, 'REPLY', line.text);
   else {
-    const fields = values.has('N') ? [line] : splitFields(line, ifs, names.length, isRaw);
+    const fields = splitFields(line, ifs, names.length);
     for (const [i, name] of names.entries()) yield* setVariable(shell, name, fields[i] ?? '');
   }
-  return isComplete ? 0 : 1;
+  return line.isComplete ? 0 : 1;
 }
 
-/** Removes backslash escapes. */
-function unescaped(text: string): string {
-  return text.replace(/\\([\s\S])/g, '$1');
+interface Line {
+  /** Without its delimiter, and without the backslashes that quote. */
+  text: string;
+  /** The positions of the characters that a backslash has quoted. */
+  readonly quoted: Set<number>;
+  /** False if the input has ended first. */
+  isComplete: boolean;
+}
+
+function delimiterOf(values: ShortOptions['values']): string {
+  return (values.get('d') ?? '\n').charAt(0) || '\0';
+}
+
+function* readUnescaped(input: Input, { letters, values }: ShortOptions): Fiber<Line> {
+  const delimiter = values.has('N') ? '' : delimiterOf(values);
+  const limit = countOf(values.get('N') ?? values.get('n'));
+  const line: Line = { text: '', quoted: new Set(), isComplete: false };
+  while (line.text.length !== limit) {
+    const chunk = yield* limit === undefined
+      ? input.line(delimiter)
+      : input.characters(limit - line.text.length, delimiter);
+    if (chunk === '') return line;
+    for (const [piece] of chunk.matchAll(letters.has('r') ? /.+/gs : /\\.?|[^\\]+/gs)) {
+      if (!letters.has('r') && piece.startsWith('\\'))
+        addQuoted(line, piece.slice(1) || (yield* input.characters(1)));
+      else {
+        line.isComplete = piece.at(-1) === delimiter;
+        line.text += (line.isComplete ? piece.slice(0, -1) : piece).replaceAll('\0', '');
+      }
+    }
+    if (line.isComplete) break;
+  }
+  return { ...line, isComplete: true };
+}
+
+/** A backslash before a line break joins the next line. */
+function addQuoted(line: Line, character: string): void {
+  if (character === '\n') return;
+  line.quoted.add(line.text.length);
+  line.text += character;
 }
 
 /** Splits a line into at most `limit` fields. The last field gets the rest of the line. */
-function splitFields(line: string, ifs: string, limit: number, isRaw: boolean): readonly string[] {
-  const clean = (text: string): string => (isRaw ? text : unescaped(text));
-  const blanks = [...ifs].filter((letter) => /\s/.test(letter)).join('');
-  const others = [...ifs].filter((letter) => !/\s/.test(letter)).join('');
-  const set = (letters: string): string => letters.replace(/[\]\\^-]/g, '\\$&');
-  const blank = blanks === '' ? '(?!)' : `[${set(blanks)}]`;
-  const other = others === '' ? '(?!)' : `[${set(others)}]`;
-  const separator = new RegExp(`^(?:${blank}*${other}${blank}*|${blank}+)`);
-  const end = new RegExp(`(?<!${blank})${blank}+$`);
-  let rest = line.replace(new RegExp(`^${blank}+`), '').replace(end, '');
+function splitFields({ text, quoted }: Line, ifs: string, limit: number): readonly string[] {
+  const isSeparator = (i: number): boolean =>
+    i < text.length && ifs.includes(text.charAt(i)) && !quoted.has(i);
+  const isBlank = (i: number): boolean => isSeparator(i) && /\s/.test(text.charAt(i));
+  let [at, end] = [0, text.length];
+  while (isBlank(at)) at += 1;
+  while (end > at && isBlank(end - 1)) end -= 1;
   const fields: string[] = [];
-  while (rest !== '' && fields.length < limit - 1) {
-    let at = 0;
-    while (at < rest.length && !ifs.includes(rest.charAt(at)))
-      at += !isRaw && rest.charAt(at) === '\\' ? 2 : 1;
-    fields.push(clean(rest.slice(0, at)));
-    rest = rest.slice(at).replace(separator, '');
+  while (at < end) {
+    const start = at;
+    while (at < end && !isSeparator(at)) at += 1;
+    const field = text.slice(start, at);
+    while (isBlank(at)) at += 1;
+    if (isSeparator(at)) at += 1;
+    while (isBlank(at)) at += 1;
+    if (fields.length === limit - 1 && at < end) return [...fields, text.slice(start, end)];
+    fields.push(field);
   }
-  if (rest === '') return fields;
-  // A trailing separator is dropped, unless the rest contains other separators.
-  const last = new RegExp(`^((?:(?!${other})[^])*)${other}$`).exec(rest)?.[1];
-  return [...fields, clean(last ?? rest)];
+  return fields;
 }
 
 export function* mapFile(shell: Shell, args: readonly string[]): Fiber<number> {
-  const { letters, values, rest, unknown } = parseShortOptions(args, 'dnsu', 't');
+  const { letters, values, rest, unknown } = parseShortOptions(args, 'dnsuO', 't');
   if (unknown !== undefined)
     return yield* reject(
       shell,
       shell.omit('mapfile', { what: `option '${unknown}' is not supported in swarmlab` }),
     );
   const input = inputOf(shell, Number(values.get('u') ?? 0));
-  const delimiter = values.has('d') ? values.get('d') || '\0' : '\n';
+  const delimiter = delimiterOf(values);
   const skipped = Number(values.get('s') ?? 0);
   const limit = Number(values.get('n') || 0) || Number.POSITIVE_INFINITY;
+  const trims = letters.has('t') || delimiter === '\0';
   const lines: string[] = [];
   let size = 0;
   for (let count = 0; lines.length < limit; count++) {
@@ -140,8 +171,13 @@ export function* mapFile(shell: Shell, args: readonly string[]): Fiber<number> {
     size += sizeOfText(line);
     checkSize(size);
     shell.produce(line);
-    if (count >= skipped) lines.push(letters.has('t') && line.endsWith(delimiter) ? line.slice(0, -1) : line);
+    if (count >= skipped) lines.push(trims && line.endsWith(delimiter) ? line.slice(0, -1) : line);
   }
-  shell.variables.findOrCreate(rest[0] ?? 'MAPFILE').value = ShellArray.list(lines);
+  const [name = 'MAPFILE'] = rest;
+  const variable = shell.variables.findOrCreate(name);
+  const origin = countOf(values.get('O'));
+  const items = origin === undefined ? new ShellArray(false) : itemsOf(variable.value);
+  assign(name, variable, items);
+  for (const [i, line] of lines.entries()) items.set(String((origin ?? 0) + i), line);
   return 0;
 }

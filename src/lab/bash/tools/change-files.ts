@@ -11,10 +11,12 @@ import { childrenOf, directoryName, joinPath, nodeAt, walk } from './walk.ts';
 function changedMode({ mode, kind }: Node, text: string): number {
   if (/^[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
   const masks: Readonly<Record<string, number>> = {
-    u: 0o700,
-    g: 0o070,
-    o: 0o007,
-    a: 0o777,
+    u: 0o4700,
+    g: 0o2070,
+    o: 0o1007,
+    a: 0o7777,
+    s: 0o6000,
+    t: 0o1000,
     r: 0o444,
     w: 0o222,
     x: 0o111,
@@ -23,13 +25,13 @@ function changedMode({ mode, kind }: Node, text: string): number {
     [...letters].reduce((all, letter) => all | (masks[letter] ?? 0), 0);
   let result = mode;
   for (const clause of text.split(',')) {
-    const [, who, actions = ''] = /^([ugoa]*)((?:[-+=][rwxX]*)+)$/.exec(clause) ?? [];
+    const [, who, actions = ''] = /^([ugoa]*)((?:[-+=][rwxXst]*)+)$/.exec(clause) ?? [];
     if (who === undefined) throw new ToolFailure(`invalid mode: '${text}'`);
     for (const [, operator, rights = ''] of actions.matchAll(/([-+=])(\w*)/g)) {
       const isSearchable = kind === 'folder' || (result & 0o111) !== 0;
       // Without a class of users, the umask of 022 applies.
       const bits =
-        maskOf(isSearchable ? rights.replace('X', 'x') : rights) & (who === '' ? 0o755 : maskOf(who));
+        maskOf(isSearchable ? rights.replace('X', 'x') : rights) & (who === '' ? 0o7755 : maskOf(who));
       if (operator === '=') result &= ~maskOf(who || 'a');
       result = operator === '-' ? result & ~bits : result | bits;
     }

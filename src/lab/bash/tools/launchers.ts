@@ -3,7 +3,7 @@
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { FileSystemError } from '../files.ts';
 import { runShellToExit } from '../lifecycle.ts';
-import { optionLetters } from '../parameters.ts';
+import { optionLetters } from '../option-names.ts';
 import { createShell, runProgram, runScript } from '../programs.ts';
 import type { Program, Shell } from '../shell.ts';
 import { runWords } from '../simple-command.ts';
@@ -24,11 +24,11 @@ export function shellProgram(name: string): Program {
         continue;
       }
       for (const letter of word.slice(1)) {
-        if (letter === 'o' || letter === 'O') options.push(rest.shift() ?? '');
-        else short.push(letter);
+        const option = letter === 'o' || letter === 'O' ? rest.shift() : optionLetters.get(letter);
+        if (option === undefined) short.push(letter);
+        else if (word.startsWith('-')) options.push(option);
       }
     }
-    options.push(...short.flatMap((letter) => optionLetters.get(letter) ?? []));
     const start = { env, options };
     if (short.includes('c')) {
       const [text = '', own = name, ...positional] = rest;
@@ -54,6 +54,7 @@ function* runWith(shell: Shell, env: ReadonlyMap<string, string>, words: readonl
   const { system, proc, host, cwd, name } = shell;
   const inner = createShell(system, proc, { env, host, cwd, name });
   inner.line = shell.line;
+  inner.caller = shell;
   inner.handledDepth = shell.handledDepth;
   inner.descriptors = shell.descriptors.copy();
   return yield* runShellToExit(inner, () => runWords(inner, words, true));

@@ -69,8 +69,7 @@ export function takesTime([name = '', first = '']: Words): boolean {
 
 /** @param onKeyboard standard input is the terminal */
 function visitStatements(statements: readonly StatementNode[], onKeyboard: boolean, effects: Effects): void {
-  for (const { pipelines, background, deferredError } of statements) {
-    check(deferredError === undefined);
+  for (const { pipelines, background } of statements) {
     effects.usesJobs ||= background;
     for (const { commands } of pipelines) {
       for (const [i, command] of commands.entries()) visitCommand(command, onKeyboard && i === 0, effects);
@@ -105,8 +104,6 @@ function visitCommand(command: CommandNode, inherited: boolean, effects: Effects
       ]);
       break;
     case 'For':
-      // `select` is parsed as a `for` whose variable starts with underscores.
-      check(/^[a-z]/i.test(command.variable));
       effects.changesShell = true;
       visitWords(command.words ?? []);
       visit(command.body);
@@ -140,6 +137,7 @@ const shellVariables = /^(?:[-?!$_0]|SECONDS|LINENO|PIPESTATUS|SHELLOPTS|SHLVL|T
 
 function visitParts(parts: readonly Part[], onKeyboard: boolean, effects: Effects): void {
   for (const part of parts) {
+    check(part.type !== 'BadSubstitution');
     if (part.type === 'DoubleQuoted') visitParts(part.parts, onKeyboard, effects);
     else if (part.type === 'CommandSubstitution' || part.type === 'ProcessSubstitution') {
       visitStatements(part.body.statements, onKeyboard, effects);
@@ -147,7 +145,7 @@ function visitParts(parts: readonly Part[], onKeyboard: boolean, effects: Effect
       for (const item of part.items)
         if (item.type === 'Word') visitParts(item.word.parts, onKeyboard, effects);
     } else if (part.type === 'ArithmeticExpansion') {
-      check(/^[a-z\d\s$+*/%-]*$/.test(part.expression.originalText ?? ''));
+      check(/^[a-z\d\s$+*/%-]*$/.test(part.expression.text));
       effects.changesShell = true;
     } else if (part.type === 'ParameterExpansion') {
       check(!shellVariables.test(part.parameter));
@@ -163,12 +161,17 @@ function visitSimple(
   effects: Effects,
 ): void {
   // The script needs PATH for its own `lab wait` lines.
-  const firstParts = args.map(({ parts }) => literalOf({ parts: parts.slice(0, 1) }));
+  const firstParts = args.map(({ parts }) => literalOf({ parts: parts.slice(0, 1) }, true));
   check(
     [...assignments.map((each) => each.name), ...firstParts].every((each) => !/^PATH\b/.test(each ?? '')),
   );
   if (name === null) effects.changesShell = true;
-  else visitCall([name, ...args].map(literalOf), onKeyboard, effects);
+  else
+    visitCall(
+      [name, ...args].map((word) => literalOf(word)),
+      onKeyboard,
+      effects,
+    );
 }
 
 function visitCall(words: Words, onKeyboard: boolean, effects: Effects): void {
@@ -230,9 +233,10 @@ function isGroup(word: string): boolean {
   return ['system', 'swarm', 'network', 'volume', 'image', 'container'].includes(word);
 }
 
-function literalOf({ parts }: { readonly parts: readonly Part[] }): string | undefined {
+function literalOf({ parts }: { readonly parts: readonly Part[] }, isQuoted = false): string | undefined {
   const texts = parts.map((part) => {
-    if (part.type === 'DoubleQuoted') return literalOf(part);
+    if (part.type === 'DoubleQuoted') return literalOf(part, true);
+    if (part.type === 'Literal' && !isQuoted && /[*?(]|\[./.test(part.value)) return undefined;
     return part.type === 'Literal' || part.type === 'SingleQuoted' || part.type === 'Escaped'
       ? part.value
       : undefined;

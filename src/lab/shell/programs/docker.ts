@@ -13,7 +13,7 @@ import type { Node } from '../../bash/files.ts';
 import type { Call, Program } from '../../bash/shell.ts';
 import { lab } from '../../commands/lab.ts';
 import { readOnlyDocker } from '../../commands/read-only-docker.ts';
-import { dockerHost, omit, type Terminal } from '../../session/terminal.ts';
+import { dockerHost, machineAt, omit, type Terminal } from '../../session/terminal.ts';
 import { curl } from '../curl.ts';
 import { curlArguments } from '../curl-options.ts';
 import { EmptyLogs } from '../empty-logs.ts';
@@ -45,7 +45,7 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
     if (commandLine(args).startsWith('buildx ')) omit(session, terminal, forBuildx);
     if (terminal.rejectWrite) return yield* readOnlyDocker(args, dockerHost(session, terminal), terminal);
     yield* sleepUntil(session.swarm.world.now + clientStart);
-    const machine = terminal.env.get('HOSTNAME') ?? '';
+    const machine = machineAt(terminal, session);
     session.addStoryCommand(machine, `docker ${args.map(quoted).join(' ')}`);
     const host = dockerHost(session, terminal);
     const socket: Endpoint = {
@@ -258,6 +258,7 @@ function terminalOf(
     trees: fileTreesOf(shell.files),
     writeFile: (path, text) => withGoError(path, () => shell.files.write(shell.path(path), text)),
     env,
+    machine: shell.host,
     cwd: shell.cwd,
     interrupted,
     place: shell.place,

@@ -4,7 +4,7 @@ import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { parseInterval } from '../../../simulation/text/date.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
 import { startShell } from '../../bash/lifecycle.ts';
-import { type Signal, signals, until } from '../../bash/processes.ts';
+import { type Signal, signals, stopSignals, until } from '../../bash/processes.ts';
 import type { Program } from '../../bash/shell.ts';
 import { runWords } from '../../bash/simple-command.ts';
 import { type ToolCall, tool } from '../../bash/tools/tool.ts';
@@ -85,5 +85,5 @@ function signalOf(text: string): Signal {
 }
 
 function isSignal(name: string): name is Signal {
-  return name in signals;
+  return name in signals && !stopSignals.includes(name);
 }

@@ -40,7 +40,7 @@ interface Place {
   readonly file: string;
   readonly lines: readonly string[];
   readonly line: number;
-  /** In a string or a substitution, the parser counts lines from its start. */
+  /** In a string or a substitution, the line stays that of the command around it. */
   readonly isInString: boolean;
 }
 
@@ -127,6 +127,7 @@ export class Audit implements Context {
   }
 
   substitute(script: ScriptNode): Values {
+    if (script.error !== undefined) throw script.error;
     let values = unknown;
     this.#at({ ...this.#place, isInString: true }, () => {
       this.inSubshell(() => followStatements(this, script.statements));
@@ -164,8 +165,7 @@ export class Audit implements Context {
     this.#visited += 1;
     if (this.#visited > limits.commands)
       throw new ScenarioFailure('it has too many nested loops and calls to check: export a part of it');
-    if (!this.#place.isInString)
-      this.#place = { ...this.#place, line: firstLineOf(command) ?? this.#place.line };
+    if (!this.#place.isInString) this.#place = { ...this.#place, line: command.line };
     if (command.type === 'FunctionDef') this.#define(command);
     else {
       this.#attempt(() => checkRedirections(command, this));
@@ -175,17 +175,17 @@ export class Audit implements Context {
     }
   }
 
-  #define({ name, body, redirections }: Command<'FunctionDef'>): void {
+  #define({ name, body }: Command<'FunctionDef'>): void {
     const place = this.#place;
     // A loop may define the same function again.
-    const text = JSON.stringify([place.file, body, redirections]);
+    const text = JSON.stringify([place.file, body]);
     const key = this.#functionKeys.get(text) ?? String(this.#functionKeys.size);
     this.#functionKeys.set(text, key);
     let depth = 0;
     this.#functions.set(key, () => {
       if (depth >= limits.recursion) throw new Unsafe(callsItself);
       depth += 1;
-      this.#at(place, () => this.visit({ ...body, redirections: [...body.redirections, ...redirections] }));
+      this.#at(place, () => this.visit(body));
       depth -= 1;
     });
     this.variables.set(`${name}()`, [key]);
@@ -224,11 +224,4 @@ export class Audit implements Context {
       else if (!isOnlyFunction) this.run(args);
     });
   }
-}
-
-/** The parser numbers only simple commands and tests. */
-function firstLineOf(node: unknown): number | undefined {
-  if (typeof node !== 'object' || node === null || 'parts' in node) return undefined;
-  if ('line' in node && typeof node.line === 'number') return node.line;
-  return Object.values(node).reduce<number | undefined>((line, each) => line ?? firstLineOf(each), undefined);
 }

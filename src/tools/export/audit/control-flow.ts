@@ -1,13 +1,6 @@
 // Follows every branch of lists, conditions and loops.
 
-import {
-  type Command,
-  misreadArithmetic,
-  type PipelineNode,
-  parseExpandableText,
-  type StatementNode,
-  selectMark,
-} from '../../../lab/bash/syntax.ts';
+import type { Command, PipelineNode, StatementNode } from '../../../lab/bash/syntax.ts';
 import { assign } from './builtins.ts';
 import type { Context } from './context.ts';
 import { checkInside, expandArguments } from './expand.ts';
@@ -51,6 +44,7 @@ export function followCompound(context: Context, command: Command<'FunctionDef'>
       followCase(context, command);
       break;
     case 'For':
+    case 'Select':
       followFor(context, command);
       break;
     case 'CStyleFor':
@@ -68,12 +62,9 @@ export function followCompound(context: Context, command: Command<'FunctionDef'>
     case 'Group':
       followStatements(context, command.body);
       break;
-    case 'Subshell': {
-      const arithmetic = misreadArithmetic(command);
-      if (arithmetic === undefined) context.inSubshell(() => followStatements(context, command.body));
-      else checkInside(parseExpandableText(arithmetic), context);
+    case 'Subshell':
+      context.inSubshell(() => followStatements(context, command.body));
       break;
-    }
     default:
       checkInside(command.expression, context);
   }
@@ -99,19 +90,17 @@ function followCase(context: Context, { word, items }: Command<'Case'>): void {
       () =>
         followStatements(context, body),
   );
-  const hasDefault = patterns.some(
-    ({ parts }) => parts.length > 0 && parts.every((part) => part.type === 'Glob' && part.pattern === '*'),
-  );
+  const hasDefault = patterns.some(({ text }) => text === '*');
   if (items.some(({ terminator }) => terminator !== ';;'))
     for (const branch of branches) context.variables.maybe(branch);
   else context.variables.either(...branches, ...(hasDefault ? [] : [() => {}]));
 }
 
-function followFor(context: Context, { variable, words, body }: Command<'For'>): void {
+function followFor(context: Context, { type, variable, words, body }: Command<'For' | 'Select'>): void {
   const lists = words === null ? context.variables.get('@') : expandArguments(words, context);
-  const items = variable.startsWith(selectMark) ? unknown : lists.flatMap((list) => list.split(separator));
+  const items = type === 'Select' ? unknown : lists.flatMap((list) => list.split(separator));
   context.variables.loop(() => {
-    assign(variable.replace(selectMark, ''), items, context);
+    assign(variable, items, context);
     followStatements(context, body);
   });
 }

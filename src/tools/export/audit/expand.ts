@@ -1,9 +1,10 @@
 // Expands words to the values that they may have, and checks the commands inside them.
 
+import { rejoined } from '../../../lab/bash/parser/braces.ts';
 import { type Part, type PartOf, parseExpandableText, type WordNode } from '../../../lab/bash/syntax.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { assign } from './builtins.ts';
-import type { Context } from './context.ts';
+import { type Context, Unsafe } from './context.ts';
 import { includeNamed } from './files.ts';
 import {
   anyName,
@@ -39,7 +40,7 @@ export function expandArgument({ parts }: WordNode, context: Context): Values {
   const words = braces.items.map((item): WordNode => {
     const inner: readonly Part[] =
       item.type === 'Word' ? item.word.parts : [{ type: 'Literal', value: anyName }];
-    return { type: 'Word', parts: parts.toSpliced(at, 1, ...inner) };
+    return rejoined(parts.toSpliced(at, 1, ...inner));
   });
   return expandArguments(words, context);
 }
@@ -79,14 +80,8 @@ function expandPart(part: Part, context: Context): Values {
     case 'SingleQuoted':
     case 'Escaped':
       return [part.value];
-    case 'Glob':
-      // The parser leaves `[$(command)]` as text. Without its first character it is no pattern.
-      return /[$`]/.test(part.pattern)
-        ? combinations([
-            [part.pattern.charAt(0)],
-            expandText(parseExpandableText(part.pattern.slice(1)), context),
-          ])
-        : [part.pattern];
+    case 'BadSubstitution':
+      throw new Unsafe(`${part.text} is a bad substitution: correct it`);
     case 'DoubleQuoted':
       return combinations(part.parts.map((each) => expandPart(each, context)));
     case 'TildeExpansion':
@@ -133,6 +128,9 @@ function expandParameter({ parameter, operation }: PartOf<'ParameterExpansion'>,
           transformed(value, (text) => withoutPattern(text, operation.side, operation.greedy, pattern)),
         ),
       );
+    case 'ArrayKeys':
+    case 'VarNamePrefix':
+      return [operation.list === '@' ? anyWords : anyText];
     default:
       checkInside(operation, context);
       return [parameter.includes('@') ? anyWords : anyText];
@@ -184,14 +182,16 @@ function itemAt(list: string, index: number): string {
 export function checkInside(node: unknown, context: Context): void {
   if (Array.isArray(node)) for (const each of node) checkInside(each, context);
   else if (isWord(node)) for (const value of expandText(node, context)) includeNamed(value, context);
-  else if (isRecord(node)) {
-    const { type, command, content, variable } = node;
-    if (type === 'ArithCommandSubst') context.inSubshell(() => context.evaluate(String(command)));
-    if (type === 'ArithBracedExpansion') expandText(parseExpandableText(`\${${content}}`), context);
-    if (type === 'ArithAssignment')
-      context.variables.maybe(() => assign(String(variable), [anyName], context));
-    checkInside(Object.values(node), context);
-  }
+  else if (isRecord(node) && node.type === 'Arithmetic') checkArithmetic(String(node.text), context);
+  else if (isRecord(node)) checkInside(Object.values(node), context);
+}
+
+const assignedInArithmetic = /[A-Za-z_]\w*(?=(?:\[.*\])?\s*(?:[-+*/%&|^]|<<|>>)?=(?!=))/g;
+
+function checkArithmetic(text: string, context: Context): void {
+  expandText(parseExpandableText(text), context);
+  for (const [name] of text.matchAll(assignedInArithmetic))
+    context.variables.maybe(() => assign(name, [anyName], context));
 }
 
 function isWord(node: unknown): node is WordNode {

@@ -1,6 +1,5 @@
 // Expands the assignments, arguments and redirections of one command.
 
-import type { Argument } from '../../../lab/bash/array-arguments.ts';
 import type { Assignment, Command, CommandNode, ScriptNode, WordNode } from '../../../lab/bash/syntax.ts';
 import { assign, declarations } from './builtins.ts';
 import { isHarmless } from './commands.ts';
@@ -59,13 +58,13 @@ export function argumentsOf({ name, args }: SimpleCommand, context: Context): re
 
 /** The names and values of arguments such as that of `local list=(...)`. */
 export function arraysOf({ args }: SimpleCommand, context: Context): readonly (readonly [string, Values])[] {
-  return args.flatMap(({ assignment }: Argument) =>
+  return args.flatMap(({ assignment }) =>
     assignment === undefined ? [] : [[assignment.name, assignedBy(assignment, context)] as const],
   );
 }
 
 /** An argument of `local` or its like. Of an array it has only the name. */
-function declaredBy(word: Argument, context: Context): Values {
+function declaredBy(word: WordNode, context: Context): Values {
   if (word.assignment !== undefined) return [word.assignment.name];
   const [first] = word.parts;
   if (first?.type !== 'Literal' || !/^\w+\+?=/.test(first.value)) return expandArgument(word, context);

@@ -21,6 +21,11 @@ export interface StackOptions {
   readonly envFile?: readonly string[] | undefined;
 }
 
+export interface SourceOptions extends StackOptions {
+  /** For a script: the commands to replace, each as `COMMAND` or `COMMAND=BASH`. */
+  readonly standIn?: readonly string[] | undefined;
+}
+
 export const disk: FileTree = {
   stat: (path) => {
     if (!existsSync(path)) return undefined;

@@ -21,7 +21,12 @@ test('every tool rejects an unknown option by name', async () => {
     'xargs',
     'env',
   ].filter((name) => name !== 'expr');
-  const { all } = await run(names.map((name) => `${name} --no-such-option x && echo passed`).join('\n'));
+  const { all } = await run(
+    names
+      .map((name) => `${name} --no-such-option x && echo passed`)
+      .concat('true')
+      .join('\n'),
+  );
   expect(all.trimEnd().split('\n')).toEqual(
     names.map((name) =>
       expect.stringMatching(`^${name}: .*'--no-such-option' is not supported in swarmlab$`),
@@ -38,7 +43,7 @@ test.each([
   ["grep -P 'a++'", 'invalid or unsupported regular expression'],
   ['dd seek=1', "operand 'seek=1' is not supported"],
   ['read -t 0', 'read: -t 0 is not supported'],
-  ['mapfile -O 1', "option '-O' is not supported"],
+  ['mapfile -C f', "option '-C' is not supported"],
   ["printf '%999999999s'", "size of '%999999999s' is not supported"],
   ['sed e', "command 'e' is not supported"],
   ["awk 'BEGIN { print log(2) }'", "'log' is not supported"],

@@ -1,0 +1,61 @@
+// The text of a script: turns positions into lines, and the parser's errors into those of bash.
+
+import type { ParseError } from 'unbash';
+import { ShellSyntaxError } from '../errors.ts';
+
+const token = /^[ \t]*(;;&?|;&|&&|\|\||<<<?|>>|[;&|()<>]|[^\s;&|()<>]+)/;
+const closers: Readonly<Record<string, string>> = { '(': ')', '{': '}', '[': ']' };
+
+export class Source {
+  readonly text: string;
+  #line: number;
+  #countedTo = 0;
+
+  /** @param firstLine 0 if its lines have no numbers */
+  constructor(text: string, firstLine: number) {
+    this.text = text;
+    this.#line = firstLine;
+  }
+
+  /** It counts from the position before, so it is quick for positions in order. */
+  lineAt(position: number): number {
+    if (this.#line === 0) return 0;
+    const breaks = this.text.substring(this.#countedTo, position).split('\n').length - 1;
+    this.#line += position > this.#countedTo ? breaks : -breaks;
+    this.#countedTo = position;
+    return this.#line;
+  }
+
+  /** Whether only a separator and a comment follow on the line. */
+  isLineEnd(position: number): boolean {
+    return /^[ \t;&]*(?:[#\n]|$)/.test(this.text.slice(position));
+  }
+
+  errorOf({ message, pos }: ParseError): ShellSyntaxError {
+    const rest = this.text.slice(pos);
+    const line = this.lineAt(pos);
+    if (message.startsWith('maximum')) return new ShellSyntaxError(`syntax error: ${message}`, line, false);
+    if (message.startsWith('unterminated')) {
+      const [opener = '('] = /["'`({[]/.exec(rest) ?? [];
+      return new ShellSyntaxError(
+        `unexpected EOF while looking for matching \`${closers[opener] ?? opener}'`,
+        line,
+        true,
+      );
+    }
+    if (rest.trim() === '' && !message.includes('redirect')) {
+      const lastLine = this.lineAt(this.text.length) + (this.text.endsWith('\n') ? 0 : 1);
+      return new ShellSyntaxError('syntax error: unexpected end of file', lastLine, true);
+    }
+    return this.unexpected(pos);
+  }
+
+  unexpected(position: number): ShellSyntaxError {
+    const [, found = 'newline'] = token.exec(this.text.slice(position)) ?? [];
+    return new ShellSyntaxError(
+      `syntax error near unexpected token \`${found}'`,
+      this.lineAt(position),
+      false,
+    );
+  }
+}

@@ -1,0 +1,113 @@
+// Converts words. Patterns and braces become literal text, and each backslash that quotes becomes a part of its own.
+
+import type * as Unbash from 'unbash';
+import { decodeAnsiC } from '../quote.ts';
+import { withBraces } from './braces.ts';
+import { toScript } from './commands.ts';
+import { toParameter } from './parameters.ts';
+import { arithmetic, joined, literalPart } from './parts.ts';
+import { Source } from './source.ts';
+import { withTildes, withTildesInValue } from './tildes.ts';
+import type { Part, ScriptNode, WordNode } from './tree.ts';
+
+/** Where a text stands. An `operand` is the `y` of `"${x:-y}"`, and a `document` the body of a here-document. */
+export type Quoting = 'unquoted' | 'double' | 'operand' | 'document';
+
+const escapes: Readonly<Record<Quoting, RegExp>> = {
+  unquoted: /\\(.)/su,
+  double: /\\([$`\\\n"])/,
+  operand: /\\([$`\\\n"}])/,
+  document: /\\([$`\\\n])/,
+};
+
+export function toWord(node: Unbash.Word, source: Source): WordNode {
+  return { type: 'Word', parts: withTildes(toParts(node, source)), text: node.text };
+}
+
+/** A word in which braces expand. */
+export function toArgument(node: Unbash.Word, source: Source): WordNode {
+  return withBraces(toWord(node, source));
+}
+
+/** The right side of an assignment. */
+export function toValue(node: Unbash.Word, source: Source): WordNode {
+  return withTildesInValue({ type: 'Word', parts: toParts(node, source), text: node.text });
+}
+
+/** @throws ShellSyntaxError from a command substitution */
+export function toParts(
+  { text, parts }: Pick<Unbash.Word, 'text' | 'parts'>,
+  source: Source,
+  quoting: Quoting = 'unquoted',
+): readonly Part[] {
+  return joined(parts?.flatMap((part) => toPart(part, source, quoting)) ?? splitAtEscapes(text, quoting));
+}
+
+function splitAtEscapes(text: string, quoting: Quoting): readonly Part[] {
+  return text.split(escapes[quoting]).flatMap((value, i): Part | [] => {
+    if (i % 2 === 0) return literalPart(value);
+    return value === '\n' ? [] : { type: 'Escaped', value };
+  });
+}
+
+function toPart(node: Unbash.WordPart, source: Source, quoting: Quoting): Part | readonly Part[] {
+  const { text } = node;
+  switch (node.type) {
+    case 'Literal':
+      return splitAtEscapes(text, quoting);
+    case 'Glob':
+    case 'ExtendedGlob':
+    case 'BraceExpansion': {
+      const inner = toParts(node, source, quoting);
+      if (node.parts === undefined) return inner;
+      const opener = text.slice(0, node.type === 'ExtendedGlob' ? 2 : 1);
+      return [literalPart(opener), ...inner, literalPart(text.slice(-1))];
+    }
+    case 'SingleQuoted':
+      return { type: 'SingleQuoted', value: node.value };
+    case 'AnsiCQuoted':
+      // The parser's value has lost the bytes that are not UTF-8.
+      return { type: 'SingleQuoted', value: decodeAnsiC(text.slice(2, -1)) };
+    case 'DoubleQuoted':
+    case 'LocaleString':
+      return { type: 'DoubleQuoted', parts: toParts(node, source, 'double') };
+    case 'SimpleExpansion':
+      return {
+        type: 'ParameterExpansion',
+        parameter: text.replaceAll('\\\n', '').slice(1),
+        operation: null,
+        lacksBraces: true,
+      };
+    case 'ParameterExpansion':
+      return toParameter(node, source, quoting);
+    case 'ArithmeticExpansion':
+      return {
+        type: 'ArithmeticExpansion',
+        expression: arithmetic(text.startsWith('$[') ? text.slice(2, -1) : text.slice(3, -2)),
+      };
+    case 'CommandExpansion':
+      // `${ command; }` came with bash 5.3.
+      if (text.startsWith('${')) return { type: 'BadSubstitution', text };
+      return { type: 'CommandSubstitution', body: toBody(node, source) };
+    case 'ProcessSubstitution':
+      return {
+        type: 'ProcessSubstitution',
+        direction: node.operator === '<' ? 'input' : 'output',
+        body: toBody(node, source),
+      };
+  }
+}
+
+/** Bash finds a syntax error between backticks only when it runs them. */
+function toBody(
+  { script, text, pos }: Unbash.CommandExpansionPart | Unbash.ProcessSubstitutionPart,
+  source: Source,
+): ScriptNode {
+  if (script === undefined) throw source.unexpected(pos);
+  const body = toScript(
+    script,
+    script.source === undefined ? source : new Source(script.source, source.lineAt(pos)),
+  );
+  if (body.error !== undefined && !text.startsWith('`')) throw body.error;
+  return body;
+}

@@ -1,0 +1,144 @@
+// `--stand-in`: replaces commands of a script that swarmlab does not simulate, and advises it when one ends a script.
+
+import { UsageError } from '../../lab/base/failure.ts';
+import { quoted } from '../../lab/base/shell-words.ts';
+import { runScript } from '../../lab/bash/programs.ts';
+import type { Shell } from '../../lab/bash/shell.ts';
+import type { Place } from '../../lab/bash/status-causes.ts';
+import { parseScript } from '../../lab/bash/syntax.ts';
+import type { NotSimulatedList } from '../../lab/observe/not-simulated.ts';
+import type { Fiber } from '../../simulation/engine/fiber.ts';
+import type { Omission } from '../../simulation/model/not-simulated.ts';
+
+interface StandIn {
+  readonly program: string;
+  /** Words that must all be among the arguments. */
+  readonly args: readonly string[];
+  readonly script: string;
+}
+
+/** A command that has failed because it is not simulated. */
+export interface Refusal {
+  readonly omission: Omission;
+  readonly place: Place | undefined;
+  /** The value of `--stand-in` that replaces it. Absent if none would, or if nothing would be tested then. */
+  readonly standIn: string | undefined;
+  /** Whether the script has tested its status, has gone on without, or has ended through `set -e`. */
+  readonly effect: 'handled' | 'ignored' | 'fatal';
+}
+
+/** Parses `COMMAND` or `COMMAND=BASH`. @throws UsageError */
+export function parseStandIn(text: string): StandIn {
+  const [command = '', ...rest] = text.split('=');
+  const [program = '', ...args] = command.trim().split(/\s+/);
+  const script = rest.join('=');
+  if (program === '' || program === 'lab')
+    throw new UsageError(
+      `--stand-in needs a command other than lab, such as git or 'git rev-parse=echo 1a2b3c4'`,
+    );
+  const { error } = parseScript(script);
+  if (error !== undefined)
+    throw new UsageError(`--stand-in ${command}: ${error.message}: correct the bash after =`);
+  return { program, args, script };
+}
+
+export class StandIns {
+  /** The latest that may explain a failure of the script. */
+  refusal: Refusal | undefined;
+  /** Those with the most arguments first. */
+  readonly #standIns: readonly StandIn[];
+  readonly #list: () => NotSimulatedList;
+  /** The latest omission whose command is known, so that a `sudo` or a script around that is not taken for it. */
+  #attributed: Omission | undefined;
+
+  constructor(texts: readonly string[], list: () => NotSimulatedList) {
+    this.#standIns = texts.map(parseStandIn).sort((a, b) => b.args.length - a.args.length);
+    this.#list = list;
+  }
+
+  /** The programs that are replaced as a whole, which `command -v` must find. */
+  get programs(): readonly string[] {
+    return this.#standIns.flatMap(({ program, args }) =>
+      args.length === 0 && !program.includes('/') ? program : [],
+    );
+  }
+
+  /** Runs a program, or its stand-in. */
+  *run(shell: Shell, words: readonly string[], program: Fiber<number>): Fiber<number> {
+    const standIn = this.#standIns.find((each) => matches(each, words));
+    const status = yield* this.#watch(
+      shell,
+      words,
+      standIn === undefined ? program : this.#replace(shell, words, standIn),
+    );
+    // The script has got past what it has handled, and a failed assertion speaks for itself.
+    const isPast =
+      words[0] === 'lab' || (words[0] === 'docker' && status === 0 && this.refusal?.effect === 'handled');
+    if (isPast && !shell.isInTrap) this.refusal = undefined;
+    return status;
+  }
+
+  /** For a builtin. `command -v git` fails because of a program, which a stand-in provides. */
+  runBuiltin(shell: Shell, [name = '', ...args]: readonly string[], builtin: Fiber<number>): Fiber<number> {
+    return this.#watch(shell, ['command', 'type', 'hash'].includes(name) ? args.slice(-1) : [], builtin);
+  }
+
+  *#watch(shell: Shell, words: readonly string[], command: Fiber<number>): Fiber<number> {
+    const before = this.#list().latestCommand;
+    const status = yield* command;
+    const omission = this.#list().latestCommand;
+    if (omission === undefined || omission === before || omission === this.#attributed) return status;
+    this.#attributed = omission;
+    if (status !== 0 && !shell.isInTrap)
+      this.refusal = { omission, place: shell.place, standIn: advisedFor(words), effect: effectIn(shell) };
+    return status;
+  }
+
+  #replace(shell: Shell, words: readonly string[], { program, args, script }: StandIn): Fiber<number> {
+    shell.omit([program, ...args].join(' '), { what: 'a stand-in ran in its place' });
+    return runScript(shell, script, { name: 'bash', positional: words.slice(1) });
+  }
+}
+
+function effectIn({ conditionDepth, options }: Shell): Refusal['effect'] {
+  if (conditionDepth > 0) return 'handled';
+  return options.has('errexit') ? 'fatal' : 'ignored';
+}
+
+/** The rest of a URL may be a secret. */
+function hostOf(word: string): string | undefined {
+  return /^https?:\/\/(?:[^/]*@)?([^/:?#]+)/.exec(word)?.[1];
+}
+
+function matches({ program, args }: StandIn, [name = '', ...given]: readonly string[]): boolean {
+  if (name !== program && !name.endsWith(`/${program}`)) return false;
+  return args.every((arg) => given.some((word) => word === arg || hostOf(word) === arg));
+}
+
+/** It leaves the other uses of docker, openssl and curl alone. */
+function advisedFor([name, ...args]: readonly string[]): string | undefined {
+  if (name === 'which') return args.at(-1);
+  if (name === 'curl' || name === 'wget')
+    return [name, ...args.flatMap((arg) => hostOf(arg) ?? [])].join(' ');
+  if (name !== 'docker' && name !== 'docker-compose' && name !== 'openssl') return name;
+  const commands = args.filter((arg, i) => /^[a-z]+$/.test(arg) && !/^-[^=]*$/.test(args[i - 1] ?? ''));
+  if (commands.length === 0 || commands[0] === 'stack' || commands[0] === 'service') return undefined;
+  return [name, ...commands.slice(0, name === 'docker' ? 2 : 1)].join(' ');
+}
+
+/** @param isCertain false if the script has failed later, perhaps for another reason */
+export function refusalLines(
+  { omission, standIn }: Refusal,
+  location: string,
+  isCertain: boolean,
+): readonly string[] {
+  const verdict = isCertain ? 'stopped at' : 'failed after';
+  const cause = `${location}: the script ${verdict} something that is not simulated: ${omission.what}`;
+  if (standIn === undefined)
+    return omission.remedy === undefined ? [cause] : [cause, `To get past it, ${omission.remedy}.`];
+  const withOutput = quoted(`${standIn}=echo TEXT`);
+  return [
+    cause,
+    `To get past it, add --stand-in ${quoted(standIn)}, or --stand-in ${withOutput} if the script reads its output.`,
+  ];
+}

@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
+import { runAndPrint } from '../../../src/tools/run/session-run.ts';
+import { parseStandIn } from '../../../src/tools/run/stand-ins.ts';
+
+async function run(text: string, ...standIn: string[]) {
+  let printed = '';
+  const print = (more: string): void => {
+    printed += more;
+  };
+  const workload = scriptWorkload(
+    { file: 'deploy.sh', text, standIn, cluster: { managers: 1, workers: 1 } },
+    () => {},
+  );
+  const outcome = await runAndPrint({ workload, seed: '1' }, { seed: '1', out: print, err: print });
+  return { ...outcome, printed };
+}
+
+test.each([
+  ['git pull 2>/dev/null', 'git'],
+  ['TAG=$(git describe)', 'git'],
+  ['ssh worker1 sudo npm ci', 'npm'],
+  ['command -v aws >/dev/null || exit 1', 'aws'],
+  ['which terraform', 'terraform'],
+  ['docker compose -f dev.yml up -d', 'docker compose up'],
+  ['curl -s https://hooks.example.com/token', 'curl hooks.example.com'],
+])('the advised stand-in gets past `%s`, with a caveat', async (line, standIn) => {
+  const script = `#!/bin/bash -e\n${line}\ndocker info -f {{.Name}}\n${standIn}`;
+  const [cause, advice] = (await run(script)).printed.trimEnd().split('\n').slice(-2);
+  expect(cause).toMatch(/^deploy.sh: line 2: the script stopped at something that is not simulated: /);
+  expect(advice).toMatch(new RegExp(`add --stand-in '?${standIn}'?,`));
+  const { exitCode, printed, notSimulated } = await run(script, standIn);
+  expect([exitCode, printed.endsWith('manager1\n')]).toEqual([0, true]);
+  expect(notSimulated).toMatchObject([{ what: `${standIn}: a stand-in ran in its place` }]);
+});
+
+test('the stand-in with the most words runs, and gets the arguments', async () => {
+  const { printed } = await run(
+    'git rev-parse HEAD; git push; echo $?',
+    'git=exit 3',
+    'git rev-parse=echo at=$2',
+  );
+  expect(printed).toBe('at=HEAD\n3\n');
+});
+
+test('a question that nobody answers is named, and one with an input is not', async () => {
+  const { printed } = await run('set -e\nread -p "Tag? " tag <<< 1\nread -p "Sure? " answer');
+  expect(printed).toMatch(/^deploy.sh: line 3: .*no keyboard.*\n.*yes \| bash/);
+});
+
+test('a failure that the script ignores is named as a possible cause', async () => {
+  const { printed } = await run('TAG=$(git describe)\ndocker service create -d shop:$TAG');
+  expect(printed).toContain('line 1: the script failed after something that is not simulated: git');
+});
+
+test.each(['git pull || true\ndocker node ls\nexit 1', 'apt-get update\nfalse', 'trap "git gc" EXIT\nfalse'])(
+  'no advice after a failure of its own: %j',
+  async (script) => {
+    expect(await run(script)).toMatchObject({
+      exitCode: 1,
+      printed: expect.not.stringContaining('--stand-in'),
+    });
+  },
+);
+
+test.each(['', '=true', 'lab expect', 'git=echo "'])('the stand-in %j is rejected', (text) => {
+  expect(() => parseStandIn(text)).toThrow('--stand-in');
+});
+
+test('an exported HOSTNAME reaches a stack file, and docker stays on its machine', async () => {
+  const { printed } = await run(`export HOSTNAME=worker1
+    echo 'services: { web: { image: "$HOSTNAME" } }' | docker stack config -c - | grep image
+    docker info -f {{.Name}}`);
+  expect(printed).toBe('    image: worker1\nmanager1\n');
+});
