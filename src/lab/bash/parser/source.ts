@@ -43,11 +43,13 @@ export class Source {
         true,
       );
     }
-    if (rest.trim() === '' && !message.includes('redirect')) {
-      const lastLine = this.lineAt(this.text.length) + (this.text.endsWith('\n') ? 0 : 1);
-      return new ShellSyntaxError('syntax error: unexpected end of file', lastLine, true);
-    }
-    return this.unexpected(pos);
+    if (message.includes('redirect')) return this.unexpected(pos);
+    // For an empty group, the parser points at its opening bracket.
+    const start = message.startsWith('expected command in') ? pos + 1 : pos;
+    const next = start + (/^(?:\s+|#.*)*/.exec(this.text.slice(start))?.[0].length ?? 0);
+    if (next < this.text.length) return this.unexpected(next);
+    const lastLine = this.lineAt(next) + (this.text.endsWith('\n') ? 0 : 1);
+    return new ShellSyntaxError('syntax error: unexpected end of file', lastLine, true);
   }
 
   unexpected(position: number): ShellSyntaxError {

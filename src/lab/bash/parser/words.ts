@@ -103,7 +103,8 @@ function toBody(
   { script, text, pos }: Unbash.CommandExpansionPart | Unbash.ProcessSubstitutionPart,
   source: Source,
 ): ScriptNode {
-  if (script === undefined) throw source.unexpected(pos);
+  // In a here-document, the parser accepts one that is never closed.
+  if (script === undefined || !/[)`]$/.test(text)) throw source.unexpected(pos);
   const body = toScript(
     script,
     script.source === undefined ? source : new Source(script.source, source.lineAt(pos)),
