@@ -18,6 +18,7 @@ import type { EngineAddress } from '../../tools/run/client.ts';
 import { caveatsMember } from '../../tools/sweep/caveats.ts';
 import { judgeSession } from '../../tools/sweep/judge-session.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
+import { reportMissingPaths } from '../serve/missing-paths.ts';
 import type { Speed } from '../serve/pacer.ts';
 import { dockerHost, SwarmServer } from '../serve/swarm-server.ts';
 import { caveatOptionsOf } from './caveat-flags.ts';
@@ -72,6 +73,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
     return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
   }
   const { session } = served;
+  reportMissingPaths(session, printError);
   const { speed, host, json = false } = flags;
   const server = new SwarmServer(session, {
     speed,

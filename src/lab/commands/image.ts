@@ -29,6 +29,11 @@ export const image: LabCommand = {
     { name: 'start', kind: time, usage: 'Time to start a container' },
     { name: 'start-error', kind: string, usage: 'Containers fail to start with this error message' },
     { name: 'exit', kind: integerRange(0, 255), usage: 'The program exits with this code' },
+    {
+      name: 'one-off-exit',
+      kind: integerRange(0, 255),
+      usage: 'The exit code of docker run --rm; changes no service',
+    },
     { name: 'out-of-memory', kind: bool, usage: 'The program is OOM-killed' },
     { name: 'after', kind: time, usage: 'Run time before --exit or --out-of-memory', defaultValue: '0s' },
     { name: 'unhealthy', kind: bool, usage: 'Add a health check that never passes' },
@@ -91,6 +96,7 @@ const exclusiveFlags: readonly (readonly string[])[] = [
   ['missing', 'denied', 'private', 'pull'],
   ['exit', 'out-of-memory'],
   ['start', 'start-error'],
+  ['on', 'one-off-exit'],
   ['unhealthy', 'healthy-after'],
   ['unhealthy', 'unhealthy-after'],
 ];
@@ -130,6 +136,7 @@ function imageScript({ flags }: LabCall): ImageScript {
     ...(pull !== undefined && { pull }),
     ...(start !== undefined && { start }),
     ...(flags.changed('start-error') && { startError: flags.text('start-error') }),
+    ...(flags.changed('one-off-exit') && { oneOffExit: flags.number('one-off-exit') }),
     ...(flags.changed('exit') && { exits: { after, code: flags.number('exit') } }),
     ...(flags.on('out-of-memory') && { exits: { after, outOfMemory: true as const } }),
     ...(flags.on('unhealthy') && { health: 'never' as const }),

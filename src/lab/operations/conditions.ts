@@ -11,6 +11,7 @@ import { commandProbe } from '../properties/conditions/in-command.ts';
 import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
 import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
 import { propertyFailureText } from '../properties/failure.ts';
+import { hiddenCauses } from '../properties/hidden-causes.ts';
 import type { Session } from '../session/session.ts';
 import type { Caller, WaitLimit } from './wait.ts';
 import { deadlineOf } from './wait.ts';
@@ -45,7 +46,9 @@ export function* expectCondition(
   }
   const found = unavailable ?? probe.found();
   session.unmetExpectation = { words, isNegated, found };
-  const message = `at ${formatTime(session.swarm.world.now)}: expected ${description}, but ${found}`;
+  const { swarm } = session;
+  const causes = isNegated ? [] : hiddenCauses(swarm, parseCondition(words), swarm.world.now);
+  const message = `at ${formatTime(swarm.world.now)}: expected ${description}, but ${[found, ...causes].join('; ')}`;
   throw unavailable === undefined ? new ScenarioFailure(message) : new NotTested(message);
 }
 

@@ -52,6 +52,8 @@ export interface ImageScript {
   readonly start?: string;
   /** Starting the container fails with this message. */
   readonly startError?: string;
+  /** The exit code of a program of `docker run --rm` that is not simulated, on all machines. Alone, it keeps the image's other settings. */
+  readonly oneOffExit?: number;
   /** The program exits by itself, or is killed for running out of memory. */
   readonly exits?:
     | { readonly after: string; readonly code: number }
@@ -129,6 +131,7 @@ const check = options<ImageScript>({
   platforms: list(text),
   start: time,
   startError: text,
+  oneOffExit: number,
   exits: options<Exits>({ after: time, code: number, outOfMemory: boolean }),
   health: (what, value) => (value === 'never' ? undefined : checkHealth(what, value)),
   stop: text,
@@ -162,7 +165,7 @@ const imageHealthCheck = {
 export function imageBehaviour(script: ImageScript): ImageBehaviour {
   check('image', script);
   const { content, pull, platforms, start, startError, exits, health, stop, serves, logs } = script;
-  const { needs = [], without, usage } = script;
+  const { needs = [], without, usage, oneOffExit } = script;
   if (without !== undefined && needs.length === 0) {
     throw new ScenarioFailure(
       'image.without requires image.needs: list the services that the program depends on',
@@ -174,6 +177,7 @@ export function imageBehaviour(script: ImageScript): ImageBehaviour {
     ...(platforms && { platforms: platforms.map(platform) }),
     ...(start !== undefined && { start: { kind: 'time', time: duration('start', start) } as const }),
     ...(startError !== undefined && { start: { kind: 'error', text: startError } as const }),
+    ...(oneOffExit !== undefined && { oneOffExit }),
     ...(exits && { run: runBehaviour(exits) }),
     ...(health !== undefined && { healthCheck: imageHealthCheck, health: healthBehaviour(health) }),
     // The image has no check of its own, but a service's check fails until the program serves requests.

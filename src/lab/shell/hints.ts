@@ -2,12 +2,10 @@
 // ours, and it expects the internet. The shell prints one after the error, on a terminal only, so that the
 // output of commands stays that of the real ones.
 
-import { omissionText } from '../../simulation/model/not-simulated.ts';
 import type { Language } from '../base/language.ts';
 import { listOf } from '../base/wording.ts';
 import type { Session } from '../session/session.ts';
 import { addressOf, isPoweredOn } from './machine.ts';
-import { forBuildx } from './programs/out-of-scope.ts';
 
 /** A command line that has ended. */
 export interface CommandOutcome {
@@ -127,10 +125,6 @@ const hints: readonly Hint[] = [
       en: 'container IDs differ in every run; `docker ps` lists those on this machine',
       zh: '容器 ID 每次运行都不同；`docker ps` 会列出这台机器上的容器',
     }),
-  },
-  {
-    error: /unknown command: docker buildx/,
-    text: () => ({ en: omissionText(forBuildx, ': '), zh: 'swarmlab 不模拟 Buildx：请改用 `docker build`' }),
   },
   {
     error: /: not simulated in swarmlab/,

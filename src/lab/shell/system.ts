@@ -14,7 +14,7 @@ import type { Session } from '../session/session.ts';
 import { MachineFiles } from './machine-files.ts';
 import type { Interrupt, ProgramContext } from './program-context.ts';
 import { daemonPid } from './programs/daemon.ts';
-import { curlProgram, dockerProgram, labProgram, wgetProgram } from './programs/docker.ts';
+import { composeProgram, curlProgram, dockerProgram, labProgram, wgetProgram } from './programs/docker.ts';
 import { dockerMachineProgram } from './programs/docker-machine.ts';
 import { editorPrograms } from './programs/editors.ts';
 import { interactivePrograms } from './programs/interactive.ts';
@@ -81,6 +81,7 @@ export class LabSystem implements System {
     this.files = sibling?.files ?? new MachineFiles(session);
     const programs: readonly (readonly [string, Program])[] = [
       ['docker', dockerProgram(surroundings, this)],
+      ['docker-compose', composeProgram(surroundings, this)],
       ['lab', labProgram(surroundings)],
       ['curl', curlProgram(surroundings)],
       ['wget', wgetProgram(surroundings)],

@@ -15,6 +15,7 @@ import { isTerminationSignal, killSignal } from '../model/signal.ts';
 import type { HealthCheck } from '../model/spec.ts';
 import { assert, unreachable } from '../sim/assert.ts';
 import { runsSimulatedCommand } from './commands/listening.ts';
+import { assumeOneOffExit, isOneOff } from './commands/one-off.ts';
 import { exitCodeOfError, startMainCommand, startProbe } from './commands/start.ts';
 import { type Commands, probeSession } from './commands/state.ts';
 import {
@@ -223,6 +224,10 @@ function started(context: AgentContext, container: Container): void {
   container.pid = 1_000 + context.random(`container/${context.host}`, 31_000);
   if (container.commands !== undefined) wakeCommands(context, container, execTime);
   scheduleOutput(context, container);
+  if (!runsSimulatedCommand(container) && isOneOff(context, container)) {
+    container.quitCode = assumeOneOffExit(context, container);
+    setTimer(context, container, 'quit', execTime);
+  }
   if (run !== undefined && run.kind !== 'forever') setTimer(context, container, 'ended', run.after);
   if (container.healthCheck !== undefined) scheduleProbe(context, container, container.healthCheck);
   if (container.lacks !== undefined) scheduleDependencyCalls(context, container);

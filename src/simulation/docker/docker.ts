@@ -7,12 +7,21 @@ import { assert } from '../sim/assert.ts';
 import { configFolder, resolveAddress } from './address.ts';
 import { type ApiClient, createClient, fetchDaemonFeatures } from './client.ts';
 import { needsRelease } from './client-version.ts';
-import { type Arity, type Command, flagsOf, type Invocation, subcommand } from './command-line/command.ts';
+import {
+  type Arity,
+  type Command,
+  flagsOf,
+  type Invocation,
+  type Plugin,
+  subcommand,
+} from './command-line/command.ts';
 import { type Flags, readFlags } from './command-line/flags.ts';
 import { helpText, usageLine } from './command-line/help.ts';
 import { allArguments, findCommand, type ParsedArgs, parseCommandLine } from './command-line/parse.ts';
 import { CommandFailure, failureText } from './failure.ts';
 import { Interrupted, untilInterrupted } from './interrupt.ts';
+import { buildx } from './plugins/buildx.ts';
+import { compose } from './plugins/compose.ts';
 import type { DockerHost } from './process.ts';
 import { rootCommand } from './root.ts';
 
@@ -48,6 +57,8 @@ function* run(args: readonly string[], host: DockerHost): Fiber<number> {
     host.release,
   );
   if (words[0] === helpCommand.name) return yield* helpTopic(root, words.slice(1), client, host);
+  const plugin = plugins.find(({ name }) => name === words[0]);
+  if (plugin !== undefined) return yield* runPlugin(plugin, global, client, host);
   if (isCommand(root, words[0])) return yield* findAndRun(root, global, client, host);
   if (!help && flags.on('version')) {
     host.out(`Docker version ${client.release.version}, build ${client.release.build.client.commit}\n`);
@@ -65,8 +76,10 @@ function* run(args: readonly string[], host: DockerHost): Fiber<number> {
 /** `docker help` is outside the command tree, so help does not list it. */
 const helpCommand: Command = { name: 'help', usage: '[command]', short: 'Help about the command' };
 
+const plugins: readonly Plugin[] = [buildx, compose];
+
 function isCommand(root: Command, word = ''): boolean {
-  return word === helpCommand.name || subcommand(root, word) !== undefined;
+  return [helpCommand, ...plugins].some(({ name }) => name === word) || subcommand(root, word) !== undefined;
 }
 
 /** The global flags and the remaining arguments. */
@@ -109,6 +122,24 @@ function* findAndRun(
   host.out(shortHelpNote.repeat(3 * shortHelps));
   const helpArgs = helpRequested || help ? ['--help'] : [];
   return yield* runCommand(chain, [...helpArgs, ...words], client, host, flags);
+}
+
+function* runPlugin(
+  plugin: Plugin,
+  { flags, words }: GlobalArgs,
+  client: ApiClient,
+  host: DockerHost,
+): Fiber<number> {
+  const { given, args, failure, help } = parseCommandLine(words.slice(1), plugin.flags, false, host);
+  const group: Command = {
+    ...plugin,
+    interspersed: false,
+    commands: plugin.commands(readFlags(plugin.flags, given)),
+  };
+  const [name = '', ...rest] = given.has('version') ? ['version'] : args;
+  const command = failure === undefined && !help ? subcommand(group, name) : undefined;
+  if (command === undefined) return yield* runCommand([group], words.slice(1), client, host, flags);
+  return yield* runCommand([group, command], rest, client, host, flags);
 }
 
 /** Merges the flag values of two parses, keeping their order. */

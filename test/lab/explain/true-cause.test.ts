@@ -66,6 +66,17 @@ describe('a pending task', () => {
     expect(text).not.toContain('Allow more');
   });
 
+  test.each([
+    ['worker1', 'worker2'],
+    ['worker2', 'worker1'],
+  ])('is traced to %s, whichever task has got the place on %s', async (lost, back) => {
+    const why =
+      await explainerAfter(`${create} --replicas 2 --replicas-max-per-node 1 --constraint node.role==worker db
+      for n in 1 2; do sleep 9; docker node update --availability drain worker$n; done
+      sleep 9; docker node update --availability active ${back}; sleep 9`);
+    expect(why('db').split('\n')[1]).toContain(`drain ${lost}`);
+  });
+
   const labels = 'docker node update --label-add tier=gold --label-add zone=zone-a worker2';
 
   test.each([

@@ -104,8 +104,8 @@ test('pagers print', async () => {
 test.each([
   ['git clone https://example.com/app', 'clone the repository in another terminal', 127],
   ['docker compose -f a.yml up -d', 'docker stack deploy', 1],
-  ['docker --context worker1 compose', 'docker stack deploy', 1],
-  ['sudo docker-compose config', 'docker stack config', 127],
+  ['docker --context worker1 compose ps', 'docker stack deploy', 1],
+  ['sudo docker-compose up', 'docker stack deploy', 1],
   ['pip install flask', 'skip this step', 127],
   ['nano a.yml', "cat > a.yml <<'EOF'", 1],
   ['$EDITOR a.yml', 'sed -i', 1],
@@ -147,7 +147,6 @@ describe('a hint', () => {
     ['echo {} > /etc/docker/daemon.json', 'do not read daemon.json'],
     ['echo 10.0.0.1 a >> /etc/hosts', 'do not read /etc/hosts'],
     ['docker exec e71 ls', '`docker ps`'],
-    ['docker buildx ls', 'docker build'],
     ['docker search nginx', 'skip this step'],
     ['kubectl get nodes', 'ls /usr/bin'],
   ])('follows %s, once', async (line, hint) => {

@@ -23,7 +23,7 @@ test.each([
   ['command -v rsync', 'rsync: not installed in swarmlab', /shell function/],
   ["ssh worker1 'grep --frob x'", "grep: option '--frob' is not supported in swarmlab", undefined],
   ['docker search x', 'docker search: not simulated in swarmlab', undefined],
-  ['docker buildx ls', 'Buildx is not simulated', /docker build/],
+  ['docker buildx ls', 'docker buildx ls is not simulated', /docker build/],
   [
     'curl -s http://example.com',
     'the internet is not simulated, so example.com is unknown',

@@ -115,7 +115,10 @@ function startAtLoss(
   const isReplacement = record
     .changesOf('task')
     .some(({ event }) => event.action === 'create' && event.id !== task.id && isSameSlot(event.after, task));
-  return [...causesOf(record, change), ...(isReplacement ? links.slice(-1) : links)];
+  return [
+    ...causesOf(record, change),
+    ...(isReplacement ? links.filter(({ actor }) => actor === 'scheduler').slice(-1) : links),
+  ];
 }
 
 function blockerLinks(

@@ -1,9 +1,10 @@
 // The simplifications that show in a change of the swarm's state (docs/fidelity.md).
 
+import { isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
-import type { Cluster, Service } from '../../../simulation/model/objects.ts';
+import type { Cluster, Node, Service } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 
@@ -16,6 +17,17 @@ export function simplificationsOfChange(swarm: Swarm, event: StoreEvent): readon
     : [];
 }
 
+/** Whether a node cannot renew its certificate, which the managers may not have noticed yet. */
+function isAway(swarm: Swarm, { status, description }: Node): boolean {
+  const { world, machines } = swarm;
+  const host = description?.hostname ?? '';
+  if (status.state === 'down' || !world.hostNames().includes(host)) return true;
+  const memory = swarm.memoryOf(host);
+  if (memory?.agent === undefined || isKilled(memory) || world.isPaused(host)) return true;
+  const leaders = machines.filter(({ name }) => name !== host && swarm.memoryOf(name)?.manager?.leadership);
+  return leaders.some(({ name }) => world.isCut(host, name) || world.isCut(name, host));
+}
+
 function certificates(swarm: Swarm, before: Cluster | undefined, after: Cluster): readonly Simplification[] {
   const isRotated = before !== undefined && before.rootCaDigest !== after.rootCaDigest;
   const found: Simplification[] = [];
@@ -24,7 +36,7 @@ function certificates(swarm: Swarm, before: Cluster | undefined, after: Cluster)
     swarm
       .state()
       ?.list('node')
-      .some(({ status }) => status.state === 'down')
+      .some((node) => isAway(swarm, node))
   )
     found.push({
       id: 'root-rotation',

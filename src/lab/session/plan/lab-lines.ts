@@ -57,6 +57,7 @@ export function lineOfImage(name: string, script: ImageScript, on: string | unde
     ...(pullFails ? { [pull]: true } : { pull }),
     start,
     'start-error': startError,
+    'one-off-exit': script.oneOffExit?.toString(),
     ...(exits && 'code' in exits ? { exit: String(exits.code) } : { 'out-of-memory': exits !== undefined }),
     after: exits?.after,
     unhealthy: health === 'never',

@@ -1,5 +1,6 @@
 // `docker`, `lab` and `curl` as programs of a shell.
 
+import { oneOffCaveat } from '../../../simulation/agent/commands/one-off.ts';
 import { docker } from '../../../simulation/docker/docker.ts';
 import type { FolderEntry } from '../../../simulation/docker/process.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
@@ -22,7 +23,6 @@ import { ForwardedInput } from '../forwarded-input.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import type { LabSystem } from '../system.ts';
 import { attempt } from '../wait-until.ts';
-import { forBuildx, forCompose } from './out-of-scope.ts';
 
 /** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
 const clientStart = 50 * millisecond;
@@ -38,11 +38,6 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
   const { session } = surroundings;
   const emptyLogs = new EmptyLogs();
   return reporting('docker', surroundings, function* (args, terminal) {
-    if (commandLine(args).startsWith('compose ')) {
-      terminal.err(`${omit(session, terminal, omissionOf('docker compose', forCompose))}\n`);
-      return 1;
-    }
-    if (commandLine(args).startsWith('buildx ')) omit(session, terminal, forBuildx);
     if (terminal.rejectWrite) return yield* readOnlyDocker(args, dockerHost(session, terminal), terminal);
     yield* sleepUntil(session.swarm.world.now + clientStart);
     const machine = machineAt(terminal, session);
@@ -72,6 +67,8 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
       // A command that waits for such a job would never say why.
       if (entry.kind === 'job' && /^(?:service|stack) /.test(commandLine(args)))
         terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
+      else if (entry.id === oneOffCaveat && startsProcess(args))
+        terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
       // A container does not know the line that has given it a command.
       else if (entry.kind === 'command' && entry.locations === undefined && startsProcess(args))
         omit(session, terminal, entry);
@@ -82,6 +79,22 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
       stopListening();
     }
   });
+}
+
+const oldCompose = {
+  what: 'Compose 1 is not simulated, and `docker stack deploy` rejects the unedited `config` of later versions',
+  remedy: 'use `docker stack config -c FILE`',
+  subject: 'docker-compose',
+};
+
+/** `docker-compose` is the plugin under its own name, as it has been since Compose 2. */
+export function composeProgram(surroundings: ProgramContext, system: LabSystem): Program {
+  const run = dockerProgram(surroundings, system);
+  return (call) => {
+    if (call.args.at(-1) === 'config')
+      surroundings.session.notSimulated.addCommand(oldCompose, call.shell.place);
+    return run({ ...call, args: ['compose', ...call.args] });
+  };
 }
 
 export function labProgram(surroundings: ProgramContext): Program {

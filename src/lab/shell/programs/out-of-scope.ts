@@ -4,12 +4,6 @@ import type { Omission } from '../../../simulation/model/not-simulated.ts';
 import type { Program } from '../../bash/shell.ts';
 import type { ProgramContext } from '../program-context.ts';
 
-export const forCompose = {
-  what: 'Compose is not simulated in swarmlab',
-  remedy:
-    'deploy the file with `docker stack deploy -c FILE NAME`, or check it with `docker stack config -c FILE`',
-};
-export const forBuildx = { what: 'Buildx is not simulated', remedy: 'use `docker build`', subject: 'docker' };
 /** For a program that has no remedy of its own. */
 export const notInstalled = {
   what: 'not installed in swarmlab',
@@ -32,7 +26,6 @@ const remedies: readonly (readonly [names: string, reason: Omission])[] = [
       remedy: 'clone the repository in another terminal, into the folder in which you started swarmlab',
     },
   ],
-  ['docker-compose', forCompose],
   [
     'add-apt-repository apt-cache apt-key aptitude brew choco dpkg npm pacman pip pip3 rpm snap yum-config-manager zypper',
     forPackages,

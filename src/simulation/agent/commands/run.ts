@@ -17,6 +17,7 @@ import type { AgentState } from '../state.ts';
 import { fileSystemOf } from './files.ts';
 import { interfacesOf } from './interfaces.ts';
 import { hasRoute, resolve, sendRequest } from './network.ts';
+import { assumeOneOffExit, isOneOff } from './one-off.ts';
 import { noteNotSimulated, noteRefused } from './start.ts';
 import { type Commands, probeSession } from './state.ts';
 
@@ -155,6 +156,10 @@ class ContainerHost implements Host {
       if (!container.probes.hasFallenBack) noteNotSimulated(this.#context, container, 'health check', what);
       container.probes.hasFallenBack = true;
       finishProbe(this.#context, container, 'passed');
+      return;
+    }
+    if (isOneOff(this.#context, container)) {
+      this.#exit(assumeOneOffExit(this.#context, container));
       return;
     }
     noteNotSimulated(this.#context, container, 'command', what);

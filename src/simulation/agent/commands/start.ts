@@ -12,6 +12,7 @@ import type { Omission } from '../../model/not-simulated.ts';
 import { argvOf, type Container, isStandalone, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { fileSystemOf, workingDirOf } from './files.ts';
+import { isOneOff } from './one-off.ts';
 import { type CommandNote, commandsOf, type ExecSpec, probeSession } from './state.ts';
 
 /** The exit code of a command that could not be started (moby: daemon/errors.go, setExitCodeFromError). */
@@ -67,7 +68,8 @@ export function startMainCommand(context: AgentContext, container: Container): s
   }
   const found = lookUp(files, argv[0] ?? '', spec.workingDir, user);
   if (found.kind === 'program' && !isSimulatedProgram(found.name)) {
-    noteNotSimulated(context, container, 'command', `the program ${argv[0]}`);
+    if (!isOneOff(context, container))
+      noteNotSimulated(context, container, 'command', `the program ${argv[0]}`);
   } else {
     startSession(commandsOf(container).table, mainSession, spec, {
       hostname,

@@ -40,6 +40,12 @@ export interface Command {
   readonly experimental?: true;
 }
 
+/** A CLI plugin. It is outside the command tree, and has flags of its own before its subcommand. */
+export interface Plugin extends Pick<Command, 'name' | 'short'> {
+  readonly flags: readonly Flag[];
+  readonly commands: (options: Flags) => readonly Command[];
+}
+
 /** One command line, parsed. */
 export interface Invocation {
   /** As in `docker node ls`. */

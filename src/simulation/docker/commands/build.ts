@@ -6,12 +6,15 @@ import { parseImage } from '../../model/images/image.ts';
 import { readBuildContext } from '../build-context.ts';
 import { call, parseResponse } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
+import { asProgress, delegate } from '../command-line/delegate.ts';
 import { bool, type Flag, int, labels, list, string, strings, text } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
 import { eachLine } from '../lines.ts';
+import { hiddenFlags, refuseFlags } from '../plugins/limits.ts';
 import type { DockerConfig } from '../process.ts';
 import { omit } from '../process.ts';
 import { registryAuth } from '../service/auth.ts';
+import { imagePush } from './push.ts';
 
 /** These only affect caching and the containers of `RUN`, so they are accepted and have no effect. */
 const runFlags: readonly Flag[] = [
@@ -56,6 +59,22 @@ const runFlags: readonly Flag[] = [
   { name: 'ulimit', kind: text('ulimit'), usage: 'Ulimit options', defaultValue: '[]' },
 ];
 
+const refusedFlags = [
+  ...hiddenFlags(list, 'build-context call metadata-file'),
+  ...hiddenFlags(bool, 'check'),
+];
+
+/** Where Buildx is installed, `docker build` has these too. Only `--push` and `--output` have an effect. */
+const buildxFlags: readonly Flag[] = [
+  ...hiddenFlags(bool, 'load push'),
+  ...hiddenFlags(
+    list,
+    'allow annotation attest builder cache-to no-cache-filter progress provenance sbom secret ssh',
+  ),
+  { name: 'output', shorthand: 'o', kind: strings, usage: '', hidden: true },
+  ...refusedFlags,
+];
+
 /** docker image build */
 export const imageBuild: Command = {
   name: 'build',
@@ -65,6 +84,7 @@ export const imageBuild: Command = {
   arity: exactly(1),
   flags: [
     ...runFlags,
+    ...buildxFlags,
     { name: 'build-arg', kind: list, usage: 'Set build-time variables' },
     {
       name: 'file',
@@ -95,12 +115,29 @@ export const imageBuild: Command = {
     },
     { name: 'target', kind: string, usage: 'Set the target build stage to build.' },
   ],
-  run,
+  run: runBuild,
 };
 
 export const build: Command = { ...imageBuild, section: 'common' };
 
-function* run({ args: [context = ''], flags, client, host }: Invocation): Fiber<number> {
+export function* runBuild(invocation: Invocation): Fiber<number> {
+  const { flags, host } = invocation;
+  refuseFlags(refusedFlags, flags, invocation);
+  const output = flags.slice('output');
+  const other = output.find((field) => !/^(type=(docker|image|registry)|push=(true|false))$/.test(field));
+  if (other !== undefined)
+    throw new CommandFailure(
+      omit(host, `--output ${other} is not simulated`, 'use --tag with --load or --push'),
+    );
+  const pushes = flags.on('push') || output.includes('type=registry') || output.includes('push=true');
+  if (pushes && !flags.changed('tag'))
+    throw new CommandFailure('ERROR: tag is needed when pushing to registry');
+  yield* buildImage(invocation);
+  if (pushes) for (const tag of flags.list('tag')) yield* delegate(asProgress(invocation), imagePush, tag);
+  return 0;
+}
+
+function* buildImage({ args: [context = ''], flags, client, host }: Invocation): Fiber<void> {
   if (flags.changed('iidfile')) {
     throw new CommandFailure(
       omit(host, 'docker build --iidfile is not simulated', 'use --quiet, which prints the image ID'),
@@ -130,7 +167,6 @@ function* run({ args: [context = ''], flags, client, host }: Invocation): Fiber<
     if (stream !== undefined && !quiet) host.out(stream);
     if (aux !== undefined && quiet) host.out(`${aux.ID}\n`);
   });
-  return 0;
 }
 
 /** @param valueOfName gives the value of a name without `=`; undefined leaves it out */

@@ -4,13 +4,15 @@ import type { ContainerPort, ContainerSummary } from '../../engine/api.ts';
 import type { Fiber } from '../../engine/fiber.ts';
 import { humanDuration } from '../../model/duration.ts';
 import { quote } from '../../model/encoding/quote.ts';
-import { defaultRelease, hasChange, type Release } from '../../model/engine-versions.ts';
+import { changedIn, defaultRelease, hasChange, type Release } from '../../model/engine-versions.ts';
 import { fetchList } from '../client.ts';
+import { needsRelease } from '../client-version.ts';
 import { type Command, type Invocation, noArguments } from '../command-line/command.ts';
 import { filterFlag, listFormatFlag } from '../command-line/common-flags.ts';
 import { encodeFilters, readFilters } from '../command-line/filters.ts';
 import { bool, int } from '../command-line/flag.ts';
 import type { Flags } from '../command-line/flags.ts';
+import { CommandFailure } from '../failure.ts';
 import { compareText, decimalSize, ellipsis, shortId } from '../output/format.ts';
 import {
   type Format,
@@ -159,8 +161,11 @@ function* run({ flags, client, host }: Invocation): Fiber<number> {
  */
 function readFormat(flags: Flags, host: DockerHost): Format {
   const given = flags.text('format');
+  const release = host.release ?? defaultRelease;
+  if (/\{\{[^}"]*\.HealthStatus\b/.test(given) && !hasChange(release.version, 'healthColumn'))
+    throw new CommandFailure(needsRelease('.HealthStatus', changedIn.healthColumn));
   if (given !== '')
-    validateFormat(listingOf(host.release ?? defaultRelease), given, {
+    validateFormat(listingOf(release), given, {
       container: emptyContainer,
       noTrunc: false,
       now: 0,

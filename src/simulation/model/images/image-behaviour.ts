@@ -39,6 +39,8 @@ export interface ImageBehaviour {
   readonly start?:
     | { readonly kind: 'time'; readonly time: number }
     | { readonly kind: 'error'; readonly text: string };
+  /** The exit code of a program of `docker run --rm` that is not simulated. */
+  readonly oneOffExit?: number;
   /** What the program does unless it is stopped. `after` counts from the start of the program. */
   readonly run?:
     | { readonly kind: 'forever' }
@@ -144,6 +146,8 @@ export interface ImageBehaviours {
   readonly onHost: Map<string, Map<string, ImageBehaviour>>;
   /** By the name of the service. */
   readonly programs?: ReadonlyMap<string, ServiceProgram>;
+  /** By image, on all hosts. They are apart from the scripts, so that setting one changes no service. */
+  oneOffExits?: ReadonlyMap<string, number>;
 }
 
 export function createBehaviours(): ImageBehaviours {
@@ -166,9 +170,13 @@ export function copyBehaviours({ everywhere, onHost, ...rest }: ImageBehaviours)
 export function setBehaviour(
   behaviours: ImageBehaviours,
   image: string,
-  behaviour: ImageBehaviour,
+  { oneOffExit, ...behaviour }: ImageBehaviour,
   host?: string,
 ): void {
+  if (oneOffExit !== undefined) {
+    behaviours.oneOffExits = new Map(behaviours.oneOffExits).set(imageName(image), oneOffExit);
+    if (Object.keys(behaviour).length === 0) return;
+  }
   const own = host === undefined ? behaviours.everywhere : (behaviours.onHost.get(host) ?? new Map());
   const name = imageName(image);
   own.set(name, behaviour);
@@ -198,13 +206,16 @@ export function behaviourOf(
   known?: KnownImage,
 ): ImageBehaviour {
   const names = known === undefined ? [imageName(image)] : [imageName(image), known.name];
+  const [oneOffExit] = names.flatMap((name) => behaviours.oneOffExits?.get(name) ?? []);
+  const withOneOff = (script: ImageBehaviour) =>
+    oneOffExit === undefined ? script : { ...script, oneOffExit };
   for (const name of names) {
     for (const scripts of [behaviours.onHost.get(host), behaviours.everywhere]) {
       const script = scripts && scriptOf(scripts, name, known?.digest);
-      if (script !== undefined) return script;
+      if (script !== undefined) return withOneOff(script);
     }
   }
-  return {};
+  return withOneOff({});
 }
 
 /**

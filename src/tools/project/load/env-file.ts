@@ -1,10 +1,7 @@
 // Reads the variables of `--env-file`, in the `.env` format of Docker Compose.
 
+import { parseEnvFile } from '../../../simulation/docker/compose/project/env-file.ts';
 import { StackRejection } from './rejection.ts';
-
-/** A comment, an empty line, or `[export] NAME[=VALUE]`. A quoted value may span lines. */
-const entry =
-  /[^\S\n]*(?:(?:export[^\S\n]+)?([A-Za-z_][\w.-]*)[^\S\n]*(?:=[^\S\n]*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|((?!["'\s])[^\n]*?|))[^\S\n]*)?)?(?:(?<!\S)#[^\n]*)?(?:\n|$)/sy;
 
 /**
  * @param file the file name, for error messages
@@ -18,19 +15,9 @@ export function readEnvFile(
   env: ReadonlyMap<string, string>,
 ): ReadonlyMap<string, string> {
   const variables = new Map(env);
-  const text = content.replaceAll('\r\n', '\n');
-  for (let at = 0; at < text.length; at = entry.lastIndex) {
-    entry.lastIndex = at;
-    const match = entry.exec(text);
-    if (match === null) {
-      const line = text.slice(0, at).split('\n').length;
-      throw new StackRejection({ file, line }, 'expected NAME=VALUE, with any quotes closed');
-    }
-    const [, name, doubleQuoted, singleQuoted, bare] = match;
-    const template = doubleQuoted?.replace(/\\(["\\])/g, '$1') ?? bare;
-    const value = template === undefined ? singleQuoted : expanded(template, variables);
-    if (name !== undefined && value !== undefined) variables.set(name, value);
-  }
+  const assignments = parseEnvFile(content, (line, reason) => new StackRejection({ file, line }, reason));
+  for (const { name, value, isLiteral } of assignments)
+    variables.set(name, isLiteral ? value : expanded(value, variables));
   return variables;
 }
 

@@ -119,6 +119,7 @@ export const flagLines: Table = {
       [`service ${verb} --log-opt`, `@ -d --log-driver local ${verb === 'create' ? 'nginx' : 'talker'}`],
     ]),
   ),
+  'build --push': '@ -t registry.example.com/own .',
   'build --file': '@other .',
   'login --password': '-u ada -p word @',
   'login --username': '-u ada -p word @',

@@ -174,6 +174,7 @@ const byPath: Readonly<Record<string, CommandTexts>> = {
       'response-size': '每个响应的大小，例如 100k',
       'response-time': '响应一个请求所需的时间',
       start: '启动容器所需的时间',
+      'one-off-exit': 'docker run --rm 的退出码；不影响服务',
       'start-error': '容器启动失败，并给出这条错误消息',
       stop: stopTime,
       unhealthy: '添加健康检查，它永远不通过',

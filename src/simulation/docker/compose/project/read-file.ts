@@ -1,0 +1,109 @@
+// Reads one file of a Compose project: with its variables replaced, in long syntax, and with `extends` resolved.
+
+import { CommandFailure, failureText } from '../../failure.ts';
+import { absolutePath } from '../../path.ts';
+import { type DockerHost, omit } from '../../process.ts';
+import { mappingAt, stringAt } from '../read.ts';
+import { fileObjectShape, networkShape, type Shape, serviceShape, volumeShape } from '../shape.ts';
+import { isMapping, type Mapping, printValue } from '../value.ts';
+import { readYaml } from '../yaml/read.ts';
+import { entriesOf, longForm } from './long-form.ts';
+import { override } from './override.ts';
+import { type Scope, substituteAll } from './variables.ts';
+
+/** The sections of a file, in the order in which Compose prints them. */
+export const sectionShapes: ReadonlyMap<string, Shape> = new Map([
+  ['services', serviceShape],
+  ['networks', networkShape],
+  ['volumes', volumeShape],
+  ['secrets', fileObjectShape],
+  ['configs', fileObjectShape],
+]);
+
+const topKeys = [...sectionShapes.keys(), 'version', 'name', 'models'];
+
+/** The keys of the Compose specification that a stack does not have. */
+const composeOnlyKeys =
+  `annotations attach blkio_config cgroup cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime
+  cpu_shares cpus cpuset develop device_cgroup_rules dns_opt extends gpus group_add label_file mem_limit mem_reservation
+  mem_swappiness memswap_limit models oom_kill_disable oom_score_adj pids_limit platform post_start pre_stop profiles provider
+  pull_policy pull_refresh_after runtime scale storage_opt use_api_socket uts volumes_from`.split(/\s+/);
+
+const serviceKeys = [...serviceShape.map(({ key }) => key), ...composeOnlyKeys];
+
+/** The YAML of a file. `-` is standard input. */
+export function parseFile(path: string, host: DockerHost): Mapping {
+  const text = path === '-' ? host.stdin() : host.readFile(path);
+  const [, tag] = /^[^#\n]*: +(!reset|!override)\b/m.exec(text) ?? [];
+  if (tag !== undefined) throw new CommandFailure(omit(host, `the tag ${tag} of Compose is not simulated`));
+  const content = readYaml(text);
+  if (content.has('include'))
+    throw new CommandFailure(omit(host, '`include` of Compose is not simulated', 'name each file with -f'));
+  return content;
+}
+
+interface FileContext {
+  readonly path: string;
+  /** What its paths are relative to. */
+  readonly folder: string;
+  readonly scope: Scope;
+  readonly host: DockerHost;
+}
+
+export function resolveFile(content: Mapping, context: FileContext): Mapping {
+  const file = inLongForm(content, context);
+  const names = [...entriesOf(file.get('services')).keys()];
+  return new Map(file).set(
+    'services',
+    new Map(names.map((name) => [name, extended(name, file, context, [])])),
+  );
+}
+
+function inLongForm(content: Mapping, { path, folder, scope, host }: FileContext): Mapping {
+  const validating = <Result>(place: string, read: () => Result): Result => {
+    try {
+      return read();
+    } catch (error) {
+      throw new CommandFailure(`validating ${path}: ${place} ${failureText(error)}`);
+    }
+  };
+  const file = new Map(substituteAll(content, scope));
+  const folders = { project: folder, home: host.env.get('HOME') ?? '~' };
+  validating('', () => requireKnownKeys(file, topKeys));
+  for (const [section, shape] of sectionShapes) {
+    const objects = new Map<string, Mapping>();
+    for (const [name, source] of validating(section, () => entriesOf(file.get(section)))) {
+      validating(`${section}.${name}`, () => {
+        if (section === 'services') requireKnownKeys(entriesOf(source), serviceKeys);
+        objects.set(name, longForm(shape, source, folders));
+      });
+    }
+    file.set(section, objects);
+  }
+  return file;
+}
+
+function requireKnownKeys(mapping: Mapping, known: readonly string[]): void {
+  const unknown = [...mapping.keys()].find((key) => !known.includes(key) && !key.startsWith('x-'));
+  if (unknown !== undefined) throw new CommandFailure(`additional properties '${unknown}' not allowed`);
+}
+
+/** @param heirs the services that have led to this one */
+function extended(name: string, file: Mapping, context: FileContext, heirs: readonly string[]): Mapping {
+  const label = `${name} in ${context.path}`;
+  if (heirs.includes(label))
+    throw new CommandFailure(`Circular reference:\n  ${[...heirs, label].join('\n  extends ')}`);
+  const service = mappingAt(entriesOf(file.get('services')), name);
+  if (service === undefined)
+    throw new CommandFailure(`cannot extend service ${heirs.at(-1)}: service "${name}" not found`);
+  const reference = service.get('extends');
+  if (reference === undefined) return service;
+  const own = new Map([...service].filter(([key]) => key !== 'extends'));
+  const baseName = isMapping(reference) ? stringAt(reference, 'service') : printValue(reference);
+  if (!isMapping(reference) || !reference.has('file'))
+    return override(extended(baseName, file, context, [...heirs, label]), own);
+  const path = absolutePath(stringAt(reference, 'file'), context.folder);
+  const baseContext = { ...context, path, folder: absolutePath('..', path) };
+  const baseFile = inLongForm(parseFile(path, context.host), baseContext);
+  return override(extended(baseName, baseFile, baseContext, [...heirs, label]), own);
+}
