@@ -43,8 +43,9 @@ export interface SavedSwarm {
 /** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    'ff20ea14f567',
+    'e7105f83e4d7',
     [
+      'ff20ea14f567',
       'e55c1ceced49',
       'df6380f5149c',
       '61ca5899aa84',
