@@ -407,7 +407,8 @@ export function taskContainerKey(taskId: string, record: 'log' | 'layer' | 'exit
 
 /** The name of a container's service, or its own. The name of a task's container is SERVICE.SLOT.TASK. */
 export function ownerOf({ config, taskId }: Pick<Container, 'config' | 'taskId'>): string {
-  return taskId === '' ? config.name : config.name.split('.').slice(0, -2).join('.');
+  const { name } = config;
+  return taskId === '' ? name : name.slice(0, name.lastIndexOf('.', name.lastIndexOf('.') - 1));
 }
 
 function invocationOf(config: ContainerConfig, image: ImageConfig, hasFiles: boolean): ProgramInput {

@@ -34,6 +34,7 @@ export class NodeCommands extends SwarmView {
   protected constructor(world: World<SwarmTypes>) {
     super(world);
     world.watch({
+      noteKinds: ['answer', 'request.sent', 'request.ended', 'lines'],
       note: (_host, note) => {
         if (note.kind === 'answer' && !this.#discarded.delete(note.command))
           this.#answers.set(note.command, note);

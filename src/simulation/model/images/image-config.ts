@@ -1,6 +1,7 @@
 // The configuration of an image: what a container runs unless its service overrides it. It is known for
 // well-known base images and for images that were built in the simulation.
 
+import { extended } from '../../sim/extended.ts';
 import type { HealthCheck, Labels } from '../spec.ts';
 import { parseImage } from './image.ts';
 import { type BaseImage, type Build, buildOf } from './known-images.ts';
@@ -77,7 +78,12 @@ export function imageConfig({ name, built }: ImageOrigin): ImageConfig {
   const { contents = 'unknown', cmd = [], ports = [], volumes = [], healthCheck } = build;
   const exposedPorts = ports.map((port) => `${port}/tcp`).sort((a, b) => (a < b ? -1 : 1));
   if (!build.runsCommand)
-    return { ...unknownConfig, server: name, exposedPorts, volumes, ...(healthCheck && { healthCheck }) };
+    return extended(unknownConfig, {
+      server: name,
+      exposedPorts,
+      volumes,
+      ...(healthCheck && { healthCheck }),
+    });
   // A base image of another registry may hold anything.
   if (parseImage(name).domain !== 'docker.io') return unknownConfig;
   return { ...unknownConfig, contents, commandKnown: true, cmd, env: [defaultPath] };
