@@ -11,6 +11,7 @@ import { benchInvariants } from './invariants.ts';
 import { benchOverlay, benchSwarm3k, growthSuites } from './large.ts';
 import { benchPage } from './page.ts';
 import { benchRaft } from './raft.ts';
+import { releaseSuites } from './releases.ts';
 import { benchScale } from './scale.ts';
 import { benchScheduler } from './scheduler.ts';
 import { benchServe } from './serve.ts';
@@ -42,6 +43,7 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ['tolerance', benchTolerance],
   ['invariants', benchInvariants],
   ['check', benchCheck],
+  ...releaseSuites,
   ['page', benchPage],
 ]);
 

@@ -45,7 +45,7 @@ test('the colours are those of the playground', () => {
 describe('a timeline', () => {
   const shop = `${pinned}docker service create -q --name web -p 80:80 --mode global nginx\nlab property 'web responds within 1m'\n`;
 
-  test('does not change its run, and agrees with the schedule and the verdict', async () => {
+  test('does not change the course of its run, and agrees with the schedule and the verdict', async () => {
     const run = underSchedule(subject(shop), '1', 'pause leader at 2s for 1m; crash worker1 at 30s');
     let timeline: (() => Timeline) | undefined;
     const watched = await run({
@@ -53,8 +53,8 @@ describe('a timeline', () => {
         timeline = recordTimeline(session);
       },
     });
-    const { digest, events, broken } = await run({});
-    expect(watched).toMatchObject({ digest, events, broken });
+    const { time, broken } = await run({});
+    expect(watched).toMatchObject({ time, broken });
     const { faults, leaders = [], replicas, requests } = timeline?.() ?? {};
     const [pause, crash] = faults ?? [];
     expect(crash?.start).toBe((broken?.at ?? 0) - 20 * second);

@@ -1,0 +1,1 @@
+export function isBuildCurrent(root: string): boolean;
