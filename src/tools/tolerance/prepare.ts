@@ -13,6 +13,7 @@ import { type FaultName, isFaultName, kindOf } from '../../simulation/faults/kin
 import { equalData } from '../../simulation/model/equal.ts';
 import { allowedMachines, checkTargets } from '../campaign/fault-targets.ts';
 import type { StackOptions } from '../project/load/files.ts';
+import { quorumProperty } from '../project/properties.ts';
 import { openSource, optionsOf, readSource, type Source, type SourceSpec } from '../project/source.ts';
 import { earlyAssertionsHint, hasEarlyAssertions } from '../run/early-assertions.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
@@ -132,7 +133,7 @@ export async function planSearch(
   const hasNone = !isChosen && stated.length === 0 && ownProperties(first).length === 0;
   const added = hasNone ? defaultsOfWorkload(first.checked.run.session, fault) : stated;
   const hasDefaultProperties = added.length > given.length;
-  const implied = (await deployments?.defaultProperties()) ?? [];
+  const implied = deployments === undefined ? [] : await defaultsOfProject(deployments, 'crash');
   if (hasNone) runner = new Runner(source.subject(added));
   const duration = first.checked.run.session.faults.outlastingTime;
   const inTurn = options.inTurn === true && { inTurn: lasts(kindOf(fault)) ? { duration } : {} };
@@ -190,7 +191,9 @@ export async function planSearch(
     ...(deployments && { guesses: await deployments.guesses(), addresses: await deployments.addresses() }),
     seeds: baselines.map((each, i) => seedPlanOf(each.seed, each, hasMoments && i < momentSeeds)),
     closerSeeds: isRecording ? [] : numbers.filter((seed) => !seeds.includes(seed)).slice(0, closerSeeds),
-    properties: judged.map((text) => propertyPlan(text, baselines, { added, implied }, spec, scope)),
+    properties: judged.map((text) =>
+      propertyPlan(text, baselines, { added, implied }, spec, { ...scope, fault }),
+    ),
     notes: [
       ...(isRecording ? ['The file is a recording, so it has one placement and one seed.'] : []),
       ...(pinned === undefined
@@ -285,7 +288,7 @@ function propertyPlan(
   baselines: readonly (Baseline & { readonly seed: string })[],
   { added, implied }: Readonly<Record<'added' | 'implied', readonly string[]>>,
   spec: Partial<SourceSpec>,
-  { inTurn }: Pick<SearchPlan, 'inTurn'>,
+  { inTurn, fault }: Pick<SearchPlan, 'inTurn' | 'fault'>,
 ): PropertyPlan {
   const results = baselines.flatMap(({ checked }) => checked.run.session.properties.results);
   const isEventual = results.some(({ operator }) => operator === 'eventually');
@@ -296,6 +299,9 @@ function propertyPlan(
     added.includes(text) &&
     added.every((each) => !intruding.includes(parseProperty(each).condition.kind));
   const property = isAlone ? [text] : added;
+  // `swarmlab run` allows the quorum more time, which makes no difference if the managers never return.
+  const needsOwnLimit = text === quorumProperty && (fault !== 'crash' || inTurn !== undefined);
+  const isImplied = equalData(property, implied) && !needsOwnLimit;
   const hasOthers =
     property.length > 1 || results.some((each) => each.text !== text && !added.includes(each.text));
   const keepGoing = hasOthers || (!inTurn && baselines.some(({ moments }) => moments !== undefined));
@@ -317,7 +323,7 @@ function propertyPlan(
     within: results.find((each) => each.text === text)?.within ?? 0,
     flags: {
       ...optionsOf(spec),
-      property: equalData(property, implied) ? [] : property,
+      property: isImplied ? [] : property,
       keepGoing,
       repair: !isEventual,
     },

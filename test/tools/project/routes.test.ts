@@ -228,6 +228,19 @@ test.each([
   expect(graded(await check(stack(traefik, service), ['new image']))).toEqual([]);
 });
 
+test('a route marks every pinned service, although requests break at the first', async () => {
+  const pin = 'deploy: { placement: { constraints: [node.hostname == worker1] } }';
+  const text = stack(
+    traefik,
+    web(labels, 'environment: [DB_HOST=db, REDIS_HOST=cache]'),
+    `db: { ${postgres}, ${pin} }`,
+    `cache: { image: redis, ${pin} }`,
+  );
+  const result = await check(text, ['machine lost'], { managers: 3, workers: 1 });
+  const markup = stackHtml({ ...result, weaknesses: [], mended: '' }, { file: '', args: '' });
+  expect(new Set(markup.match(/(?<=hop broken"><code>)\w+/g))).toEqual(new Set(['db', 'cache']));
+});
+
 test.each([
   ['a pin', 'volumes: [rows:/var/lib/postgresql/data]', 'node.hostname == worker1'],
   ['a bind mount', 'volumes: [/srv/db:/var/lib/postgresql/data]', 'node.role == worker'],

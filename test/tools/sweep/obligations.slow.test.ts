@@ -172,7 +172,7 @@ describe('holds().assert', () => {
     const swarms = plans({ managers: [1], workers: [14], setup: [pinned] });
     await expect(
       holds('db.running >= 1 within 5m').assert(swarms, { seed: 1, numRuns: 2 }),
-    ).rejects.toMatchObject({ cause: { message: expect.stringContaining('lab crash worker1') } });
+    ).rejects.toMatchObject({ cause: { message: expect.stringContaining('crash of worker1') } });
   });
 
   test('names the sizes of swarm that never lose a manager', async () => {

@@ -32,7 +32,7 @@ import { shrink } from '../../../tools/self-test/shrink.ts';
 import { linkToPlan, linkToRun } from '../links.ts';
 
 /** How many events it may take to shrink one counterexample, and again to try it with other seeds. */
-const eventBudget = 3_000_000;
+const eventBudget = 1_500_000;
 
 export class Findings {
   readonly #run: Pick<RunRecord, 'file' | 'test'> | undefined;
