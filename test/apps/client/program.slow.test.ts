@@ -304,5 +304,5 @@ test('plans run a program too', async () => {
     numRuns: 1,
     includeErrorInReport: true,
   });
-  await expect(result).rejects.toThrow(/it exits with 3.*The end of its output:\n\n {4}no answer/s);
+  await expect(result).rejects.toThrow(/it exits with 3.*output +no answer/s);
 });
