@@ -144,7 +144,12 @@ addReplayOptions(run)
   .option('--json', 'print the outcome as a line of JSON, after those of the story of a scenario')
   .option('--verbose', 'after a failure, also print the last events, their explanation and all caveats')
   .option('--quiet', 'print only the outcome')
+  .allowExcessArguments()
   .action(async (file: string | undefined, flags: RunFlags, command: Command) => {
+    if (command.args.length > 1)
+      command.error(
+        "error: too many arguments for 'run'. Name one file, and put --arg before each argument of a script.",
+      );
     if ((file ?? flags.swarm) === undefined) command.error("error: missing required argument 'file'");
     const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
     const { runCommand } = await import('./apps/cli/run/run.ts');

@@ -25,6 +25,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     '--cluster',
     '--engine',
     '--stand-in',
+    '--arg',
     '--fresh',
   ],
   'Faults:': [

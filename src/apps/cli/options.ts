@@ -93,13 +93,14 @@ export function addStackOptions(command: Command): Command {
     .addOption(engineOption())
     .option(
       '--stand-in <command>',
-      'replace a command of a script, such as git or "git rev-parse=echo 1a2b"; repeatable',
+      'replace a command or a host of a script, such as git, "git rev-parse=echo 1a2b" or @example.com=manager1; repeatable',
       collect,
     )
+    .option('--arg <word>', 'pass an argument to a script; repeatable', collect)
     .option('--name <stack>', 'the name of the stack of a stack file')
     .option(
       '--env-file <file>',
-      'read the variables of a stack file from a .env file; repeatable. Also --dotenv',
+      'read the variables of a stack file or a script from a .env file; repeatable. Also --dotenv',
       collect,
     )
     .addOption(new FlagAlias('--dotenv <file>', 'envFile').argParser(collect));

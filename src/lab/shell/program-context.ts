@@ -52,6 +52,8 @@ export interface ProgramContext {
   readonly holdsLabUntil?: ((args: readonly string[]) => number) | undefined;
   /** Additional programs, by name. */
   readonly programs?: readonly (readonly [string, Program])[];
+  /** For a script: the machine that `ssh` reaches in place of each real host. */
+  readonly hostStandIns?: ReadonlyMap<string, string>;
   /** Records the commands of a script as a plan. */
   readonly recorder?: Recorder;
   /** Absent in scripts. */

@@ -38,6 +38,8 @@ export interface DockerHost {
   readonly env: ReadonlyMap<string, string>;
   /** An absolute path. */
   readonly cwd: string;
+  /** A folder that has another name on the user's computer. */
+  readonly renamedFolder?: string;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** Receives what a command is asked for and does not simulate, wherever its errors go. */

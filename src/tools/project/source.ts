@@ -8,7 +8,8 @@ import { parseStandIn } from '../run/stand-ins.ts';
 import { onEngine, type Workload } from '../run/workload.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, withFiles, workloadOf } from '../run/workload-file.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import { isProject, rejectStackOptions, type SourceOptions, type StackOptions } from './load/files.ts';
+import { readEnvFile } from './load/env-file.ts';
+import { disk, isProject, rejectStackOptions, type SourceOptions, type StackOptions } from './load/files.ts';
 import { commonFolder, type ReadOptions, readProject, readStart } from './load/read-project.ts';
 import { folder } from './load/stack-file.ts';
 import { type ChosenSwarm, onSwarm, type Project } from './project.ts';
@@ -26,8 +27,10 @@ export function optionsOf(spec: {
   readonly workload?: WorkloadSpec | undefined;
 }): SourceOptions | undefined {
   const options = spec.project?.options ?? (spec.engine === undefined ? undefined : { engine: spec.engine });
-  const standIn = spec.workload?.kind === 'script' ? spec.workload.standIn : undefined;
-  return standIn === undefined ? options : { ...options, standIn };
+  if (spec.workload?.kind !== 'script') return options;
+  const { standIn, arg, envFile } = spec.workload;
+  if ((standIn ?? arg ?? envFile) === undefined) return options;
+  return { ...options, standIn, arg, ...(envFile && { envFile }) };
 }
 
 export interface Source {
@@ -47,7 +50,7 @@ export function readSource(
   { isExported, ...how }: ReadOptions & { readonly isExported?: boolean } = {},
 ): { readonly spec: SourceSpec; readonly files: WorkloadFiles } {
   if (file === undefined || isProject(file)) {
-    if (options.standIn !== undefined) throw new UsageError(onlyScripts);
+    if ((options.standIn ?? options.arg) !== undefined) throw new UsageError(onlyScripts);
     if (options.project !== undefined)
       throw new UsageError('--project is for a script or a scenario: name one, or remove the flag');
     return {
@@ -56,16 +59,15 @@ export function readSource(
     };
   }
   if (options.project === undefined) {
-    asUsageError(() => rejectStackOptions(options));
     const { engine } = options;
-    const workload = withStandIns(readWorkload(file), options);
+    const workload = withVariables(withScriptOptions(readWorkload(file), options), options);
     if (engine !== undefined && workload.kind === 'session')
       throw new UsageError('a saved session has its own engines: remove --engine');
     // An exported script runs in a copy of its own folder.
     const placed = isExported ? { workload, files: filesBeside(file) } : withFiles(workload);
     return { spec: { workload: placed.workload, engine }, files: placed.files };
   }
-  const workload = withStandIns(readWorkload(file), options);
+  const workload = withScriptOptions(readWorkload(file), options);
   if (workload.kind === 'plan' || workload.kind === 'session')
     throw new UsageError('a recording has its own swarm: remove --project');
   const { root, path } = commonFolder(file, options.project);
@@ -81,14 +83,24 @@ export function readSource(
   };
 }
 
-const onlyScripts = 'only a script takes --stand-in: remove it';
+const onlyScripts = 'only a script takes --stand-in and --arg: remove them';
 
 /** @throws UsageError if one is invalid */
-function withStandIns(workload: WorkloadSpec, { standIn }: SourceOptions): WorkloadSpec {
-  if (standIn === undefined) return workload;
+function withScriptOptions(workload: WorkloadSpec, { standIn, arg }: SourceOptions): WorkloadSpec {
+  if ((standIn ?? arg) === undefined) return workload;
   if (workload.kind !== 'script') throw new UsageError(onlyScripts);
-  for (const text of standIn) parseStandIn(text);
-  return { ...workload, standIn };
+  for (const text of standIn ?? []) parseStandIn(text);
+  return { ...workload, ...(standIn && { standIn }), ...(arg && { arg }) };
+}
+
+/** Without a project, `--env-file` is the only option of a stack file that applies, and only to a script. */
+function withVariables(workload: WorkloadSpec, options: StackOptions): WorkloadSpec {
+  const { envFile, ...others } = options;
+  asUsageError(() => rejectStackOptions(workload.kind === 'script' ? others : options));
+  if (workload.kind !== 'script' || envFile === undefined) return workload;
+  let variables: ReadonlyMap<string, string> = new Map();
+  for (const path of envFile) variables = readEnvFile(disk.read(path, 'env file'), path, variables);
+  return { ...workload, envFile, variables: [...variables] };
 }
 
 /**

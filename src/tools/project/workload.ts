@@ -53,6 +53,7 @@ export class Deployments {
         let execution: Execution | undefined;
         return {
           location: () => execution?.location(),
+          failedDeploy: () => execution?.failedDeploy?.(),
           get jobs() {
             return execution?.jobs;
           },

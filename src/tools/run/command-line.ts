@@ -10,6 +10,7 @@ export interface ReplayFlags {
   readonly engine?: string | undefined;
   readonly cluster?: string | undefined;
   readonly standIn?: readonly string[] | undefined;
+  readonly arg?: readonly string[] | undefined;
   readonly property?: readonly string[];
   readonly faults?: string;
   readonly invariants?: boolean;
@@ -17,7 +18,7 @@ export interface ReplayFlags {
   readonly keepGoing?: boolean;
   /** False for `--no-repair`. */
   readonly repair?: boolean;
-  /** These four only for a project. */
+  /** These three only for a project. */
   readonly project?: string | undefined;
   readonly swarm?: string | undefined;
   readonly name?: string | undefined;
@@ -36,6 +37,7 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
     ...envFile.flatMap((path) => ['--dotenv', path]),
     ...(cluster === undefined ? [] : ['--cluster', cluster]),
     ...(flags.standIn ?? []).flatMap((text) => ['--stand-in', text]),
+    ...(flags.arg ?? []).map((word) => `--arg=${word}`),
     ...property.flatMap((text) => ['--property', text]),
     ...(faults === undefined ? [] : ['--faults', scheduleText(parseSchedule('--faults', faults), usualName)]),
     ...(invariants === true ? ['--invariants'] : []),

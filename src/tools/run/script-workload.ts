@@ -18,6 +18,7 @@ import type { Terminal } from '../../lab/session/terminal.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { isLineByLine, runMainScript } from '../../lab/shell/line-by-line.ts';
 import { Interrupt } from '../../lab/shell/program-context.ts';
+import { commandLine } from '../../lab/shell/programs/docker.ts';
 import { Recorder } from '../../lab/shell/recorder.ts';
 import { startsWithCluster, stopOnFailedSetup } from '../../lab/shell/setup-guard.ts';
 import { LabSystem, loginEnvironment } from '../../lab/shell/system.ts';
@@ -59,6 +60,11 @@ export interface Script {
   };
   /** The values of `--stand-in`. */
   readonly standIn?: readonly string[];
+  /** The values of `--arg`. */
+  readonly arg?: readonly string[];
+  /** The values of `--env-file`, and what those files set. */
+  readonly envFile?: readonly string[];
+  readonly variables?: readonly (readonly [name: string, value: string])[];
 }
 
 export function scriptWorkload(script: Script, fill: Fill): Workload {
@@ -87,6 +93,7 @@ class ScriptExecution implements Execution {
   #lastErrorUnderFaults: Required<Pick<WorkloadFailure, 'location' | 'message' | 'at'>> | undefined;
   /** The latest line of standard error, and how many commands had run by then. */
   #lastError = { text: '', commands: 0 };
+  #failedDeploy: string | undefined;
 
   constructor(script: Script, session: Session, io: WorkloadIo) {
     this.#script = script;
@@ -98,6 +105,7 @@ class ScriptExecution implements Execution {
       this.#onFailure(failure);
     };
     const { skipsLab, holdsLabUntil, onTrace, failsCommand } = io;
+    this.#standIns = new StandIns(script.standIn ?? [], () => session.notSimulated);
     this.system = new LabSystem({
       session,
       tools: this.#tools,
@@ -110,9 +118,9 @@ class ScriptExecution implements Execution {
       skipsLab,
       holdsLabUntil,
       onTrace,
+      hostStandIns: this.#standIns.hosts,
       withRealFiles: withNoticeOfWrites,
     });
-    this.#standIns = new StandIns(script.standIn ?? [], () => session.notSimulated);
     this.system.interceptor = this.#standIns;
     this.system.files.install(this.#standIns.programs);
     this.jobs = jobsOf(session, this.system, this.#tools);
@@ -124,6 +132,10 @@ class ScriptExecution implements Execution {
     return place === undefined
       ? file
       : `${place.file === nameOf(this.#script) ? file : place.file}: line ${place.line}`;
+  }
+
+  failedDeploy(): string | undefined {
+    return this.#failedDeploy;
   }
 
   run(): WorkloadFailure | undefined {
@@ -141,7 +153,8 @@ class ScriptExecution implements Execution {
         name: nameOf(this.#script),
         host,
         cwd: this.#script.place?.cwd ?? this.#script.place?.folder ?? scriptFolder,
-        env: loginEnvironment,
+        env: new Map([...loginEnvironment, ...(this.#script.variables ?? [])]),
+        positional: this.#script.arg ?? [],
         options: shebangOptions(text),
       });
       stopOnFailedSetup(system, shell);
@@ -212,6 +225,8 @@ class ScriptExecution implements Execution {
     };
     this.#lastFailure = failure;
     if (words === undefined || message === undefined || status >= firstSignalStatus) return;
+    const isDeploy = words[0] === 'docker' && commandLine(words.slice(1)).startsWith('stack deploy ');
+    if (isDeploy && this.#session.faults.schedule.faults.length === 0) this.#failedDeploy ??= location;
     this.#io.onFailure?.({ line: words.map(quoted).join(' '), location, words, message: failure.message });
   }
 

@@ -2,9 +2,12 @@
 
 import { UsageError } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
+import { startShell } from '../../lab/bash/lifecycle.ts';
+import { until } from '../../lab/bash/processes.ts';
 import { runScript } from '../../lab/bash/programs.ts';
 import type { Shell } from '../../lab/bash/shell.ts';
 import type { Place } from '../../lab/bash/status-causes.ts';
+import { AbsentKeyboard, Printer, TextInput } from '../../lab/bash/streams.ts';
 import { parseScript } from '../../lab/bash/syntax.ts';
 import type { NotSimulatedList } from '../../lab/observe/not-simulated.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
@@ -27,7 +30,7 @@ export interface Refusal {
   readonly effect: 'handled' | 'ignored' | 'fatal';
 }
 
-/** Parses `COMMAND` or `COMMAND=BASH`. @throws UsageError */
+/** Parses `COMMAND`, `COMMAND=BASH` or `@HOST=MACHINE`. @throws UsageError */
 export function parseStandIn(text: string): StandIn {
   const [command = '', ...rest] = text.split('=');
   const [program = '', ...args] = command.trim().split(/\s+/);
@@ -36,6 +39,8 @@ export function parseStandIn(text: string): StandIn {
     throw new UsageError(
       `--stand-in needs a command other than lab, such as git or 'git rev-parse=echo 1a2b3c4'`,
     );
+  if (program.startsWith('@') && !/^@[^\s@=]+=[\w.-]+$/.test(text))
+    throw new UsageError(`--stand-in ${text}: name a host and a machine, such as @example.com=manager1`);
   const { error } = parseScript(script);
   if (error !== undefined)
     throw new UsageError(`--stand-in ${command}: ${error.message}: correct the bash after =`);
@@ -59,8 +64,14 @@ export class StandIns {
   /** The programs that are replaced as a whole, which `command -v` must find. */
   get programs(): readonly string[] {
     return this.#standIns.flatMap(({ program, args }) =>
-      args.length === 0 && !program.includes('/') ? program : [],
+      args.length === 0 && !/^@|\//.test(program) ? program : [],
     );
+  }
+
+  /** The machine that stands in for each host. */
+  get hosts(): ReadonlyMap<string, string> {
+    const hosts = this.#standIns.filter(({ program }) => program.startsWith('@'));
+    return new Map(hosts.map(({ program, script }) => [program.slice(1), script]));
   }
 
   /** Runs a program, or its stand-in. */
@@ -80,7 +91,30 @@ export class StandIns {
 
   /** For a builtin. `command -v git` fails because of a program, which a stand-in provides. */
   runBuiltin(shell: Shell, [name = '', ...args]: readonly string[], builtin: Fiber<number>): Fiber<number> {
-    return this.#watch(shell, ['command', 'type', 'hash'].includes(name) ? args.slice(-1) : [], builtin);
+    const command = name === 'read' ? this.#answering(shell, [name, ...args], builtin) : builtin;
+    return this.#watch(shell, ['command', 'type', 'hash'].includes(name) ? args.slice(-1) : [], command);
+  }
+
+  /** The stand-in for `read` replaces the keyboard: its output is the answer. */
+  *#answering(shell: Shell, words: readonly string[], read: Fiber<number>): Fiber<number> {
+    const keyboard = shell.descriptors.get(0);
+    if (!(keyboard instanceof AbsentKeyboard)) return yield* read;
+    const standIn = this.#standIns.find((each) => matches(each, words));
+    if (standIn === undefined) return yield* read;
+    const answer: string[] = [];
+    const typist = startShell(shell, (inner) => {
+      inner.descriptors.set(0, new TextInput(''));
+      inner.descriptors.set(1, new Printer((text) => answer.push(text)));
+      return this.#replace(inner, words, standIn);
+    });
+    yield until(() => typist.status !== undefined);
+    this.#attributed = this.#list().latestCommand;
+    shell.descriptors.set(0, new TextInput(`${answer.join('')}\n`));
+    try {
+      return yield* read;
+    } finally {
+      shell.descriptors.set(0, keyboard);
+    }
   }
 
   *#watch(shell: Shell, words: readonly string[], command: Fiber<number>): Fiber<number> {
@@ -89,15 +123,26 @@ export class StandIns {
     const omission = this.#list().latestCommand;
     if (omission === undefined || omission === before || omission === this.#attributed) return status;
     this.#attributed = omission;
-    if (status !== 0 && !shell.isInTrap)
-      this.refusal = { omission, place: shell.place, standIn: advisedFor(words), effect: effectIn(shell) };
+    if (status === 0 || shell.isInTrap || this.#hasStandIn(words, omission)) return status;
+    const standIn = isAboutHost(words, omission) ? undefined : advisedFor(words);
+    this.refusal = { omission, place: shell.place, standIn, effect: effectIn(shell) };
     return status;
+  }
+
+  /** A command that fails with its stand-in has been given what it lacked. */
+  #hasStandIn(words: readonly string[], { subject = '' }: Omission): boolean {
+    return this.hosts.has(subject) || this.#standIns.some((each) => matches(each, words));
   }
 
   #replace(shell: Shell, words: readonly string[], { program, args, script }: StandIn): Fiber<number> {
     shell.omit([program, ...args].join(' '), { what: 'a stand-in ran in its place' });
     return runScript(shell, script, { name: 'bash', positional: words.slice(1) });
   }
+}
+
+/** To replace the whole of `ssh` would skip the deployment. */
+function isAboutHost([name = '']: readonly string[], { subject }: Omission): boolean {
+  return ['ssh', 'scp', 'rsync'].includes(name) && subject !== name;
 }
 
 function effectIn({ conditionDepth, options }: Shell): Refusal['effect'] {
@@ -123,6 +168,8 @@ function advisedFor([name, ...args]: readonly string[]): string | undefined {
   if (name !== 'docker' && name !== 'docker-compose' && name !== 'openssl') return name;
   const commands = args.filter((arg, i) => /^[a-z]+$/.test(arg) && !/^-[^=]*$/.test(args[i - 1] ?? ''));
   if (commands.length === 0 || commands[0] === 'stack' || commands[0] === 'service') return undefined;
+  // Its output is the stack file.
+  if (commands.at(-1) === 'config') return undefined;
   return [name, ...commands.slice(0, name === 'docker' ? 2 : 1)].join(' ');
 }
 

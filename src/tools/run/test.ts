@@ -62,6 +62,8 @@ export interface TestRun {
   readonly wasCutShort: boolean;
   /** Whether a script has ended before its background jobs, which then do nothing more. */
   readonly hasUnfinishedJobs: boolean;
+  /** See `Execution`. */
+  readonly failedDeploy: string | undefined;
   /** The record of the run; undefined if its world was saved without commands. */
   plan(): Plan | undefined;
 }
@@ -148,6 +150,7 @@ function* stepsOf(
     workloadEnd: workloadEnd ?? now(),
     wasCutShort,
     hasUnfinishedJobs: execution.location() !== undefined && execution.jobs?.areRunning() === true,
+    failedDeploy: execution.failedDeploy?.(),
     plan: () => session.history?.plan(session.beginning, planEnd ?? now()),
   };
 }

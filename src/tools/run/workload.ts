@@ -86,6 +86,8 @@ export interface Execution {
   verify?(): Promise<WorkloadFailure | undefined> | undefined;
   /** What its shells have left running at the end of `run`. */
   readonly jobs?: BackgroundJobs | undefined;
+  /** The location of a `docker stack deploy` whose failure a script has ignored, before any fault. */
+  failedDeploy?(): string | undefined;
   /** Where the workload is now, such as `shop.sh: line 3`; undefined for a plan. */
   location(): string | undefined;
   /** The requests that a client has sent, as lines of a report. */

@@ -4,7 +4,11 @@ import type { PropertyCaveat } from '../../lab/properties/result.ts';
 import type { TestRun } from '../run/test.ts';
 import { needsIgnoredByRequests } from './ignored.ts';
 
-export function workloadCaveats({ session, hasUnfinishedJobs }: TestRun): readonly PropertyCaveat[] {
+export function workloadCaveats({
+  session,
+  hasUnfinishedJobs,
+  failedDeploy,
+}: TestRun): readonly PropertyCaveat[] {
   const caveats = [...needsIgnoredByRequests(session)];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
@@ -18,6 +22,12 @@ export function workloadCaveats({ session, hasUnfinishedJobs }: TestRun): readon
       id: 'unfinished-job',
       text: 'the script ended before a background job, whose further commands and faults never came',
       remedy: 'add `wait`, or `kill` the job',
+    });
+  if (failedDeploy !== undefined)
+    caveats.push({
+      id: 'failed-deploy',
+      text: `${failedDeploy}: \`docker stack deploy\` failed, and the script went on without its stack`,
+      remedy: 'correct that error, and add `set -e`',
     });
   return caveats;
 }

@@ -47,6 +47,44 @@ describe('compose config', () => {
   });
 });
 
+test('an included file has its own folder and variables, and may not include itself', async () => {
+  const { out, all } = await run('docker compose config; docker compose -f loop.yml config', {
+    'compose.yml': 'include: [db/db.yml]',
+    'db/db.yml': 'services: {db: {image: "redis:$V", build: {dockerfile: D}}}',
+    'db/.env': 'V=7',
+    'loop.yml': 'include: [{path: loop.yml}]',
+  });
+  expect(out).toMatch(/context: \/lab\/db\n.*image: redis:7\n/s);
+  expect(all).toContain('include cycle detected');
+});
+
+test.each([
+  ['', 'set COMPOSE_PROJECT_NAME'],
+  ['COMPOSE_PROJECT_NAME=shop', undefined],
+])('an image that is named after /lab is a caveat: %j', async (variable, remedy) => {
+  const files = { 'compose.yml': 'services: {web: {build: .}}', Dockerfile: 'FROM nginx' };
+  expect((await run(`${variable} docker compose build`, files)).notSimulated?.[0]?.remedy).toBe(remedy);
+});
+
+// The exit codes and files are those of the real rsync.
+test.each([
+  ['-a src to', '0 gone old/k.log src/.env src/a src/logs/1 src/sub/a src/sub/logs src/sub/x.log'],
+  ['-a src/ to/new', '0 gone new/.env new/a new/logs/1 new/sub/a new/sub/logs new/sub/x.log old/k.log'],
+  ['src/a to/b', '0 b gone old/k.log'],
+  ['src/a to/c/', '0 c/a gone old/k.log'],
+  ['src to', '0 gone old/k.log'],
+  ['-a src/ to/x/y', '11 gone old/k.log'],
+  ['-a nope src/a to', '23 a gone old/k.log'],
+  ['-a --delete --exclude *.log --exclude /a --exclude logs/ src/ to', '0 .env old/k.log sub/a sub/logs'],
+  ['-az --exclude sub/a src/. to/', '0 .env a gone logs/1 old/k.log sub/logs sub/x.log'],
+  ['-a --delete --exclude **/logs src to', '0 gone old/k.log src/.env src/a src/sub/a src/sub/x.log'],
+])('rsync %s', async (words, expected) => {
+  const { out } = await run(`mkdir -p src/{sub,logs} to/old
+    touch src/{a,.env,logs/1} src/sub/{a,x.log,logs} to/{gone,old/k.log}
+    set -f; rsync ${words}; echo $? $(find to -type f | cut -c4- | sort)`);
+  expect(out).toBe(`${expected}\n`);
+});
+
 describe('an image reaches other nodes only if it is pushed', () => {
   const image = 'registry.example.com/shop:2';
   const files = {

@@ -45,7 +45,29 @@ test('the stand-in with the most words runs, and gets the arguments', async () =
 
 test('a question that nobody answers is named, and one with an input is not', async () => {
   const { printed } = await run('set -e\nread -p "Tag? " tag <<< 1\nread -p "Sure? " answer');
-  expect(printed).toMatch(/^deploy.sh: line 3: .*no keyboard.*\n.*yes \| bash/);
+  expect(printed).toMatch(/^deploy.sh: line 3: .*no keyboard.*\n.*'read answer=echo y'/);
+});
+
+test('a stand-in answers each question, and leaves other input alone', async () => {
+  const script = 'read -n 1 a; read -n 1 b; read tag; read c <<< own; echo $a $b $tag $c';
+  expect((await run(script, 'read=echo yes', 'read tag=echo 2')).printed).toBe('y y 2 own\n');
+});
+
+test.each([
+  'scp stack.yml me@prod.example.com:~/; ssh me@prod.example.com docker stack deploy -c /root/stack.yml site',
+  'rsync -az ./ 192.0.2.7:/srv/app; ssh 192.0.2.7 docker stack deploy -c /srv/app/stack.yml site',
+  'docker-compose -f stack.yml config > all.yml; docker stack deploy -c all.yml site',
+])('the stand-in that a caveat names deploys the stack: %s', async (line) => {
+  const script = `set -e; echo '{version: "3", services: {web: {image: nginx}}}' > stack.yml; ${line}`;
+  const first = await run(script);
+  const [, standIn = ''] = /--stand-in '?([^']+)/.exec(first.notSimulated?.[0]?.remedy ?? '') ?? [];
+  const { printed, exitCode, notSimulated } = await run(script, standIn);
+  expect([first.passed, exitCode, notSimulated?.length]).toEqual([false, 0, 1]);
+  expect(printed).toContain('Creating service site_web');
+});
+
+test('a command that fails on a stand-in host gets no advice', async () => {
+  expect(await run('ssh prod false', '@prod=worker1')).toMatchObject({ exitCode: 1, printed: '' });
 });
 
 test('a failure that the script ignores is named as a possible cause', async () => {
@@ -63,7 +85,7 @@ test.each(['git pull || true\ndocker node ls\nexit 1', 'apt-get update\nfalse', 
   },
 );
 
-test.each(['', '=true', 'lab expect', 'git=echo "'])('the stand-in %j is rejected', (text) => {
+test.each(['', '=true', 'lab expect', '@prod', 'git=echo "'])('the stand-in %j is rejected', (text) => {
   expect(() => parseStandIn(text)).toThrow('--stand-in');
 });
 

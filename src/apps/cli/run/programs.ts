@@ -42,7 +42,8 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
   const { property: properties = [], swarm, project, envFile, cluster } = flags;
   const name = basename(file ?? swarm ?? '');
   const isPlain =
-    file !== undefined && (swarm ?? project ?? flags.name ?? envFile ?? flags.standIn) === undefined;
+    file !== undefined &&
+    (swarm ?? project ?? flags.name ?? envFile ?? flags.standIn ?? flags.arg) === undefined;
   if (!isPlain || fileKindOf(file) !== 'scenario' || !/\.[cm]?[jt]sx?$/.test(name))
     return [await programOf(file, name, flags)];
   if (cluster !== undefined) throw new UsageError(onlyScripts);
@@ -65,6 +66,10 @@ async function programOf(file: string | undefined, name: string, flags: RunFlags
   const { spec: given, files } = readSource(file, flags, { isExported });
   const spec = asUsageError(() => withCluster(given, cluster));
   const { project, workload: read } = spec;
+  if (isExported && read?.kind === 'script' && (read.arg ?? read.envFile) !== undefined)
+    throw new UsageError(
+      'an exported script takes neither --arg nor --env-file: set the values in the script',
+    );
   const { subject, deployments } = openSource(spec, files, true);
   const test = subject(properties);
   // Without faults, the lines of a recording can be tried with another seed.

@@ -33,7 +33,7 @@ export function* readLine(shell: Shell, args: readonly string[]): Fiber<number> 
   if (input instanceof AbsentKeyboard)
     shell.omit('read', {
       what: 'a script has no keyboard, so the answer was empty',
-      remedy: 'run another script that gives the answers, such as `yes | bash deploy.sh`',
+      remedy: `add --stand-in '${['read', ...options.rest].join(' ')}=echo y', with your answer for y`,
     });
   if (input.isTerminal && values.has('p')) yield* shell.write(2, values.get('p') ?? '');
   const reading = assignLine(shell, input, options);

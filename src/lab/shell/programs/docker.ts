@@ -6,8 +6,9 @@ import type { FolderEntry } from '../../../simulation/docker/process.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../../simulation/engine/http.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';
-import { omissionOf } from '../../../simulation/model/not-simulated.ts';
+import { type Omission, omissionOf } from '../../../simulation/model/not-simulated.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
+import { scriptFolder } from '../../base/script-folder.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { wrapped } from '../../base/wrap.ts';
 import type { Node } from '../../bash/files.ts';
@@ -57,6 +58,7 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
     session.faults.ownChanges.beforeDocker(args);
     const running = docker(args, {
       ...host,
+      renamedFolder: scriptFolder,
       endpoint: wrap(socket),
       connect: (address) => {
         const endpoint = host.connect(address);
@@ -81,18 +83,31 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
   });
 }
 
-const oldCompose = {
-  what: 'Compose 1 is not simulated, and `docker stack deploy` rejects the unedited `config` of later versions',
-  remedy: 'use `docker stack config -c FILE`',
-  subject: 'docker-compose',
-};
+const usualFiles = ['compose', 'docker-compose', 'docker-compose.override'].flatMap((name) => [
+  `${name}.yml`,
+  `${name}.yaml`,
+]);
+
+/** Compose 1 printed a stack file, with the variables of the current folder's `.env`. */
+function oldConfig({ args, shell }: Call): Omission {
+  const named = args.filter((_, i) => args[i - 1] === '-f' || args[i - 1] === '--file');
+  const exists = (path: string) => shell.files.find(shell.path(path)) !== undefined;
+  const files = named.length > 0 ? named : usualFiles.filter(exists);
+  const variables = exists('.env') ? 'set -a; . ./.env; ' : '';
+  const standIn = `docker-compose config=${variables}docker stack config -c ${quoted(files.join(','))}`;
+  return {
+    what: 'Compose 1 is not simulated, and `docker stack deploy` rejects the unedited `config` of later versions',
+    remedy: `add --stand-in ${quoted(standIn)}`,
+    subject: 'docker-compose',
+  };
+}
 
 /** `docker-compose` is the plugin under its own name, as it has been since Compose 2. */
 export function composeProgram(surroundings: ProgramContext, system: LabSystem): Program {
   const run = dockerProgram(surroundings, system);
   return (call) => {
     if (call.args.at(-1) === 'config')
-      surroundings.session.notSimulated.addCommand(oldCompose, call.shell.place);
+      surroundings.session.notSimulated.addCommand(oldConfig(call), call.shell.place);
     return run({ ...call, args: ['compose', ...call.args] });
   };
 }

@@ -1,6 +1,7 @@
-// Programs that log in to other machines: `ssh` and `scp`. Any user and key is accepted.
+// Programs that log in to other machines: `ssh`, `scp` and `rsync`. Any user and key is accepted.
 
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
+import { quoted } from '../../base/shell-words.ts';
 import { absolute, FileSystemError } from '../../bash/files.ts';
 import { startShell } from '../../bash/lifecycle.ts';
 import { until } from '../../bash/processes.ts';
@@ -11,30 +12,48 @@ import { TextInput } from '../../bash/streams.ts';
 import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
 import type { ProgramContext } from '../program-context.ts';
 import { runInnerShell } from './interactive.ts';
+import { rsyncTool } from './rsync.ts';
 
 /** The exit code of ssh for a connection error. */
 const noConnection = 255;
 const optionsWithValue = 'bcDeFIiJLlmOopQRSWw';
 const switches = 'AaCfGgKkMNnqsTtVvXxYy46';
 
-export function remotePrograms({ session, typing }: ProgramContext): readonly (readonly [string, Program])[] {
+export function remotePrograms({
+  session,
+  typing,
+  hostStandIns,
+}: ProgramContext): readonly (readonly [string, Program])[] {
   const isOn = (host: string): boolean => isPoweredOn(session, host);
   const isBlocked = (host: string, port: string, from: string): boolean =>
     host !== from && session.swarm.world.isClosed(host, port, from);
   const environmentOf = (env: Call['env'], from: string, to: string): ReadonlyMap<string, string> =>
     sshEnvironment(env, addressOf(session.swarm, from), addressOf(session.swarm, to));
 
+  /** A script may name a real server, for which a machine can stand in. */
+  const machineFor = (name: string, shell: Shell): string | undefined => {
+    const standIn = hostStandIns?.get(name);
+    const host = machineNamed(session, standIn ?? name);
+    if (host !== undefined && standIn !== undefined)
+      shell.omit(name, { what: `${host} stood in for this host` });
+    if (host === undefined && hostStandIns !== undefined && name !== '') {
+      const remedy = `add --stand-in ${quoted(`@${name}=${shell.host}`)}`;
+      shell.omit(standIn ?? name, { what: 'no simulated machine has this name or address', remedy });
+    }
+    return host;
+  };
+
   /** Resolves a target such as `root@worker1` to a machine, or to the error that ssh prints. */
-  const reach = (target: string, from: string): { readonly host: string } | { readonly problem: string } => {
+  const reach = (target: string, shell: Shell): { readonly host: string } | { readonly problem: string } => {
     const name = target.replace(/^(?:ssh:\/\/)?(?:[^@]*@)?/, '').replace(/:\d+$/, '');
-    const host = machineNamed(session, name);
+    const host = machineFor(name, shell);
     if (host === undefined && /^\d+(?:\.\d+){3}$/.test(name)) {
       return { problem: `ssh: connect to host ${name} port 22: No route to host` };
     }
     if (host === undefined) {
       return { problem: `ssh: Could not resolve hostname ${name}: Name or service not known` };
     }
-    if (isOn(host) && isBlocked(host, '22/tcp', from)) {
+    if (isOn(host) && isBlocked(host, '22/tcp', shell.host)) {
       return { problem: `ssh: connect to host ${name} port 22: Connection timed out` };
     }
     return isOn(host) ? { host } : { problem: `ssh: connect to host ${name} port 22: No route to host` };
@@ -59,7 +78,7 @@ export function remotePrograms({ session, typing }: ProgramContext): readonly (r
       shell.reportError({ status: noConnection, words: ['ssh', ...args], message });
       return noConnection;
     };
-    const reached = reach(target, shell.host);
+    const reached = reach(target, shell);
     if ('problem' in reached) return disconnect(reached.problem);
     const { host } = reached;
     const isSilent = before.letters.has('n') || after.letters.has('n');
@@ -90,9 +109,9 @@ export function remotePrograms({ session, typing }: ProgramContext): readonly (r
   const locationOf = (word: string, shell: Shell): { readonly host: string; readonly path: string } => {
     const [, target, path = ''] = /^([^/:]+):(.*)$/s.exec(word.replace(/^scp:\/\//, '')) ?? [];
     if (target === undefined) return { host: shell.host, path: shell.path(word) };
-    const reached = reach(target, shell.host);
+    const reached = reach(target, shell);
     if ('problem' in reached) throw new FileSystemError(reached.problem);
-    return { host: reached.host, path: absolute(path || '.', '/root') };
+    return { host: reached.host, path: absolute(path.replace(/^~(?=\/|$)/, '.') || '.', '/root') };
   };
 
   const scp: Program = function* ({ args, errors, shell }) {
@@ -134,10 +153,7 @@ export function remotePrograms({ session, typing }: ProgramContext): readonly (r
     return status;
   };
 
-  return [
-    ['ssh', ssh],
-    ['scp', scp],
-  ];
+  return [['ssh', ssh], ['scp', scp], rsyncTool(locationOf)];
 }
 
 /** The environment of an ssh session. Only `LANG` is passed on from the client. */

@@ -59,7 +59,7 @@ export function* build(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   const { skipped } = planned;
   return {
     ...jsonLines(messages),
-    ...(skipped.length > 0 && { omission: { what: skippedWarning(skipped) } }),
+    ...(skipped.length > 0 && { omission: skippedSteps }),
   };
 }
 
@@ -89,6 +89,11 @@ function* baseImage(
   const image = requireImage(engine, reference);
   return { digest: image.digest, config: imageConfig(image) };
 }
+
+/** One caveat for all builds of a run. The warning of each build has its lines. */
+const skippedSteps = {
+  what: 'swarmlab builds only the metadata of an image: RUN, COPY and ADD were not run',
+};
 
 function skippedWarning(skipped: readonly Instruction[]): string {
   const list = [...new Set(skipped.map(({ keyword }) => keyword))].map((keyword) => {

@@ -24,6 +24,8 @@ export interface StackOptions {
 export interface SourceOptions extends StackOptions {
   /** For a script: the commands to replace, each as `COMMAND` or `COMMAND=BASH`. */
   readonly standIn?: readonly string[] | undefined;
+  /** For a script: its arguments. */
+  readonly arg?: readonly string[] | undefined;
 }
 
 export const disk: FileTree = {

@@ -5,6 +5,24 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { cli } from '../../../built.ts';
 
+test('a script gets its variables and arguments, and a deploy that fails unnoticed is a caveat', () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'swarmlab-deploy-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  writeFileSync(join(cwd, 'prod.env'), 'TAG=2\n');
+  writeFileSync(
+    join(cwd, 'release.sh'),
+    `docker stack deploy -c optional.yml extras || true
+    docker stack deploy -c gone.yml site
+    echo "$TAG,$1,$2"`,
+  );
+  const args = [cli, 'run', 'release.sh', '--dotenv', 'prod.env', '--arg', '-f', '--arg', 'a b'];
+  expect(spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })).toMatchObject({
+    stdout: '2,-f,a b\n',
+    stderr: expect.stringContaining('release.sh: line 2: `docker stack deploy` failed'),
+    status: 0,
+  });
+});
+
 test('a script in a subfolder deploys the stack of its repository, with a stand-in for git', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'swarmlab-deploy-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));

@@ -2,7 +2,7 @@
 
 import type { Flags } from '../../command-line/flags.ts';
 import { CommandFailure } from '../../failure.ts';
-import type { DockerHost } from '../../process.ts';
+import { type DockerHost, omit } from '../../process.ts';
 import { extensionsOf, type Section } from '../config.ts';
 import { booleanAt, mappingAt, mappingsAt, stringAt, stringsAt } from '../read.ts';
 import { isMapping, type Mapping, sortedEntries } from '../value.ts';
@@ -53,6 +53,12 @@ export function loadProject(options: Flags, wanted: readonly string[], host: Doc
   const services = new Map(
     sortedEntries(selected).map(([key, service]) => [key, completeService(service, folder, scope)]),
   );
+  if (`/${name}` === host.renamedFolder && [...services.values()].some((service) => !service.has('image')))
+    omit(
+      host,
+      `Compose names images ${name}-SERVICE here, and not after your folder`,
+      'set COMPOSE_PROJECT_NAME',
+    );
   return {
     name,
     services,

@@ -1,14 +1,15 @@
-// Reads one file of a Compose project: with its variables replaced, in long syntax, and with `extends` resolved.
+// Reads one file of a Compose project: with its variables replaced, in long syntax, and with `include` and `extends` resolved.
 
 import { CommandFailure, failureText } from '../../failure.ts';
 import { absolutePath } from '../../path.ts';
 import { type DockerHost, omit } from '../../process.ts';
 import { mappingAt, stringAt } from '../read.ts';
 import { fileObjectShape, networkShape, type Shape, serviceShape, volumeShape } from '../shape.ts';
-import { isMapping, type Mapping, printValue } from '../value.ts';
+import { isMapping, isSequence, type Mapping, printValue, type Value } from '../value.ts';
 import { readYaml } from '../yaml/read.ts';
-import { entriesOf, longForm } from './long-form.ts';
+import { entriesOf, longForm, withDefaults } from './long-form.ts';
 import { override } from './override.ts';
+import { exists, readEnvFiles } from './sources.ts';
 import { type Scope, substituteAll } from './variables.ts';
 
 /** The sections of a file, in the order in which Compose prints them. */
@@ -20,7 +21,7 @@ export const sectionShapes: ReadonlyMap<string, Shape> = new Map([
   ['configs', fileObjectShape],
 ]);
 
-const topKeys = [...sectionShapes.keys(), 'version', 'name', 'models'];
+const topKeys = [...sectionShapes.keys(), 'version', 'name', 'models', 'include'];
 
 /** The keys of the Compose specification that a stack does not have. */
 const composeOnlyKeys =
@@ -36,10 +37,7 @@ export function parseFile(path: string, host: DockerHost): Mapping {
   const text = path === '-' ? host.stdin() : host.readFile(path);
   const [, tag] = /^[^#\n]*: +(!reset|!override)\b/m.exec(text) ?? [];
   if (tag !== undefined) throw new CommandFailure(omit(host, `the tag ${tag} of Compose is not simulated`));
-  const content = readYaml(text);
-  if (content.has('include'))
-    throw new CommandFailure(omit(host, '`include` of Compose is not simulated', 'name each file with -f'));
-  return content;
+  return readYaml(text);
 }
 
 interface FileContext {
@@ -50,13 +48,58 @@ interface FileContext {
   readonly host: DockerHost;
 }
 
-export function resolveFile(content: Mapping, context: FileContext): Mapping {
-  const file = inLongForm(content, context);
+/** @param parents the files that have included this one */
+export function resolveFile(
+  content: Mapping,
+  context: FileContext,
+  parents: readonly string[] = [],
+): Mapping {
+  const own = inLongForm(content, context);
+  const included = listOf(own.get('include')).map((entry) =>
+    include(entry, context, [...parents, context.path]),
+  );
+  const file = [...included, own].reduce(override);
   const names = [...entriesOf(file.get('services')).keys()];
   return new Map(file).set(
     'services',
     new Map(names.map((name) => [name, extended(name, file, context, [])])),
   );
+}
+
+function listOf(value: Value | undefined): readonly Value[] {
+  if (value === undefined || value === null) return [];
+  return isSequence(value) ? value : [value];
+}
+
+/** The files of one entry of `include`, which have their own folder and `.env`. */
+function include(entry: Value, context: FileContext, parents: readonly string[]): Mapping {
+  const { host } = context;
+  const settings = isMapping(entry) ? entry : new Map([['path', entry]]);
+  const pathsAt = (key: string) =>
+    listOf(settings.get(key)).map((path) => absolutePath(printValue(path), context.folder));
+  const paths = pathsAt('path');
+  const [folder = absolutePath('..', paths[0] ?? context.path)] = pathsAt('project_directory');
+  const envFiles = settings.has('env_file')
+    ? pathsAt('env_file')
+    : [`${folder}/.env`].filter((path) => exists(path, host));
+  const variables = new Map([...readEnvFiles(envFiles, context.scope, host), ...context.scope.variables]);
+  const scope = { ...context.scope, variables };
+  const files = paths.map((path) => {
+    if (parents.includes(path))
+      throw new CommandFailure(`include cycle detected:\n${[...parents, path].join('\n include ')}`);
+    return resolveFile(parseFile(path, host), { path, folder, scope, host }, parents);
+  });
+  return withBuildsIn(folder, files.reduce(override, new Map()));
+}
+
+function withBuildsIn(folder: string, file: Mapping): Mapping {
+  const services = new Map(entriesOf(file.get('services')));
+  for (const [name, service] of services) {
+    const build = mappingAt(entriesOf(service), 'build');
+    if (build !== undefined)
+      services.set(name, new Map(entriesOf(service)).set('build', withDefaults(build, { context: folder })));
+  }
+  return new Map(file).set('services', services);
 }
 
 function inLongForm(content: Mapping, { path, folder, scope, host }: FileContext): Mapping {
