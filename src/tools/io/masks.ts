@@ -21,16 +21,29 @@ export function addMasks(added: readonly Mask[]): void {
 }
 
 export function masked(text: string): string {
-  return masks.reduce((rest, { pattern, replacement }) => rest.replace(pattern, () => replacement), text);
+  return masks.reduce(
+    (rest, { pattern, replacement }) => rest.replace(pattern, (found) => escapedLike(found, replacement)),
+    text,
+  );
+}
+
+/** A replacement may keep the quotes or line breaks of its value, which must not break the JSON or XML around it. */
+function escapedLike(found: string, replacement: string): string {
+  return replacement.replace(
+    /\s+|["'&<>]/g,
+    (sign) => new RegExp(spellingsOf(sign), 'u').exec(found)?.[0] ?? sign,
+  );
 }
 
 /** Also matches the text after it was wrapped, or escaped for JSON, HTML, Markdown or a shell. */
 function patternOf({ text, isExact }: Mask): RegExp {
-  const source = text.replace(/\s+|[^\p{L}\p{N}]/gu, (sign) => {
-    if (sign.trim() === '') return String.raw`(?:\s|\\+[nrt]|&#10;)+`;
-    if (sign === "'") return String.raw`(?:'\\+''|'|&#?\w+;)`;
-    const literal = `\\u{${sign.codePointAt(0)?.toString(16)}}`;
-    return '&<>"'.includes(sign) ? `(?:&#?\\w+;|\\\\*${literal})` : `\\\\*${literal}`;
-  });
+  const source = text.replace(/\s+|[^\p{L}\p{N}]/gu, spellingsOf);
   return isExact ? new RegExp(`${source}(?![\\w-])`, 'gu') : new RegExp(source, 'giu');
+}
+
+function spellingsOf(sign: string): string {
+  if (sign.trim() === '') return String.raw`(?:\s|\\+[nrt]|&#10;)+`;
+  if (sign === "'") return String.raw`(?:'\\+''|'|&#?\w+;)`;
+  const literal = `\\u{${sign.codePointAt(0)?.toString(16)}}`;
+  return '&<>"'.includes(sign) ? `(?:&#?\\w+;|\\\\*${literal})` : `\\\\*${literal}`;
 }

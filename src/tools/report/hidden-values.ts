@@ -152,11 +152,26 @@ class Hider {
   #field(value: Value, path: readonly string[]): Value {
     if (path[0] !== 'services' || !/^(?:environment|build\.args)$/.test(path.slice(2).join('.')))
       return isMapping(value) ? this.#mapping(value, path) : value;
-    if (isSequence(value)) return value.map((entry) => this.#entry(printValue(entry)));
+    if (isSequence(value))
+      return value.map(printValue).map((entry) => {
+        const [name, written] = nameAndValue(entry);
+        const standIn = this.#environmentValue(name, written);
+        return standIn === undefined ? entry : `${name}=${standIn}`;
+      });
     if (!isMapping(value)) return value;
-    const hidden = (name: string, each: Value): Value =>
-      each === null || isShown(name, printValue(each)) ? each : this.#value(name, printValue(each));
-    return new Map(Array.from(value, ([name, each]) => [name, hidden(name, each)]));
+    return new Map(
+      Array.from(value, ([name, each]) => [
+        name,
+        this.#environmentValue(name, printValue(each ?? '')) ?? each,
+      ]),
+    );
+  }
+
+  /** @returns undefined if the entry may stay as it is */
+  #environmentValue(name: string, written: string): string | undefined {
+    // An entry without a value gets that of the variable, which is not hidden if docker reads it too.
+    const value = written === '' && this.#isReadByDocker(name) ? `$${name}` : written;
+    return isShown(name, value) ? undefined : this.#value(name, value);
   }
 }
 

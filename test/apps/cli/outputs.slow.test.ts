@@ -96,6 +96,21 @@ test('one refused flag keeps the others from writing', async () => {
   expect(contents()).toEqual(files);
 });
 
+test.each([
+  ['prod.yml', '{ db: { image: redis } }', 'kept'],
+  ['prod.yml', '{ web: { deploy: { replicas: 3 } } }', 'kept'],
+  ['prod.yml', '[', 'kept'],
+  ['prod.yml', '[web]', 'kept'],
+  ['out.yml', '{ web: { image: "nginx:1" } }', 'replaced'],
+  ['fixed.yml', '{ db: { image: redis } }', 'replaced'],
+])('under --fixed, %s with the services %s is %s', async (name, services, outcome) => {
+  const text = `services: ${services}\n`;
+  writeFileSync(join(folder, name), text);
+  const { err } = await inProcess(['check', '--fixed', name, 'stack.yml'], folder);
+  expect(err.includes('is not a copy of this stack')).toBe(outcome === 'kept');
+  expect(read(name)).toBe(outcome === 'kept' ? text : files['stack.yml']);
+});
+
 test('a write that fails leaves the stack file whole', () => {
   const { status, stderr } = bash('ulimit -f 1; swarmlab check stack.yml --fixed stack.yml');
   expect([status, contents()]).toEqual([1, files]);

@@ -41,6 +41,37 @@ test('a password that reports use as a word is masked only after its key', () =>
   );
 });
 
+test.each([
+  ['MOUNT', 'password=abc,vers=3.0', 'password=redacted,vers=3.0'],
+  ['URL', 'postgres://shop:admin@db', 'postgres://shop:redacted@db'],
+  ['API_TOKEN', 'qzFneCEtAW', 'redacted'],
+])('the credential in %s=%s is masked without its key', (name, value, shown) => {
+  addMasks(shownValues(name, value).masks);
+  expect(masked(`["o","${value}"] abc admin`)).toBe(`["o","${shown}"] abc admin`);
+});
+
+test('a value that is partly shown leaves JSON and XML valid', () => {
+  const value = '["one",\n"a=1&b=2"]';
+  addMasks([...shownValues('LIST', value).masks, ...shownValues('QUERY', 'a=one&b=2').masks]);
+  expect(JSON.parse(masked(JSON.stringify(`LIST=${value}`)))).toBe('LIST=["redacted",\n"a=1&b=2"]');
+  expect(masked('QUERY=a=one&amp;b=2')).toBe('QUERY=a=redacted&amp;b=2');
+});
+
+test.each(['[PGDATA, TOKEN, UNSET, DOCKER_HOST]', '{ PGDATA: , TOKEN: "", UNSET: , DOCKER_HOST: }'])(
+  'the environment %s gets the values of variables, and hides them as usual',
+  (environment) => {
+    const text = `services: { db: { image: postgres, environment: ${environment} } }`;
+    const env = new Map(Object.entries({ PGDATA: '/rows', TOKEN: 'abc', DOCKER_HOST: 'ssh://host.example' }));
+    const stack = openStack({ stack: 'shop', text, env });
+    expect(stack.unset).toEqual([]);
+    expect(Object.fromEntries(stack.variables)).toEqual({ PGDATA: '/rows', TOKEN: 'abc' });
+    expect(Object.fromEntries(new ShownValues([stack]).of('shop'))).toEqual({
+      PGDATA: '/rows',
+      TOKEN: 'redacted',
+    });
+  },
+);
+
 test('a file that docker rejects is reported without its secret', () => {
   expect(() => shownValues('TOKEN', 'Qz7-4711', 'deploy: { replicas: $TOKEN }')).toThrow(
     /^(?!.*Qz7).*\$TOKEN/s,

@@ -41,7 +41,7 @@ async function queuedJob({ project }: ReturnType<typeof projectOf>) {
 
 test('moving values into variables changes no verdict', async () => {
   const choices = fc.record({
-    ROWS: oneOf('/pgdata', '/var/lib/postgresql/data/Rows'),
+    PGDATA: oneOf('/pgdata', '/var/lib/postgresql/data/Rows'),
     HOSTNAME: oneOf('db', 'shop_db', 'tasks.db', 'db.example.com'),
     URL: oneOf('redis://:pw@cache:6379', 'sqlite:///data/app.db', 'none'),
     HEAP: oneOf('-Xms2g -XX:+AlwaysPreTouch', '-Xms64m'),
@@ -54,7 +54,7 @@ test('moving values into variables changes no verdict', async () => {
     const services = {
       db: {
         image: 'postgres:16',
-        environment: { POSTGRES_PASSWORD: 'x', PGDATA: v.ROWS },
+        environment: { POSTGRES_PASSWORD: 'x', PGDATA: v.PGDATA },
         volumes: ['rows:/var/lib/postgresql/data'],
       },
       cache: { image: 'redis:7', command: v.SERVER, healthcheck: { test: v.TEST } },
@@ -76,7 +76,8 @@ test('moving values into variables changes no verdict', async () => {
   await fc.assert(
     fc.asyncProperty(choices, async (values) => {
       const references = Object.fromEntries(Object.keys(values).map((name) => [name, reference(name)]));
-      expect(await verdicts(references, values)).toEqual(await verdicts(values, {}));
+      // An entry without a value gets that of its variable.
+      expect(await verdicts({ ...references, PGDATA: '' }, values)).toEqual(await verdicts(values, {}));
     }),
     { numRuns: isFullRun ? 60 : 5, endOnFailure: true },
   );
@@ -94,7 +95,7 @@ test('a marked secret appears in nothing that leaves the process', async () => {
     const web = {
       image: 'nginx',
       hostname: reference('HOST_TOKEN'),
-      environment: { A: a, URL: reference('URL') },
+      environment: { A: a, URL: reference('URL'), INHERITED: null },
       command: ['nginx', `--login=${b}`],
       healthcheck: { test: ['CMD', 'echo', c] },
       logging: { options: { tag: d } },
@@ -110,6 +111,7 @@ test('a marked secret appears in nothing that leaves the process', async () => {
       },
       {
         ...Object.fromEntries(variables),
+        INHERITED: `${mark}inherited`,
         HOST_TOKEN: `${mark}host`,
         URL: `https://app:${mark}pw@api.example/hook/${mark}path?key=${mark}query`,
         MOUNT: `username=u,pass=${mark}mount`,

@@ -41,6 +41,8 @@ services:
     env_file: db.env
     environment:
       <<: *common
+      TAG:
+      FLAG:
       URL: https://app:\${URL_PART:-Hidden-2}@example.org
       POSTGRES_PASSWORD: Hidden-3
     secrets: [key]

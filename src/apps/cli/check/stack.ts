@@ -51,6 +51,7 @@ import { HtmlFile, type HtmlFlags } from '../html-file.ts';
 import type { PageFlags } from '../play.ts';
 import { saveBaseline } from './baseline.ts';
 import { type CiFlags, CiReports } from './ci.ts';
+import { refuseOtherStack } from './fixed-file.ts';
 import { TrialProgress } from './progress.ts';
 
 export interface StackFlags extends HtmlFlags, CiFlags, PageFlags {
@@ -186,6 +187,8 @@ async function runCheck(
     const baseline =
       writeBaseline && new OutputFile('--write-baseline', settingsPath(path), outputKinds.settings);
     const subject = read();
+    if (fixedFile !== undefined)
+      for (const { bytes } of subject.originals) refuseOtherStack(fixedFile, bytes);
     const settings = settingsFor(path, flags);
     const result = await subject.check({ ...settings, onTrial: progress.start('Checking') });
     progress.end();

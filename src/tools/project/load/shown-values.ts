@@ -58,16 +58,23 @@ export class ShownValues {
     const isPrivate = uses.every(isPrivateUse);
     const contexts = [`${name}=`, ...uses.map(settingBefore)];
     const isSecret = isPrivate && contexts.some(announcesSecret) && !isPath(value);
-    let shown = isSecret ? this.#hide(value) : this.#withoutCredentials(value);
-    if (!isPrivate) return shown;
-    shown = shown.replace(word, (text, at: number, whole: string) => {
-      const [before, after] = [whole.slice(0, at), whole.slice(at + text.length)];
+    const rest = isSecret ? this.#hideCredential(value) : this.#withoutCredentials(value);
+    const shown = isPrivate ? this.#onlySettings(rest, contexts) : rest;
+    // Even a short password can be recognized by the URL or the options around it.
+    const containsCredential = !isSecret && rest !== value;
+    if (containsCredential) this.masks.push({ text: value, replacement: shown, isExact: true });
+    if (isPrivate && shown !== value) this.#maskWhole(value, shown, uses);
+    return shown;
+  }
+
+  /** @param contexts the text before each use of the value */
+  #onlySettings(value: string, contexts: readonly string[]): string {
+    return value.replace(word, (text, at: number) => {
+      const [before, after] = [value.slice(0, at), value.slice(at + text.length)];
       const isShown =
         this.#isWritten(text) || contexts.some((start) => isSetting(start + before, text, after));
       return isShown ? text : this.#hide(text);
     });
-    if (shown !== value) this.#maskWhole(value, shown, uses);
-    return shown;
   }
 
   /** A value such as `admin` can be masked only together with the key before it. */
@@ -81,10 +88,18 @@ export class ShownValues {
   #withoutCredentials(value: string): string {
     return this.#secrets
       .reduce((text, secret) => text.replaceAll(secret, () => this.#hide(secret)), value)
-      .replace(/(?<=\/\/[^\s:/@]*:)[^\s,]+(?=@)/g, (password) => this.#hide(password))
+      .replace(/(?<=\/\/[^\s:/@]*:)[^\s,]+(?=@)/g, (password) => this.#hideCredential(password))
       .replace(/(?<=[= ])[^\s,;&=]+/g, (text, at: number, whole: string) =>
-        announcesSecret(whole.slice(0, at)) && !isPath(text) ? this.#hide(text) : text,
+        announcesSecret(whole.slice(0, at)) && !isPath(text) ? this.#hideCredential(text) : text,
       );
+  }
+
+  /** No word of a report mixes its cases as a generated password does. */
+  #hideCredential(text: string): string {
+    const standIn = this.#hide(text);
+    const isMixedCase = text.length > 5 && /\p{Ll}/u.test(text) && /.\p{Lu}/u.test(text);
+    if (isMixedCase && !this.#isWritten(text)) this.masks.push({ text, replacement: standIn, isExact: true });
+    return standIn;
   }
 
   #hide(text: string): string {

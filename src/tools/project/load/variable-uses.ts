@@ -1,6 +1,12 @@
 // Where a stack file refers to its variables, and who reads each value there.
 
-import { isMapping, isSequence, type Mapping, type Value } from '../../../simulation/docker/compose/value.ts';
+import {
+  isMapping,
+  isSequence,
+  type Mapping,
+  printValue,
+  type Value,
+} from '../../../simulation/docker/compose/value.ts';
 
 /** One reference to a variable. */
 export interface Use {
@@ -19,7 +25,13 @@ export function usesIn(contents: readonly Mapping[]): {
 } {
   const uses = new Map<string, Use[]>();
   const texts: string[] = [];
+  const add = (name: string, use: Use): void => {
+    uses.set(name, [...(uses.get(name) ?? []), use]);
+  };
   const walk = (value: Value, path: readonly string[]): void => {
+    if (path[0] === 'services' && path.slice(2).join('.') === 'environment')
+      for (const name of inheritedNames(value))
+        add(name, { path, before: `${name}=`, after: '', hasDefault: true });
     if (isSequence(value)) for (const item of value) walk(item, path);
     else if (isMapping(value)) for (const [key, item] of value) walk(item, [...path, key]);
     else if (typeof value !== 'string') texts.push(JSON.stringify(value));
@@ -31,13 +43,26 @@ export function usesIn(contents: readonly Mapping[]): {
         const [before, after] = [value.slice(0, match.index), value.slice(match.index + match[0].length)];
         // An extension field takes effect only where an alias repeats it, but it is still interpolated.
         const usedAt = path[0]?.startsWith('x-') ? ['services', '', 'environment'] : path;
-        const use = { path: usedAt, before, after, hasDefault: match[2] !== undefined };
-        uses.set(name, [...(uses.get(name) ?? []), use]);
+        add(name, { path: usedAt, before, after, hasDefault: match[2] !== undefined });
       }
     }
   };
   walk(contents, []);
   return { uses, text: texts.join(' ') };
+}
+
+/** These describe the user's computer, and would misdirect the simulated shell and its docker client. */
+const clientVariable = /^(?:PATH$|DOCKER_)/;
+
+/** Docker takes the entries of `environment` that have no value from its own environment. */
+function inheritedNames(environment: Value): readonly string[] {
+  let entries: readonly Value[] = [];
+  if (isSequence(environment)) entries = environment;
+  if (isMapping(environment))
+    entries = [...environment].map(([name, value]) => `${name}=${printValue(value ?? '')}`);
+  return entries
+    .flatMap((entry) => /^([a-z_]\w*)=?$/i.exec(printValue(entry))?.[1] ?? [])
+    .filter((name) => !clientVariable.test(name));
 }
 
 /** The text before a variable, with the key of its mapping. */

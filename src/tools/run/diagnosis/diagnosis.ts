@@ -17,7 +17,7 @@ const moreReplicas = 'Run more replicas on separate machines, so that enough rem
 /** What helps if only the kind of a cause is known. */
 export const remedies: Readonly<Record<keyof typeof causeKinds, string>> = {
   'data lost':
-    'Keep the data in a volume. Put that on shared storage, or pin the service to one machine with a constraint.',
+    'Keep the data in a volume: on shared storage, or with the service pinned to the machine that has the data. A new volume is empty, so back up and restore.',
   'no quorum':
     'Keep a majority of the managers up and connected: 3 managers survive the loss of 1, and 5 the loss of 2.',
   'no node':
