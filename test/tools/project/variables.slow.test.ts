@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { enterProject } from '../../../src/apps/cli/enter-project.ts';
@@ -97,16 +98,16 @@ test('a marked secret appears in nothing that leaves the process', async () => {
       hostname: reference('HOST_TOKEN'),
       environment: { A: a, URL: reference('URL'), INHERITED: null },
       command: ['nginx', `--login=${b}`],
-      healthcheck: { test: ['CMD', 'echo', c] },
+      healthcheck: { test: ['CMD', 'echo', c, g] },
       logging: { options: { tag: d } },
       volumes: ['files:/files', 'more:/more'],
-      deploy: { labels: { users: e }, restart_policy: { condition: 'none' } },
+      ports: ['80:80'],
+      deploy: { labels: { users: e }, restart_policy: { condition: 'on-failure' } },
     };
     const share = (o: string) => ({ driver_opts: { type: 'cifs', device: '//nas/files', o } });
-    const broken = { image: 'alpine', command: 'sleep 1d', healthcheck: { test: ['CMD', 'false', g] } };
     const made = projectOf(
       {
-        services: { web, broken },
+        services: { web },
         volumes: { files: share(`password=${f}`), more: share(reference('MOUNT')) },
       },
       {
@@ -118,18 +119,21 @@ test('a marked secret appears in nothing that leaves the process', async () => {
       },
     );
     const { folder, file, envFile } = made;
-    const property = 'web.running >= 1 within 1m';
+    const property = 'web.running >= 1 within 5s';
     const page = '--playground https://page.example';
     const texts: Record<string, string> = { job: JSON.stringify(await queuedJob(made)) };
     for (const line of [
       'check --json --junit 1.xml --sarif 2.sarif --annotations',
       `check --verbose --diff --html 3.html ${page}`,
       'check --show 1',
-      'run --plan 4.json --trace 5.jsonl --export 6.sh --explain shop_broken',
-      `campaign --seeds 1 --verbose --html 7.html --regressions 8.json ${page}`,
+      'run --plan 4.json --trace 5.jsonl --export 6.sh --explain shop_web',
+      `campaign --seeds 1 --targets worker1 --fault-kinds crash --verbose --html 7.html --regressions 8.json ${page}`,
       'tolerance --up-to 1 --seeds 1 --processes 1 --json --html 9.html',
     ]) {
-      const args = [...line.split(' '), 'shop.yml', '--dotenv', 'my.env', '--property', property];
+      const args = [...line.split(' '), 'shop.yml', '--dotenv', 'my.env'];
+      // A trace has the specification of a task only once that is replaced.
+      if (args[0] === 'run') args.push('--faults', 'crash worker1 at 1s for 1m');
+      else args.push('--property', property);
       const { out, err } = await inProcess(args, folder);
       texts[line] = out + err;
       for (const [, link = ''] of out.matchAll(/page\.example\/?#(\S+)/g))
@@ -142,19 +146,23 @@ test('a marked secret appears in nothing that leaves the process', async () => {
     sessionOutput(join(folder, 'saved.json'))?.write(session.save());
     loadSession(session, join(folder, 'saved.json'));
     expect(session.save(), 'a saved session opens whole').toContain(mark);
-    texts.error = await holds('broken.running >= 1 within 1m')
+    texts.error = await holds('web.running >= 2 within 1m')
       .assert(plans({ project: file, envFile }), { numRuns: 1 })
-      .then(() => '', String);
+      .then(() => '', inspect);
     const written = readdirSync(folder).filter((name) => /^\d/.test(name));
     for (const name of written) texts[name] = readFileSync(join(folder, name), 'utf8');
     expect([written.length, texts.links, texts.error]).toEqual([
       9,
       expect.any(String),
-      expect.stringContaining('broken'),
+      expect.stringContaining('web.running >= 2'),
     ]);
     const leak = new RegExp(`.{0,60}${mark}`, 'i');
     const leaks = Object.entries(texts).filter(([, text]) => text.toLowerCase().includes(mark.toLowerCase()));
     expect(leaks.map(([name, text]) => [name, leak.exec(text)?.[0]])).toEqual([]);
+    // A run that ends early, or never gets the values, has no leak either.
+    for (const name of ['job', 'links', 'plan', '4.json', '5.jsonl'])
+      expect(texts[name], name).toContain('redacted');
+    expect(texts['1.xml'], 'the check has a finding').toContain('<failure');
   };
   await fc.assert(fc.asyncProperty(fc.array(variable, { minLength: 7, maxLength: 7 }), leaksNothing), {
     numRuns: isFullRun ? 12 : 1,
