@@ -109,7 +109,8 @@ export class MachineFiles {
       '/etc/os-release',
       'NAME="Debian GNU/Linux"\nID=debian\nVERSION_ID="12"\nVERSION_CODENAME=bookworm\n',
     );
-    tree.write('/var/run/docker.sock', '');
+    for (const path of ['/var/run/docker.sock', '/etc/profile', '/root/.bashrc', '/root/.profile'])
+      tree.write(path, '');
     const random = (bound: number): number => this.#session.random('script', bound);
     for (const name of ['null', 'tty', 'zero', 'random', 'urandom'])
       tree.put(`/dev/${name}`, new Device(name, random, this.#session.date));

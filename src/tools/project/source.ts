@@ -99,7 +99,7 @@ function withVariables(workload: WorkloadSpec, options: StackOptions): WorkloadS
   asUsageError(() => rejectStackOptions(workload.kind === 'script' ? others : options));
   if (workload.kind !== 'script' || envFile === undefined) return workload;
   let variables: ReadonlyMap<string, string> = new Map();
-  for (const path of envFile) variables = readEnvFile(disk.read(path, 'env file'), path, variables);
+  for (const path of envFile) variables = readEnvFile(disk.read(path, path), path, variables);
   return { ...workload, envFile, variables: [...variables] };
 }
 

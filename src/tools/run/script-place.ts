@@ -7,6 +7,8 @@ import type { Script } from './script-workload.ts';
 
 /** `..` in a path, the folder of a folder, or the root of the repository. */
 const climbsUp = /(?<![\w.}])\.\.(?![\w.$])|dirname\W+dirname|dirname\W+\w*(?:DIR|dir)\b|--show-toplevel/;
+/** A script that computes its own folder does not rely on starting there. */
+const findsItself = /dirname\W+(?:0|BASH_SOURCE)\b/;
 /** A word with a dot or a slash, or the folder of a `cd`. The group is its first step. */
 const relativePath =
   /(?<![\w./$}]|[^:]-)(?!-)(?:\.\/|\$\{?PWD\}?\/|\$\(pwd\)\/)?([\w-]*\.[\w.-]+|[\w-]+(?=\/)|(?<=(?:\bcd |\.\/)["']?)[\w-]+)/g;
@@ -29,7 +31,7 @@ export function placeBelow(start: Folder, steps: readonly string[], script: stri
   );
   const needsStart = names.some((name) => start.entries.has(name) && !own.entries.has(name));
   const needsOwn = names.some((name) => own.entries.has(name) && !start.entries.has(name));
-  if (needsStart && !needsOwn) return { folder: scriptFolder, path };
+  if (needsStart && (!needsOwn || findsItself.test(code))) return { folder: scriptFolder, path };
   if (![scripts, ...helpersOf(code, own, /\.ya?ml$/)].some((text) => climbsUp.test(text))) return undefined;
   return {
     folder: scriptFolder,

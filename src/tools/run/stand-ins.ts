@@ -13,6 +13,9 @@ import type { NotSimulatedList } from '../../lab/observe/not-simulated.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Omission } from '../../simulation/model/not-simulated.ts';
 
+/** `$0` in the bash of a stand-in. */
+const standInName = '--stand-in';
+
 interface StandIn {
   readonly program: string;
   /** Words that must all be among the arguments. */
@@ -76,7 +79,7 @@ export class StandIns {
 
   /** Runs a program, or its stand-in. */
   *run(shell: Shell, words: readonly string[], program: Fiber<number>): Fiber<number> {
-    const standIn = this.#standIns.find((each) => matches(each, words));
+    const standIn = this.#standInFor(shell, words);
     const status = yield* this.#watch(
       shell,
       words,
@@ -99,7 +102,7 @@ export class StandIns {
   *#answering(shell: Shell, words: readonly string[], read: Fiber<number>): Fiber<number> {
     const keyboard = shell.descriptors.get(0);
     if (!(keyboard instanceof AbsentKeyboard)) return yield* read;
-    const standIn = this.#standIns.find((each) => matches(each, words));
+    const standIn = this.#standInFor(shell, words);
     if (standIn === undefined) return yield* read;
     const answer: string[] = [];
     const typist = startShell(shell, (inner) => {
@@ -129,6 +132,12 @@ export class StandIns {
     return status;
   }
 
+  /** The bash of a stand-in gets the original commands, so it can call the one that it replaces. */
+  #standInFor(shell: Shell, words: readonly string[]): StandIn | undefined {
+    if (shell.place?.file === standInName) return undefined;
+    return this.#standIns.find((each) => matches(each, words));
+  }
+
   /** A command that fails with its stand-in has been given what it lacked. */
   #hasStandIn(words: readonly string[], { subject = '' }: Omission): boolean {
     return this.hosts.has(subject) || this.#standIns.some((each) => matches(each, words));
@@ -136,7 +145,7 @@ export class StandIns {
 
   #replace(shell: Shell, words: readonly string[], { program, args, script }: StandIn): Fiber<number> {
     shell.omit([program, ...args].join(' '), { what: 'a stand-in ran in its place' });
-    return runScript(shell, script, { name: 'bash', positional: words.slice(1) });
+    return runScript(shell, script, { name: standInName, positional: words.slice(1) });
   }
 }
 
@@ -168,9 +177,9 @@ function advisedFor([name, ...args]: readonly string[]): string | undefined {
   if (name !== 'docker' && name !== 'docker-compose' && name !== 'openssl') return name;
   const commands = args.filter((arg, i) => /^[a-z]+$/.test(arg) && !/^-[^=]*$/.test(args[i - 1] ?? ''));
   if (commands.length === 0 || commands[0] === 'stack' || commands[0] === 'service') return undefined;
-  // Its output is the stack file.
-  if (commands.at(-1) === 'config') return undefined;
-  return [name, ...commands.slice(0, name === 'docker' ? 2 : 1)].join(' ');
+  // The script needs their effect, so they name stand-ins of their own.
+  if (commands.at(-1) === 'config' || commands[0] === 'login') return undefined;
+  return [name, ...commands.slice(0, name === 'docker' && commands[0] !== 'run' ? 2 : 1)].join(' ');
 }
 
 /** @param isCertain false if the script has failed later, perhaps for another reason */

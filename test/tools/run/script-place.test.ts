@@ -15,6 +15,7 @@ test.each([
   [`docker stack deploy -c "\${FILE:-stack.yml}" shop`, inStartFolder],
   ['. .env; cd infra', inStartFolder],
   ['source ./scripts/.env', inStartFolder],
+  ['cat "$(dirname "$0")/own.yml" stack.yml; echo own.yml', inStartFolder],
   ['cd "$(dirname "$0")/.."', inOwnFolder],
   ['. "$(dirname "$0")/common.sh"', inOwnFolder],
   ['cat own.yml ../stack.yml', inOwnFolder],

@@ -21,6 +21,7 @@ test.each([
   ['TAG=$(git describe)', 'git'],
   ['ssh worker1 sudo npm ci', 'npm'],
   ['command -v aws >/dev/null || exit 1', 'aws'],
+  ['docker run -q --rm alpine cp -r /usr/share /data', 'docker run'],
   ['which terraform', 'terraform'],
   ['docker compose -f dev.yml up -d', 'docker compose up'],
   ['curl -s https://hooks.example.com/token', 'curl hooks.example.com'],
@@ -56,6 +57,7 @@ test('a stand-in answers each question, and leaves other input alone', async () 
 test.each([
   'scp stack.yml me@prod.example.com:~/; ssh me@prod.example.com docker stack deploy -c /root/stack.yml site',
   'rsync -az ./ 192.0.2.7:/srv/app; ssh 192.0.2.7 docker stack deploy -c /srv/app/stack.yml site',
+  '. ~/.bashrc; docker login; docker pull me/web; docker push me/web; docker stack deploy -c stack.yml site',
   'docker-compose -f stack.yml config > all.yml; docker stack deploy -c all.yml site',
 ])('the stand-in that a caveat names deploys the stack: %s', async (line) => {
   const script = `set -e; echo '{version: "3", services: {web: {image: nginx}}}' > stack.yml; ${line}`;

@@ -71,6 +71,8 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
         terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
       else if (entry.id === oneOffCaveat && startsProcess(args))
         terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
+      else if (entry.kind === 'container command' && startsProcess(args))
+        session.notSimulated.latestCommand = entry;
       // A container does not know the line that has given it a command.
       else if (entry.kind === 'command' && entry.locations === undefined && startsProcess(args))
         omit(session, terminal, entry);

@@ -8,7 +8,7 @@ import { atMost, type Command, type Invocation } from '../command-line/command.t
 import { bool, string } from '../command-line/flag.ts';
 import { CommandFailure } from '../failure.ts';
 import { immediate } from '../immediate.ts';
-import type { Credential, DockerHost } from '../process.ts';
+import { type Credential, type DockerHost, omit } from '../process.ts';
 
 /** Where Docker Hub's credentials are kept. */
 const hub = 'https://index.docker.io/v1/';
@@ -112,6 +112,10 @@ function* readCredential({ flags, host }: Invocation, registry: string): Fiber<C
   let password = flags.on('password-stdin') ? host.stdin().replace(/\r?\n$/, '') : flags.text('password');
   if (username !== '' && password !== '') return { username, password };
   if (ask === undefined || host.input?.isTerminal !== true) {
+    if (!flags.on('password-stdin') && !flags.changed('password')) {
+      const remedy = `add --stand-in 'docker login=docker login "\${@:2}" -u user -p password'`;
+      omit(host, 'docker login: a script has neither a keyboard nor your saved login', remedy);
+    }
     throw new CommandFailure('Error: Cannot perform an interactive login from a non TTY device');
   }
   if (username === '') {
