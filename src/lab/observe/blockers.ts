@@ -66,16 +66,15 @@ export function leaderBlocker(swarm: Swarm): string | undefined {
 }
 
 function managerShortage(swarm: Swarm): string | undefined {
-  const managers = swarm.managers();
-  if (managers.length === 0) return 'no manager runs';
-  const shortages = managers.map(([, { members }]) => {
-    const running = [...members.values()].filter(({ host }) => isAbleToVote(swarm, host)).length;
+  let shortage: string | undefined;
+  for (const [, { members }] of swarm.managers()) {
+    let running = 0;
+    for (const { host } of members.values()) if (isAbleToVote(swarm, host)) running += 1;
     const needed = majority(members.size);
-    return running >= needed
-      ? undefined
-      : `${running} of ${members.size} managers ${running === 1 ? 'runs' : 'run'}, and ${needed} are needed`;
-  });
-  return shortages.includes(undefined) ? undefined : shortages[0];
+    if (running >= needed) return undefined;
+    shortage ??= `${running} of ${members.size} managers ${running === 1 ? 'runs' : 'run'}, and ${needed} are needed`;
+  }
+  return shortage ?? 'no manager runs';
 }
 
 /**

@@ -3,6 +3,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Condition, Operator } from '../../../src/lab/properties/conditions/condition.ts';
+import { sendEveryRequest } from '../../../src/lab/properties/conditions/service-client.ts';
+import type { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { isFullRun } from '../../full-run.ts';
 import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
@@ -128,7 +130,9 @@ test.each(Object.entries(conditions))(
           lines.push([`${time}s`, action]);
         }
         // The run ends 200 ms after the last action, usually in the middle of a fault.
-        const setup = { managers: 3, workers: 1, seed, until: `${time}.2s` };
+        // Times are compared exactly, and a repeated result comes a few milliseconds before a real one.
+        const onSession = ({ swarm }: Session) => sendEveryRequest(swarm);
+        const setup = { managers: 3, workers: 1, seed, until: `${time}.2s`, onSession };
         const sendsRequests = kind === 'responds' || kind === 'success';
         const tail = isCrashLoop ? 345 : 200;
         const unrepaired = await record(lines, setup, { sendsRequests, repairs: false, tail });
