@@ -16,7 +16,7 @@ import {
 import { Inspector } from '../observe/inspector.ts';
 import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
-import { noteStaleNodes, noteStaleTasks } from '../observe/stale-records.ts';
+import { noteStaleNodes, noteStaleTasks, noteUnnoticedLoss } from '../observe/stale-records.ts';
 import { type NodeView, nodeStates, type TaskView, updateStates } from '../observe/views.ts';
 import { waitForCondition } from '../operations/conditions.ts';
 import type { Session } from '../session/session.ts';
@@ -151,7 +151,7 @@ export class Waiter extends Inspector {
     return this.leader() ?? '';
   }
 
-  /** Waits until a service, or every service, has converged ({@link Lab.converged}), and none of its machines restarts. */
+  /** Waits until a service, or every service, has converged ({@link Lab.converged}), and nothing of it stops or restarts. */
   untilConverged<T extends string>(service?: string, limit: Duration<T> | '5m' = '5m'): void {
     const is = () => this.converged(service);
     this.#waitUntil(`${service ?? 'every service'} to converge`, is, limit, {
@@ -172,6 +172,7 @@ export class Waiter extends Inspector {
       never,
       restart: restartOfNode(this.#swarm, name, status),
     });
+    if (status === 'ready') noteUnnoticedLoss(this.driver.session, name);
   }
 
   /** Waits until the update status of a service has this state. */

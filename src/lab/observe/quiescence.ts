@@ -162,7 +162,7 @@ function isChanging({ phase, stopped, healthCheck, health }: Container): boolean
 }
 
 /** The image's behaviour says in advance whether a container will exit or become unhealthy. */
-function isSetToFail({ phase, healthCheck, behaviour: { run, health } }: Container): boolean {
+export function isSetToFail({ phase, healthCheck, behaviour: { run, health } }: Container): boolean {
   const turnsUnhealthy =
     healthCheck !== undefined && (health?.kind === 'never' || health?.until !== undefined);
   return phase === 'running' && (turnsUnhealthy || (run !== undefined && run.kind !== 'forever'));

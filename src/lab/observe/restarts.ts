@@ -3,9 +3,11 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
-import type { Node } from '../../simulation/model/objects.ts';
-import type { NodeState } from '../../simulation/model/state.ts';
-import { shouldRun } from './converged.ts';
+import type { Node, Task } from '../../simulation/model/objects.ts';
+import { type NodeState, TaskState } from '../../simulation/model/state.ts';
+import { cachedUntilChange } from './blockers.ts';
+import { areAllConverged, ConvergenceCache, isConverged, shouldRun } from './converged.ts';
+import { runsOn } from './running.ts';
 
 /** Says which restart is still in progress; undefined if none is. Call it after every event of one wait. */
 export type PendingRestart = () => string | undefined;
@@ -27,6 +29,54 @@ export function restartOfNode(swarm: Swarm, machine: string, wanted: NodeState):
 
 /** For a wait until a service has converged. @param service default: all, which every machine concerns */
 export function restartUnder(swarm: Swarm, service: string | undefined): PendingRestart {
+  const restart = restartWhere(
+    swarm,
+    (machine) => service === undefined || shouldRunOn(swarm, service, machine),
+  );
+  const cache = new ConvergenceCache();
+  const stop = cachedUntilChange(swarm, () => {
+    const task = convergedTasks(swarm, service, cache).find((each) => isBeingStopped(swarm, each));
+    return task && `a container of ${task.serviceAnnotations.name} is still stopping`;
+  });
+  return () => restart() ?? stop();
+}
+
+/** None before the convergence, so that a large deployment is not scanned after every change. */
+function convergedTasks(swarm: Swarm, name: string | undefined, cache: ConvergenceCache): readonly Task[] {
+  const state = swarm.state();
+  if (state === undefined) return [];
+  if (name === undefined) return areAllConverged(swarm.world, state, cache) ? state.list('task') : [];
+  const service = state.findByName('service', name);
+  return service && isConverged(swarm.world, state, service, cache) ? state.tasksOfService(service.id) : [];
+}
+
+/** As after a scale-down or a drain. A machine that is out of the leader's reach may never get the order. */
+export function isBeingStopped(swarm: Swarm, { id, nodeId, desiredState, status }: Task): boolean {
+  if (desiredState < TaskState.Shutdown || status.state !== TaskState.Running) return false;
+  const node = swarm.state()?.get('node', nodeId);
+  if (node?.status.state !== 'ready' || node.description === undefined) return false;
+  return swarm.leader() !== undefined && runsOn(swarm.world, node.description.hostname, id);
+}
+
+/** For a wait on the tasks that the managers list as running. @param only default: all machines */
+export function restartOfTasks(swarm: Swarm, service: string, only: string | undefined): PendingRestart {
+  const isListed = (task: Task): boolean =>
+    task.serviceAnnotations.name === service && task.status.state === TaskState.Running && shouldRun(task);
+  const listedOn = (machine: string): readonly Task[] =>
+    nodesOn(swarm, machine).flatMap(({ id }) => swarm.state()?.tasksOfNode(id).filter(isListed) ?? []);
+  const restarted = new Set<string>();
+  const restart = restartWhere(swarm, (machine) => {
+    if (only !== undefined && machine !== only) return false;
+    restarted.add(machine);
+    return listedOn(machine).length > 0;
+  });
+  // An engine that is back has yet to report that its tasks have ended.
+  const hasDeadTask = (machine: string): boolean =>
+    listedOn(machine).some(({ id }) => !runsOn(swarm.world, machine, id));
+  return () => restart() ?? [...restarted].filter(hasDeadTask).map(restartText)[0];
+}
+
+function restartWhere(swarm: Swarm, isConcerned: (machine: string) => boolean): PendingRestart {
   const away = new Set<string>();
   let inputs = -1;
   return () => {
@@ -37,7 +87,7 @@ export function restartUnder(swarm: Swarm, service: string | undefined): Pending
     inputs = journal.length;
     for (const machine of away) {
       if (!isGoingDown(swarm, machine) && !isStarting(swarm, machine)) away.delete(machine);
-      else if (service === undefined || shouldRunOn(swarm, service, machine)) return restartText(machine);
+      else if (isConcerned(machine)) return restartText(machine);
     }
     return undefined;
   };

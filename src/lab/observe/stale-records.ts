@@ -48,6 +48,17 @@ export function noteStaleNodes({ swarm, notSimulated }: Run, nodes: readonly Nod
   }
 }
 
+/** For a wait until a node is ready, which ends at once if the managers have not yet noticed its loss. */
+export function noteUnnoticedLoss({ swarm, notSimulated }: Run, machine: string): void {
+  if (hasDaemon(swarm, machine)) return;
+  notSimulated.add({
+    ...staleRecords,
+    locations: [machine],
+    what: 'a wait for a ready node ended while its engine was not running',
+    remedy: 'first wait until the node is down',
+  });
+}
+
 const staleRecords = { kind: 'simplification', id: 'stale-records', isIncidental: true } as const;
 
 /** The view of a removed node has its ID as the name. */

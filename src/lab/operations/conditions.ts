@@ -5,11 +5,19 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { cachedUntilChange } from '../observe/blockers.ts';
-import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
+import {
+  noRestart,
+  type PendingRestart,
+  restartOfNode,
+  restartOfTasks,
+  restartUnder,
+} from '../observe/restarts.ts';
+import { noteUnnoticedLoss } from '../observe/stale-records.ts';
 import type { Condition } from '../properties/conditions/condition.ts';
 import { commandProbe } from '../properties/conditions/in-command.ts';
 import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
 import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
+import { noteStaleRecords } from '../properties/conditions/recorded.ts';
 import { propertyFailureText } from '../properties/failure.ts';
 import { hiddenCauses } from '../properties/hidden-causes.ts';
 import type { Session } from '../session/session.ts';
@@ -42,6 +50,7 @@ export function* expectCondition(
   const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
   if (unavailable === undefined && probe.holds() !== isNegated) {
     session.unmetExpectation = undefined;
+    noteStaleRecords(parseCondition(words), session);
     return description;
   }
   const found = unavailable ?? probe.found();
@@ -63,7 +72,8 @@ export function* waitForCondition(session: Session, words: readonly string[], li
   // Another terminal or a background job may still step in.
   const isAlone = () => caller.isShared !== true && fibers.size - properties.fiberCount === 1;
   const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
-  const restart = restartBefore(parseCondition(words), session);
+  const condition = parseCondition(words);
+  const restart = restartBefore(condition, session);
   const isOver = () => restart() === undefined && (isTrue(probe) || isHopeless());
   try {
     yield { until: () => isOver() || caller.interrupted(), deadline };
@@ -73,7 +83,11 @@ export function* waitForCondition(session: Session, words: readonly string[], li
   if (caller.interrupted()) return;
   const what = `"${words.join(' ')}"`;
   if (restart() !== undefined) throw new WaitFailure(inspector.time, what, timeout, restart());
-  if (isTrue(probe)) return;
+  if (isTrue(probe)) {
+    if (condition.kind === 'node' && condition.state === 'ready') noteUnnoticedLoss(session, condition.node);
+    else noteStaleRecords(condition, session);
+    return;
+  }
   const reason = impossible() ?? stuck() ?? whyFalse(probe);
   throw new WaitFailure(inspector.time, what, isHopeless() ? undefined : timeout, reason);
 }
@@ -82,6 +96,8 @@ function restartBefore(condition: Condition, { swarm }: Session): PendingRestart
   switch (condition.kind) {
     case 'node':
       return restartOfNode(swarm, condition.node, condition.state);
+    case 'tasks':
+      return restartOfTasks(swarm, condition.service, condition.node);
     case 'converged':
       return restartUnder(swarm, condition.service);
     case 'all converged':

@@ -156,6 +156,7 @@ export class Monitor {
     const assumption = assumes?.();
     if (assumption !== undefined) this.result.assumes = assumption;
     if (restsOnBootTime(this.#world, this.result.outages)) this.result.assumesBoot = true;
+    this.#history?.noteEmptyServices();
     for (const caveat of this.#history?.caveats() ?? []) addCaveat(this.result, caveat);
   }
 
@@ -181,7 +182,9 @@ export class Monitor {
       if (this.#world.now > this.deadline && !(isFirstLook && isTrue(this.probe)))
         this.#violate(this.deadline);
       else {
-        const isAvailable = this.probe.unavailable?.() === undefined;
+        const obstacle = this.probe.unavailable?.();
+        const isAvailable = obstacle === undefined;
+        if (!isAvailable && this.state.wasEvaluated) this.#history?.noteUnreadable(obstacle);
         const value = isAvailable && this.probe.holds();
         this.state.wasEvaluated ||= isAvailable;
         this.result.wasTrue ||= value;
@@ -209,6 +212,7 @@ export class Monitor {
     this.state.metSince = isMet ? now : undefined;
     if (metSince === undefined) {
       this.state.wasMet = true;
+      this.#history?.noteEmptyServices();
       if (this.state.outage !== undefined) this.state.outage.to = now;
       this.#updateDeadline();
       if (operator === 'sometimes') this.stop();

@@ -5,6 +5,7 @@ import { minute, second } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import { copyPlain } from '../../simulation/sim/copy.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import { leaderBlocker } from '../observe/blockers.ts';
 import {
   type Condition,
   conditionOf,
@@ -16,6 +17,7 @@ import {
 } from './conditions/condition.ts';
 import type { Probe, ProbeState } from './conditions/probe.ts';
 import { createProbe } from './conditions/probes.ts';
+import { noteStaleRecords } from './conditions/recorded.ts';
 import { clientStates, restoreClients, type SavedClients } from './conditions/service-client.ts';
 import type { SubjectsState } from './conditions/subjects.ts';
 import { electionLimit, quorumLimit } from './default-limits.ts';
@@ -313,6 +315,7 @@ export class Properties {
     while (open.size > 0 && !isInterrupted()) {
       for (const each of [...open].filter(isOver)) {
         open.delete(each);
+        new ServiceHistory(this.#host.swarm, each.monitor.result).noteEarlyEnd();
         this.#stated = this.#stated.filter((other) => other !== each);
         this.#close(each);
       }
@@ -323,7 +326,8 @@ export class Properties {
 
   /** Gives the verdict of a property that is no longer monitored. That of an unmet `sometimes` waits for `finish`. */
   #close({ monitor, unknownSubject }: StatedProperty): void {
-    const { operator, text, wasTrue } = monitor.result;
+    const { operator, text, wasTrue, condition } = monitor.result;
+    if (condition && leaderBlocker(this.#host.swarm) !== undefined) noteStaleRecords(condition, this.#host);
     const unknown = unknownSubject();
     monitor.stop();
     monitor.result.isJudged = true;
@@ -472,6 +476,8 @@ function defaultWithinOf(operator: Operator, condition: Condition | undefined): 
   if (operator === 'never' || operator === 'sometimes') return 0;
   const limit = condition && defaultWithin[condition.kind];
   if (operator === 'always') return limit ?? 0;
+  // The limit of `responds` is for a replica that takes over. After a repair, tasks may have to start first.
+  if (condition?.kind === 'responds') return defaultEventually;
   // The failures from before the repair have to leave the window first.
   return limit ?? defaultEventually + (condition?.kind === 'success' ? condition.window : 0);
 }

@@ -9,17 +9,20 @@ import { isJob } from '../../simulation/model/job.ts';
 import type { Service, Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
+import { desiredTaskCount, shouldRun } from '../observe/converged.ts';
 import { firstTaskLike, hasFirstTask } from '../observe/first-tasks.ts';
+import { isUpdating } from '../observe/quiescence.ts';
+import { isBeingStopped } from '../observe/restarts.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import { boundsOf } from './bounds.ts';
 import { type Condition, isAboutRequests } from './conditions/condition.ts';
 import { managersOf, servicesBehind } from './dependencies.ts';
-import { limitsOutages, type PropertyCaveat, type PropertyResult } from './result.ts';
+import { addCaveat, limitsOutages, type PropertyCaveat, type PropertyResult } from './result.ts';
 
 /** The managers learn of the end of a container within this time. */
 const reportTime = 2 * second;
 /** This many crashes of one spec are a loop. */
-const loopLength = 2;
+export const loopLength = 2;
 
 /** A container that has exited or turned unhealthy by itself. Times are in microseconds. */
 interface Crash {
@@ -86,6 +89,55 @@ export class ServiceHistory {
         remedy: `state "eventually converged ${name}"`,
       };
     });
+  }
+
+  /** A condition that cannot be read is not true, which is no evidence for `never`. */
+  noteUnreadable(reason: string): void {
+    const { operator, condition, text } = this.#result;
+    if (operator !== 'never') return;
+    // While a manager runs, a built-in condition lacks only a service that the workload has removed.
+    if (condition !== undefined && this.#swarm.state() !== undefined) return;
+    addCaveat(this.#result, {
+      id: 'unreadable-condition',
+      text: `${JSON.stringify(text)} counted as met while it could not be evaluated: ${reason}`,
+      remedy: 'state the opposite condition with `always`',
+    });
+  }
+
+  /** A global service without an eligible node has all of its zero tasks. */
+  noteEmptyServices(): void {
+    const kind = this.#result.condition?.kind;
+    if (kind !== 'converged' && kind !== 'all converged') return;
+    const state = this.#swarm.state();
+    if (state === undefined) return;
+    for (const service of this.#services()) {
+      const { name, mode } = service.spec;
+      if (mode.kind !== 'global' || desiredTaskCount(state, service) > 0) continue;
+      addCaveat(this.#result, {
+        id: 'runs-nowhere',
+        subject: name,
+        text: `the global service ${name} counted as converged while no node could run it`,
+        remedy: `state "${name}.running >= 1 within 2m"`,
+      });
+    }
+  }
+
+  /** Call it when the workload ends the property, which does not wait for earlier commands to take effect. */
+  noteEarlyEnd(): void {
+    const swarm = this.#swarm;
+    const state = swarm.state();
+    if (state === undefined || !limitsOutages(this.#result) || boundsOf(this.#result).atLeast === 0) return;
+    for (const service of this.#services()) {
+      const tasks = state.tasksOfService(service.id);
+      const isShrinking = tasks.filter(shouldRun).length > desiredTaskCount(state, service);
+      if (!isShrinking && !isUpdating(service) && !tasks.some((task) => isBeingStopped(swarm, task)))
+        continue;
+      addCaveat(this.#result, {
+        id: 'ended-early',
+        text: `${JSON.stringify(this.#result.text)} was ended while ${service.spec.name} was still changing`,
+        remedy: 'first wait until the service has converged',
+      });
+    }
   }
 
   /** All of them for a condition that names none. Jobs are meant to end. */

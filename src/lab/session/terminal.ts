@@ -102,6 +102,7 @@ export function dockerHost(session: Session, terminal: Terminal): DockerHost {
     out,
     err,
     onOmission: list,
+    onDependsOn: (service, others) => session.subjects.state.dependsOn.set(service, others),
     ...(screen && { columns: screen.columns, rows: screen.rows }),
     interrupted,
     ...(terminal.clearInterrupt && { clearInterrupt: terminal.clearInterrupt }),

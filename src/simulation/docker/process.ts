@@ -44,6 +44,8 @@ export interface DockerHost {
   readonly err: (text: string) => void;
   /** Receives what a command is asked for and does not simulate, wherever its errors go. */
   readonly onOmission?: (omission: Omission) => void;
+  /** Receives the `depends_on` of each service of a deployed stack, which no engine sees. All names are full ones. */
+  readonly onDependsOn?: (service: string, others: readonly string[]) => void;
   /** The terminal width. Absent if stdout is not a terminal. */
   readonly columns?: () => number;
   /** The terminal height. Absent if stdout is not a terminal. */

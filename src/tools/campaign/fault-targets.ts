@@ -105,6 +105,7 @@ export function mayFailTogether(layout: Layout, options: FaultOptions, names: re
   if (machines.length < names.length) return false;
   const most = maxPicksOf(layout.machines.filter(({ isAlive }) => isAlive).length, options);
   if (options.by !== undefined) return groupsBy(machines, options.by).size <= most;
+  if (takesAllWorkers(layout, options, names)) return false;
   return (
     machines.length <= most && machines.filter(isManager).length <= spareManagers(layout, options, new Set())
   );
@@ -132,6 +133,13 @@ function spareManagers({ machines }: Layout, options: FaultOptions, hit: Readonl
   const isOnlyChoice =
     options.targets !== undefined || machines.every((each) => isManager(each) || !each.isAlive);
   return Math.max(minorityOf(managers.length) - lost, isOnlyChoice && hit.size === 0 ? 1 : 0);
+}
+
+/** By default a round leaves one of several workers, because it is sound to keep services off the managers. */
+function takesAllWorkers({ machines }: Layout, options: FaultOptions, hit: readonly string[]): boolean {
+  if (concurrentOf(options) !== undefined || options.targets !== undefined) return false;
+  const workers = machines.filter(({ role }) => role === 'worker');
+  return workers.length > 1 && workers.every(({ name }) => hit.includes(name));
 }
 
 /** A round hits a machine at most once. */
@@ -195,6 +203,8 @@ export class RoundTargets {
       const left = free.filter((machine) => !chosen.includes(machine) && (spare > 0 || !isManager(machine)));
       const machine = nth(left.filter(fits), index) ?? nth(left, index);
       if (machine === undefined) break;
+      const hit = [...this.#hit, ...chosen.map(({ name }) => name), machine.name];
+      if (takesAllWorkers(layout, this.#options, hit)) break;
       chosen.push(machine);
       if (isManager(machine)) spare -= 1;
     }

@@ -13,25 +13,27 @@ import { servicesBehind } from '../../lab/properties/dependencies.ts';
 import type { PropertyCaveat, PropertyResult } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { ownerOf } from '../../simulation/agent/container.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { decodeBase64 } from '../../simulation/model/encoding/base64.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
-import { dependencyFinder } from '../project/services/dependencies.ts';
+import { dependencyFinder, hostsIn } from '../project/services/dependencies.ts';
 import { type ImageProfile, profileOf } from '../project/services/images.ts';
 import { isIn, type Storage, storageOf } from '../project/services/storage.ts';
 
 export function ignoredBy(result: PropertyResult, session: Session): readonly PropertyCaveat[] {
   const { swarm, subjects, faults } = session;
   const { condition } = result;
-  if (condition === undefined || result.operator === 'sometimes') return [];
-  const names = servicesBehind(condition, swarm);
+  if (result.operator === 'sometimes') return [];
+  const names = condition && servicesBehind(condition, swarm);
   const specs = subjects.specs.filter(
     ({ name, mode }) =>
       (names?.includes(name) ?? true) && !isJob(mode) && !subjects.state.described.has(name),
   );
-  if (condition.kind === 'keeps its data') return specs.flatMap((spec) => unmarkedData(spec, session));
+  if (condition?.kind === 'keeps its data') return specs.flatMap((spec) => unmarkedData(spec, session));
   if (boundsOf(result).atLeast === 0) return [];
   return specs.flatMap((spec) => [
-    ...(isAboutRequests(condition) ? ignoredNeeds(spec, session) : []),
+    ...(condition && isAboutRequests(condition) ? ignoredNeeds(spec, session) : []),
     ...(faults.hasInjected ? unwatchedData(spec, session) : []),
   ]);
 }
@@ -61,12 +63,21 @@ function ignoredNeeds(spec: ServiceSpec, { swarm, subjects }: Session): readonly
     spec: each,
   });
   const servers = subjects.specs.filter(({ mode }) => !isJob(mode));
-  const named = dependencyFinder(servers.map(withNames))(withNames(spec), []).map(({ service }) => service);
+  const hosts = [...(subjects.state.dependsOn.get(name) ?? []), ...hostsInConfigs(spec, swarm)];
+  const named = dependencyFinder(servers.map(withNames))(withNames(spec), hosts).map(
+    ({ service }) => service,
+  );
   const described = withNeeds(swarm, [name]);
   const ignored = named.filter((service) => !described.includes(service));
   if (ignored.length === 0) return [];
-  const text = `${name} responds without ${ignored.join(' and ')} here, although its spec names ${ignored.length === 1 ? 'it' : 'them'}`;
+  const text = `${name} responds without ${ignored.join(' and ')} here, although its definition names ${ignored.length === 1 ? 'it' : 'them'}`;
   return [{ id: 'ignored-need', subject: name, text, remedy: programRemedy(name, 'needs', named) }];
+}
+
+function hostsInConfigs({ task }: ServiceSpec, swarm: Swarm): readonly string[] {
+  return task.container.configs.flatMap(({ id }) =>
+    hostsIn(decodeBase64(swarm.state()?.get('config', id)?.spec.data ?? '')),
+  );
 }
 
 /** The markers of `keeps its data` are only written to volumes of the `local` driver. */

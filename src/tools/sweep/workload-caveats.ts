@@ -1,6 +1,13 @@
 // What the checks of a workload leave out, apart from its properties.
 
+import { servicePrograms } from '../../lab/observe/programs.ts';
+import { isSetToFail } from '../../lab/observe/quiescence.ts';
+import { ContainerTracker } from '../../lab/observe/running.ts';
 import type { PropertyCaveat } from '../../lab/properties/result.ts';
+import { loopLength } from '../../lab/properties/service-history.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { isJob } from '../../simulation/model/job.ts';
+import { TaskState } from '../../simulation/model/state.ts';
 import type { TestRun } from '../run/test.ts';
 import { needsIgnoredByRequests } from './ignored.ts';
 
@@ -9,7 +16,7 @@ export function workloadCaveats({
   hasUnfinishedJobs,
   failedDeploy,
 }: TestRun): readonly PropertyCaveat[] {
-  const caveats = [...needsIgnoredByRequests(session)];
+  const caveats = [...needsIgnoredByRequests(session), ...laterFailures(session)];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
     caveats.push({
@@ -30,4 +37,26 @@ export function workloadCaveats({
       remedy: 'correct that error, and add `set -e`',
     });
   return caveats;
+}
+
+/** For each service that is up only because the run ends before its containers do. */
+function laterFailures({ swarm }: Session): readonly PropertyCaveat[] {
+  const state = swarm.state();
+  if (state === undefined) return [];
+  return state.list('service').flatMap(({ id, spec: { name, mode } }) => {
+    if (isJob(mode) || servicePrograms(swarm.world).get(name)?.endsAfter !== undefined) return [];
+    const running = ContainerTracker.of(swarm).list(name);
+    if (!running.some(({ container, isHealthy }) => isHealthy && isSetToFail(container))) return [];
+    const ended = state
+      .tasksOfService(id)
+      .filter(({ status }) => status.state === TaskState.Failed || status.state === TaskState.Complete);
+    // The run has seen that it keeps ending.
+    if (ended.length >= loopLength) return [];
+    return {
+      id: 'ends-later',
+      subject: name,
+      text: `whether ${name} stays up: the run ended before a container that is set to exit or turn unhealthy`,
+      remedy: `state "eventually converged ${name}"`,
+    };
+  });
 }

@@ -1,5 +1,6 @@
 // A test means the same, however it was written.
 
+import { writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { startSwarm } from 'swarmlab/server';
 import {
@@ -164,6 +165,20 @@ describe.each(Object.entries({ ...searches, startSwarm: served }))('%s', (_, run
     };
     await run(script, { ...options, cluster, engine: '29' });
     expect([...seen]).toEqual([`2,29,${services}`]);
+  });
+
+  test('uses the machines of an exported swarm', async () => {
+    const save = (lab: Lab): void => {
+      lab.docker('node update --label-add disk=ssd worker1');
+      writeFileSync('swarm.json', lab.docker('node inspect manager1 worker1'));
+    };
+    await assertScenario({ title: 'export', cluster, script: save });
+    const seen = new Set<string>();
+    const script = (lab: Lab): void => {
+      for (const { name, labels } of lab.nodes()) seen.add(`${name} ${labels.get('disk') ?? 'none'}`);
+    };
+    await run(script, { project: 'site.yml', envFile: ['site.env'], swarm: 'swarm.json' });
+    expect([...seen]).toEqual(['manager1 none', 'worker1 ssd']);
   });
 
   test('refuses an option that it would ignore', async () => {

@@ -19,6 +19,7 @@ describe.each(['reboot', 'daemonRestart'] as const)('after %s', (restart) => {
     ['untilConverged()', (lab) => lab.untilConverged()],
     ['untilConverged(service)', (lab) => lab.untilConverged('agent')],
     ['converged agent', (lab) => lab.until('converged agent')],
+    ['tasks agent 2', (lab) => lab.until('tasks agent 2')],
     ['all converged', (lab) => lab.until('all converged')],
   ])('%s waits for the new task', (_, wait) =>
     withAgent((lab) => {
@@ -57,6 +58,43 @@ test('a wait ignores the reboot of a machine that its service does not use, and 
     expect(() => lab.untilConverged('agent', '1s')).toThrow('worker1 is still stopping');
   }));
 
+test.each<[string, (lab: Lab) => void]>([
+  ['untilConverged', (lab) => lab.untilConverged()],
+  ['converged web', (lab) => lab.until('converged web')],
+])('%s waits for the containers that a scale-down or a drain stops', (_, wait) =>
+  withAgent((lab) => {
+    lab.image('slow', { stop: 'ignores' });
+    lab.docker('service create --name web --replicas 3 slow');
+    lab.service.scale('web', 1);
+    wait(lab);
+    lab.expect('web.running = 1');
+    lab.service.remove('web');
+    lab.docker('service create --name web --mode global slow');
+    lab.node.update('worker1', { availability: 'drain' });
+    wait(lab);
+    expect(lab.containers('worker1')).toEqual([]);
+  }),
+);
+
+test('a `never` condition that stops being readable is a caveat', async () => {
+  const steps = (lab: Lab): void => {
+    const holds = () => lab.alive('agent').length < 2 && lab.alive('agnet').length === 0;
+    lab.property({ name: 'both are down', when: 'never', holds });
+    lab.crash('worker1');
+  };
+  await expect(withAgent(steps, { failOn: 'caveat' })).rejects.toThrow('no service agnet');
+});
+
+test('a condition in TypeScript has the caveat about data that is left behind', async () => {
+  const steps = (lab: Lab): void => {
+    lab.docker('service create --name db --mount source=rows,target=/data app');
+    lab.property({ name: 'db runs', when: 'eventually', holds: () => lab.alive('db').length > 0 });
+  };
+  await expect(withAgent(steps, { faults: 'crash worker1 for 1m', failOn: 'caveat' })).rejects.toThrow(
+    'ignored-data',
+  );
+});
+
 describe('a dead task that the managers list', () => {
   const afterCrash = (steps: (lab: Lab) => void) =>
     withAgent(
@@ -80,12 +118,21 @@ describe('a dead task that the managers list', () => {
       lab.until('it is noticed', () => lab.running('agent').length === 1);
     }));
 
+  test.each<[string, (lab: Lab) => void]>([
+    ['an assertion', (lab) => lab.expect('tasks agent 2')],
+    ['a wait for tasks', (lab) => lab.until('tasks agent 2')],
+    ['untilNode', (lab) => lab.untilNode('worker1', 'ready')],
+    ['a wait for its node', (lab) => lab.until('node worker1 ready')],
+  ])('is a caveat of %s', async (_, steps) => {
+    await expect(afterCrash(steps)).rejects.toThrow('stale-records');
+  });
+
   test('cannot be frozen', async () => {
     await expect(afterCrash((lab) => lab.pause('worker1'))).rejects.toThrow('worker1 was off');
   });
 });
 
-test.each(['tasks agent 2', 'node manager2 ready'])(
+test.each(['tasks agent 2', 'node manager2 ready', 'image agent nginx', 'never failed agent'])(
   '`%s` has a caveat without a quorum',
   async (property) => {
     const steps = (lab: Lab): void => {

@@ -166,6 +166,61 @@ test('a need that only the spec shows is a caveat, whose remedy includes it', as
   expect(await run([small, 'lab program web --needs db', ...lines])).toBe('failed');
 });
 
+test('a need that only `depends_on` or a config shows is a caveat', async () => {
+  const deploy = (more: string) =>
+    run([
+      small,
+      'echo url=http://db:80 | docker config create settings -',
+      'docker stack deploy -q --detach=false -c - shop <<EOF',
+      `services: { db: { image: nginx }, web: { image: app, ports: ['80:80'], ${more} } }`,
+      'configs: { settings: { external: true } }',
+      'EOF',
+      'lab expect shop_web responds',
+    ]);
+  expect(await deploy('depends_on: [db]')).toEqual(['ignored-need']);
+  expect(await deploy('configs: [settings]')).toEqual(['ignored-need']);
+  expect(await deploy('')).toEqual([]);
+});
+
+test('a container that exits after the run is a caveat', async () => {
+  expect(await run([small, 'lab image app:1 --exit 1 --after 5m', create(), runs, 'sleep 1m'])).toEqual([
+    'ends-later',
+  ]);
+});
+
+test('a global service that converges on no node is a caveat', async () => {
+  const lines = [small, create(`--mode global ${onWorker1}`), property('converged web within 1m')];
+  expect(await run([...lines, 'lab crash worker1; sleep 2m; lab repair'])).toEqual(['runs-nowhere']);
+  expect(await run(lines)).toEqual([]);
+});
+
+test('a property that is ended before a command has taken effect has a caveat', async () => {
+  const lines = [small, create('--replicas 2'), runs, 'docker service scale -d web=1'];
+  expect(await run([...lines, 'lab property --end all'])).toEqual(['ended-early']);
+  expect(await run([...lines, 'lab wait converged', 'lab property --end all'])).toEqual([]);
+});
+
+test('a wait for convergence sits out the stop of an engine', async () => {
+  const stop = 'ssh worker1 systemctl stop docker.socket docker & sleep 1';
+  const lines = [small, 'lab image app:1 --stop 8s', create('--replicas 2'), stop];
+  expect(await run([...lines, 'lab wait converged web', 'lab expect tasks web 2 worker2', 'wait'])).toEqual(
+    [],
+  );
+});
+
+test('`eventually web responds` allows for a start after the repair', async () => {
+  const lines = [small, 'lab image app:1 --start 20s', create(`-p 80:80 ${onWorker1}`)];
+  const flags = { faults: 'crash worker1 for 1m' };
+  expect(await run([...lines, property('eventually web responds')], flags)).not.toBe('failed');
+  expect(await run([...lines, property('eventually web responds within 10s')], flags)).toBe('failed');
+});
+
+test('default faults leave one of two workers', async () => {
+  const lines = ['lab cluster --managers 3 --workers 2', create('--replicas 2'), runs];
+  expect(await campaign(lines)).toEqual([]);
+  expect(await campaign(lines, { concurrent: 2, spare: ['managers'] })).toBe('failed');
+});
+
 describe('an obligation', () => {
   test.each(['web.running <= 1', 'never web.running > 1 within 2m'])(
     'of "%s" is an isolation',

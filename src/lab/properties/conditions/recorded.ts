@@ -13,7 +13,7 @@ import {
 import { ManagerChanges } from '../../observe/manager-changes.ts';
 import { noteStaleNodes, noteStaleTasks } from '../../observe/stale-records.ts';
 import type { PropertyHost } from '../host.ts';
-import { type Condition, type ConditionOf, conditionOf } from './condition.ts';
+import { type Condition, type ConditionOf, conditionOf, nodeOf } from './condition.ts';
 import { inputsOf, type Probe } from './probe.ts';
 
 const noManager = 'no manager runs';
@@ -24,13 +24,29 @@ function readsFrozenRecords(condition: Condition, { swarm, properties }: Propert
   return properties.inForce.some(({ property }) => conditionOf(property) === condition);
 }
 
+/** Adds a caveat if the value of a condition now comes from records that are out of date. */
+export function noteStaleRecords(condition: Condition, host: PropertyHost): void {
+  const { inspector, swarm } = host;
+  const state = swarm.state();
+  if (state === undefined) return;
+  if (condition.kind === 'node')
+    noteStaleNodes(
+      host,
+      inspector.nodes().filter(({ name }) => name === condition.node),
+    );
+  if (condition.kind !== 'tasks' && condition.kind !== 'image' && condition.kind !== 'failed') return;
+  if (state.findByName('service', condition.service) === undefined) return;
+  const only = nodeOf(condition);
+  const tasks = inspector.running(condition.service).filter(({ node }) => (only ?? node) === node);
+  noteStaleTasks(host, condition.service, tasks);
+}
+
 export function nodeProbe(condition: ConditionOf<'node'>, host: PropertyHost): Probe {
   const { node, state } = condition;
   const { inspector, swarm } = host;
   const status = cachedUntilChange(swarm, () => {
-    const records = inspector.nodes().filter(({ name }) => name === node);
-    if (readsFrozenRecords(condition, host)) noteStaleNodes(host, records);
-    return records[0]?.status;
+    if (readsFrozenRecords(condition, host)) noteStaleRecords(condition, host);
+    return inspector.nodes().find(({ name }) => name === node)?.status;
   });
   return {
     inputs: inputsOf(ManagerChanges.of(swarm)),
@@ -46,7 +62,7 @@ export function tasksProbe(condition: ConditionOf<'tasks'>, host: PropertyHost):
   const { inspector, swarm } = host;
   const running = cachedUntilChange(swarm, () => {
     const tasks = inspector.running(service).filter((task) => node === undefined || task.node === node);
-    if (readsFrozenRecords(condition, host)) noteStaleTasks(host, service, tasks);
+    if (readsFrozenRecords(condition, host)) noteStaleRecords(condition, host);
     return tasks.length;
   });
   return serviceProbe(service, swarm, {
@@ -86,14 +102,14 @@ export function failedProbe({ service }: ConditionOf<'failed'>, { inspector, swa
   });
 }
 
-export function imageProbe(
-  { service, image }: ConditionOf<'image'>,
-  { inspector, swarm }: PropertyHost,
-): Probe {
+export function imageProbe(condition: ConditionOf<'image'>, host: PropertyHost): Probe {
+  const { service, image } = condition;
+  const { inspector, swarm } = host;
   const isWanted = (other: string): boolean => isImage(other, image);
-  const images = cachedUntilChange(swarm, () => [
-    ...new Set(inspector.running(service).map((task) => task.image)),
-  ]);
+  const images = cachedUntilChange(swarm, () => {
+    if (readsFrozenRecords(condition, host)) noteStaleRecords(condition, host);
+    return [...new Set(inspector.running(service).map((task) => task.image))];
+  });
   return serviceProbe(service, swarm, {
     inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => images().length > 0 && images().every(isWanted),

@@ -21,6 +21,8 @@ export interface SubjectsState {
   readonly described: Set<string>;
   /** The services to which an assertion or a wait has sent requests. */
   readonly requested: Set<string>;
+  /** The `depends_on` of the services of stacks, which their specs lack. */
+  readonly dependsOn: Map<string, readonly string[]>;
 }
 
 /** Remembers the names of all services of a world, including removed ones. */
@@ -32,6 +34,7 @@ export class Subjects implements Watcher<SwarmTypes> {
     removed: new Map(),
     described: new Set(),
     requested: new Set(),
+    dependsOn: new Map(),
   };
 
   constructor(swarm: Swarm) {

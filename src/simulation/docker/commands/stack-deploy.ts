@@ -18,11 +18,11 @@ import { encodeFilters } from '../command-line/filters.ts';
 import { bool, string } from '../command-line/flag.ts';
 import type { Config } from '../compose/config.ts';
 import { convertConfigs, convertSecrets, fileRequests, objectName } from '../compose/convert/file-objects.ts';
-import { imageLabel, isPredefined, stackFilters } from '../compose/convert/namespace.ts';
+import { imageLabel, isPredefined, scopedName, stackFilters } from '../compose/convert/namespace.ts';
 import { convertNetworks } from '../compose/convert/networks.ts';
 import { convertService } from '../compose/convert/service.ts';
 import { ForbiddenKeysError, loadConfig, readComposeFiles } from '../compose/files.ts';
-import { mappingAt, mappingsAt, stringAt } from '../compose/read.ts';
+import { mappingAt, mappingsAt, stringAt, stringsAt } from '../compose/read.ts';
 import { checkStackName, composeFileFlag, createWarningLogger, orchestratorFlag } from '../compose/stack.ts';
 import type { Mapping } from '../compose/value.ts';
 import { deprecatedKeys, explainKeys, unsupportedKeys } from '../compose/warnings.ts';
@@ -122,6 +122,10 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
     isOlder(version, firstWithDigests) ? 'never' : resolve,
     flags.on('with-registry-auth'),
   );
+  for (const [key, service] of config.services) {
+    const others = stringsAt(service, 'depends_on').map((other) => scopedName(stack, other));
+    host.onDependsOn?.(scopedName(stack, key), others);
+  }
   if (!flags.on('detach')) yield* waitOnServices(ids, flags.on('quiet'), client, host);
   return 0;
 }
