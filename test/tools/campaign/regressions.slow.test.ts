@@ -88,8 +88,8 @@ test('the first shard runs the saved ones, and only the merge saves', async () =
 });
 
 test.each([
-  ['{"swarmlab":', 'it is not JSON'],
-  ['{"name":"shop"}', 'it is not a file of counterexamples'],
+  ['{"swarmlab":"regressions",', 'it is not JSON'],
+  ['{"name":"shop"}', 'is not a file of counterexamples'],
   ['{"swarmlab":"regressions","format":2}', 'it has format 2, and this release reads 1: upgrade swarmlab'],
   [saved({ file: 'db.sh' }), 'counterexample 1 needs "file", "seed" and "faults"'],
   [saved(entry, { ...entry, faults: 'melt worker1' }), 'counterexample 2: the kind of a fault'],
