@@ -33,6 +33,8 @@ export const mayAwait: readonly string[] = [
   'src/tools/report/campaign.ts',
   'src/tools/report/rerun.ts',
   'src/tools/report/tolerance.ts',
+  'src/tools/report/tolerance-brief.ts',
+  'src/tools/run/diagnosis/culprit.ts',
   'src/tools/run/client.ts',
   'src/tools/run/plan-workload.ts',
   'src/tools/run/plan.ts',

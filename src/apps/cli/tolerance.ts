@@ -3,7 +3,6 @@
 import process from 'node:process';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
-import { layoutOf } from '../../tools/brief/terminal.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { type CauseLink, linkLine } from '../../tools/report/playground-link.ts';
 import { sectionLines } from '../../tools/report/text.ts';
@@ -27,6 +26,7 @@ import { type ShardJson, searchFormat, searchId, shardJson } from '../../tools/t
 import { announcement } from '../../tools/tolerance/text.ts';
 import { caveatOptionsOf } from './caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from './html-file.ts';
+import { layoutOf } from './layout.ts';
 import { causeLinks } from './links.ts';
 import { runSweep, type SweepFlags, type SweepRuns } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';

@@ -1,11 +1,11 @@
 // The message of the error with which a test fails. It starts with what was observed, unwrapped, because test
 // runners list that line and tests match it. The brief follows.
 
-import process from 'node:process';
 import { type Brief, type Row, verdictTags } from '../../tools/brief/brief.ts';
 import { failureEntry, type RunFailure } from '../../tools/brief/failure-entry.ts';
 import { briefText } from '../../tools/brief/text.ts';
 import { masked } from '../../tools/io/masks.ts';
+import { wantsVerboseErrors } from '../../tools/io/output.ts';
 
 /** A test has no flags, so this variable takes the place of `--verbose`. */
 export const verboseHint = 'SWARMLAB_VERBOSE=1';
@@ -13,7 +13,7 @@ export const verboseHint = 'SWARMLAB_VERBOSE=1';
 /** @param details called only if the user asks for them */
 export function errorText(observed: string, brief: Brief, details: () => string): string {
   const parts = [observed, briefText(brief)];
-  if (process.env.SWARMLAB_VERBOSE === '1') parts.push(details());
+  if (wantsVerboseErrors()) parts.push(details());
   return masked(parts.join('\n\n'));
 }
 

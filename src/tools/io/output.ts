@@ -93,3 +93,8 @@ export function printErrorOnce(text: string): void {
   if (text !== '' && !printed.has(text)) printError(text);
   printed.add(text);
 }
+
+/** Whether the errors of `swarmlab/testing` have all details. */
+export function wantsVerboseErrors(): boolean {
+  return process.env.SWARMLAB_VERBOSE === '1';
+}

@@ -7,7 +7,6 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
-import { layoutOf } from '../../../tools/brief/terminal.ts';
 import { briefText } from '../../../tools/brief/text.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
@@ -24,6 +23,7 @@ import { type ClientOutcome, ClientSearch, type SearchResult } from '../../clien
 import { countsText, findingText, searchBrief, summaryLines } from '../../client/search-text.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { openJunit } from '../junit-file.ts';
+import { layoutOf } from '../layout.ts';
 import { reportingFailure } from '../report-failure.ts';
 import { painted, runSweep } from '../run-sweep.ts';
 import { createStopControl, type StopControl } from '../stop.ts';

@@ -9,7 +9,6 @@ import { count } from '../../../lab/base/wording.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { withEngine } from '../../../lab/setup/cluster.ts';
 import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
-import { layoutOf } from '../../../tools/brief/terminal.ts';
 import { painter, print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
@@ -48,6 +47,7 @@ import {
 import { showFinding } from '../../../tools/stack-check/show.ts';
 import { review } from '../../../tools/sweep/review.ts';
 import { HtmlFile, type HtmlFlags } from '../html-file.ts';
+import { layoutOf } from '../layout.ts';
 import type { PageFlags } from '../play.ts';
 import { saveBaseline } from './baseline.ts';
 import { type CiFlags, CiReports } from './ci.ts';

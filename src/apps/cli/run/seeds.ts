@@ -17,7 +17,6 @@ import {
   verdictTags,
 } from '../../../tools/brief/brief.ts';
 import { causeKey, failureEntry } from '../../../tools/brief/failure-entry.ts';
-import { layoutOf } from '../../../tools/brief/terminal.ts';
 import { briefText } from '../../../tools/brief/text.ts';
 import { followOutages, type Outages } from '../../../tools/export/outages.ts';
 import { print, printError } from '../../../tools/io/output.ts';
@@ -28,6 +27,7 @@ import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
 import { hasFailed } from '../../../tools/sweep/outcome.ts';
+import { layoutOf } from '../layout.ts';
 import { painted, runSweep } from '../run-sweep.ts';
 import type { RunFlags } from './flags.ts';
 import {

@@ -44,6 +44,9 @@ export class Source {
       );
     }
     if (message.includes('redirect')) return this.unexpected(pos);
+    // Where `then` or `do` is missing, the parser points behind the word that it has found instead.
+    const misplaced = this.text.slice(0, pos).search(/\b(?:fi|else|elif|done|esac)$/);
+    if (/^expected '(?:then|do)'/.test(message) && misplaced >= 0) return this.unexpected(misplaced);
     // For an empty group, the parser points at its opening bracket.
     const start = message.startsWith('expected command in') ? pos + 1 : pos;
     const next = start + (/^(?:\s+|#.*)*/.exec(this.text.slice(start))?.[0].length ?? 0);

@@ -42,7 +42,7 @@ export const trials: typeof english = {
   limitedAttempts: () =>
     '副本用完 max_attempts 后不再重启。机器丢失也算一次尝试；没有 window 时，次数会一直累计到下一次更新',
   neverCutOff: (service, property) =>
-    zh`${service} 所在的机器没有被隔离：否则 swarm 会再启动一个容器，可能违反 ${property}。请用 swarmlab campaign 测试`,
+    zh`${service} 所在的机器没有被隔断：否则 swarm 会再启动一个容器，可能违反 ${property}。请用 swarmlab campaign 测试`,
   togetherOnOne: () =>
     '集群不会重新均衡任务，所以副本可能全部集中到一台机器上，随它一起丢失（max_replicas_per_node: 1 可以避免）',
   badRelease: () =>
