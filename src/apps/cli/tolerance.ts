@@ -3,6 +3,7 @@
 import process from 'node:process';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
+import { count } from '../../lab/base/wording.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { type CauseLink, linkLine } from '../../tools/report/playground-link.ts';
 import { sectionLines } from '../../tools/report/text.ts';
@@ -184,7 +185,7 @@ function exitCodeOf(
   const { tolerates } = report;
   if (required !== undefined && tolerates < required)
     printError(
-      `--require ${required} is not met: ${tolerates < 0 ? 'a property does not hold without faults' : `the tolerance shown is ${tolerates}`}`,
+      `--require ${required} is not met: ${tolerates < 0 ? 'a property does not hold without faults' : `it was shown to survive ${count(tolerates, 'failure')}`}`,
     );
   return problems.length === 0 && verdictOf(report, required) === 'held'
     ? exitCodes.passed

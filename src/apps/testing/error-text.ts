@@ -1,30 +1,36 @@
 // The message of the error with which a test fails. It starts with what was observed, unwrapped, because test
 // runners list that line and tests match it. The brief follows.
 
-import { type Brief, type Row, verdictTags } from '../../tools/brief/brief.ts';
+import { type Brief, codeRow, type Row, verdictTags } from '../../tools/brief/brief.ts';
 import { failureEntry, type RunFailure } from '../../tools/brief/failure-entry.ts';
-import { briefText } from '../../tools/brief/text.ts';
+import { briefText, type Layout, plainLayout } from '../../tools/brief/text.ts';
 import { masked } from '../../tools/io/masks.ts';
 import { wantsVerboseErrors } from '../../tools/io/output.ts';
 
 /** A test has no flags, so this variable takes the place of `--verbose`. */
 export const verboseHint = 'SWARMLAB_VERBOSE=1';
 
+/** A message has no colours. */
+export function errorLayout(): Layout {
+  return { ...plainLayout, columns: layoutOf(process.stdout).columns };
+}
+
 /** @param details called only if the user asks for them */
 export function errorText(observed: string, brief: Brief, details: () => string): string {
-  const parts = [observed, briefText(brief)];
+  const parts = [observed, briefText(brief, errorLayout())];
   if (wantsVerboseErrors()) parts.push(details());
   return masked(parts.join('\n\n'));
 }
 
 /**
  * @param name that of the run
- * @param rows what its entry starts with
+ * @param rows what its entry shows between the remedy and `repeat`
  */
 export function runBrief(name: string, found: RunFailure, repeat?: string, rows: readonly Row[] = []): Brief {
+  const entry = failureEntry(found, undefined, []);
   return {
     verdict: verdictTags[found.failure.verdict ?? 'violated'],
     headline: `${name}. More: ${verboseHint}`,
-    entries: [failureEntry(found, repeat, rows)],
+    entries: [{ ...entry, rows: [...entry.rows, ...rows, ...codeRow('repeat', repeat)] }],
   };
 }

@@ -75,8 +75,16 @@ async function report(
     details.errorInstance = await details.errorInstance.describe();
   const ownReporter = asyncReporter ?? reporter;
   if (ownReporter !== undefined) return ownReporter(details);
-  if (details.failed)
-    throw new Error(await fc.asyncDefaultReportMessage(details), { cause: details.errorInstance });
+  if (!details.failed) return;
+  const message = (await fc.asyncDefaultReportMessage(details)) ?? '';
+  throw errorAbove(details.errorInstance, message.replace(/\n+Hint: Enable verbose mode.*$/, ''));
+}
+
+/** Test runners print the cause last. It has the same stack frames, which would push it off the screen. */
+function errorAbove(cause: unknown, message: string): Error {
+  const error = new Error(message, { cause });
+  if (cause instanceof Error) error.stack = `${error.name}: ${message}`;
+  return error;
 }
 
 /** If that fails, it rejects with the smallest values of the user that fail too. */
@@ -88,7 +96,7 @@ async function meetObligations(plan: TestPlan, plans: WithChainedValues, run: Ru
   for (const smaller of plans.withSmallerValues(plan)) await meetObligations(smaller, plans, run);
   const lines = ['Property failed after the loss of a machine that it depends on'];
   if (plan.chainedValues !== undefined) lines.push(`Counterexample: ${fc.stringify([obligations])}`);
-  throw new Error(lines.join('\n'), { cause: await describe() });
+  throw errorAbove(await describe(), lines.join('\n'));
 }
 
 const optionsOfOthers = [

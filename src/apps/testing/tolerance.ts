@@ -13,6 +13,8 @@ import { printError, printErrorOnce } from '../../tools/io/output.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
 import { requireProjectFor, type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import { caveatLines } from '../../tools/report/caveat-content.ts';
+import { briefsText, type DiagnosedRun, diagnosed } from '../../tools/report/tolerance-brief.ts';
+import { toleranceDetails } from '../../tools/report/tolerance-content.ts';
 import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
@@ -22,11 +24,11 @@ import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
 import { answerOf } from '../../tools/tolerance/answer.ts';
 import { planSearch, type SearchOptions } from '../../tools/tolerance/prepare.ts';
-import type { FileTolerance, ToleranceReport } from '../../tools/tolerance/result.ts';
+import type { Counterexample, FileTolerance, ToleranceReport } from '../../tools/tolerance/result.ts';
 import { reviewedReport } from '../../tools/tolerance/review.ts';
 import type { Runner } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
-import { errorText, runBrief } from './error-text.ts';
+import { errorLayout, errorText, runBrief } from './error-text.ts';
 import { type AbortOptions, checkSignal, openSystem } from './open-system.ts';
 import type { Replay } from './replay.ts';
 import { checkReplay } from './replay.ts';
@@ -104,6 +106,18 @@ export async function tolerance<Result = void>(
   return report;
 }
 
+/** A report is plain data, so the runs that explain its counterexamples are kept beside it. */
+const failures = new WeakMap<Counterexample, DiagnosedRun>();
+
+/** The report for a terminal. `verbose` adds the sets, the slowest run and the evidence of each property. */
+export function toleranceText(
+  report: ToleranceReport,
+  { verbose = false }: { readonly verbose?: boolean } = {},
+): string {
+  if (verbose) return toleranceDetails(report);
+  return briefsText(report, { failures, more: 'toleranceText(report, { verbose: true })' }, errorLayout());
+}
+
 function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {
   const lines = caveatLines(caveats);
   if (lines.length > 0)
@@ -131,7 +145,9 @@ async function search(
     await yieldToTimers();
     settings.signal?.throwIfAborted();
   }
-  return { ...answerOf(plan, sweep.outcomes), ...mark };
+  const answer = { ...answerOf(plan, sweep.outcomes), ...mark };
+  for (const [example, run] of await diagnosed(answer, runner)) failures.set(example, run);
+  return answer;
 }
 
 /** @throws ScenarioFailure if the run fails. Otherwise it prints the outages */

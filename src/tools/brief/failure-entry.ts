@@ -7,9 +7,11 @@ import { requestFaultText, requestText } from '../../lab/session/faults/request-
 import { type FaultSchedule, type ScheduledFault, timeText } from '../../lab/session/faults/schedule.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
+import { stuckService } from '../run/diagnosis/diagnoses.ts';
 import type { Diagnosis } from '../run/diagnosis/diagnosis.ts';
 import type { CommandError } from '../run/workload.ts';
 import { atMost, codeRow, type Entry, lastOf, listRows, type Row, row } from './brief.ts';
+import { shortReplay } from './repeat.ts';
 
 export interface RunFailure {
   readonly failure: PropertyFailure;
@@ -30,11 +32,11 @@ const maxClientLines = 5;
 export function failureEntry(
   found: RunFailure,
   repeat: string | undefined,
-  observed: readonly Row[] = propertyRows(found.failure),
+  observed: readonly Row[] = propertyRows(found.failure, found.checked),
 ): Entry {
   const { checked } = found;
   const diagnosis = diagnosisOf(found);
-  const ending = codeRow('repeat', repeat);
+  const ending = codeRow('repeat', repeat && shortReplay(repeat));
   const circumstances =
     checked === undefined ? [] : [...faultRowsOf(checked, found.failure), ...clientRows(checked)];
   return {
@@ -50,7 +52,9 @@ export function causeKey(found: RunFailure): string {
   return found.culprit?.location ?? key ?? title;
 }
 
-export function propertyRows(failure: PropertyFailure): readonly Row[] {
+export function propertyRows(failure: PropertyFailure, checked?: CheckedRun): readonly Row[] {
+  if (checked?.diagnoses.explainsCount(failure))
+    return row('property', `${failure.promise}: violated at ${formatTime(failure.at)}`);
   if (failure.promise === workloadSucceeds) return listRows('error', failure.found.split('\n'));
   return listRows('property', failureLine(failure).split('\n'));
 }
@@ -74,7 +78,11 @@ function diagnosisOf({ failure, checked }: RunFailure): Diagnosis {
       why: `Its commands go to ${ownMachine}, which the fault made unreachable.`,
       fix: `Retry the command, or send it to another manager. To keep faults away from that machine, add --spare ${ownMachine}.`,
     };
-  if (promise !== workloadSucceeds || checked?.run.session.faults.hasInjected !== true) return { title };
+  if (promise !== workloadSucceeds || checked?.run.session.faults.hasInjected !== true) {
+    const stuck = checked && stuckService(checked.run.session);
+    if (stuck === undefined) return { title };
+    return { ...stuck, key: title, title: `${title} At the end of the run: ${stuck.title}` };
+  }
   return {
     title,
     fix: 'Make it cope with the fault: check the result of each step, and wait or retry until that is right.',
@@ -104,7 +112,7 @@ function faultRowsOf(
 ): readonly Row[] {
   const scheduled = faultRows(session.faults.schedule, diagnoses.firstLeader);
   if (scheduled.length > 0 || failure.verdict === 'not tested') return scheduled;
-  if (faults.total === 0) return row('fault', 'none: it needs no fault');
+  if (faults.total === 0) return row('fault', 'none was injected');
   // A workload that injects its own faults has no schedule.
   const own = session.story.filter(({ kind, at }) => kind === 'fault' && at <= failure.at);
   return listRows(

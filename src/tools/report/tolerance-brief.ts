@@ -2,6 +2,7 @@
 
 import { type Group, groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
+import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { addressTable } from '../brief/address-table.ts';
 import {
@@ -19,6 +20,7 @@ import {
 } from '../brief/brief.ts';
 import { caveatRows, footerOf } from '../brief/caveat-rows.ts';
 import { failureEntry, faultRows, type RunFailure } from '../brief/failure-entry.ts';
+import { shortReplay } from '../brief/repeat.ts';
 import { briefText, type Layout } from '../brief/text.ts';
 import { causeKinds } from '../run/cause.ts';
 import { findCulprit } from '../run/diagnosis/culprit.ts';
@@ -27,12 +29,12 @@ import { verdictOf } from '../tolerance/answer.ts';
 import { type CauseGroup, causeGroups } from '../tolerance/cause-groups.ts';
 import { workloadProperty } from '../tolerance/plan.ts';
 import type { Counterexample, FileTolerance, ToleranceReport } from '../tolerance/result.ts';
-import type { Runner } from '../tolerance/runs.ts';
+import { Runner } from '../tolerance/runs.ts';
 import { scopeText, toleratesText, unitOf } from '../tolerance/text.ts';
 import { toleranceAddresses } from './address-content.ts';
 import { namedTogether } from './property-names.ts';
 import { sectionLines } from './text.ts';
-import { comparison, conditionText, notesOf, recoveryText, toleranceDetails } from './tolerance-content.ts';
+import { comparison, conditionText, notesOf, recoveryText } from './tolerance-content.ts';
 
 /** What the command knows besides the result. */
 export interface SearchContext {
@@ -43,20 +45,19 @@ export interface SearchContext {
   /** The details follow the brief, and repeat all but its causes. */
   readonly hasDetails?: boolean | undefined;
   /** The counterexamples that `diagnosed` has run again. */
-  readonly failures?: ReadonlyMap<Counterexample, RunFailure>;
+  readonly failures?: Pick<ReadonlyMap<Counterexample, DiagnosedRun>, 'get'>;
+  /** How to see the details, for a caller without flags. */
+  readonly more?: string;
+}
+
+export interface DiagnosedRun extends RunFailure {
+  /** Its property fails in the same way without the others. */
+  readonly failsAlone: boolean;
 }
 
 /** Each costs one more run. */
 const maxDiagnosed = 3;
 const maxListed = 3;
-
-/** The report for a terminal. `verbose` adds the sets, the slowest run and the evidence of each property. */
-export function toleranceText(
-  report: ToleranceReport,
-  { verbose = false }: { readonly verbose?: boolean } = {},
-): string {
-  return verbose ? toleranceDetails(report) : briefsText(report, {});
-}
 
 /** The brief of each file, and for several their comparison. */
 export function briefsText({ files }: ToleranceReport, context: SearchContext, layout?: Layout): string {
@@ -77,14 +78,14 @@ export function toleranceBrief(file: FileTolerance, context: SearchContext): Bri
     verdict: tagOf(file, context),
     headline: `${file.file}: ${answerText(file)}`,
     table: addressTable(items, faults),
-    entries: numbered(causes.map((alike) => entryOf(alike, context))),
+    entries: numbered(causes.map((alike) => entryOf(alike, search.by, context))),
     notes: [
       ...heldRows(file),
       // A note may end with a command, so it is not wrapped.
       ...(complete ? [] : codeRow('incomplete', atMost(maxListed, notes).join('\n'))),
       ...caveatRows(caveats, tolerates < 1 && causes.length > 0),
     ],
-    footer: footerOf(scopeText(search).slice(0, -1), caveats, `${more}, --html FILE`),
+    footer: footerOf(scopeText(search).slice(0, -1), caveats, context.more ?? `${more}, --html FILE`),
   };
 }
 
@@ -92,8 +93,8 @@ export function toleranceBrief(file: FileTolerance, context: SearchContext): Bri
 export async function diagnosed(
   file: FileTolerance,
   runner: Runner,
-): Promise<readonly (readonly [Counterexample, RunFailure])[]> {
-  const all: (readonly [Counterexample, RunFailure])[] = [];
+): Promise<readonly (readonly [Counterexample, DiagnosedRun])[]> {
+  const all: (readonly [Counterexample, DiagnosedRun])[] = [];
   for (const [{ breakages }] of causesOf(file).slice(0, maxDiagnosed)) {
     const [{ answer, example }] = breakages;
     const checked = await runner.runTimed(example.seed, example.faults);
@@ -102,9 +103,24 @@ export async function diagnosed(
         ? checked.workloadFailure
         : checked.run.session.properties.failures.find(({ promise }) => promise === answer.property);
     if (failure === undefined) continue;
-    all.push([example, { failure, checked, culprit: await findCulprit(runner.subject, checked, failure) }]);
+    const culprit = await findCulprit(runner.subject, checked, failure);
+    all.push([
+      example,
+      { failure, checked, culprit, failsAlone: await failsAlone(runner, example, failure) },
+    ]);
   }
   return all;
+}
+
+/** Other properties can change a run, by their requests or by making it longer. */
+async function failsAlone(
+  { subject }: Runner,
+  { seed, faults, replay }: Counterexample,
+  failure: PropertyFailure,
+): Promise<boolean> {
+  if (shortReplay(replay, failure.promise) === shortReplay(replay)) return false;
+  const { broken } = await new Runner({ ...subject, properties: [failure.promise] }).runTimed(seed, faults);
+  return isSameFailure(broken, failure);
 }
 
 /** Without `--require`, a complete search has an answer, and neither passes nor fails. */
@@ -130,19 +146,24 @@ function causesOf({ properties, search }: FileTolerance): readonly Group<CauseGr
   ]);
 }
 
-function entryOf([first, ...others]: Group<CauseGroup>, { failures }: SearchContext): Entry {
+function entryOf(
+  [first, ...others]: Group<CauseGroup>,
+  label: string | undefined,
+  { failures }: SearchContext,
+): Entry {
   const [{ example }] = first.breakages;
   const { cause, causeKind, faults, replay } = example;
   const similar = others.map((group) => `${setsText(group)}: ${propertyNames(group)}`);
   const observed = [
     ...row('property', propertyNames(first)),
-    ...row('fails with', example.set.length > 0 && setsText(first)),
+    ...row('fails with', example.set.length > 0 && [label ?? [], setsText(first)].flat().join(': ')),
     ...listRows('likewise', atMost(maxListed, similar)),
   ];
   const found = failures?.get(example);
   if (found !== undefined) {
     const isExplained = found.checked?.diagnoses.of(found.failure)?.why !== undefined;
-    return failureEntry(found, replay, [...observed, ...row('observed', !isExplained && cause)]);
+    const repeat = found.failsAlone ? shortReplay(replay, found.failure.promise) : replay;
+    return failureEntry(found, repeat, [...observed, ...row('observed', !isExplained && cause)]);
   }
   return {
     title: causeKind === undefined ? cause : causeKinds[causeKind],
@@ -151,7 +172,7 @@ function entryOf([first, ...others]: Group<CauseGroup>, { failures }: SearchCont
       ...faultRows(parseSchedule('a counterexample', faults)),
       ...row('why', causeKind && cause),
       ...row('fix', causeKind && remedies[causeKind]),
-      ...codeRow('repeat', replay),
+      ...codeRow('repeat', shortReplay(replay)),
     ],
     shorter: [observed],
   };

@@ -9,7 +9,7 @@ import type { Answer, SearchScope, ToleranceFault } from './result.ts';
 export function announcement(plan: SearchPlan): string {
   const moments = countMoments(plan);
   const more = moments === 0 ? '' : `, and each ${unitOf(plan)} at ${count(moments, 'moment')}`;
-  return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), nounOf(plan))} with ${count(plan.seeds.length, 'seed')}${more}), and more near a limit`;
+  return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), nounOf(plan))} with ${count(plan.seeds.length, 'seed')}${more}), more if a result is close`;
 }
 
 const faultTexts: Record<ToleranceFault, string> = {
@@ -40,7 +40,7 @@ export function unitOf({ by }: Pick<SearchScope, 'by'>): string {
 export function scopeText(search: SearchScope): string {
   const { sets, upTo, candidates, fault, inTurn, seeds } = search;
   const noun = nounOf(search);
-  const length = inTurn?.duration === undefined ? ' that lasts' : ` of ${timeText(inTurn.duration)}`;
+  const length = inTurn?.duration === undefined ? ' without repair' : ` of ${timeText(inTurn.duration)}`;
   const how = `${inTurn ? ', one at a time,' : ''} as ${faultTexts[fault]}${lasts(kindOf(fault)) ? length : ''}`;
   const which = `up to ${upTo} of ${count(candidates.length, unitOf(search))}${how}`;
   const each = `${seeds.length === 1 ? '' : 'each '}with ${count(seeds.length, 'seed')}`;

@@ -1,6 +1,8 @@
 // The cause and the remedy that a default report names, through each front end.
 
 import { describe, expect, test } from 'vitest';
+import { type Lab, tolerance, toleranceText } from '../../../src/testing.ts';
+import { shortReplay } from '../../../src/tools/brief/repeat.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 import { unwrapped } from './unwrapped.ts';
 
@@ -77,6 +79,30 @@ test.each([
     'restart worker1',
     /does not restart.*condition to any/,
   ],
+  [
+    `${pinned} --mode global`,
+    'web.running >= 1 within 1m',
+    'crash worker1 for 2m',
+    /no replica, because worker1 is down/,
+  ],
+  [
+    `${pinned} --restart-delay 3m`,
+    'web.running >= 1 within 1m',
+    'restart worker1',
+    /wait 3m .*Shorten its restart delay/,
+  ],
+  [
+    `${pinned} --health-cmd true --health-interval 90s`,
+    'web.running >= 1 within 1m',
+    'restart worker1',
+    /pass its health check sooner/,
+  ],
+  [
+    `${onWorkers} --replicas 2 --reserve-memory 6G`,
+    'web.running >= 2 within 1m',
+    'crash worker1 for 2m',
+    /reserves 6 ?GiB.*reserve less/,
+  ],
   [pinned, 'has quorum within 5s', 'crash manager1 for 1m', /no quorum.*manager1 \(the leader\)/],
   [
     `${onWorkers} --replicas 2 --mount src=d{{.Task.Slot}},dst=/data`,
@@ -88,6 +114,48 @@ test.each([
   const { text } = await run([small, create(flags), `lab property '${property}'`], { faults });
   expect(unwrapped(text)).toMatch(expected);
   expect(text).toMatch(/\na\.sh: FAILED, .*\n$/);
+});
+
+test.each([
+  ['--image bad', /is paused.*image bad\S* failed: task: non-zero exit \(1\)/],
+  ['--image bad --update-failure-action rollback', /was rolled back.*image bad/],
+  ['--force --update-delay 5m', /then waits 5m/],
+  ['--force --update-order start-first', /no room for a new task.*host port 80.*stop-first/],
+])('an update with %s explains a property and an assertion', async (flags, expected) => {
+  const lines = [
+    small,
+    'lab image bad --exit 1',
+    create('--replicas 3 -p mode=host,target=80,published=80'),
+    `docker service update -d ${flags} web; sleep 30`,
+  ];
+  for (const check of [
+    "lab property 'eventually update web completed within 5s'",
+    "lab expect 'update web completed'",
+  ])
+    expect(unwrapped((await run([...lines, check], {})).text)).toMatch(expected);
+});
+
+test('a search in a test explains its cause as the command does', async () => {
+  const script = (lab: Lab): void => {
+    lab.docker(`service create -q --name web ${pinned} nginx`);
+  };
+  const scenario = { title: 'Web', cluster: { managers: 1, workers: 1 }, script };
+  const report = await tolerance(scenario, { upTo: 1, seeds: [1], spare: ['manager1'] });
+  expect(toleranceText(report)).toMatch(/allows only worker1.*verbose: true/s);
+});
+
+test('a repeat command has only the seed and the properties that it needs', async () => {
+  const property = ['web.running >= 1 within 30s', 'site responds within 1m'];
+  const lines = [small, create(pinned), create('--mode global -p 80:80').replace('web', 'site')];
+  const { out } = await search(lines, {
+    property,
+    seeds: ['1'],
+    spare: ['manager1', 'worker2'],
+    verbose: false,
+  });
+  expect(out).toMatch(/swarmlab run \S+ --property 'web.running >= 1 within 30s' --faults/);
+  for (const needed of ['swarmlab run a.json --seed 1', 'swarmlab run a.sh --seed 11'])
+    expect(shortReplay(needed)).toBe(needed);
 });
 
 test('seeds that fail with one cause are one entry', async () => {

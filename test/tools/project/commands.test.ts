@@ -8,6 +8,7 @@ import { checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { enterProject } from '../../../src/apps/cli/enter-project.ts';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { runCommand } from '../../../src/apps/cli/run/run.ts';
+import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
 import { startedContainers } from '../../../src/lab/observe/programs.ts';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { Session } from '../../../src/lab/session/session.ts';
@@ -15,7 +16,6 @@ import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts
 import { readProject } from '../../../src/tools/project/load/read-project.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { Deployments } from '../../../src/tools/project/workload.ts';
-import { toleranceText } from '../../../src/tools/report/tolerance-brief.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { runTest } from '../../../src/tools/run/test.ts';
 import { captured } from '../../apps/cli/captured.ts';

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
 import { tolerance } from '../../../src/testing.ts';
 import { inEnglish } from '../../../src/tools/project/catalogue/message.ts';
 import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
@@ -12,7 +13,6 @@ import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
 import { addressRows } from '../../../src/tools/project/routes/answers.ts';
 import { routingAssumptions } from '../../../src/tools/project/routes/routes.ts';
 import { stackHtml } from '../../../src/tools/report/stack.ts';
-import { toleranceText } from '../../../src/tools/report/tolerance-brief.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { isFullRun } from '../../full-run.ts';
 import { check, checkAndFix, fileOf, graded, postgres } from '../stack-check/checks.ts';

@@ -10,9 +10,9 @@ import { unwrapped } from '../brief/unwrapped.ts';
 import { englishLines } from './chinese.ts';
 
 const text = `services:
-  books: { image: example/books, volumes: ["/mnt/pool/books:/x"] }
+  books: { image: example/books, ports: ["80:80"], volumes: ["/mnt/pool/books:/x"] }
   films: { image: example/films, volumes: ["/mnt/pool/films:/y"] }
-  db1: { image: postgres:16, environment: [POSTGRES_PASSWORD=x] }
+  db1: { image: postgres:16, ports: ["5432:5432"], environment: [POSTGRES_PASSWORD=x] }
   db2: { image: postgres:16, environment: [POSTGRES_PASSWORD=x] }
 `;
 const stack = { stack: 'shop', text, env: new Map() };
@@ -27,8 +27,20 @@ test('one mistake in two services is one entry, and one guess is one question wi
   const report = reportText(result, options);
   expect(report.match(/^(?:error|question) \d/gm)).toEqual(['error 1', 'question 1']);
   expect(unwrapped(report)).toMatch(/error 1 shop\.yml:4: db1 loses .* same for db2 /);
-  expect(unwrapped(report)).toMatch(/storage: \{ \/mnt\/pool: shared \} .* books .* same for films /);
+  expect(unwrapped(report)).toMatch(/ books .* same for films .* storage: \{ \/mnt\/pool: shared \}/);
   expect(englishLines(reportText(result, { ...options, catalogue: chinese }))).toEqual([]);
+});
+
+test('a cell points to the question on which it rests, but not if an error explains it', () => {
+  const report = reportText(result, options);
+  expect(report).toMatch(/^ +books:80 +see question 1 +see question 1 +kept$/m);
+  expect(report).toMatch(/^ +db1:5432 .* lost \(db1\)$/m);
+});
+
+test('a verbose report has a heading for its caveats, and calls no outage ok', () => {
+  const report = reportText(result, { ...options, isVerbose: true });
+  expect(report).toMatch(/gap \d+s.*\nCaveats\n.*\nAssumed/s);
+  expect(report).not.toMatch(/ok \d+s/);
 });
 
 test('a long report asks three questions, each with its answer, and names the other warnings', () => {

@@ -10,13 +10,14 @@ import { namedTogether } from '../../../tools/report/property-names.ts';
 import type { CheckedRun } from '../../../tools/run/check-test.ts';
 import { findCulprit } from '../../../tools/run/diagnosis/culprit.ts';
 import { layoutOf } from '../layout.ts';
+import { stuckService } from '../../../tools/run/diagnosis/diagnoses.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunRequest } from './program.ts';
 import type { Program } from './programs.ts';
 
 const maxProperties = 3;
 
-/** Undefined if the run has printed all that is known, as for a failed assertion. */
+/** Undefined if the run has printed all that is known. */
 export async function failureReport(
   { file, program }: RunRequest,
   checked: CheckedRun,
@@ -40,7 +41,9 @@ export async function failureReport(
 async function causesOf(program: Program, checked: CheckedRun): Promise<readonly Entry[]> {
   const { properties, faults } = checked.run.session;
   const failures = [...properties.failures];
-  if (faults.hasInjected && checked.workloadFailure !== undefined) failures.push(checked.workloadFailure);
+  const own = checked.workloadFailure;
+  const isStuck = own?.location !== undefined && stuckService(checked.run.session) !== undefined;
+  if (own !== undefined && (faults.hasInjected || isStuck)) failures.push(own);
   const found: RunFailure[] = [];
   for (const failure of failures.filter(({ verdict }) => verdict !== 'not tested'))
     found.push({ failure, checked, culprit: await findCulprit(program.test(), checked, failure) });

@@ -6,8 +6,9 @@ import type { Session } from '../../../lab/session/session.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { Cause } from '../cause.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { lostQuorum, pendingTask, replicasText } from './obstacles.ts';
+import { lostQuorum, pendingTask, replicasText, wantedReplicas } from './obstacles.ts';
 import { disruptiveUpdate, failingTask, lostData, missingReplicas, surplusContainers } from './services.ts';
+import { failedUpdate, slowUpdate } from './updates.ts';
 
 /** The obstacles at one moment. */
 interface Obstacles {
@@ -31,6 +32,7 @@ export class Diagnoses {
   /** The manager that led at the first scheduled fault. */
   firstLeader: string | undefined;
   readonly #byFailure = new Map<PropertyFailure, Diagnosis | undefined>();
+  readonly #counts = new Set<PropertyFailure>();
   /** A fault may be repaired too late. At the violation, the swarm then shows the recovery and not the cause. */
   readonly #beforeRepairs: Obstacles[] = [];
 
@@ -53,14 +55,36 @@ export class Diagnoses {
     return this.#byFailure.get(failure);
   }
 
+  /** Whether the property has observed only a number of containers, which its diagnosis explains. */
+  explainsCount(failure: PropertyFailure): boolean {
+    return this.#counts.has(failure) && this.of(failure) !== undefined;
+  }
+
   add(failure: PropertyFailure, condition: Condition, cause: Cause, session: Session): void {
     const result = session.properties.results.find(({ text }) => text === failure.promise);
+    if (condition.kind === 'running' && !failure.never) this.#counts.add(failure);
     const since = result?.outages.at(-1)?.from ?? failure.at;
     // The time of `eventually` counts from the last repair.
     const earlier = result?.operator === 'eventually' ? [] : this.#beforeRepairs;
     const obstacles = [...earlier.filter(({ at }) => at >= since).reverse(), obstaclesIn(session)];
     this.#byFailure.set(failure, diagnose(condition, cause, obstacles, session));
   }
+}
+
+/** What holds up the first service that is stuck. An assertion does not say which service it is about. */
+export function stuckService({ swarm }: Session): Diagnosis | undefined {
+  const services = swarm.state()?.list('service') ?? [];
+  return services.flatMap((service) => blockerOf(swarm, service) ?? [])[0];
+}
+
+function blockerOf(swarm: Session['swarm'], service: Service): Diagnosis | undefined {
+  return (
+    pendingTask(swarm, service) ??
+    failedUpdate(swarm, service) ??
+    lostQuorum(swarm) ??
+    failingTask(swarm, service) ??
+    slowUpdate(service)
+  );
 }
 
 function obstaclesIn({ swarm }: Session): Obstacles {
@@ -84,6 +108,7 @@ function diagnose(
   const service = affectedService(hop ?? serviceOf(condition), condition, session);
   if (service === undefined) return undefined;
   if (causeKind === 'data lost') return lostData(service);
+  if (condition.kind === 'image' || condition.kind === 'update') return blockerOf(swarm, service);
   if (!aboutReplicas.has(condition.kind)) return undefined;
   const surplus = condition.kind === 'running' ? surplusContainers(swarm, service) : undefined;
   if (surplus !== undefined) return surplus;
@@ -95,6 +120,12 @@ function diagnose(
     obstacle ?? failingTask(swarm, service) ?? disruptiveUpdate(service) ?? missingReplicas(swarm, service);
   if (found !== undefined) return found;
   const replicas = replicasText(swarm, service);
+  if (
+    condition.kind === 'running' &&
+    wantedReplicas(swarm, service) < condition.count &&
+    service.spec.mode.kind === 'replicated'
+  )
+    return { title: `${service.spec.name} is scaled to ${service.spec.mode.replicas}.` };
   if (!isAboutRequests(condition)) return { title: `${replicas}.` };
   return {
     title: `Requests fail, although ${replicas}.`,

@@ -7,9 +7,11 @@ import { desiredTaskCount, shouldRun } from '../../../lab/observe/converged.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import { quorumProbe } from '../../../lab/properties/conditions/quorum.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { formatBytes } from '../../../simulation/model/encoding/size.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Diagnosis, remedies } from './diagnosis.ts';
+import { isUpdating } from './updates.ts';
 
 /** Undefined while the managers have a quorum. */
 export function lostQuorum(swarm: Swarm): Diagnosis | undefined {
@@ -18,7 +20,7 @@ export function lostQuorum(swarm: Swarm): Diagnosis | undefined {
   return {
     title: 'The managers have no quorum.',
     why: `Swarm accepts no change and replaces no task while ${quorum.found()}.`,
-    fix: `${remedies['no quorum']} Even then, electing a new leader takes 10 to 20 s.`,
+    fix: `${remedies['no quorum']} No zone may hold half of them or more. Even then, electing a new leader takes 10 to 20 s.`,
   };
 }
 
@@ -26,23 +28,66 @@ export function lostQuorum(swarm: Swarm): Diagnosis | undefined {
 export function pendingTask(swarm: Swarm, service: Service): Diagnosis | undefined {
   const tasks = swarm.state()?.tasksOfService(service.id).filter(shouldRun) ?? [];
   const pending = tasks.find(({ status }) => status.state === TaskState.Pending && status.err !== '');
-  if (pending === undefined) return undefined;
-  const { name, task } = service.spec;
-  const { constraints, maxReplicas } = task.placement;
+  // A global service gets no task for a machine that cannot take it.
+  const hasNoMachine = service.spec.mode.kind === 'global' && wantedReplicas(swarm, service) === 0;
+  if (pending === undefined && !hasNoMachine) return undefined;
+  const { name, task, update } = service.spec;
+  const { constraints } = task.placement;
   const allowed = allowedMachinesOf(swarm, name);
   const missing = unavailableMachines(swarm).filter(({ machine }) => allowed.includes(machine));
-  const why = [];
+  const isFull = missing.length < allowed.length;
+  const demands = isFull ? demandsOf(service) : [];
+  const why = demands.map(({ text }) => text);
   if (constraints.length > 0)
-    why.push(`Its placement (${constraints.join(', ')}) allows ${allowedText(allowed)}.`);
-  if (maxReplicas > 0) why.push(`It may have at most ${count(maxReplicas, 'replica')} per node.`);
-  if (missing.length < allowed.length || why.length === 0)
+    why.unshift(`Its placement (${constraints.join(', ')}) allows ${allowedText(allowed)}.`);
+  if (pending !== undefined && (isFull || why.length === 0))
     why.push(`A task is pending: ${pending.status.err}.`);
+  const key = `no machine for ${name}`;
+  const fix = placementRemedy(allowed, missing, demands);
+  const isBesideOldTask = tasks.length > wantedReplicas(swarm, service) && update?.order === 'start-first';
+  if (isUpdating(service) && isBesideOldTask && demands.length > 0)
+    return {
+      title: `The start-first update of ${name} has no room for a new task beside the old one.`,
+      why: why.join(' '),
+      fix: 'Set its update order to stop-first, or make room for one more task.',
+      key,
+    };
   return {
     title: `${replicasText(swarm, service)}, because ${missingText(missing)}.`,
     why: why.join(' '),
-    fix: placementRemedy(service, allowed, missing),
-    key: `no machine for ${name}`,
+    fix,
+    key,
   };
+}
+
+/** A setting that limits how many tasks fit on a machine. */
+interface Demand {
+  readonly text: string;
+  /** A clause. */
+  readonly remedy: string;
+}
+
+function demandsOf({ spec: { task, endpoint } }: Service): readonly Demand[] {
+  const demands: Demand[] = [];
+  const { maxReplicas } = task.placement;
+  if (maxReplicas > 0)
+    demands.push({
+      text: `It may have at most ${count(maxReplicas, 'replica')} per node.`,
+      remedy: 'allow more replicas per node',
+    });
+  const { memoryBytes, nanoCpus } = task.reservations;
+  const reserved = [];
+  if (memoryBytes > 0) reserved.push(`${formatBytes(memoryBytes)} of memory`);
+  if (nanoCpus > 0) reserved.push(count(nanoCpus / 1e9, 'CPU'));
+  if (reserved.length > 0)
+    demands.push({ text: `Each task reserves ${listOf(reserved)}.`, remedy: 'reserve less' });
+  const port = endpoint?.ports.find((each) => each.publishMode === 'host' && each.publishedPort > 0);
+  if (port !== undefined)
+    demands.push({
+      text: `Only one task per machine can have host port ${port.publishedPort}.`,
+      remedy: 'publish the port in ingress mode',
+    });
+  return demands;
 }
 
 export function wantedReplicas(swarm: Swarm, service: Service): number {
@@ -54,7 +99,9 @@ export function wantedReplicas(swarm: Swarm, service: Service): number {
 export function replicasText(swarm: Swarm, service: Service): string {
   const { name } = service.spec;
   const { total } = ContainerTracker.of(swarm).count(name);
-  return `${name} runs ${total} of ${count(wantedReplicas(swarm, service), 'replica')}`;
+  const wanted = wantedReplicas(swarm, service);
+  if (total + wanted === 0) return `${name} runs no replica`;
+  return `${name} runs ${total} of ${count(wanted, 'replica')}`;
 }
 
 interface UnavailableMachine {
@@ -87,13 +134,14 @@ function missingText(missing: readonly UnavailableMachine[]): string {
 }
 
 function placementRemedy(
-  { spec }: Service,
   allowed: readonly string[],
   missing: readonly UnavailableMachine[],
+  demands: readonly Demand[],
 ): string {
   if (allowed.length === 0) return 'Correct the constraint, or give a node the label that it asks for.';
   const isFull = missing.length < allowed.length;
-  const lasting = isFull ? `Add a spare machine with room for ${spec.name}.` : remedies['no node'];
+  const ways = ['Add a machine that can take the task', ...demands.map(({ remedy }) => remedy)];
+  const lasting = isFull ? `${ways.join(', or ')}.` : remedies['no node'];
   const inactive = missing.filter(({ state }) => state !== 'down').map(({ machine }) => machine);
   if (inactive.length === 0) return lasting;
   return `Make ${listOf(inactive)} active again. To do without it: ${lasting}`;

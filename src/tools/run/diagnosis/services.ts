@@ -7,15 +7,21 @@ import { startedContainers } from '../../../lab/observe/programs.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import { timeText } from '../../../lab/session/faults/schedule.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
 import { type Diagnosis, remedies } from './diagnosis.ts';
 import { replicasText, unavailableMachines, wantedReplicas } from './obstacles.ts';
+import { failedTasks, isUpdating } from './updates.ts';
 
 export function lostData({ spec }: Service): Diagnosis {
+  const mounts = spec.task.container.mounts.map(
+    ({ source, target }) => `${source || 'an unnamed mount'} at ${target}`,
+  );
   const why =
-    spec.task.container.mounts.length === 0
+    mounts.length === 0
       ? 'It has no volume, so its files end with each container.'
-      : 'A new task finds only the files that are in a volume, and a local volume stays on its machine.';
+      : `It mounts ${listOf(mounts)}. A local volume or folder stays on its machine, and other files end with the container.`;
   return { title: `${spec.name} loses its data.`, why, fix: remedies['data lost'] };
 }
 
@@ -50,12 +56,55 @@ export function failingTask(swarm: Swarm, service: Service): Diagnosis | undefin
   const abandoned = convergenceBlocker(swarm, name);
   if (abandoned !== undefined) {
     const title = `${replicas}, because Swarm does not restart its task.`;
-    return { title, key, why: `${abandoned}.`, fix: remedies['not restarted'] };
+    return { title, key, why: `${abandoned}${policyText(service)}.`, fix: remedies['not restarted'] };
   }
   const error = blockingTaskError(swarm, name, () => false);
-  if (error === undefined) return undefined;
+  const [last, ...earlier] = failedTasks(swarm, service);
+  const isRepeated = earlier.some(
+    ({ slot, status }) => slot === last?.slot && status.err === last.status.err,
+  );
+  // After a single failure, the outage is as long as the replacement takes.
+  if (
+    !isRepeated &&
+    last !== undefined &&
+    ContainerTracker.of(swarm).count(name).total >= wantedReplicas(swarm, service)
+  )
+    return undefined;
+  const delayed = isRepeated ? undefined : delayedRestart(swarm, service);
+  if (delayed !== undefined || error === undefined) return delayed;
   const fix = `If that error repeats, remove its cause. Otherwise: ${remedies['too slow']}`;
+  if (isRepeated)
+    return {
+      title: `${replicas}, because its tasks keep failing.`,
+      key,
+      why: `${error}.`,
+      fix: remedies['task error'],
+    };
   return { title: `${replicas}, because a task has failed.`, key, why: `${error}.`, fix };
+}
+
+function policyText({
+  spec: {
+    task: { restart },
+  },
+}: Service): string {
+  if (restart === undefined) return '';
+  const attempts = restart.maxAttempts > 0 ? `, max_attempts: ${restart.maxAttempts}` : '';
+  return ` (condition: ${restart.condition}${attempts})`;
+}
+
+/** Undefined unless a replacement waits for a restart delay that is longer than the default. */
+function delayedRestart(swarm: Swarm, service: Service): Diagnosis | undefined {
+  const delay = service.spec.task.restart?.delay ?? defaultRestartDelay;
+  const tasks = swarm.state()?.tasksOfService(service.id) ?? [];
+  const isWaiting = tasks.some(({ desiredState }) => desiredState === TaskState.Ready);
+  if (delay <= defaultRestartDelay || !isWaiting || isUpdating(service)) return undefined;
+  return {
+    title: `${replicasText(swarm, service)}, because a new task waits for the restart delay.`,
+    key: `restart delay of ${service.spec.name}`,
+    why: `Its restart policy makes Swarm wait ${timeText(delay)} before it starts a replacement.`,
+    fix: 'Shorten its restart delay.',
+  };
 }
 
 /** Undefined unless an update is in progress. */
@@ -80,7 +129,10 @@ export function disruptiveUpdate(service: Service): Diagnosis | undefined {
 /** Undefined if all replicas are ready. */
 export function missingReplicas(swarm: Swarm, service: Service): Diagnosis | undefined {
   const { name } = service.spec;
-  const [ready, wanted] = [startedContainers(swarm, name).length, wantedReplicas(swarm, service)];
+  const [ready, wanted] = [
+    startedContainers(swarm, name).filter(({ isHealthy }) => isHealthy).length,
+    wantedReplicas(swarm, service),
+  ];
   if (ready >= wanted) return undefined;
   const title = `${name} has ${ready} of ${count(wanted, 'replica')} ready.`;
   if (ContainerTracker.of(swarm).count(name).total >= wanted) return { title, ...slowStart(swarm, service) };
@@ -107,6 +159,11 @@ function slowStart(swarm: Swarm, { spec, updateStatus }: Service): Omit<Diagnosi
       why: 'Its containers have started, and the program waits for a service that it needs.',
       fix: 'Keep that service running, and on a network that both share.',
     };
+  if (startedContainers(swarm, spec.name).some(({ isHealthy }) => !isHealthy))
+    return {
+      why: 'Its containers have started, but one is not healthy within the time that the property allows.',
+      fix: `Make it pass its health check sooner. Otherwise: ${remedies['too slow']}`,
+    };
   const time = timeText(Math.max(0, ...containers.map(({ behaviour }) => behaviour.serves?.after ?? 0)));
   const why = `Its containers have started, and the program takes ${time} to get ready in this simulation.`;
   if (updateStatus === undefined || spec.task.container.healthCheck !== undefined)
@@ -115,8 +172,4 @@ function slowStart(swarm: Swarm, { spec, updateStatus }: Service): Omit<Diagnosi
     why: `${why} Without a health check, an update does not wait for that.`,
     fix: 'Add a health check. Run a second replica, or use the update order start-first if two may run at once.',
   };
-}
-
-function isUpdating({ updateStatus }: Service): boolean {
-  return updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
 }

@@ -1,18 +1,29 @@
 // The brief of a stack check: its errors by cause, and its warnings under the questions on which they rest.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
+import { render } from '../../../lab/explain/catalogue/message.ts';
 import { addressTable } from '../../brief/address-table.ts';
-import { atMost, type Brief, type Entry, listRows, type Row, row, verdictTags } from '../../brief/brief.ts';
+import {
+  atMost,
+  type Brief,
+  type Entry,
+  listRows,
+  type Row,
+  row,
+  type Table,
+  verdictTags,
+} from '../../brief/brief.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
 import { placeText } from '../../project/load/locate.ts';
 import { caveatTexts } from '../../sweep/caveat-text.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { occurrences, servicesIn } from '../finding.ts';
-import { combined, type FindingWithFix } from '../fixes/fixed-result.ts';
+import { combined, type FindingWithFix, type Fix } from '../fixes/fixed-result.ts';
 import { compactLines } from '../fixes/yaml-fragment.ts';
 import { type Fact, missingCells, type StackResult, verdictOf } from '../result.ts';
 import { limitsOf, unjudged, whyIncomplete } from './content.ts';
 import { fixSteps } from './finding-rows.ts';
+import { questionsOfCells } from './open-cells.ts';
 import { type Question, questionsOf } from './questions.ts';
 
 /** A result before or after the search for fixes. */
@@ -63,7 +74,7 @@ export function stackBrief(
   return {
     verdict: { ...verdictTags[verdict], text: t.verdictWord(verdict) },
     headline: t.about(result.stack, headlines[verdict]),
-    table: addressTable(result.addresses, t.oneMachineLost(), t, t.andMore),
+    table: tableOf(asked, context),
     entries: [
       ...errors.slice(0, maxErrors).map((alike) => errorEntry(alike, context)),
       ...asked.map((question, i) => questionEntry(question, i + 1, context)),
@@ -71,6 +82,17 @@ export function stackBrief(
     notes: [...row(t.label('also'), namesText(omitted.flat(), context)), ...noteRows(context)],
     footer: footerOf(context, lackingFlags),
   };
+}
+
+function tableOf(asked: readonly Question<FindingWithFix>[], { result, t }: Context): Table {
+  return addressTable(result.addresses, t.oneMachineLost(), t, t.andMore).map((cells) => {
+    const answer = result.addresses.find(({ address }) => address === cells[0]);
+    const numbers = answer === undefined ? [] : questionsOfCells(answer, result, asked);
+    return cells.map((text, column) => {
+      const number = numbers[column - 1];
+      return number === undefined ? text : t.seeQuestion(number);
+    });
+  });
 }
 
 /** The findings whose name does not tell their cause. */
@@ -106,15 +128,15 @@ function questionEntry(question: Question<FindingWithFix>, number: number, conte
     ),
   );
   const code = { language: 'yaml', lines: compactLines(question.corrections) } as const;
-  const start = [{ label: t.label('if not'), text: t.answerInSettings(), code }, ...warning];
-  const cause = [...start, ...causeRows(alike, context)];
+  const end = [...others, { label: t.label('if not'), text: t.answerInSettings(), code }];
+  const cause = [...warning, ...causeRows(alike, context)];
   return {
     tag: { text: t.questionNumber(number), tone: 'partial' },
     title: t.question(assumptionText(question, t)),
-    rows: [...cause, ...fixRows(alike, context), ...others],
+    rows: [...cause, ...fixRows(alike, context), ...end],
     shorter: [
-      [...cause, ...fixHint(first, context), ...others],
-      [...start, ...sameRows(alike, context), ...others],
+      [...cause, ...fixHint(first, context), ...end],
+      [...warning, ...sameRows(alike, context), ...end],
     ],
   };
 }
@@ -177,7 +199,7 @@ function fixRows(alike: Group<FindingWithFix>, context: Context): readonly Row[]
     const fixes = [...new Set(covered.flatMap(({ mend }) => mend ?? []))];
     const steps = fixSteps(combined(...fixes), result, t, compactLines);
     if (steps.flatMap(({ text, code }) => [text, ...(code?.lines ?? [])]).length > maxFixLines) continue;
-    const prices = [...new Set(fixes.flatMap(({ price }) => price ?? []))];
+    const prices = [...new Set(fixes.flatMap((fix) => shortPrice(fix, t) ?? []))];
     if (prices.length > 1) continue;
     const left = alike.flatMap((each) =>
       each.mend && fixes.includes(each.mend) ? (each.unfixed ?? []) : servicesIn(each),
@@ -190,6 +212,14 @@ function fixRows(alike: Group<FindingWithFix>, context: Context): readonly Row[]
     ];
   }
   return fixHint(first, context);
+}
+
+/** The figures of longer outages are left to `--verbose`. */
+function shortPrice({ priceMessages }: Fix, t: Catalogue): string | undefined {
+  const parts = priceMessages?.map((part) =>
+    part.id === 'longerOutages' ? t.someOutagesLonger() : render(part, t),
+  );
+  return parts && t.semicolonSeparated(parts);
 }
 
 function fixHint({ mend, advice }: FindingWithFix, { t }: Context): readonly Row[] {

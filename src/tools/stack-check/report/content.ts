@@ -137,6 +137,7 @@ export interface Section {
   readonly lines: readonly string[];
   /** The verdict can be understood without it. */
   readonly isBackground?: true;
+  readonly isCaveat?: true;
 }
 
 /** The sections after the table. Empty ones are left out. */
@@ -148,7 +149,7 @@ export function sections(result: StackResult, t: Catalogue = english): readonly 
       t,
     ).map(({ what, why }) => t.about(what, why));
   const all: readonly Section[] = [
-    { title: t.section('condition'), lines: caveatTexts(caveats, 'condition') },
+    { title: t.section('condition'), lines: caveatTexts(caveats, 'condition'), isCaveat: true },
     { title: t.section('not tested'), lines: reasons('not tested') },
     { title: t.section('not applicable'), lines: reasons('not applicable'), isBackground: true },
     {
@@ -164,8 +165,8 @@ export function sections(result: StackResult, t: Catalogue = english): readonly 
         t.about(t.commaSeparated(same.map(({ name }) => name)), text),
       ),
     },
-    { title: t.section('not simulated'), lines: caveatTexts(caveats, 'not simulated') },
-    { title: t.section('guess'), lines: caveatTexts(caveats, 'guess') },
+    { title: t.section('not simulated'), lines: caveatTexts(caveats, 'not simulated'), isCaveat: true },
+    { title: t.section('guess'), lines: caveatTexts(caveats, 'guess'), isCaveat: true },
   ];
   return all.filter(({ lines }) => lines.length > 0);
 }

@@ -12,7 +12,7 @@ import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { localizeResult } from '../localize.ts';
 import { type StackResult, verdictOf } from '../result.ts';
 import { stackBrief } from './brief.ts';
-import { headline, resultTable, sections } from './content.ts';
+import { headline, resultTable, type Section, sections } from './content.ts';
 import { acceptRow, findingRows } from './finding-rows.ts';
 import { printable } from './format.ts';
 
@@ -58,15 +58,21 @@ function verboseText(result: ResultWithFixes, options: TextOptions): string {
     nextSteps(result, options),
     alignColumns(table.join('\n'), { minWidth: 0, padding: 2 }).replace(/^ *\n| +$/gm, ''),
     prose([paint('dim', legend)]),
-    ...sections(result, t).map(({ title, lines }) =>
-      [
-        t.heading(title),
-        ...lines.map((line) => `  - ${wrapped(printable(line), columns - 4).replace(/\n */g, '\n    ')}`),
-      ].join('\n'),
-    ),
+    ...sectionTexts(result, columns, t),
   ]
     .filter((part) => part !== '' && part !== paint('dim', ''))
     .join('\n\n');
+}
+
+/** The caveats come last, under the name by which the headline counts them. */
+function sectionTexts(result: StackResult, columns: number, t: Catalogue): readonly string[] {
+  const item = (line: string): string =>
+    `  - ${wrapped(printable(line), columns - 4).replace(/\n */g, '\n    ')}`;
+  const text = ({ title, lines }: Section): string => [t.heading(title), ...lines.map(item)].join('\n');
+  const all = sections(result, t);
+  const others = all.filter(({ isCaveat }) => !isCaveat).map(text);
+  const caveats = all.filter(({ isCaveat }) => isCaveat).map(text);
+  return caveats.length === 0 ? others : [...others, t.section('caveats'), ...caveats];
 }
 
 function addressTable({ addresses }: StackResult, t: Catalogue): string {

@@ -61,7 +61,7 @@ test('the replay command shows the same violation, and JUnit and merge have it t
     err: expect.stringContaining(`at ${time}: the property "db.running >= 1 within 2m" is violated`),
   });
   expect(readFileSync(join(folder, 'report.xml'), 'utf8')).toContain(
-    `Run it again: ${replayOf(out).replaceAll('>', '&gt;').replaceAll('"', '&quot;')}`,
+    `Run it again: ${replayOf(out).replace(' --property', ' --seed 1 --property').replaceAll('>', '&gt;').replaceAll('"', '&quot;')}`,
   );
 
   const json = asProcess('check', ...campaign, '--json', '--processes', '2').out;

@@ -24,10 +24,10 @@ const columns: Readonly<Record<TrialGroup, readonly [string, string]>> = {
 };
 
 const legend = {
-  slow: 'ok 5s: held, with 5 s of failed requests or downtime',
+  slow: 'gap 5s: no finding, but 5 s of failed requests or downtime',
   waits: 'waits: held, but down until its machine is back',
   paused: 'paused: the update stops, and good replicas remain',
-  down: 'down: until you roll back; see the notes',
+  down: 'down: no finding, but a bad image keeps it down until you roll back; see the notes',
   FAIL: 'FAIL 1: an error; see finding 1',
   WARN: 'WARN 1: a warning; see finding 1',
   '-': '-: not tested',
@@ -42,6 +42,7 @@ const sections = {
   'not applicable': 'Not applicable',
   accepted: 'Accepted',
   notes: 'Notes',
+  caveats: 'Caveats',
   made: 'Created for the simulation',
   roles: 'Roles',
 };
@@ -110,7 +111,7 @@ export const report = {
   columnName: (group: TrialGroup) => columns[group].join(' ').trim(),
   wholeSwarm: () => '(swarm)',
   cell: (mark: Mark, n: number): string =>
-    mark === 'slow' ? `ok ${n}s` : mark === 'FAIL' || mark === 'WARN' ? `${mark} ${n}` : mark,
+    mark === 'slow' ? `gap ${n}s` : mark === 'FAIL' || mark === 'WARN' ? `${mark} ${n}` : mark,
   legend: (mark: keyof typeof legend) => legend[mark],
   section: (name: keyof typeof sections) => sections[name],
   /** The translation of something that is not simulated, with its remedy. Empty if the caveat's own text applies. */
@@ -130,7 +131,7 @@ export const report = {
   noFix: () => 'no verified fix',
   sameFixAs: (finding: number) => `the same as for ${finding}`,
   runOnManager: (guessedName: string) =>
-    `run on a manager${guessedName && ` (if the stack is not deployed as ${guessedName}, check again with --name NAME)`}:`,
+    `run on a manager${guessedName && ` (stack ${guessedName}; for another, check with --name)`}:`,
   theFile: () => 'the file',
   mergeInto: (file: string, services: string) =>
     `merge into ${services && `each of ${services} in `}${file}, and keep its other keys and list items:`,
@@ -148,9 +149,11 @@ export const report = {
       .join(', '),
   findingNumber: (severity: Severity, n: number) => `${severity} ${n}`,
   questionNumber: (n: number) => `question ${n}`,
+  seeQuestion: (n: number) => `see question ${n}`,
   question: (assumption: string) => `Assumed: ${assumption}. Is that right?`,
   answerInSettings: () => 'say so in swarmlab.yml, with your own values:',
   withFix: (result: string) => `with this fix, ${result}`,
+  someOutagesLonger: () => 'some outages get longer',
   fixInVerbose: () => 'there is a tested one: --verbose has all its steps',
   seeVerbose: (names: string) => `${names}: see --verbose`,
   caveatTotal: (caveats: readonly Caveat[]) => `${caveatCount(caveats)}.`,

@@ -29,10 +29,10 @@ const marks = {
 };
 
 const legend = {
-  slow: '通过 5s：通过，但请求失败或服务中断了 5 秒',
+  slow: '间断 5s：不算问题，但请求失败或服务中断了 5 秒',
   waits: '等待：通过，但在机器恢复之前一直中断',
   paused: '暂停：更新停止，正常的副本仍在',
-  down: '中断：直到你回滚，见备注',
+  down: '中断：不算问题，但有问题的镜像会使它一直中断，直到你回滚，见备注',
   FAIL: '错误 1：见问题 1',
   WARN: '警告 1：见问题 1',
   '-': '-：未测试',
@@ -46,6 +46,7 @@ const sections = {
   'not tested': '未测试',
   'not applicable': '不适用',
   accepted: '已接受',
+  caveats: '保留事项',
   notes: '备注',
   made: '为模拟而创建',
   roles: '角色',
@@ -125,7 +126,7 @@ export const report: typeof english = {
   columnName: (group) => columns[group].join(''),
   wholeSwarm: () => '（集群）',
   cell: (mark, n) =>
-    mark === 'slow' ? `通过 ${n}s` : mark === 'FAIL' || mark === 'WARN' ? `${marks[mark]} ${n}` : marks[mark],
+    mark === 'slow' ? `间断 ${n}s` : mark === 'FAIL' || mark === 'WARN' ? `${marks[mark]} ${n}` : marks[mark],
   legend: (mark) => legend[mark],
   section: (name) => sections[name],
   notSimulated: (id) =>
@@ -164,9 +165,11 @@ export const report: typeof english = {
       .join('，'),
   findingNumber: (severity, n) => `${severity === 'error' ? '错误' : '警告'} ${n}`,
   questionNumber: (n) => `待确认 ${n}`,
+  seeQuestion: (n) => `见待确认 ${n}`,
   question: (assumption) => zh`假设：${assumption}。是否属实？`,
   answerInSettings: () => '请写入 swarmlab.yml，并填上你自己的值：',
   withFix: (result) => zh`修复后，${result}`,
+  someOutagesLonger: () => '有些中断会变长',
   fixInVerbose: () => '有经过验证的修复：--verbose 列出全部步骤',
   seeVerbose: (names) => zh`${names}：见 --verbose`,
   caveatTotal: (caveats) => `${caveats.length} 条保留事项。`,
