@@ -135,6 +135,24 @@ test.each([
     expect(unwrapped((await run([...lines, check], {})).text)).toMatch(expected);
 });
 
+test.each([
+  ['lab image nginx --listens-on 127.0.0.1', '-p 80:80', /listen on 0\.0\.0\.0/],
+  ['lab image nginx --error-percent 100', '-p 80:80', /answers some requests with an error/],
+  ['true', '-d -p 80:80 --generic-resource gpu=1', /reserves the resource gpu/],
+])('requests fail after "%s" with %s', async (line, flags, expected) => {
+  const { text } = await run(
+    [small, line, create(flags), "lab property 'eventually web responds within 10s'"],
+    {},
+  );
+  expect(unwrapped(text)).toMatch(expected);
+});
+
+test('a volume at the wrong path is named', async () => {
+  const db = `docker service create -q --name db ${pinned} --mount src=d,dst=/pg postgres:16`;
+  const { text } = await run([small, db, "lab property 'db keeps its data'"], { faults: 'restart worker1' });
+  expect(unwrapped(text)).toContain('writes to /var/lib/postgresql/data, but it mounts only /pg.');
+});
+
 test('a search in a test explains its cause as the command does', async () => {
   const script = (lab: Lab): void => {
     lab.docker(`service create -q --name web ${pinned} nginx`);

@@ -3,10 +3,12 @@
 import { type Condition, isAboutRequests, serviceOf } from '../../../lab/properties/conditions/condition.ts';
 import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import type { Session } from '../../../lab/session/session.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { Cause } from '../cause.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { lostQuorum, pendingTask, replicasText, wantedReplicas } from './obstacles.ts';
+import { failingRequests } from './requests.ts';
 import { disruptiveUpdate, failingTask, lostData, missingReplicas, surplusContainers } from './services.ts';
 import { failedUpdate, slowUpdate } from './updates.ts';
 
@@ -77,7 +79,7 @@ export function stuckService({ swarm }: Session): Diagnosis | undefined {
   return services.flatMap((service) => blockerOf(swarm, service) ?? [])[0];
 }
 
-function blockerOf(swarm: Session['swarm'], service: Service): Diagnosis | undefined {
+function blockerOf(swarm: Swarm, service: Service): Diagnosis | undefined {
   return (
     pendingTask(swarm, service) ??
     failedUpdate(swarm, service) ??
@@ -129,7 +131,7 @@ function diagnose(
   if (!isAboutRequests(condition)) return { title: `${replicas}.` };
   return {
     title: `Requests fail, although ${replicas}.`,
-    fix: 'Look at the way to its tasks: networks, ports, proxy labels and health checks.',
+    ...failingRequests(swarm, service),
   };
 }
 

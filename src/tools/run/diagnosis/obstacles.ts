@@ -75,8 +75,8 @@ function demandsOf({ spec: { task, endpoint } }: Service): readonly Demand[] {
       text: `It may have at most ${count(maxReplicas, 'replica')} per node.`,
       remedy: 'allow more replicas per node',
     });
-  const { memoryBytes, nanoCpus } = task.reservations;
-  const reserved = [];
+  const { memoryBytes, nanoCpus, generic } = task.reservations;
+  const reserved = generic.map(({ kind }) => `the resource ${kind}`);
   if (memoryBytes > 0) reserved.push(`${formatBytes(memoryBytes)} of memory`);
   if (nanoCpus > 0) reserved.push(count(nanoCpus / 1e9, 'CPU'));
   if (reserved.length > 0)

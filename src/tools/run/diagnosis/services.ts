@@ -8,6 +8,7 @@ import { ContainerTracker } from '../../../lab/observe/running.ts';
 import { timeText } from '../../../lab/session/faults/schedule.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import { unmountedData } from '../../../simulation/model/images/known-images.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Diagnosis, remedies } from './diagnosis.ts';
@@ -15,14 +16,17 @@ import { replicasText, unavailableMachines, wantedReplicas } from './obstacles.t
 import { failedTasks, isUpdating } from './updates.ts';
 
 export function lostData({ spec }: Service): Diagnosis {
-  const mounts = spec.task.container.mounts.map(
-    ({ source, target }) => `${source || 'an unnamed mount'} at ${target}`,
-  );
-  const why =
-    mounts.length === 0
-      ? 'It has no volume, so its files end with each container.'
-      : `It mounts ${listOf(mounts)}. A local volume or folder stays on its machine, and other files end with the container.`;
-  return { title: `${spec.name} loses its data.`, why, fix: remedies['data lost'] };
+  return { title: `${spec.name} loses its data.`, why: storageText(spec), fix: remedies['data lost'] };
+}
+
+function storageText({ task }: Service['spec']): string {
+  const { image, command, args, env, mounts } = task.container;
+  if (mounts.length === 0) return 'It has no volume, so its files end with each container.';
+  const targets = mounts.map(({ target }) => target);
+  const unmounted = unmountedData(image, [...command, ...args, ...env], targets);
+  if (unmounted !== undefined)
+    return `Its image writes to ${unmounted}, but it mounts only ${listOf(targets)}.`;
+  return `It mounts ${listOf(targets)}. A local volume or folder stays on its machine, and other files end with the container.`;
 }
 
 /** Undefined unless more containers run than the service has replicas. */
