@@ -9,7 +9,7 @@ import type { Answer, SearchScope, ToleranceFault } from './result.ts';
 export function announcement(plan: SearchPlan): string {
   const moments = countMoments(plan);
   const more = moments === 0 ? '' : `, and each ${unitOf(plan)} at ${count(moments, 'moment')}`;
-  return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), nounOf(plan))} with ${count(plan.seeds.length, 'seed')}${more}), more if a result is close`;
+  return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), nounOf(plan))} with ${count(plan.seeds.length, 'seed')}${more}), more if recovery is slow`;
 }
 
 const faultTexts: Record<ToleranceFault, string> = {

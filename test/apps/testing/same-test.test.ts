@@ -73,6 +73,7 @@ describe('a plan', () => {
     const swarms = plans({ cluster, setup, faults: { kinds: ['pause'] } });
     const error = await errorOf(holds().assert(swarms, { ...once, numRuns: 20 }));
     expect(error.message).toMatch(/^Property failed after \d+ tests/);
+    expect(error.stack).not.toMatch(/Hint:|^ +at /m);
     expect(String(error.cause)).toContain('lab expect');
   });
 });

@@ -131,7 +131,7 @@ export const report = {
   noFix: () => 'no verified fix',
   sameFixAs: (finding: number) => `the same as for ${finding}`,
   runOnManager: (guessedName: string) =>
-    `run on a manager${guessedName && ` (stack ${guessedName}; for another, check with --name)`}:`,
+    `run on a manager${guessedName && ` (if the stack is not named ${guessedName}, rerun with --name)`}:`,
   theFile: () => 'the file',
   mergeInto: (file: string, services: string) =>
     `merge into ${services && `each of ${services} in `}${file}, and keep its other keys and list items:`,
