@@ -5,14 +5,14 @@ import { type Brief, codeRow, type Row, verdictTags } from '../../tools/brief/br
 import { failureEntry, type RunFailure } from '../../tools/brief/failure-entry.ts';
 import { briefText, type Layout, plainLayout } from '../../tools/brief/text.ts';
 import { masked } from '../../tools/io/masks.ts';
-import { wantsVerboseErrors } from '../../tools/io/output.ts';
+import { columnsOf, wantsVerboseErrors } from '../../tools/io/output.ts';
 
 /** A test has no flags, so this variable takes the place of `--verbose`. */
 export const verboseHint = 'SWARMLAB_VERBOSE=1';
 
 /** A message has no colours. */
 export function errorLayout(): Layout {
-  return { ...plainLayout, columns: layoutOf(process.stdout).columns };
+  return { ...plainLayout, columns: columnsOf() ?? plainLayout.columns };
 }
 
 /** @param details called only if the user asks for them */

@@ -94,6 +94,11 @@ export function printErrorOnce(text: string): void {
   printed.add(text);
 }
 
+/** A pipe has no width, and some terminals do not report theirs. `COLUMNS` then sets it. */
+export function columnsOf(stream: NodeJS.WriteStream = process.stdout): number | undefined {
+  return [stream.columns, Number(process.env.COLUMNS)].find((width) => width > 0);
+}
+
 /** Whether the errors of `swarmlab/testing` have all details. */
 export function wantsVerboseErrors(): boolean {
   return process.env.SWARMLAB_VERBOSE === '1';
