@@ -148,7 +148,7 @@ test.each([
 });
 
 test('a volume at the wrong path is named', async () => {
-  const db = `docker service create -q --name db ${pinned} --mount src=d,dst=/pg -e POSTGRES_PASSWORD=x postgres:16`;
+  const db = `docker service create -q --name db ${pinned} --mount src=rows,dst=/pg -e POSTGRES_PASSWORD=x postgres:16`;
   const { text } = await run([small, db, "lab property 'db keeps its data'"], { faults: 'restart worker1' });
   expect(unwrapped(text)).toContain('writes to /var/lib/postgresql/data, but it mounts only /pg.');
 });
