@@ -52,7 +52,7 @@ test('a commit keeps the configuration of a container, its files, a message and 
       docker run --name box-a -e A=1 -w /tmp alpine sh -c 'echo $A $PWD | tee -a seen'
       docker commit -m hello -a ada box-a copy:1 | cut -c1-7; docker run --rm -e A=2 copy:1
       docker run --rm copy:1 cat seen; docker image inspect -f '{{.Comment}} {{.Author}}' copy:1
-      docker commit -c 'CMD true' box-a; docker commit nosuch`),
+      docker commit nosuch; docker commit -c 'CMD true' box-a`),
   ).toEqual([
     '1 /tmp',
     'sha256:',

@@ -46,11 +46,15 @@ test('a missing image, a missing file and an archive from elsewhere are refused'
     'open none.tar: no such file or directory',
     expect.stringContaining('image content is not simulated'),
     expect.stringContaining('image content is not simulated'),
+    expect.stringContaining('the script stopped at'),
+    expect.stringContaining("--stand-in 'docker load'"),
   ]);
 });
 
 test('an archive is not loaded for another platform', async () => {
   expect(await linesOf('docker save app:1 | docker load --platform linux/arm64')).toEqual([
     expect.stringMatching(/images for linux\/arm64 .*not simulated/),
+    expect.stringContaining('the script stopped at'),
+    expect.stringContaining("--stand-in 'docker load'"),
   ]);
 });
