@@ -122,6 +122,26 @@ export class ServiceHistory {
     }
   }
 
+  /** A service whose tasks have never found a node cannot fail or send a request, and `all converged` skips a one-off program. */
+  noteUnplacedServices(): void {
+    const state = this.#swarm.state();
+    if (state === undefined) return;
+    for (const {
+      id,
+      spec: { name },
+    } of state.list('service')) {
+      if (!holdsWithout(this.#result, name) || hasFirstTask(this.#swarm, id)) continue;
+      const tasks = state.tasksOfService(id);
+      if (tasks.length === 0 || tasks.some(({ status }) => status.state !== TaskState.Pending)) continue;
+      addCaveat(this.#result, {
+        id: 'runs-nowhere',
+        subject: name,
+        text: `${name} has never run, because no node could take its tasks`,
+        remedy: `\`docker service ps --no-trunc ${name}\` gives the reason`,
+      });
+    }
+  }
+
   /** Call it when the workload ends the property, which does not wait for earlier commands to take effect. */
   noteEarlyEnd(): void {
     const swarm = this.#swarm;
@@ -163,6 +183,15 @@ export class ServiceHistory {
       }
     return crashes;
   }
+}
+
+/** Whether a property is about a service, and may hold although that never runs. */
+function holdsWithout({ operator, condition }: PropertyResult, service: string): boolean {
+  if (condition === undefined) return false;
+  if (operator === 'eventually') return condition.kind === 'all converged';
+  if (operator !== 'never') return false;
+  if (condition.kind === 'failed') return condition.service === service;
+  return condition.kind === 'responds' && condition.from === service;
 }
 
 function isAboutHealthyMachines(condition: Condition, swarm: Swarm): boolean {

@@ -30,7 +30,8 @@ export function ignoredBy(result: PropertyResult, session: Session): readonly Pr
     ({ name, mode }) =>
       (names?.includes(name) ?? true) && !isJob(mode) && !subjects.state.described.has(name),
   );
-  if (condition?.kind === 'keeps its data') return specs.flatMap((spec) => unmarkedData(spec, session));
+  if (condition?.kind === 'keeps its data')
+    return specs.flatMap((spec) => [...unmarkedData(spec, session), ...dataOfOtherReplicas(spec, session)]);
   if (boundsOf(result).atLeast === 0) return [];
   return specs.flatMap((spec) => [
     ...(condition && isAboutRequests(condition) ? ignoredNeeds(spec, session) : []),
@@ -51,6 +52,13 @@ export function needsIgnoredByRequests(session: Session): readonly PropertyCavea
   return subjects.specs
     .filter(({ name }) => serving.has(name) && !subjects.state.described.has(name))
     .flatMap((spec) => ignoredNeeds(spec, session));
+}
+
+export function dataIgnoredByAssertions(session: Session): readonly PropertyCaveat[] {
+  const { specs, state } = session.subjects;
+  return specs
+    .filter(({ name }) => state.dataChecked.has(name) && !state.described.has(name))
+    .flatMap((spec) => unmarkedData(spec, session));
 }
 
 function ignoredNeeds(spec: ServiceSpec, { swarm, subjects }: Session): readonly PropertyCaveat[] {
@@ -99,6 +107,19 @@ function unmarkedData(spec: ServiceSpec, { swarm }: Session): readonly PropertyC
     local.map(({ target }) => target),
   );
   return [{ id: 'ignored-data', subject: name, text, remedy }];
+}
+
+/** With `lab program --data`, a task has its data in any place in which its service has had it. */
+function dataOfOtherReplicas(
+  { name, mode, task }: ServiceSpec,
+  { swarm }: Session,
+): readonly PropertyCaveat[] {
+  const { data = [], peers = [] } = servicePrograms(swarm.world).get(name) ?? {};
+  if (data.length === 0 || peers.length > 0 || mode.kind !== 'replicated' || mode.replicas < 2) return [];
+  if (task.placement.maxReplicas === 1 || allowedMachinesOf(swarm, name).length < 2) return [];
+  if (task.container.mounts.some(({ source }) => source.includes('{{'))) return [];
+  const text = `"${name} keeps its data" also holds if a task moves, and finds only the data of another replica`;
+  return [{ id: 'ignored-data', subject: name, text, remedy: 'allow one replica per node' }];
 }
 
 /** A task that starts without its data counts as running. */

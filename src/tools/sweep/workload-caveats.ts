@@ -9,14 +9,18 @@ import type { Session } from '../../lab/session/session.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import type { TestRun } from '../run/test.ts';
-import { needsIgnoredByRequests } from './ignored.ts';
+import { dataIgnoredByAssertions, needsIgnoredByRequests } from './ignored.ts';
 
 export function workloadCaveats({
   session,
   hasUnfinishedJobs,
   failedDeploy,
 }: TestRun): readonly PropertyCaveat[] {
-  const caveats = [...needsIgnoredByRequests(session), ...laterFailures(session)];
+  const caveats = [
+    ...needsIgnoredByRequests(session),
+    ...dataIgnoredByAssertions(session),
+    ...laterFailures(session),
+  ];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
     caveats.push({

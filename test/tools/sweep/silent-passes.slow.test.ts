@@ -296,3 +296,36 @@ test('an entry of swarmlab.yml that another command may need gets no warning', (
     expect.stringContaining('swarm-size'),
   ]);
 });
+
+test.each([
+  ['never failed web', 'true'],
+  ['all converged', 'lab program web --ends-after 5s'],
+  ['never db responds from web', 'docker service create -q --name db nginx'],
+])('"%s" says that web has never run', async (text, setup) => {
+  const placed = (flags: string) =>
+    run([small, setup, create(`-d --restart-condition none ${flags}`), 'sleep 20', property(text)]);
+  expect(await placed('--constraint node.labels.typo==x')).toEqual(['runs-nowhere']);
+  expect(await placed('')).toEqual([]);
+});
+
+test('an assertion about data says that it leaves out a bind mount, unless that is described', async () => {
+  const lines = [
+    'lab volume worker1 /srv/rows key value',
+    create(`${onWorker1} --mount src=data,dst=/data --mount type=bind,src=/srv/rows,dst=/rows`),
+    'lab expect web keeps its data',
+  ];
+  expect(await run([small, ...lines])).toEqual(['ignored-data']);
+  expect(await run([small, 'lab program web --data /data --data /rows', ...lines])).toEqual([]);
+});
+
+test('replicas that may move onto the volume of another one get a caveat', async () => {
+  const replicas = (flags: string) =>
+    run([
+      small,
+      'lab program web --data /data',
+      create(`--replicas 2 --mount src=data,dst=/data ${flags}`),
+      property('web keeps its data'),
+    ]);
+  expect(await replicas('')).toEqual(['ignored-data']);
+  expect(await replicas('--replicas-max-per-node 1')).toEqual([]);
+});

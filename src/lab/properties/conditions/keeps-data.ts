@@ -12,6 +12,7 @@ import { taskName } from '../../../simulation/model/task-name.ts';
 import { backingOf, type VolumeBacking } from '../../../simulation/model/volume-options.ts';
 import { firstTaskLike, volumeOfNode } from '../../observe/first-tasks.ts';
 import { awaitedMachines } from '../../observe/harm.ts';
+import { servicePrograms } from '../../observe/programs.ts';
 import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
 import type { Probe } from './probe.ts';
 import { serviceProbe } from './recorded.ts';
@@ -220,7 +221,7 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
         earlier.some((other) => !hasDataOf(other, task, mount)),
       );
       if (lost !== undefined) return lossText(container, lost.target);
-      const path = earlier.length === 0 ? undefined : ownDataDirectory(container);
+      const [path] = earlier.flatMap((other) => pathsLeftBehind(other, container, swarm));
       if (path !== undefined) return lossText(container, path);
     }
     return undefined;
@@ -236,6 +237,43 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
       probe.unavailable?.() ??
       (hasVolume() ? undefined : `no container of ${service} with a local volume runs`),
   };
+}
+
+/** Where an earlier task had data that no mount of this container gives it. */
+function pathsLeftBehind(earlier: Task, running: RunningContainer, swarm: Swarm): readonly string[] {
+  const { task } = running;
+  const { data = [], peers = [] } = servicePrograms(swarm.world).get(task.serviceAnnotations.name) ?? {};
+  const own = [ownDataDirectory(running) ?? []].flat();
+  if (peers.length > 0) return own;
+  const isLost = (path: string): boolean =>
+    earlier.nodeId !== task.nodeId || lastingMountAt(running, path, swarm) === undefined;
+  if (data.length > 0) return [...own, ...data.filter(isLost)];
+  const isDropped = ({ type, source, target, readOnly }: Mount): boolean =>
+    type === 'volume' &&
+    !readOnly &&
+    task.spec.container.mounts.every((mount) => mount.source !== source && mount.target !== target);
+  return [...own, ...earlier.spec.container.mounts.filter(isDropped).map(({ target }) => target)];
+}
+
+/** The innermost mount that contains a path, unless its files end with the container. */
+export function lastingMountAt(
+  { task, container: { mounts, config } }: RunningContainer,
+  path: string,
+  swarm: Swarm,
+): Mount | undefined {
+  const [mount] = mounts
+    .filter(({ target }) => `${path}/`.startsWith(`${target.replace(/\/$/, '')}/`))
+    .sort((a, b) => b.target.length - a.target.length);
+  if (mount === undefined || mount.source === '') return undefined;
+  const isSame = ({ source }: Mount): boolean => source === mount.source;
+  if (!config.mounts.some(isSame)) return undefined;
+  if (backingOf(mount).kind !== 'tmpfs') return mount;
+  // A volume in memory keeps its files only while another container mounts it.
+  const isExclusive = swarm
+    .state()
+    ?.list('service')
+    .every(({ id, spec }) => id === task.serviceId || !spec.task.container.mounts.some(isSame));
+  return isExclusive ? undefined : mount;
 }
 
 function isPredecessor(other: Task, task: Task): boolean {

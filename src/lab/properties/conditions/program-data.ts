@@ -4,11 +4,10 @@
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { ServiceProgram } from '../../../simulation/model/images/service-program.ts';
-import type { Mount } from '../../../simulation/model/spec.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { ContainerTracker, type RunningContainer, runsOn } from '../../observe/running.ts';
-import { lossText, type Reader } from './keeps-data.ts';
+import { lastingMountAt, lossText, type Reader } from './keeps-data.ts';
 import { inputsOf, type Probe } from './probe.ts';
 
 /** The files of one container, or a volume or directory. A volume that is created anew is another place. */
@@ -85,7 +84,7 @@ export function programDataProbe(
 
   /** With volumes, a minority gets its data back from the others.  */
   const isRestored = ({ running, path }: Lack, all: readonly DataLoss[]): boolean =>
-    namedMountAt(running, path) === undefined
+    lastingMountAt(running, path, swarm) === undefined
       ? holders.has(running.task.id)
       : slots.size - all.filter((loss) => loss.path === path).length >= majority(slots.size);
 
@@ -131,19 +130,9 @@ export function programDataProbe(
   };
 }
 
-/** The innermost mount that contains a path, unless that ends with its container. */
-function namedMountAt({ container: { mounts, config } }: RunningContainer, path: string): Mount | undefined {
-  const [mount] = mounts
-    .filter(({ target }) => `${path}/`.startsWith(`${target.replace(/\/$/, '')}/`))
-    .sort((a, b) => b.target.length - a.target.length);
-  return mount?.source !== '' && config.mounts.some(({ source }) => source === mount?.source)
-    ? mount
-    : undefined;
-}
-
 function placeOf(running: RunningContainer, path: string, swarm: Swarm): DataPlace {
   const { task, machine } = running;
-  const { source } = namedMountAt(running, path) ?? {};
+  const { source } = lastingMountAt(running, path, swarm) ?? {};
   return source === undefined
     ? { task, machine }
     : { machine, source, createdAt: creationOf(machine, source, swarm) };

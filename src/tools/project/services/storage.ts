@@ -2,6 +2,7 @@
 
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
+import { backingOf } from '../../../simulation/model/volume-options.ts';
 import { columnOf, type ImageProfile } from './images.ts';
 
 /** `shared`: all machines mount the same file system there. `local`: each machine has its own, if any. */
@@ -41,6 +42,7 @@ export function storageOf(
   const holdsData =
     !readOnly &&
     scope !== 'system' &&
+    backingOf(mount).kind !== 'tmpfs' &&
     isDataTarget(target, profile) &&
     !(type === 'bind' && profile.data === undefined && isSettingsDirectory(target));
   const path = type === 'bind' ? source : boundDevice(new Map(options));

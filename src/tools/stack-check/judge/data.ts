@@ -1,5 +1,6 @@
 // Violations of data safety: whether a service finds its data wherever it runs, and is its only writer.
 
+import { backingOf } from '../../../simulation/model/volume-options.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
 import { rowOf } from '../../project/services/images.ts';
 import {
@@ -60,6 +61,11 @@ function whyNotPersisted(subject: Subject): Reason | undefined {
   const unkept = unkeptData(service);
   if (unkept === undefined) return undefined;
   const { path } = unkept;
+  const inMemory = service.spec.task.container.mounts.find(
+    (mount) => backingOf(mount).kind === 'tmpfs' && path !== undefined && isIn(path, mount.target),
+  );
+  if (inMemory !== undefined)
+    return { why: msg('volumeInMemory', inMemory.target), cause: ['volumes', inMemory.target] };
   const { needsAllData, data: usual } = rowOf(profile);
   const directory = path ?? msg('dataDirectory');
   const near = mountNear(service, path);

@@ -6,8 +6,16 @@ import { runWith } from '../../shell/run.ts';
 const named = 'docker service create -q --name db --mount src=db,dst=/data example/db';
 const anonymous = 'docker service create -q --name db --mount dst=/data example/db';
 const force = 'docker service update -q --force db';
+const withMount = (mount: string) => named.replace('--mount', `--mount ${mount} --mount`);
+const twoVolumes = withMount('src=more,dst=/more');
+const inMemory = 'src=more,dst=/more,volume-opt=type=tmpfs,volume-opt=device=tmpfs';
+const described = 'lab program db --data /more';
 
 test.each([
+  [false, twoVolumes, `${force} --mount-rm /more`],
+  [true, `${described}; ${twoVolumes}`, `${force} --mount-rm /data`],
+  [false, `${described}; ${named}`, force],
+  [false, `${described}; ${withMount(inMemory)}`, force],
   [true, named, force],
   [true, named, 'systemctl restart docker'],
   [true, named, `docker service rm db; sleep 20; ${named}`],

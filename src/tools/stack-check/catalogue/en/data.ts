@@ -11,6 +11,8 @@ export const data = {
     `no named volume or host directory is mounted at ${path}, so each new container ${isPart ? 'lacks that part of its data' : 'starts empty'}`,
   strayMount: (why: string, volume: string, target: string) =>
     `${why}; ${volume} is at ${target}, which this version does not use`,
+  volumeInMemory: (path: string) =>
+    `the volume at ${path} is a tmpfs, which is emptied when its container ends`,
   hiddenMount: (path: string, volume: string, target: string) =>
     `each container gets its own anonymous volume at ${path}, which hides ${volume} at ${target}`,
   mountedBelow: (path: string, volume: string, target: string) =>
