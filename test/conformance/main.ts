@@ -5,6 +5,7 @@ import { client28, client29, dockerParts, runDocker } from './docker/run.ts';
 import { runOrchestration } from './orchestration/run.ts';
 import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
+import { addressProjects, runAddresses } from './real-swarm/addresses/run.ts';
 import { overlayNames, runOverlays } from './real-swarm/overlays/recordings.ts';
 import { returnNames, runRealSwarm, scriptNames } from './real-swarm/run.ts';
 import { runSearches, searchNames } from './real-swarm/searches/suite.ts';
@@ -30,6 +31,7 @@ const SUITES = new Map<string, Suite>([
   ['overlays', { parts: overlayNames, run: runOverlays }],
   ['verdicts', { parts: verdictNames, run: runVerdicts }],
   ['searches', { parts: searchNames, run: runSearches }],
+  ['addresses', { parts: addressProjects, run: runAddresses }],
   ['rules', { parts: pageNames, run: runRules }],
 ]);
 

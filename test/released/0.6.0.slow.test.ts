@@ -1,7 +1,7 @@
 // The files that release 0.6.0 wrote. Its examples of `swarmlab/testing` run against the package in `.ci/run`.
 
 import { createHash } from 'node:crypto';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { inProcess } from '../apps/cli/in-process.ts';
@@ -9,6 +9,9 @@ import { filesOf } from './files.ts';
 
 const { released, folder, shell } = filesOf('0.6.0');
 cpSync(released, folder, { recursive: true });
+// That release passed this Traefik wrongly: it gets no routes from the project's Engine 29.
+const edge = join(folder, 'site/edge.yml');
+writeFileSync(edge, readFileSync(edge, 'utf8').replace('traefik:v3.3', 'traefik:v3.6'));
 const swarmlab = (...args: string[]) => inProcess(args, folder);
 
 function keysOf(value: unknown, path = ''): string[] {

@@ -5,9 +5,10 @@ import { behaviourOf } from '../../simulation/model/images/image-behaviour.ts';
 import { hostsOfNeed, type Need } from '../../simulation/model/images/needs.ts';
 import { anyHost, formatWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
 import { type Product, products } from '../../simulation/model/proxy/products.ts';
+import type { Resolution } from '../../simulation/model/proxy/references.ts';
 import { findRoute, fixedRoute, type RouteRule, ruleOf } from '../../simulation/model/proxy/table.ts';
-import type { EntryPoint, ProxyInput, Router } from '../../simulation/model/proxy/types.ts';
-import { isAccepted, wantedExposure } from '../../simulation/model/proxy/wanted.ts';
+import type { EntryPoint, ProxyInput, ProxySettings, Router } from '../../simulation/model/proxy/types.ts';
+import { isAccepted, wantedDefinitions, wantedExposure } from '../../simulation/model/proxy/wanted.ts';
 import type { PortConfig, ServiceSpec } from '../../simulation/model/spec.ts';
 import { groupsOf } from '../base/groups.ts';
 import { listOf } from '../base/wording.ts';
@@ -21,10 +22,29 @@ export interface Site {
   readonly address: WebAddress;
   readonly entry: string;
   readonly service: string;
+  /** The further services without which the proxy passes no request. */
+  readonly helpers?: readonly string[];
+  /** Those of them that it calls. The others only have to run, for their labels. */
+  readonly authServices?: readonly string[];
+  /** Why the route cannot be followed, as a clause. A request that succeeds here may then fail in reality. */
+  readonly unknown?: string;
 }
 
-export function proxyInputOf({ task: { container } }: Spec): ProxyInput {
-  return { argv: [...container.command, ...container.args], env: container.env };
+export type RouteFacts = Pick<Site, 'helpers' | 'authServices' | 'unknown'>;
+
+/** @param service the one that has the router */
+export function routeFacts(
+  { definers, authServices, unread }: Resolution,
+  { doubt }: ProxySettings,
+  service: string,
+): RouteFacts {
+  const helpers = [...new Set([...authServices, ...definers])].filter((name) => name !== service);
+  const unknown = unread === undefined ? doubt : `${unread} is not simulated`;
+  return { ...(helpers.length > 0 && { helpers, authServices }), ...(unknown !== undefined && { unknown }) };
+}
+
+export function proxyInputOf({ task: { container } }: Spec, settings?: readonly string[]): ProxyInput {
+  return { argv: [...container.command, ...container.args], env: container.env, settings };
 }
 
 export function tcpPortsOf({
@@ -66,6 +86,7 @@ export function distinctSites<S extends Site>(sites: readonly S[]): readonly S[]
 interface WantedRoute extends RouteRule {
   readonly proxy: Spec;
   readonly sites: readonly Site[];
+  readonly facts: RouteFacts;
   readonly service: string;
   /** The proxy finds fault with the labels. */
   readonly isRejected?: boolean;
@@ -82,35 +103,62 @@ function wantedRoutes(swarm: Swarm): readonly WantedRoute[] {
   const specs = services?.map(({ spec }) => spec) ?? specsOfContainers(swarm);
   const proxies = specs.filter(({ name }) => programs.get(name)?.proxy !== undefined);
   const all = proxies.flatMap((proxy): readonly WantedRoute[] => {
-    const { product: name, routes: fixed = [] } = programs.get(proxy.name)?.proxy ?? {};
+    const { product: name, routes: fixed = [], settings } = programs.get(proxy.name)?.proxy ?? {};
     const entry = proxy.name;
-    const given = fixed.map((each) => ({ ...fixedRoute(each, entry), proxy, sites: [{ ...each, entry }] }));
+    const given = fixed.map((each) => ({
+      ...fixedRoute(each, entry),
+      proxy,
+      facts: {},
+      sites: [{ ...each, entry }],
+    }));
+    if (name === undefined) return given;
     // Of several proxies, a service means one that it shares a network with.
     const meant = specs.filter(
       (spec) => shareNetwork(spec, proxy) || !proxies.some((each) => shareNetwork(spec, each)),
     );
-    return name === undefined ? given : [...given, ...labelledRoutes(products[name], proxy, meant)];
+    const product = products[name];
+    return [
+      ...given,
+      ...labelledRoutes(product, product.settings(proxyInputOf(proxy, settings)), proxy, meant, specs),
+    ];
   });
   // What one proxy rejects may be meant for another.
   const accepted = new Set(all.flatMap(({ service, isRejected }) => (isRejected ? [] : service)));
-  const routes = all.filter(({ service, isRejected }) => !(isRejected && accepted.has(service)));
+  const routes = all
+    .filter(({ service, isRejected }) => !(isRejected && accepted.has(service)))
+    .map((route) => withPresumed(route, programs.get(route.proxy.name)?.proxy?.presumed));
   if (services !== undefined) known.set(services, { programs, routes });
   return routes;
 }
 
-function labelledRoutes(product: Product, proxy: Spec, specs: readonly Spec[]): readonly WantedRoute[] {
-  const settings = product.settings(proxyInputOf(proxy));
-  return specs.flatMap((spec) => {
+function withPresumed(route: WantedRoute, presumed: readonly WebAddress[] = []): WantedRoute {
+  const texts = presumed.map(formatWebAddress);
+  if (!route.sites.some(({ address }) => texts.includes(formatWebAddress(address)))) return route;
+  const facts = { unknown: 'some settings on the way are not known', ...route.facts };
+  return { ...route, facts, sites: route.sites.map((site) => ({ ...site, ...facts })) };
+}
+
+function labelledRoutes(
+  product: Product,
+  settings: ProxySettings,
+  proxy: Spec,
+  meant: readonly Spec[],
+  all: readonly Spec[],
+): readonly WantedRoute[] {
+  const definitions = wantedDefinitions(product, settings, all, proxy);
+  return meant.flatMap((spec) => {
     const exposure = wantedExposure(product, settings, spec);
     if (exposure === undefined) return [];
     return exposure.routers.map((router) => {
       const service = router.pool === undefined ? proxy.name : spec.name;
+      const facts = routeFacts(definitions.resolve(router), settings, service);
       const sites = addressesOfRouter(router, proxy).map((address) => ({
         address,
         entry: proxy.name,
         service,
+        ...facts,
       }));
-      return { ...ruleOf(router, settings), proxy, service, sites, isRejected: !isAccepted(exposure) };
+      return { ...ruleOf(router, settings), proxy, service, sites, facts, isRejected: !isAccepted(exposure) };
     });
   });
 }
@@ -146,7 +194,7 @@ export function siteAt(swarm: Swarm, address: WebAddress): Site | undefined {
         path,
         target,
       );
-    if (route) return { address, entry: proxy.name, service: route.service };
+    if (route) return { address, entry: proxy.name, service: route.service, ...route.facts };
   }
   const entry = all.find(({ matches }) => matches.some((each) => each.host === host))?.proxy.name;
   return entry === undefined ? undefined : { address, entry, service: entry };

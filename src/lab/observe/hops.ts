@@ -33,7 +33,11 @@ export function brokenService(
   swarm: Swarm,
 ): string | undefined {
   if (hop === undefined) return entrance?.entry;
-  if (hop.problem !== 'too few members') return hop.problem === 'no route' ? entrance?.service : hop.service;
+  if (hop.problem === 'no route') {
+    const needed = entrance === undefined ? [] : [entrance.service, ...(entrance.helpers ?? [])];
+    return needed.find((name) => startedContainers(swarm, name).length === 0) ?? needed[0];
+  }
+  if (hop.problem !== 'too few members') return hop.service;
   const need = servicePrograms(swarm.world)
     .get(hop.from ?? '')
     ?.needs?.services.find(({ name }) => name === hop.service);

@@ -25,6 +25,7 @@ import { millisecond } from '../../simulation/model/duration.ts';
 import type { Need } from '../../simulation/model/images/needs.ts';
 import { type ProbeMark, probedAmong, sharedAmong } from '../../simulation/model/networking/probe.ts';
 import type { HttpRequest } from '../../simulation/model/networking/traffic.ts';
+import type { ProxyRoute } from '../../simulation/model/proxy/table.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
 import { isSteady } from '../../simulation/sim/network.ts';
 
@@ -161,11 +162,7 @@ class RouteWalk {
     if (proxy !== undefined && request.http?.site !== undefined) {
       if (container.proxy === undefined) return undefined;
       const route = routeFor(node.agent, container, request.http);
-      if (route !== 'own') {
-        const backend = probedAmong(route?.backends ?? [], next.probe, next.depth);
-        if (backend === undefined) return { kind: 'no backend', hasPolled: container.proxy.failures === 0 };
-        return callResult(container, backend.service, this.#call(node, container, backend.to, next));
-      }
+      if (route !== 'own') return this.#pass(node, container, route, next);
     }
     for (const need of needs?.services ?? []) {
       const forecast = this.#callNeed(node, container, need, next);
@@ -173,6 +170,19 @@ class RouteWalk {
     }
     this.duration += serves?.time ?? defaultServeTime;
     return { kind: 'served' };
+  }
+
+  #pass(node: Node, proxy: Container, route: ProxyRoute | undefined, request: Request): Forecast | undefined {
+    const { authServices = [], backends = [], attempts = 1 } = route ?? {};
+    for (const service of authServices) {
+      const forecast = this.#call(node, proxy, service, request);
+      if (forecast?.kind !== 'served') return callResult(proxy, service, forecast);
+    }
+    const backend = probedAmong(backends, request.probe, request.depth);
+    if (backend === undefined) return { kind: 'no backend', hasPolled: proxy.proxy?.failures === 0 };
+    const forecast = this.#call(node, proxy, backend.to, request);
+    const mayRetry = attempts > 1 && forecast?.kind !== 'served';
+    return mayRetry ? undefined : callResult(proxy, backend.service, forecast);
   }
 
   #callNeed(node: Node, container: Container, need: Need, request: Request): Forecast | undefined {

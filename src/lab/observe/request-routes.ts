@@ -8,7 +8,7 @@ import { type HttpRequest, unloggedRequest } from '../../simulation/model/networ
 import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
 import type { PortConfig } from '../../simulation/model/spec.ts';
 import { TaskState } from '../../simulation/model/state.ts';
-import { siteAt, sitesOf, tcpPortsOf, unknownAddressText, withNeeds } from './addresses.ts';
+import { type RouteFacts, siteAt, sitesOf, tcpPortsOf, unknownAddressText, withNeeds } from './addresses.ts';
 import { publishedRoute, type Route } from './client.ts';
 import { ContainerTracker, type RunningContainer, runningContainersOn } from './running.ts';
 
@@ -22,10 +22,12 @@ export interface RequestPath {
   readonly via?: string;
   /** The service whose containers send the requests. Default: a client outside the swarm. */
   readonly from?: string;
+  /** What is unknown about the route is taken to work. */
+  readonly presumesRoute?: true;
 }
 
 /** Where the requests of a path enter the swarm. Plain data. */
-export interface Entrance {
+export interface Entrance extends RouteFacts {
   /** The service that publishes the port. */
   readonly entry: string;
   /** The one that should answer. */
@@ -78,9 +80,9 @@ function publishedPorts(service: string, swarm: Swarm): readonly PortConfig[] {
 /** The services that a request passes, in that order. It may be called while an event is handled. */
 export function servicesOnPath(path: RequestPath, swarm: Swarm): readonly string[] {
   const entrance = entranceOf(path, swarm);
-  return entrance === undefined
-    ? []
-    : [...new Set([entrance.entry, ...withNeeds(swarm, [entrance.service])])];
+  if (entrance === undefined) return [];
+  const { entry, helpers = [], authServices = [], service } = entrance;
+  return [...new Set([entry, ...helpers, ...withNeeds(swarm, [...authServices, service])])];
 }
 
 export function requestTo({ host, port, path }: WebAddress): HttpRequest {

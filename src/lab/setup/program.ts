@@ -3,10 +3,20 @@
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { parseBytes } from '../../simulation/model/encoding/size.ts';
 import type { ServiceProgram } from '../../simulation/model/images/service-program.ts';
-import { type ProductName, productNames } from '../../simulation/model/proxy/types.ts';
+import { type ProductName, type ProxyProgram, productNames } from '../../simulation/model/proxy/types.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { quoted } from '../base/shell-words.ts';
-import { boolean, type Check, list, oneOf, options, parsed, text, time } from '../base/validate.ts';
+import {
+  boolean,
+  type Check,
+  list,
+  oneOf,
+  options,
+  parsed,
+  text,
+  time,
+  webAddress,
+} from '../base/validate.ts';
 import { type ImageScript, imageBehaviour } from './image.ts';
 import { parseRoute } from './needs.ts';
 
@@ -23,6 +33,14 @@ export interface ProgramScript extends Pick<ImageScript, 'stop' | 'needs'> {
   readonly proxy?: ProductName;
   /** `ADDRESS=SERVICE`: it passes the requests for an address to a service, by name. */
   readonly route?: readonly string[];
+  /** The addresses whose route is a guess. Only `responds if routed` can hold for them. */
+  readonly presumed?: readonly string[];
+  /** The services of `route` that it looks up only at its start, as nginx does. A name may start with `tasks.`. */
+  readonly resolvesOnce?: readonly string[];
+  /** `KEY=VALUE` from the files of Traefik, with options in lower case. After `source=file`, they replace its flags. */
+  readonly proxySetting?: readonly string[];
+  /** The version of the Engine API that the proxy insists on, such as `1.24`, or `none` if it has no access. */
+  readonly proxyApi?: string;
   /** The memory that it uses, such as `900m`, or `heap` for the initial heap that its Java options set. */
   readonly memory?: string;
   /** It is a job, and exits with 0 after this time. */
@@ -44,6 +62,11 @@ export const exitCode: Check = (place, value) => {
     throw new ScenarioFailure(`${place} must be an exit code from 0 to 255, such as 143`);
 };
 
+const apiVersion: Check = (place, value) => {
+  if (typeof value !== 'string' || !/^(?:1\.\d+|none)$/.test(value))
+    throw new ScenarioFailure(`${place} must be a version such as 1.24, or none`);
+};
+
 const check = options<ProgramScript>({
   listensAfter: time,
   startsWhenReady: boolean,
@@ -56,6 +79,10 @@ const check = options<ProgramScript>({
   startsAlone: boolean,
   proxy: oneOf(...productNames),
   route: list(text),
+  presumed: list(text),
+  resolvesOnce: list(text),
+  proxySetting: list(text),
+  proxyApi: apiVersion,
   alwaysWorks: boolean,
   data: list(text),
   sharedData: list(text),
@@ -76,21 +103,20 @@ export function serviceProgram(script: ProgramScript): ServiceProgram {
     sharedData = [],
     peers = [],
     startsAlone,
-    proxy,
-    route = [],
     stopCode = 0,
-    ...common
   } = script;
-  const { stop, needs } = imageBehaviour(common);
+  const { stop, needs } = imageBehaviour({
+    ...(script.stop !== undefined && { stop: script.stop }),
+    ...(script.needs && { needs: script.needs }),
+  });
+  const proxy = proxyProgram(script);
   if (stopCode !== 0 && stop === undefined)
     throw new ScenarioFailure('the exit code at the stop signal needs the time to stop: give that too');
   return {
     startup: parseDuration(listensAfter),
     ...(stop && { stop: stop.kind === 'exit' ? { ...stop, code: stopCode } : stop }),
     ...(needs && { needs: startsAlone ? { ...needs, without: 'starts' } : needs }),
-    ...((proxy !== undefined || route.length > 0) && {
-      proxy: { ...(proxy && { product: proxy }), routes: route.map(parseRoute) },
-    }),
+    ...(proxy && { proxy }),
     ...(endsAfter !== undefined && { endsAfter: parseDuration(endsAfter) }),
     ...(memory !== undefined && {
       memory: memory === 'heap' ? memory : parsed('program.memory', memory, parseBytes),
@@ -101,6 +127,25 @@ export function serviceProgram(script: ProgramScript): ServiceProgram {
     data,
     sharedData,
     peers,
+  };
+}
+
+function proxyProgram(script: ProgramScript): ProxyProgram | undefined {
+  const { proxy, route = [], presumed = [], resolvesOnce = [], proxySetting = [], proxyApi } = script;
+  if (proxy === undefined && (proxySetting.length > 0 || proxyApi !== undefined))
+    throw new ScenarioFailure(
+      'settings and an API version are for a proxy that reads labels: name its product too',
+    );
+  if (proxy === undefined && route.length === 0 && presumed.length + resolvesOnce.length > 0)
+    throw new ScenarioFailure('only a route can be presumed or resolved once: give that too');
+  if (proxy === undefined && route.length === 0) return undefined;
+  return {
+    ...(proxy && { product: proxy }),
+    routes: route.map(parseRoute),
+    ...(presumed.length > 0 && { presumed: presumed.map((each) => webAddress(each)) }),
+    ...(resolvesOnce.length > 0 && { resolvesOnce }),
+    ...(proxySetting.length > 0 && { settings: proxySetting }),
+    ...(proxyApi !== undefined && { api: proxyApi }),
   };
 }
 

@@ -235,7 +235,7 @@ function started(context: AgentContext, container: Container): void {
 }
 
 function scheduleFirstPoll(context: AgentContext, { key, behaviour }: Container, delay: number): void {
-  if (behaviour.proxy?.product !== undefined)
+  if (behaviour.proxy?.product !== undefined || behaviour.proxy?.resolvesOnce !== undefined)
     context.later(delay, { kind: 'agent.network', what: 'poll', taskId: key });
 }
 

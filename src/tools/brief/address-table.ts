@@ -23,6 +23,6 @@ export function addressTable(
 }
 
 function severityOf({ faults, dataLost = [] }: AddressAnswer): number {
-  const states = ['up', 'not tested', 'down', 'broken'];
+  const states = ['up', 'not tested', 'unknown', 'down', 'broken'];
   return dataLost.length > 0 ? states.length : states.indexOf(faults.state);
 }

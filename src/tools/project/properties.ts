@@ -8,7 +8,7 @@ import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { electionLimit, replacementLimit } from '../../lab/properties/default-limits.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Settings } from './load/settings.ts';
-import { addressesOf, isPlainPort } from './routes/addresses.ts';
+import { addressesOf, ifRouted, isPlainPort } from './routes/addresses.ts';
 import { dataPaths } from './services/behaviour.ts';
 import { serviceCalled } from './services/names.ts';
 import type { StackService } from './services/services.ts';
@@ -40,7 +40,9 @@ export function projectProperties(
   return [
     rejoinProperty,
     ...addressesOf(services).flatMap((each) =>
-      isPlainPort(each) ? [] : `${each.address} responds within ${timeText(replacementLimit)}`,
+      isPlainPort(each)
+        ? []
+        : `${each.address} responds${ifRouted(each)} within ${timeText(replacementLimit)}`,
     ),
     ...running.map(({ name }) => runningProperty(name)),
     ...withData.map(({ name }) => `${name} keeps its data`),

@@ -1,7 +1,7 @@
 // The table of addresses as HTML, and the route of each with the hops that broke.
 
 import { count } from '../../lab/base/wording.ts';
-import { type AddressAnswer, addressRows } from '../project/routes/answers.ts';
+import { type AddressAnswer, addressRows, timeNotes } from '../project/routes/answers.ts';
 import { serviceCalled } from '../project/services/names.ts';
 import { type Content, html } from './html.ts';
 import { folded, table } from './page.ts';
@@ -23,6 +23,7 @@ export function addressesHtml(
       columns,
       rows.map(([address, ...cells]) => [html`<code>${address}</code>`, ...cells]),
     ),
+    timeNotes(answers).map((note) => html`<p>${note}</p>`),
     routes.slice(0, maxOpen),
     routes.length > maxOpen && folded(count(routes.length - maxOpen, 'more route'), routes.slice(maxOpen)),
   ];
@@ -32,14 +33,14 @@ const needNotes = { any: 'any one of these', majority: 'needs a majority', optio
 
 /** Nested lists, which the style sheet draws as boxes and arrows. */
 function routeHtml(
-  { address, port, entry, service, route, faults, dataLost }: AddressAnswer,
+  { address, port, entry, service, route, faults, dataLost, helpers = [], unknown }: AddressAnswer,
   downServices: readonly string[],
 ): Content {
   const drawn = new Set<string>();
   const next = (name: string): readonly Content[] => {
     if (drawn.has(name)) return [];
     drawn.add(name);
-    if (name === entry && entry !== service) return [hop(service)];
+    if (name === entry && entry !== service) return [...helpers, service].map((each) => hop(each));
     return (route.find((each) => each.name === name)?.needs ?? []).flatMap(({ kind, services }) =>
       services.map((each) =>
         hop(each, kind === 'any' && services.length === 1 ? undefined : needNotes[kind]),
@@ -57,7 +58,15 @@ function routeHtml(
         'goes down too',
       dataLost?.includes(name) && 'loses data',
     ].filter(Boolean);
-    const facts = [note, stop && count(stop.replicas, 'replica'), ...harms].filter(Boolean).join(' · ');
+    const isLastKnown = unknown?.behind === name;
+    const facts = [
+      note,
+      stop && count(stop.replicas, 'replica'),
+      isLastKnown && 'unknown from here',
+      ...harms,
+    ]
+      .filter(Boolean)
+      .join(' · ');
     const further = next(name);
     const box = html`<span class="hop${harms.length > 0 ? ' broken' : ''}"><code>${name}</code><small>${facts}</small></span>`;
     return html`<li>${box}${further.length > 0 && html`<ul>${further}</ul>`}</li>`;

@@ -1,7 +1,7 @@
 // The properties that may show a finding. Trials measure without stating any.
 
 import { fullText, quorumProperty, userProperties } from '../project/properties.ts';
-import { addressesOf, isPlainPort } from '../project/routes/addresses.ts';
+import { addressesOf, ifRouted, isPlainPort } from '../project/routes/addresses.ts';
 import type { Finding } from './finding.ts';
 import type { StackResult } from './result.ts';
 
@@ -17,8 +17,11 @@ export function findingProperties(
   const { name, fullName, replicas, probe } = service;
   const addresses = addressesOf(services)
     .filter((each) => !isPlainPort(each) && each.route.some((stop) => stop.name === name))
-    .map(({ address }) => address);
-  const targets = [...addresses.slice(0, 2), ...(probe?.kind === 'published port' ? [fullName] : [])];
+    .map((each) => ({ target: each.address, end: ifRouted(each) }));
+  const targets = [
+    ...addresses.slice(0, 2),
+    ...(probe?.kind === 'published port' ? [{ target: fullName, end: '' }] : []),
+  ];
   const running = (count: number) =>
     ['2m', '20s'].map((limit) => `${fullName}.running >= ${count} within ${limit}`);
   switch (finding.promise) {
@@ -27,10 +30,10 @@ export function findingProperties(
     case 'back':
       return running(Math.max(1, replicas));
     case 'answers':
-      return [...targets.map((target) => `${target} responds within 10s`), ...running(1)];
+      return [...targets.map(({ target, end }) => `${target} responds${end} within 10s`), ...running(1)];
     case 'change':
       return finding.name === 'update-stuck'
         ? [`eventually update ${fullName} completed`]
-        : [...targets.map((target) => `${target}.success = 100%`), `${fullName}.running >= 1`];
+        : [...targets.map(({ target, end }) => `${target}.success = 100%${end}`), `${fullName}.running >= 1`];
   }
 }

@@ -1,17 +1,25 @@
 // `tsx compare.ts [SEED]`: lets the `traefik` on the path read a served swarm with generated labels, and compares the routers
-// and backends that its API lists with those of the model. No request passes through Traefik, and no label gives it a
+// and backends that its API lists with those of the model. Some labels have one planted mistake.
+// No request passes through Traefik, and no label gives it a
 // health check, so it connects to nothing but the served swarm.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import fc from 'fast-check';
+import { stringify as toml } from 'smol-toml';
+import { stringify as yaml } from 'yaml';
 import { quoted } from '../../../src/lab/base/shell-words.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { startSwarm } from '../../../src/server.ts';
 import { products } from '../../../src/simulation/model/proxy/products.ts';
 import { buildRoutes, type ProxyRoute } from '../../../src/simulation/model/proxy/table.ts';
+import { wantedDefinitions } from '../../../src/simulation/model/proxy/wanted.ts';
+import { readTraefik } from '../../../src/tools/project/proxy-files/traefik.ts';
+import { plantedServices } from './planted.ts';
 
 /** One choice from each list. `NAME` stands for the name of the service. */
 const router = '-l traefik.http.routers';
@@ -46,10 +54,11 @@ const choices = [
     `-l traefik.http.services.NAME.${port}=80 -l traefik.http.services.NAME-2.${port}=82`,
   ],
 ];
-const services = fc.sample(fc.tuple(...choices.map((each) => fc.constantFrom(...each))), {
-  seed: Number(process.argv[2] ?? 1),
-  numRuns: 200,
-});
+const seed = Number(process.argv[2] ?? 1);
+const services = [
+  ...plantedServices(seed, 150),
+  ...fc.sample(fc.tuple(...choices.map((each) => fc.constantFrom(...each))), { seed, numRuns: 100 }),
+];
 
 const version = /\d+\.\d+\.\d+/.exec(execFileSync('traefik', ['version'], { encoding: 'utf8' }))?.[0] ?? '';
 const [product, provider] = version.startsWith('2.')
@@ -90,7 +99,10 @@ async function listedBy(
         data.services?.[`${ownName(name)}@${provider}`]?.loadBalancer?.servers ?? [];
       if (routers.length > 0)
         return new Map(
-          routers.map(([name, { service }]) => [ownName(name), serversOf(service).map(({ url }) => url)]),
+          routers.map(([name, { service }]) => [
+            ownName(name).toLowerCase(),
+            serversOf(service).map(({ url }) => url),
+          ]),
         );
     }
     throw new Error('Traefik lists no router');
@@ -124,33 +136,73 @@ const tables = state
   ? { service: state.list('service'), task: state.list('task'), network: state.list('network') }
   : {};
 
-let [passed, failed] = [0, 0];
-for (const options of [[], ['exposedByDefault=false', 'network=b'], ['constraints=Label(`zone`,`public`)']]) {
+const folder = mkdtempSync(`${tmpdir()}/traefik-`);
+const definitions = {
+  http: { middlewares: { Zip: { compress: {} }, both: { chain: { middlewares: ['Zip'] } } } },
+};
+
+/** The arguments of Traefik, and its files. */
+async function setUp(format: string, options: object, api: string): Promise<[string[], Map<string, string>]> {
+  const own = { endpoint: swarm.host(), ...(provider === 'docker' && { swarmMode: true }), ...options };
+  const [main, dynamic] = [`${folder}/main.${format}`, `${folder}/dynamic.${format}`];
+  const settings = {
+    global: { checkNewVersion: false, sendAnonymousUsage: false },
+    api: { insecure: true },
+    entryPoints: { traefik: { address: api }, web: { address: await freeAddress() } },
+    providers: { [provider]: own, ...(format !== 'flags' && { file: { filename: dynamic } }) },
+  };
+  if (format === 'flags') return [flagsOf(settings, '--'), new Map()];
+  const textOf = (content: object): string => (format === 'toml' ? toml(content) : yaml(content));
+  const files = new Map([
+    [main, textOf(settings)],
+    [dynamic, textOf(definitions)],
+  ]);
+  for (const [path, text] of files) writeFileSync(path, text);
+  // With a file, Traefik ignores its other flags.
+  return [[`--configFile=${main}`, '--entrypoints.unknown.address=127.0.0.1:0'], files];
+}
+
+function flagsOf(settings: object, prefix: string): string[] {
+  return Object.entries(settings).flatMap(([key, value]) =>
+    typeof value === 'object' ? flagsOf(value, `${prefix}${key}.`) : `${prefix}${key}=${value}`,
+  );
+}
+
+let [passed, failed, unknown] = [0, 0, 0];
+for (const [format, options] of Object.entries({
+  flags: {},
+  yml: { exposedByDefault: false, network: 'b' },
+  toml: { constraints: 'Label(`zone`,`public`)' },
+})) {
   const api = await freeAddress();
-  const own = [`endpoint=${swarm.host()}`, ...(provider === 'docker' ? ['swarmMode'] : []), ...options];
-  const argv = [
-    ...['--global.checknewversion=false', '--global.sendanonymoususage=false', '--api.insecure'],
-    ...[`--entrypoints.traefik.address=${api}`, `--entrypoints.web.address=${await freeAddress()}`],
-    ...own.map((option) => `--providers.${provider}.${option}`),
-  ];
+  const [argv, files] = await setUp(format, options, api);
   const listed = await listedBy(argv, api);
-  const poller = { product, settings: product.settings({ argv, env: [] }), nodeId: '', networkIds: [] };
+  const settings = product.settings({ argv, env: [], ...readTraefik(files, { argv, env: [] }) });
+  const poller = { product, settings, nodeId: '', networkIds: [] };
+  const specs = tables.service?.map(({ spec }) => spec) ?? [];
+  const defined = specs[0] && wantedDefinitions(product, settings, specs, specs[0]);
+  const routers = specs.flatMap(
+    ({ name, labels }) => product.exposure(settings, name, labels)?.routers ?? [],
+  );
   const draws = [0, 1, 2].map((draw) =>
     buildRoutes({ ...poller, random: () => draw }, tables).filter(({ ports }) => ports?.length),
   );
-  for (const name of new Set([...listed.keys(), ...draws.flat().map((route) => route.name)])) {
+  for (const name of new Set([...listed.keys(), ...routers.map((each) => each.name)])) {
     const ours = draws.map((routes) => routes.find((route) => route.name === name));
     if (agrees(listed.get(name), ours)) passed += 1;
+    else if (ours[0] && routers.some((each) => each.name === name && defined?.resolve(each).unread))
+      unknown += 1;
     else {
       failed += 1;
       process.stdout.write(
-        `${name} with [${options}]: real ${listed.get(name)}, ours ${JSON.stringify(ours[0]?.backends)}\n`,
+        `${name} with ${format} [${services[Number(/\d+/.exec(name)?.[0])]?.join(' ') ?? ''}]: real ${listed.get(name)}, ours ${JSON.stringify(ours[0]?.backends)}\n`,
       );
     }
   }
 }
 await swarm.close();
+rmSync(folder, { recursive: true });
 process.stdout.write(
-  `Routers of Traefik ${version}, for ${services.length} services:\n${passed} passed, ${failed} failed\n`,
+  `Routers of Traefik ${version}, for ${services.length} services, without ${unknown} that are reported as unknown:\n${passed} passed, ${failed} failed\n`,
 );
 process.exitCode = Number(failed > 0);

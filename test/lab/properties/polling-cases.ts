@@ -70,6 +70,9 @@ function filesOf(system: System): PollingCase['files'] {
     `traefik.swarm.lbswarm=${front === 'proxy to the virtual IP'}`,
     'traefik.http.routers.shop.rule=Host(`shop.example`)',
     'traefik.http.services.shop.loadbalancer.server.port=80',
+    'traefik.http.middlewares.again.retry.attempts=2',
+    'traefik.http.middlewares.login.forwardauth.address=http://api',
+    `traefik.http.routers.shop.middlewares=${['', 'again', 'login'][apis - 1]}`,
   ];
   const port = { published: 80, target: 80, mode: front === 'host mode' ? 'host' : 'ingress' };
   const constraints = isDatabasePinned ? ['node.hostname == worker1'] : [];

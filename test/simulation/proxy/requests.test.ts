@@ -34,7 +34,7 @@ function site(lab: Lab, proxy: ProductName, labels: Record<string, string>, mach
   lab.service.create('shop', { ...on('worker1'), labels });
   lab.untilConverged();
   lab.docker(
-    `service create -d --name edge --network n -p 80:80 --constraint node.hostname==${machine} edge --providers.swarm`,
+    `service create -d --name edge --network n -p 80:80 --constraint node.hostname==${machine} edge --providers.${proxy === 'traefik-2' ? 'docker.swarmMode' : 'swarm'}`,
   );
   lab.untilConverged();
   lab.wait('1s');
@@ -108,6 +108,22 @@ test.each([
     lab.service.create('api', { ...on('nowhere'), labels });
     lab.wait('16s');
     expect([ask(lab), ask(lab, `${url}/api`)]).toEqual(['ok', answer]);
+  });
+});
+
+test.each([
+  [{}, ['502', 'ok']],
+  [
+    { 'traefik.http.routers.shop.middlewares': 'm', 'traefik.http.middlewares.m.retry.attempts': '2' },
+    ['ok', 'ok'],
+  ],
+])('a backend that refuses connections, with %o', (labels, answers) => {
+  play(cluster, (lab) => {
+    site(lab, 'traefik-3', { ...traefik, ...labels });
+    lab.program('shop', { listensAfter: '1h' });
+    lab.docker('service scale -d shop=2');
+    lab.wait('20s');
+    expect([ask(lab), ask(lab)].sort()).toEqual(answers);
   });
 });
 

@@ -43,7 +43,9 @@ async function inferred(text: string, settings = ''): Promise<readonly string[]>
   ];
 }
 
-const byName = 'edge reaches web by service name:';
+const unknown = (address: string, reason: string) =>
+  `the route of ${address} works behind edge, where it is unknown: ${reason}`;
+const noRoutes = unknown('edge:80', 'no labels of the project give it a route');
 
 test.each([
   [
@@ -51,16 +53,16 @@ test.each([
     web(`${rule('Host(`$DOMAIN`) && PathPrefix(`/x`)')}, ${port}, traefik.http.routers.w.tls=true`),
     ['https://domain/x edge web'],
   ],
-  [traefik, web(`${labels}, traefik.enable=false`), ['edge:80 edge']],
+  [traefik, web(`${labels}, traefik.enable=false`), ['edge:80 edge', noRoutes]],
   [
     traefik,
     web(`${rule('Host(`a.test`) && Method(`GET`)')}, ${port}`),
-    ['http://a.test edge web', `${byName} its rule is not simulated`],
+    ['http://a.test edge web', unknown('http://a.test', 'its rule is not simulated')],
   ],
   [
     edge('image: traefik:v2.11', ', ./t.yml:/etc/traefik/traefik.yml'),
     web(`${labels}, traefik.http.routers.w.entrypoints=websecure`),
-    ['https://a.test edge web', `${byName} its settings are in a file`],
+    ['https://a.test edge web', unknown('https://a.test', 'its settings are in a file')],
   ],
   [
     caddy,
@@ -75,14 +77,14 @@ test.each([
   [
     caddy,
     web("caddy=a.test, 'caddy.@m=method GET', 'caddy.reverse_proxy=@m {{upstreams}}'"),
-    ['https://a.test edge web', `${byName} its matcher is not simulated`],
+    ['https://a.test edge web', unknown('https://a.test', 'its matcher is not simulated')],
   ],
   [traefik, web(`${labels}, traefik.http.routers.w.entrypoints=$ENTRY`), ['http://a.test edge web']],
   [edge('image: me/gate:1.0, command: [--providers.docker.swarmMode]'), web(), ['http://a.test edge web']],
   [
     edge('image: me/shop-traefik:1'),
     web(),
-    ['http://a.test edge web', `${byName} its settings are in a file`],
+    ['http://a.test edge web', unknown('http://a.test', 'its settings are in a file')],
   ],
   [
     edge('image: me/caddy:2'),
@@ -92,18 +94,18 @@ test.each([
   [
     edge('image: me/traefik:2, command: [--providers.docker]'),
     web(),
-    ['http://a.test edge web', `${byName} its settings may be in a file`],
+    ['http://a.test edge web', unknown('http://a.test', 'its settings may be in a file')],
   ],
   [
     edge('image: traefik:v2.11, command: [--providers.docker.swarmMode=$SWARM]'),
     web(),
-    ['http://a.test edge web', `${byName} the value of one of its options is not known`],
+    ['http://a.test edge web', unknown('http://a.test', 'the value of one of its options is not known')],
   ],
   [edge('image: me/traefik-dns'), web(), ['edge:80 edge']],
   [
     edge('image: nginxproxy/nginx-proxy'),
     web('', 'environment: [VIRTUAL_HOST=a.test]'),
-    ['https://a.test edge web', `${byName} it is not one of the simulated proxies`],
+    ['https://a.test edge web', unknown('https://a.test', 'it is not one of the simulated proxies')],
   ],
 ])('the addresses of %s and %s', async (proxy, service, expected) => {
   expect(await inferred(stack(proxy, service))).toEqual(expected);
@@ -223,7 +225,6 @@ test.each([
   web(),
   web(`${rule('Host(`a.test`,`b.test`)')}, ${port}, traefik.http.routers.w.ruleSyntax=v2`),
   web(`${labels}, traefik.swarm.network=$NETWORK`, 'networks: [default, back]'),
-  web(`${labels}, traefik.http.routers.w.middlewares=retry@file`, ...continuous),
 ])('no finding rests on a guess or on downtime that the file asks for: %s', async (service) => {
   expect(graded(await check(stack(traefik, service), ['new image']))).toEqual([]);
 });

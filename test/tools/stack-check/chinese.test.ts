@@ -46,7 +46,7 @@ test('the messages give the English texts, and stay out of the JSON', () => {
   expect(reportJson(result)).not.toMatch(/"args":|[mM]essages?":/);
 });
 
-/** Their arguments are records or keys of a table. The reason of `proxyByName` is English. */
+/** Their arguments are records or keys of a table. The reason of `unknownRoute` is English. */
 const special = [
   ...[
     'addressColumn',
@@ -59,7 +59,17 @@ const special = [
     'longerIn',
     'nodes',
   ],
-  ...['noMoreNodes', 'object', 'pinEachMember', 'proxyByName', 'role', 'severity', 'shareOrPin'],
+  ...[
+    'noMoreNodes',
+    'object',
+    'pinEachMember',
+    'unknownRoute',
+    'findingNumber',
+    'verdictWord',
+    'role',
+    'severity',
+    'shareOrPin',
+  ],
 ];
 
 test('every translation has the names and numbers of its original, and no English', () => {

@@ -32,7 +32,7 @@ const found = ({ weaknesses }: Awaited<ReturnType<typeof checkSwarm>>) =>
 test('the services of an existing swarm are checked on its nodes', async () => {
   const result = await checkSwarm(swarm(3));
   expect(found(result)).toEqual(['update-loses production_web']);
-  expect([result.managers, result.workers, result.tried]).toEqual([3, 2, 16]);
+  expect([result.managers, result.workers, result.tried]).toEqual([3, 2, 17]);
 });
 
 test('the loss of the quorum is not blamed on the services', async () => {

@@ -18,6 +18,7 @@ export const conditionHelp = `Conditions:
   ... via BALANCER         the same three through a \`lab balancer\`
   ... from SERVICE         or from that service's containers; SERVICE:PORT names a port
   https://HOST/PATH ...    an address of a proxy, in the place of SERVICE in those three
+  ... if routed            takes the unknown part of a route to work
   SERVICE keeps its data   each task finds what its predecessor wrote
   has quorum               a leader reaches a majority of the managers
   converged [SERVICE]      all tasks run and no update is in progress
@@ -209,6 +210,10 @@ function splitProperty(text: string): PropertyParts {
 
 /** A condition about requests may end with their route, and may name a port after its service. */
 function parseWords(words: readonly string[]): Condition {
+  if (words.slice(-2).join(' ') === 'if routed') {
+    const known = parseWords(words.slice(0, -2));
+    if (isAboutRequests(known)) return { ...known, presumesRoute: true };
+  }
   const [, address, predicate] =
     /^(https?:\/\/\S*?)((?: responds| answers|\.success(?![\w./-])).*)$/i.exec(words.join(' ')) ?? [];
   if (address !== undefined) return aboutAddress(address, parseWords(`ADDRESS${predicate}`.split(' ')));

@@ -34,6 +34,14 @@ interface RequestsState {
   error: string;
   hop?: Hop | undefined;
   wasIdeal: boolean;
+  /** Why they show nothing: their route is unknown. */
+  unknown?: string | undefined;
+}
+
+function whyUnknown(path: RequestPath, swarm: Swarm): string | undefined {
+  const entrance = path.presumesRoute ? undefined : entranceOf(path, swarm);
+  if (entrance?.unknown === undefined) return undefined;
+  return `the route is unknown behind ${entrance.entry}: ${entrance.unknown}; to test the known part, end the condition with "if routed"`;
 }
 
 function remember(state: RequestsState, batch: Batch, spread: Spread): void {
@@ -49,6 +57,8 @@ function commonProbe(state: RequestsState, path: RequestPath, swarm: Swarm): Par
   return {
     assumes: () => (state.wasIdeal ? idealBalancer : undefined),
     brokenAt,
+    untested: () => state.unknown,
+    impossible: () => state.unknown,
     subject: () => (state.hop === undefined ? brokenAt() : 'request'),
   };
 }
@@ -92,6 +102,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
     error: '',
     wasIdeal: false,
     untried: 0,
+    unknown: whyUnknown(path, swarm),
   };
   const pace: Pace = { interval: second, width: use === 'command' ? commandWidth : 1, sends: 'changes' };
   const source = { version: 0 };
@@ -100,6 +111,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
     source.version += 1;
     state.untried = (batch.struck === state.last?.struck ? state.untried : spread.machines) - 1;
     remember(state, batch, spread);
+    state.unknown = whyUnknown(path, swarm);
     series.add(batch, spread);
     disruptions?.add(batch);
   });
@@ -110,6 +122,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
     inputs,
     unavailable: () =>
       whyClientIsSilent(swarm) ??
+      state.unknown ??
       (state.upAt !== undefined && swarm.world.struck !== state.upAt ? undefined : incomplete()),
     holds: () => {
       disruptions?.update();
@@ -163,6 +176,7 @@ export function successProbe(
     count: 0,
     failed: [],
     error: 'none has ended yet',
+    unknown: whyUnknown(condition, swarm),
     wasIdeal: false,
   };
   const { failed } = state;
@@ -172,6 +186,7 @@ export function successProbe(
   const stop = listenToRequests(swarm, condition, pace, (batch, spread) => {
     source.version += 1;
     remember(state, batch, spread);
+    state.unknown = whyUnknown(condition, swarm);
     if (batch.failure === undefined) state.countsFrom ??= batch.sentAt + gossipTime;
     else state.lastFailed = batch;
     if (state.countsFrom === undefined || batch.sentAt < state.countsFrom) return;
@@ -186,6 +201,7 @@ export function successProbe(
     inputs,
     unavailable: () =>
       whyClientIsSilent(swarm) ??
+      state.unknown ??
       (state.countsFrom === undefined ? `no request has succeeded: ${state.error}` : undefined),
     holds: () => {
       const [least, most] = [Math.min(state.count, size) - failed.length, size - failed.length];

@@ -89,7 +89,7 @@ export interface JoinRace {
 /** A program's call to one of its dependencies, or a proxy's to a backend. */
 export interface Query {
   readonly taskId: string;
-  /** The index of the dependency in `needs.services`. */
+  /** The index of the dependency in `needs.services`. For a proxy, the number of its earlier calls for the request. */
   readonly place: number;
   /** The request that the call is for; undefined at startup. */
   readonly key: string | undefined;
@@ -105,6 +105,8 @@ export interface Query {
   readonly group?: { readonly id: number; readonly missing: number };
   /** Set for a proxy: for how many microseconds it waits, and its status afterwards. */
   readonly upstream?: { readonly timeout: number; readonly status: number };
+  /** Set for a proxy: it asks whether the request is allowed, or it may try another backend afterwards. */
+  readonly purpose?: 'authorize' | 'attempt';
 }
 
 /** The state of the failure detector. */

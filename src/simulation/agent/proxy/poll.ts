@@ -2,6 +2,7 @@
 
 import type { ControlReply, RecordTables } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
+import { isOlder, releaseOf } from '../../model/engine-versions.ts';
 import { type Product, products } from '../../model/proxy/products.ts';
 import { buildRoutes, fixedRoute, type ProxyRoute } from '../../model/proxy/table.ts';
 import { missingRules } from '../../model/proxy/wanted.ts';
@@ -11,9 +12,12 @@ import { hostOf } from '../network/forward.ts';
 import { resolveName } from '../network/names.ts';
 import { type AgentState, nextCallId } from '../state.ts';
 import type { ProxyState } from './state.ts';
+import { resolveUpstreams } from './upstreams.ts';
 
 /** The daemon's timeout for a request that needs a manager (R-R207). */
 const pollTimeout = 20 * second;
+/** Swarm's default. */
+const restartDelay = 5 * second;
 /** How soon a proxy that watches events notices one. */
 const eventDelay = second / 2;
 /** Traefik's delay after a failed poll grows by half each time, and starts again after 30 s (traefik: pkg/job). */
@@ -25,8 +29,14 @@ export function productOf({ behaviour: { proxy } }: Container): Product | undefi
 
 export function proxyStateOf(container: Container): ProxyState {
   container.proxy ??= {
-    settings: productOf(container)?.settings({ argv: argvOf(container), env: container.env }),
-    routes: fixedRoutes(container),
+    settings: productOf(container)?.settings({
+      argv: argvOf(container),
+      env: container.env,
+      settings: container.behaviour.proxy?.settings,
+    }),
+    routes: container.behaviour.proxy?.resolvesOnce
+      ? withoutBackends(fixedRoutes(container))
+      : fixedRoutes(container),
     missing: [],
     turns: new Map(),
     neighbours: new Map(),
@@ -43,13 +53,27 @@ function fixedRoutes(container: Container): readonly ProxyRoute[] {
   return (container.behaviour.proxy?.routes ?? []).map((route) => fixedRoute(route, ownerOf(container)));
 }
 
+function withoutBackends(routes: readonly ProxyRoute[]): readonly ProxyRoute[] {
+  return routes.map((route) => ({ ...route, backends: [] }));
+}
+
+/** nginx exits if a name does not resolve at its start. Here it keeps running, and serves nothing until all names do. */
+function lookUpOnce(context: AgentContext, state: AgentState, container: Container): void {
+  const proxy = proxyStateOf(container);
+  const routes = resolveUpstreams(state, container, fixedRoutes(container));
+  proxy.polledAt = context.now();
+  if (routes === undefined) setTimer(context, container, restartDelay);
+  else proxy.routes = routes;
+}
+
 /** A proxy has one timer: for its next poll, for its next look at the events, or for the timeout of a poll. */
 export function handlePollTimer(context: AgentContext, state: AgentState, key: string): void {
   const container = state.containers.get(key);
   if (container?.phase !== 'running') return;
   const proxy = proxyStateOf(container);
   const events = productOf(container)?.watchesEvents ? countEvents(context, state) : 0;
-  if (proxy.pending !== undefined) endPoll(context, container, undefined);
+  if (productOf(container) === undefined) lookUpOnce(context, state, container);
+  else if (proxy.pending !== undefined) endPoll(context, container, undefined);
   else if (proxy.waitLeft > 0 && events === proxy.events) wait(context, container, proxy.waitLeft);
   else {
     proxy.events = events;
@@ -65,13 +89,21 @@ function countEvents(context: AgentContext, { containers }: AgentState): number 
 
 function poll(context: AgentContext, state: AgentState, container: Container): void {
   const manager = engineOf(context, state, container);
-  if (manager === undefined) {
+  if (
+    manager === undefined ||
+    isApiRefused(container.behaviour.proxy?.api, context.description().engineVersion)
+  ) {
     endPoll(context, container, undefined);
     return;
   }
   const call = nextCallId(state);
   proxyStateOf(container).pending = { call, timer: setTimer(context, container, pollTimeout) };
   context.callResourceApi(manager, { id: call, method: 'list', kind: 'service', also: ['task', 'network'] });
+}
+
+/** @param api as in `ProxyProgram` */
+export function isApiRefused(api: string | undefined, engineVersion: string): boolean {
+  return api !== undefined && (api === 'none' || isOlder(api, releaseOf(engineVersion).api.oldest));
 }
 
 /** The machine whose engine it asks: its own, or that of a socket proxy. Undefined if that cannot answer. */

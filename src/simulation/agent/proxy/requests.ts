@@ -4,7 +4,7 @@ import { minute, second } from '../../model/duration.ts';
 import { randomDuration } from '../../model/images/image-behaviour.ts';
 import { probedAmong } from '../../model/networking/probe.ts';
 import type { Answer, Hop, HttpRequest } from '../../model/networking/traffic.ts';
-import type { ProxyBackend, ProxyRoute } from '../../model/proxy/table.ts';
+import { byName, type ProxyBackend, type ProxyRoute } from '../../model/proxy/table.ts';
 import { findWantedRoute } from '../../model/proxy/wanted.ts';
 import { type Container, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
@@ -12,7 +12,7 @@ import { endpointAt } from '../network/names.ts';
 import { isTooDeep, nextQueryId, noteHop, sendQuery } from '../network/queries.ts';
 import { depthOf } from '../network/query-ids.ts';
 import { failRequest, relayAnswer } from '../network/serve.ts';
-import type { Query } from '../network/state.ts';
+import type { Query, Serving } from '../network/state.ts';
 import type { AgentState } from '../state.ts';
 import { productOf, proxyStateOf } from './poll.ts';
 
@@ -26,8 +26,16 @@ const neighbourTime = { min: 23 * second, spread: 30 * second };
 /** The last SYN within a timeout of 30 s, since Linux 6.5. */
 const lastRetransmission = 19 * second;
 
-/** @returns false if the container answers the request itself */
-export function passToBackend(context: AgentContext, state: AgentState, key: string): boolean {
+/**
+ * @param previous the last call for this request, if that has allowed it or is to be repeated
+ * @returns false if the container answers the request itself
+ */
+export function passToBackend(
+  context: AgentContext,
+  state: AgentState,
+  key: string,
+  previous?: Query,
+): boolean {
   const serving = state.network.serving.get(key);
   const container = serving && state.containers.get(serving.taskId);
   if (serving?.http?.site === undefined || container?.behaviour.proxy === undefined || isTooDeep(serving))
@@ -37,9 +45,13 @@ export function passToBackend(context: AgentContext, state: AgentState, key: str
   const route = routeFor(state, container, serving.http);
   if (route === 'own') return false;
   const { probe } = serving;
-  const backend = probe
-    ? probedAmong(route?.backends ?? [], probe, depthOf(serving.id) + 1)
-    : nextBackend(context, container, route);
+  const { authServices = [], attempts = 1 } = route ?? {};
+  const place = previous === undefined ? 0 : previous.place + 1;
+  const authService = authServices[place];
+  const backend =
+    authService === undefined
+      ? chooseBackend(context, container, route, serving, previous)
+      : byName(authService);
   if (backend === undefined) {
     const status = route === undefined ? product?.noRoute : product?.noBackend;
     noteHop(context, http, { service: from, problem: failures > 0 ? 'no manager' : 'no route' });
@@ -50,15 +62,17 @@ export function passToBackend(context: AgentContext, state: AgentState, key: str
   const problem = problemOf(state, container, backend);
   noteHop(context, http, { from, service: backend.service, problem });
   const upstream = dialOf(context, container, backend);
-  const query = {
+  const query: Omit<Query, 'timer' | 'sentAt'> = {
     taskId: container.key,
-    place: 0,
+    place,
     key,
     to: backend.to,
     port: backend.port,
     http,
     upstream,
     probe,
+    ...(place + 1 < authServices.length + attempts && { purpose: 'attempt' }),
+    ...(authService !== undefined && { purpose: 'authorize' }),
   };
   if (!sendQuery(context, state, nextQueryId(context, state, serving), { ...query, sentAt: context.now() }))
     failRequest(context, state, key, badGateway);
@@ -78,6 +92,20 @@ export function routeFor(
   const route = findWantedRoute(routes, missing, site.host, path, port);
   const isOwn = route === undefined ? productOf(proxy) === undefined : route.backends === undefined;
   return isOwn ? 'own' : route;
+}
+
+/** A probe moves no round robin on. */
+function chooseBackend(
+  context: AgentContext,
+  proxy: Container,
+  route: ProxyRoute | undefined,
+  { probe, id }: Serving,
+  previous: Query | undefined,
+): ProxyBackend | undefined {
+  if (probe === undefined) return nextBackend(context, proxy, route);
+  const { backends = [] } = route ?? {};
+  if (previous?.purpose !== 'attempt') return probedAmong(backends, probe, depthOf(id) + 1);
+  return backends[(backends.findIndex(({ to }) => to === previous.to) + 1) % backends.length];
 }
 
 function nextBackend(
@@ -127,15 +155,25 @@ export function backendConnected({ network: { queries } }: AgentState, id: numbe
 export function backendAnswered(
   context: AgentContext,
   state: AgentState,
-  { key = '', upstream, taskId, to, probe }: Query,
+  query: Query,
   answer: Answer | undefined,
 ): void {
+  const { key = '', upstream, taskId, to, probe, purpose } = query;
   if (answer !== undefined && probe === undefined) {
     const time = randomDuration(neighbourTime, (bound) =>
       context.random(`neighbours/${context.host}`, bound),
     );
     state.containers.get(taskId)?.proxy?.neighbours.set(to, context.now() + time);
   }
+  if (callsAgain(query, answer) && passToBackend(context, state, key, query)) return;
   if (answer?.kind === 'response') relayAnswer(context, state, key, answer);
+  else if (purpose === 'authorize') failRequest(context, state, key);
   else failRequest(context, state, key, answer === undefined ? upstream?.status : badGateway);
+}
+
+function callsAgain({ purpose, probe }: Query, answer: Answer | undefined): boolean {
+  if (purpose === 'authorize') return answer?.kind === 'response' && answer.status < 300;
+  if (purpose !== 'attempt') return false;
+  // A probe stands for the visitors of a busy site, whose connections to a lost task hang for the whole timeout.
+  return answer === undefined ? probe === undefined : answer.kind === 'refused';
 }

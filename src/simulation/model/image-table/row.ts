@@ -133,6 +133,8 @@ export interface ImageKind {
   readonly customBuild?: { readonly options: RegExp; readonly name: RegExp };
   /** Its row among the simulated proxies, by a pattern for the tag. The first match wins. */
   readonly products?: readonly (readonly [tag: RegExp, product: ProductName | undefined])[];
+  /** The tags that insist on one version of the Engine API. */
+  readonly fixedApi?: readonly [tag: RegExp, version: string];
   /** A mount at such a path may replace its options. */
   readonly settingsFile?: RegExp;
   /** Its clients answer without it: it monitors, administers or only caches. */

@@ -66,6 +66,8 @@ export const webServers: Rows = {
       [/^v?3\.(?:[01]|2\.[01])\b/, 'traefik-3.0'],
       [/^/, 'traefik-3'],
     ],
+    // Before 2.11.31 and 3.6.1. A tag such as `v3.6` stands for its last release.
+    fixedApi: [/^v?(?:2\.(?:\d|10|11\.(?:[12]?\d|30))|3\.(?:[0-5]|6\.0))\b/, '1.24'],
     settingsFile: /^\/etc\/traefik\/?$|^(?:\/etc\/traefik)?\/?traefik\.(?:toml|ya?ml)$/,
     builds: {
       'library/traefik': {

@@ -41,18 +41,25 @@ export function caddyExposure(
   );
   if (directives.length === 0) return undefined;
   const network = lookupLabel(labels, 'caddy_ingress_network');
+  const [misspelled] = directives.find(([, value]) => /\{\{-?\s*(?!upstreams\b)[uU]p\w+/.test(value)) ?? [];
   return {
-    routers: directives.flatMap(([key, value]) => routersOf(`${service}/${key}`, key, value, labels)),
+    routers: directives.flatMap(([key, value]) => routersOf(service, key, value, labels)),
     pools: directives.map(([key, value]) => ({
       name: `${service}/${key}`,
       port: Number(/upstreams (?:\w+ )?(\d+)/.exec(value)?.[1] ?? 80),
     })),
     networks: network === undefined ? settings.networks : [network],
     usesVirtualIp: settings.usesVirtualIps,
+    ...(labels.some(([key]) => /^caddy.*\.(?:health_|fail_duration)/.test(key)) && { hasHealthCheck: true }),
+    ...(misspelled !== undefined && { mistake: 'invalid template', unknownLabel: misspelled }),
   };
 }
 
-function routersOf(pool: string, key: string, value: string, labels: Labels): readonly Router[] {
+function routersOf(service: string, key: string, value: string, labels: Labels): readonly Router[] {
+  const pool = `${service}/${key}`;
+  const isByName = !/\{\{-?\s*upstreams\b/.test(value);
+  const host = value.replace(/^[/@]\S*\s+/, '').replace(/^\w+:\/\/|:\d+$/g, '');
+  const namesItself = /^\{\{\s*\.Spec\.Name\s*\}\}$/.test(host) || host === service;
   const [label = ''] = key.split('.');
   const parent = key.slice(0, key.lastIndexOf('.'));
   // The matcher of the directive, or of the `handle` or `route` around it.
@@ -64,10 +71,10 @@ function routersOf(pool: string, key: string, value: string, labels: Labels): re
       parts.size === 0 ||
       [...parts.keys()].some((each) => !/^(?:host|path)$/.test(each))) &&
       'its matcher',
-    !/\{\{-?\s*upstreams\b/.test(value) && 'its backend',
-    labels.some(
-      ([each]) => each.startsWith(`${key}.`) && /lb_try|lb_retries|health_|fail_duration/.test(each),
-    ) && 'its retry or health check',
+    isByName && !namesItself && 'its backend',
+    labels.some(([each]) => each.startsWith(`${key}.`) && /lb_try|lb_retries/.test(each)) && 'its retry',
+    labels.some(([each]) => each.startsWith(`${label}.`) && each.includes('forward_auth')) &&
+      'its forward_auth',
   ].find(Boolean);
   const sites = (parts.get('host') ?? lookupLabel(labels, label) ?? '')
     .split(/[,\s]+/)
@@ -86,6 +93,7 @@ function routersOf(pool: string, key: string, value: string, labels: Labels): re
     ],
     priority: (host.startsWith(anyHost) ? 0 : namedHostPriority) + path.length,
     pool,
+    ...(isByName && { isByName: true }),
     ...(unread && { unread }),
   }));
 }
@@ -107,7 +115,7 @@ function matcherParts(matcher: string, site: string, labels: Labels): ReadonlyMa
 const namedHostPriority = 10_000;
 
 /** A site with a host name has HTTPS, unless its scheme or port says otherwise. */
-function siteOf(text: string): WebAddress | undefined {
+export function siteOf(text: string): WebAddress | undefined {
   if (isWebAddress(text)) return parseWebAddress(text);
   if (text.startsWith(':')) return parseWebAddress(`http://${anyHost}${text}`);
   return parseWebAddress(`${text.endsWith(':80') ? 'http' : 'https'}://${text}`);

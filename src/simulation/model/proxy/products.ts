@@ -3,8 +3,9 @@
 import { second } from '../duration.ts';
 import type { Labels } from '../spec.ts';
 import { caddyExposure, caddySettings } from './caddy.ts';
-import { type TraefikVersion, traefikExposure, traefikSettings } from './traefik.ts';
+import { type TraefikVersion, traefikSettings } from './traefik.ts';
 import { traefikCorrections } from './traefik-corrections.ts';
+import { traefikExposure } from './traefik-labels.ts';
 import type { Correction, Exposure, ProductName, ProxyInput, ProxySettings } from './types.ts';
 
 export interface Product {

@@ -5,6 +5,7 @@ import { anyHost } from '../networking/web-address.ts';
 import type { Service, Task } from '../objects.ts';
 import { TaskState } from '../state.ts';
 import type { Product } from './products.ts';
+import { Definitions } from './references.ts';
 import type { Exposure, Match, ProxyProgram, ProxySettings, Router } from './types.ts';
 
 export interface ProxyBackend {
@@ -30,6 +31,10 @@ export interface ProxyRoute extends RouteRule {
   readonly service: string;
   /** Absent if the proxy answers itself. */
   readonly backends?: readonly ProxyBackend[];
+  /** The services that have to allow each request first. */
+  readonly authServices?: readonly string[];
+  /** How many backends a request may try. Default: 1. */
+  readonly attempts?: number;
 }
 
 /** A proxy that polls. */
@@ -67,15 +72,21 @@ export function buildRoutes(poller: Poller, tables: RecordTables): readonly Prox
   }
   const pools = new Map<string, ProxyBackend[]>();
   const routers = new Map<string, { readonly router: Router; readonly service: string }[]>();
+  const definitions = new Definitions(
+    settings,
+    tables.service?.map(({ spec }) => spec) ?? [],
+    poller.networkIds,
+  );
   const add = (service: Service, exposure: Exposure | undefined, tasks: readonly Task[]): void => {
     if (exposure === undefined || exposure.mistake !== undefined) return;
     const backends = backendsOf(service, exposure, tasks);
     for (const { name, port } of exposure.pools)
       for (const each of backends) append(pools, name, { ...each, port });
-    for (const router of exposure.routers) {
-      if (backends.length > 0 || product.noBackend !== undefined)
-        append(routers, router.name, { router, service: service.spec.name });
-    }
+    if (backends.length === 0 && product.noBackend === undefined) return;
+    definitions.add(service.spec.name, exposure);
+    // Traefik drops such a router before it looks for others of its name.
+    for (const router of exposure.routers.filter(({ mistake }) => mistake?.kind !== 'several services'))
+      append(routers, router.name, { router, service: service.spec.name });
   };
   for (const service of tables.service ?? []) {
     const { name, labels, task } = service.spec;
@@ -91,12 +102,11 @@ export function buildRoutes(poller: Poller, tables: RecordTables): readonly Prox
     )
       return [];
     const { router, service } = first;
-    const route = { ...ruleOf(router, settings), name, service };
+    const { mistake, authServices, attempts } = definitions.resolve(router);
+    if (mistake !== undefined) return [];
+    const route = { ...ruleOf(router, settings), name, service, authServices, attempts };
     if (router.pool === undefined) return [route];
-    const backends = router.unread === undefined ? pools.get(router.pool) : [byName(service)];
-    return backends === undefined && product.noBackend === undefined
-      ? []
-      : [{ ...route, backends: backends ?? [] }];
+    return [{ ...route, backends: router.isByName ? [byName(service)] : (pools.get(router.pool) ?? []) }];
   });
 }
 
@@ -145,7 +155,7 @@ function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
 }
 
 /** A simulated container listens on every port. */
-function byName(service: string): ProxyBackend {
+export function byName(service: string): ProxyBackend {
   return { service, to: service, port: 80, isTask: false, isReachable: true };
 }
 

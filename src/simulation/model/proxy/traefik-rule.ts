@@ -37,9 +37,26 @@ export function parseRule(rule: string): readonly Match[] | undefined {
   return tokens.length === 0 ? matches : undefined;
 }
 
+/** Those of Traefik 2 and 3. */
+const matcherCall =
+  /\b(?:host(?:header|regexp)?|path(?:prefix|regexp)?|method|headers?(?:regexp)?|query(?:regexp)?|clientip)\(#(?:,#)*,?\)/gi;
+
+/** Whether no version of Traefik can parse it. A template, or a text without a call, may stand for a valid rule. */
+export function isInvalidRule(rule: string): boolean {
+  if (!/[(:]/.test(rule) || rule.includes('{{') || rule.includes('\\"')) return false;
+  // Each value becomes `#`, and each valid expression `@`, until one is left.
+  let rest = rule.replace(quotedValue, '#').replace(/\s+/g, '').replace(matcherCall, '@');
+  for (let before = ''; before !== rest; ) {
+    before = rest;
+    rest = rest.replace(/!@|\(@\)|@(?:&&|\|\|)@/g, '@');
+  }
+  // A bare word may stand in for a variable that has a list of hosts, or a further condition.
+  return rest !== '@' && !/(?:^|[(&|@])[\w-]+(?:$|[)&|])/.test(rest);
+}
+
 /** The hosts that a rule names, whatever else it says. */
 export function hostsInRule(rule: string): readonly Match[] {
-  return (rule.match(token) ?? [])
+  return (rule.replaceAll("'", '`').match(token) ?? [])
     .flatMap((each) => matcher(each) ?? [])
     .filter(({ host }) => host !== anyHost);
 }

@@ -12,6 +12,14 @@ export interface ProxyProgram {
   readonly product?: ProductName;
   /** Addresses that it sends to a service by name. It answers those that name its own service. */
   readonly routes: readonly { readonly address: WebAddress; readonly service: string }[];
+  /** The addresses whose route is a guess, because some settings on the way are not known. */
+  readonly presumed?: readonly WebAddress[];
+  /** The names that it looks up only at its start: services of `routes`, with or without `tasks.`. */
+  readonly resolvesOnce?: readonly string[];
+  /** What its settings files say about routes, as `KEY=VALUE`. */
+  readonly settings?: readonly string[];
+  /** The version of the Engine API that it insists on, or `none` if it has no access. Default: it negotiates one. */
+  readonly api?: string;
 }
 
 export interface EntryPoint {
@@ -23,6 +31,8 @@ export interface EntryPoint {
   readonly isDefault: boolean;
   /** The name of the one to which it redirects all requests. */
   readonly redirectsTo?: string;
+  /** They apply to all its routers. */
+  readonly middlewares?: readonly string[];
 }
 
 export interface ProxySettings {
@@ -45,6 +55,39 @@ export interface ProxySettings {
   readonly apiHost?: string;
   /** Why these may not be its real settings, as a clause. */
   readonly unread?: string;
+  /** A setting that is not simulated and may take routes away, as a clause. The others still apply. */
+  readonly doubt?: string;
+  /** It has a rule of its own for routers without one. */
+  readonly hasDefaultRule?: true;
+  /** The providers whose definitions are not known, such as `file`. Absent: any. */
+  readonly unreadProviders?: readonly string[];
+  /** Those that its files define. */
+  readonly middlewares?: readonly Middleware[];
+  /** The TLS options and transports that its files define, such as `modern@file`. */
+  readonly fileObjects?: readonly string[];
+}
+
+/** Names have the suffix of their provider, such as `@file`, unless the labels of a service define them. */
+export interface Middleware {
+  readonly name: string;
+  /** Equal for equal options. Two services that define one name differently both lose it. */
+  readonly definition: string;
+  /** The middlewares that it consists of. */
+  readonly chain: readonly string[];
+  /** The pool with its error pages. */
+  readonly pool?: string;
+  /** The host that has to allow each request. */
+  readonly authHost?: string;
+  /** How many backends a request may try. */
+  readonly attempts?: number;
+  readonly isPlugin?: true;
+}
+
+/** Why a proxy disables a router. */
+export interface RouterMistake {
+  readonly kind: 'invalid rule' | 'several services' | 'no middleware' | 'no service' | 'conflict';
+  /** Of the router, or of what it refers to. */
+  readonly name: string;
 }
 
 export interface Match {
@@ -65,8 +108,12 @@ export interface Router {
   readonly priority: number;
   /** The name of its backends; undefined if the proxy answers itself. */
   readonly pool: string | undefined;
-  /** What is not simulated about it, as a noun. Its requests then go to the name of its service. */
+  readonly middlewares?: readonly string[];
+  /** Its requests go to the name of its service, and not to its pool. */
+  readonly isByName?: true;
+  /** What is not simulated about it, as a noun. The rest is, so a request may fail, but its success shows nothing. */
   readonly unread?: string;
+  readonly mistake?: RouterMistake;
 }
 
 /** What the labels of one service ask for. */
@@ -74,10 +121,13 @@ export interface Exposure {
   readonly routers: readonly Router[];
   /** The pools that its tasks join. */
   readonly pools: readonly { readonly name: string; readonly port: number }[];
+  readonly middlewares?: readonly Middleware[];
+  /** The proxy checks the health of its tasks, which is not simulated. */
+  readonly hasHealthCheck?: true;
   readonly networks: readonly string[];
   readonly usesVirtualIp: boolean;
   /** Why the proxy skips the service. */
-  readonly mistake?: 'no port' | 'both prefixes' | 'no provider' | 'unknown label';
+  readonly mistake?: 'no port' | 'both prefixes' | 'no provider' | 'unknown label' | 'invalid template';
   readonly unknownLabel?: string;
 }
 
@@ -92,4 +142,6 @@ export interface Correction {
 export interface ProxyInput {
   readonly argv: readonly string[];
   readonly env: readonly string[];
+  /** As in `ProxyProgram`. */
+  readonly settings?: readonly string[] | undefined;
 }

@@ -4,6 +4,7 @@ import { makeLabels } from '../labels.ts';
 import { anyHost } from '../networking/web-address.ts';
 import type { Labels, ServiceSpec } from '../spec.ts';
 import type { Product } from './products.ts';
+import { Definitions } from './references.ts';
 import { findRoute, fits, type ProxyRoute, type RouteRule, ruleOf } from './table.ts';
 import type { Correction, Exposure, Match, ProxySettings } from './types.ts';
 
@@ -32,22 +33,41 @@ export function wantedExposure(
   return local ?? own ?? read(makeLabels([...container.labels, ...labels]), true);
 }
 
+/** What the labels of these services define while all of them run. */
+export function wantedDefinitions(
+  product: Product,
+  settings: ProxySettings,
+  services: readonly Spec[],
+  proxy: Spec,
+): Definitions {
+  const definitions = new Definitions(
+    settings,
+    services,
+    proxy.task.networks.map(({ target }) => target),
+  );
+  for (const spec of services) {
+    const exposure = wantedExposure(product, settings, spec);
+    if (exposure !== undefined) definitions.add(spec.name, exposure);
+  }
+  return definitions;
+}
+
 /** Whether the proxy finds no fault with the labels, wherever they are. */
 export function isAccepted({ mistake, corrections }: WantedExposure): boolean {
   return mistake === undefined && corrections.length === 0;
 }
 
-/** The rules of the services to which a poll has given no route. */
+/** The rules of the routers to which a poll has given no route. */
 export function missingRules(
   product: Product,
   settings: ProxySettings,
   services: readonly Spec[],
   routes: readonly ProxyRoute[],
 ): readonly RouteRule[] {
-  const routed = new Set(routes.map(({ service }) => service));
+  const routed = new Set(routes.map(({ name }) => name));
   return services
-    .filter(({ name }) => !routed.has(name))
     .flatMap((spec) => wantedExposure(product, settings, spec)?.routers ?? [])
+    .filter(({ name }) => !routed.has(name))
     .map((router) => ruleOf(router, settings));
 }
 

@@ -32,7 +32,9 @@ export const chinese: Catalogue = {
   respondsWithin: (image, time, usual) =>
     zh`${image} 在 ${time} 内响应，否则会因健康检查失败被终止${usual && `；它可能需要 ${usual}，建议加长 start_period`}`,
   startupTime: (time, images) => zh`启动 ${time} 后响应：${images}`,
-  proxyByName: (proxy, names) => zh`${proxy} 按服务名访问 ${names}：它的部分设置无法得知或没有模拟`,
+  unknownRoute: (addresses, proxy) =>
+    zh`${addresses} 在 ${proxy} 之后的路由可用。这一段是未知的：部分设置无法得知或没有模拟`,
+  proxyHealthCheck: (name) => zh`代理自己对 ${name} 的健康检查能通过，而且不会在下一次轮询之前发现丢失的任务`,
   needs: (name, needs) => zh`${name} 依赖 ${needs}`,
   anyOf: (names) => zh`${names} 中的任意一个`,
   majorityOf: (names) => zh`${names} 中的过半成员`,
@@ -74,6 +76,10 @@ export const chinese: Catalogue = {
   notTested: () => '未测试',
   outage: (time, isDeploy) => (time === 0 ? '不中断' : isDeploy ? `失败 ${time} 秒` : `${time} 秒内恢复`),
   taskOutage: (time) => `${time === 0 ? '始终有任务在运行' : `${time} 秒内有任务运行`}；未发送请求`,
+  unknownBehind: (proxy) => zh`${proxy} 之后未知`,
+  failsAtLeast: (time) => `至少失败 ${time} 秒`,
+  deployStuck: (time) => `永不结束${time === 0 ? '' : `，并失败 ${time} 秒`}`,
+  swarmTimes: () => '这些是 Swarm 所需的时间：保持着连接的程序可能更久',
   brokenAt: (hops) => zh`没有故障也失败（${hops}）`,
   downWith: (machines, hop) => zh`${machines && `随 ${machines} `}中断（${hop}）`,
   downAt: (parts) => parts.join('或'),

@@ -36,8 +36,10 @@ export const english = {
   respondsWithin: (image: string, time: string, usual: string) =>
     `${image} responds within ${time}, after which its health check kills it${usual && `; it can need ${usual}, so consider a longer start_period`}`,
   startupTime: (time: string, images: string) => `responds after ${time}: ${images}`,
-  proxyByName: (proxy: string, names: string, reason: string) =>
-    `${proxy} reaches ${names} by service name: ${reason}`,
+  unknownRoute: (addresses: string, proxy: string, reason: string) =>
+    `the route of ${addresses} works behind ${proxy}, where it is unknown: ${reason}`,
+  proxyHealthCheck: (name: string) =>
+    `the proxy's own health check of ${name} passes, and notices a lost task no sooner than its next poll`,
   needs: (name: string, needs: string) => `${name} needs ${needs}`,
   anyOf: (names: string) => `any of ${names}`,
   majorityOf: (names: string) => `a majority of ${names}`,
@@ -82,6 +84,10 @@ export const english = {
     time === 0 ? 'no outage' : `${isDeploy ? 'fails for' : 'back within'} ${time} s`,
   taskOutage: (time: number) =>
     `${time === 0 ? 'a task always runs' : `a task runs within ${time} s`}; no requests sent`,
+  unknownBehind: (proxy: string) => `unknown behind ${proxy}`,
+  failsAtLeast: (time: number) => `fails for ${time} s or more`,
+  deployStuck: (time: number) => `never ends${time === 0 ? '' : `, and fails for ${time} s`}`,
+  swarmTimes: () => "times are Swarm's; programs with open connections can take longer",
   brokenAt: (hops: string) => `fails without a fault (${hops})`,
   downWith: (machines: string, hop: string) => `${machines && `with ${machines} `}(${hop})`,
   downAt: (parts: readonly string[]) => `down ${parts.join(' or ')}`,

@@ -5,6 +5,7 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
 import { neededFrom, objectText } from '../cluster/externals.ts';
 import type { Project, StackText } from '../project.ts';
+import { readProxyFiles } from '../proxy-files/read.ts';
 import { isIn } from '../services/storage.ts';
 import { choiceLines, chooseStacks, type FoundStack, inDeploymentOrder } from './choose-stacks.ts';
 import { inSwarm } from './existing-swarm.ts';
@@ -16,7 +17,7 @@ import { stackFileOf } from './read-stack.ts';
 import { StackRejection } from './rejection.ts';
 import { readSettings } from './settings.ts';
 import { isWholeProjectIn, settingsIn, settingsPathIn } from './settings-file.ts';
-import { folder, openStack, type StackFile } from './stack-file.ts';
+import { folder, type OpenStack, openStack, type StackFile } from './stack-file.ts';
 import { isStackName } from './stack-name.ts';
 import type { Source } from './written.ts';
 
@@ -55,20 +56,24 @@ export function loadProject(
     folder: simulatedFolder(tree.steps(root, tree.parent(first))),
   });
   let { cluster } = how;
-  const stacks: StackText[] = [];
+  const loaded: { readonly file: StackFile; readonly open: OpenStack }[] = [];
   for (const own of stacksAt(paths, name, { tree, load, onChoice })) {
     const placed = cluster && inSwarm(own, cluster);
     cluster = placed?.cluster;
     const file = placed?.file ?? own;
-    const { variables, files } = openStack(file);
-    const env = [...variables].filter(([variable]) => file.env.has(variable));
-    stacks.push({
-      ...file,
-      env,
-      position: stacks.length,
-      ...(isRedeployed && { realFiles: realFiles(tree, files, root) }),
-    });
+    loaded.push({ file, open: openStack(file) });
   }
+  const all = loaded.map(({ open }) => open);
+  const stacks = loaded.map(({ file, open }, position): StackText => {
+    const proxyFiles = readProxyFiles(tree, root, open, all);
+    return {
+      ...file,
+      env: [...open.variables].filter(([variable]) => file.env.has(variable)),
+      position,
+      ...(isRedeployed && { realFiles: realFiles(tree, open.files, root) }),
+      ...(proxyFiles.length > 0 && { proxyFiles }),
+    };
+  });
   return { options, settings, stacks, ...(cluster && { cluster }) };
 }
 

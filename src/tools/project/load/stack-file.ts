@@ -12,6 +12,7 @@ import { type DockerHost, emptyConfig } from '../../../simulation/docker/process
 import { ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
 import { ParseFailure } from '../../../simulation/model/failure.ts';
 import { parseImage } from '../../../simulation/model/images/image.ts';
+import type { ProxyFiles } from '../proxy-files/types.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { invisibleMistake, StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
 import { secretName } from './shown-values.ts';
@@ -33,6 +34,8 @@ export interface StackFile extends Source {
   readonly realFiles?: readonly (readonly [path: string, text: string])[];
   /** What the Dockerfiles of the services say, by image. */
   readonly builds?: readonly (readonly [image: string, settings: ImageSettings])[];
+  /** What the mounted settings of its proxies say, by the key of each service. */
+  readonly proxyFiles?: readonly (readonly [service: string, files: ProxyFiles])[];
   /** The user's environment, for variable interpolation. */
   readonly env: ReadonlyMap<string, string>;
 }

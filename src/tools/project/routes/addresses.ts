@@ -1,6 +1,7 @@
 // The addresses of a project, each with its route. Every report leads with them.
 
-import { formatWebAddress } from '../../../simulation/model/networking/web-address.ts';
+import type { RouteFacts } from '../../../lab/observe/addresses.ts';
+import { formatWebAddress, isWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import type { NeedSetting } from '../load/route-settings.ts';
 import { isLongRunning, type StackService } from '../services/services.ts';
 import { withRequired } from './needs.ts';
@@ -15,6 +16,10 @@ export interface ProjectAddress {
   readonly service: string;
   /** All services that a request needs, in that order. */
   readonly route: readonly RouteStop[];
+  /** Those of them that the proxy needs for it: to allow a request, or for the labels of a middleware. */
+  readonly helpers?: readonly string[];
+  /** Set if the route cannot be followed to its end: the last known service, and why. */
+  readonly unknown?: { readonly behind: string; readonly reason: string };
 }
 
 export interface RouteStop extends Pick<StackService, 'name' | 'key' | 'fullName' | 'replicas'> {
@@ -28,14 +33,36 @@ export function addressesOf(all: readonly StackService[]): readonly ProjectAddre
       { name, key, fullName, replicas, needs: routing?.needs ?? [] },
     ]),
   );
-  const withRoute = (address: string, port: number, entry: string, service: string): ProjectAddress => {
-    const names = new Set([entry, ...withRequired([service], (name) => stops.get(name)?.needs)]);
-    return { address, port, entry, service, route: [...names].flatMap((name) => stops.get(name) ?? []) };
+  const unknowns = all.flatMap(({ name, routing }) =>
+    routing?.unknown ? { behind: name, reason: routing.unknown } : [],
+  );
+  const withRoute = (
+    address: string,
+    port: number,
+    entry: string,
+    service: string,
+    facts: RouteFacts = {},
+  ): ProjectAddress => {
+    const { helpers = [], authServices = [], unknown: reason } = facts;
+    const needed = withRequired([...authServices, service], (name) => stops.get(name)?.needs);
+    const route = [...new Set([entry, ...helpers, ...needed])].flatMap((name) => stops.get(name) ?? []);
+    const unknown = reason
+      ? { behind: entry, reason }
+      : unknowns.find(({ behind }) => needed.includes(behind));
+    return {
+      address,
+      port,
+      entry,
+      service,
+      route,
+      ...(helpers.length > 0 && { helpers }),
+      ...(unknown && { unknown }),
+    };
   };
   const sites = all.flatMap(({ routing }) => routing?.sites ?? []);
   return [
-    ...sites.map(({ address, entry, service }) =>
-      withRoute(formatWebAddress(address), address.port, entry, service),
+    ...sites.map(({ address, entry, service, ...facts }) =>
+      withRoute(formatWebAddress(address), address.port, entry, service, facts),
     ),
     ...all
       .filter((service) => isLongRunning(service) && !service.routing?.sites.length)
@@ -52,9 +79,14 @@ export function isPlainPort({ address, service, port, route }: ProjectAddress): 
   return route.length === 1 && address === `${service}:${port}`;
 }
 
+/** The end of a condition that swarmlab states about it. An unknown route fails only what the user has stated. */
+export function ifRouted({ address, unknown }: ProjectAddress): string {
+  return unknown !== undefined && isWebAddress(address) ? ' if routed' : '';
+}
+
 /** The services on its route for which no other can stand in. */
-export function indispensable({ entry, service, route }: ProjectAddress): readonly string[] {
+export function indispensable({ entry, service, route, helpers = [] }: ProjectAddress): readonly string[] {
   const needsOf = (name: string) =>
     route.find((each) => each.name === name)?.needs.filter(({ services }) => services.length === 1);
-  return [entry, ...withRequired([service], needsOf)];
+  return [entry, ...helpers, ...withRequired([service], needsOf)];
 }

@@ -16,13 +16,22 @@ export interface Episode {
   /** What failed, such as a machine. */
   readonly machine?: string | undefined;
   readonly isFaultless?: boolean;
+  /** The update of its service has not ended. */
+  readonly isStuck?: boolean;
 }
 
 /** The worst of some runs. Part of the JSON of the stack check. */
 export type Availability =
   | { readonly state: 'not tested' }
-  /** `sentNoRequests`: the time is that in which its service had no running task. */
-  | { readonly state: 'up'; readonly failsFor: number; readonly sentNoRequests?: true }
+  /** Nothing keeps it down as far as its route is known. `failsFor` is only about that part. */
+  | { readonly state: 'unknown'; readonly behind: string; readonly failsFor: number }
+  /** `sentNoRequests`: the time is that in which its service had no running task. `neverEnds`: the deploy is stuck. */
+  | {
+      readonly state: 'up';
+      readonly failsFor: number;
+      readonly sentNoRequests?: true;
+      readonly neverEnds?: true;
+    }
   /** `broken`: even without a fault. */
   | {
       readonly state: 'down' | 'broken';
@@ -38,13 +47,16 @@ export interface AddressAnswer extends ProjectAddress {
 }
 
 export function availabilityOf(
-  { route, service }: ProjectAddress,
+  { route, service, unknown }: ProjectAddress,
   episodes: readonly Episode[],
 ): Availability {
   if (episodes.length === 0) return { state: 'not tested' };
   const down = episodes.filter(({ isDown }) => isDown);
-  if (down.length === 0)
-    return { state: 'up', failsFor: Math.ceil(Math.max(...episodes.map(({ seconds }) => seconds))) };
+  if (down.length === 0) {
+    const failsFor = Math.ceil(Math.max(...episodes.map(({ seconds }) => seconds)));
+    if (unknown !== undefined) return { state: 'unknown', behind: unknown.behind, failsFor };
+    return { state: 'up', failsFor, ...(episodes.some(({ isStuck }) => isStuck) && { neverEnds: true }) };
+  }
   const hopOf = ({ hop = service }: Episode): string => serviceCalled(hop, route)?.name ?? hop;
   return {
     state: down.some(({ isFaultless }) => isFaultless) ? 'broken' : 'down',
@@ -75,11 +87,11 @@ export function addressRows(
       ...(hasDeploy ? [catalogue.addressColumn('deploy')] : []),
       catalogue.addressColumn('data'),
     ],
-    ...answers.map(({ address, faults: underFaults, deploy, dataLost }) => [
+    ...answers.map(({ address, faults: underFaults, deploy, dataLost, unknown }) => [
       address,
       availabilityText(underFaults, false, catalogue),
       ...(deploy ? [deploy.state === 'broken' ? '-' : availabilityText(deploy, true, catalogue)] : []),
-      dataLost === undefined
+      dataLost === undefined || (unknown !== undefined && dataLost.length === 0)
         ? '-'
         : dataLost.length === 0
           ? catalogue.dataKept()
@@ -88,11 +100,31 @@ export function addressRows(
   ];
 }
 
+/**
+ * The line below the table, if a time is about a program that calls another.
+ * @internal
+ */
+export function timeNotes(
+  answers: readonly AddressAnswer[],
+  catalogue: Catalogue = english,
+): readonly string[] {
+  const hasCaller = answers.some(
+    ({ faults, route }) =>
+      faults.state === 'up' && faults.failsFor > 0 && route.some(({ needs }) => needs.length > 0),
+  );
+  return hasCaller ? [catalogue.swarmTimes()] : [];
+}
+
 function availabilityText(availability: Availability, isDeploy: boolean, catalogue: Catalogue): string {
   switch (availability.state) {
     case 'not tested':
       return catalogue.notTested();
+    case 'unknown':
+      return isDeploy && availability.failsFor > 0
+        ? catalogue.failsAtLeast(availability.failsFor)
+        : catalogue.unknownBehind(availability.behind);
     case 'up':
+      if (availability.neverEnds) return catalogue.deployStuck(availability.failsFor);
       return availability.sentNoRequests
         ? catalogue.taskOutage(availability.failsFor)
         : catalogue.outage(availability.failsFor, isDeploy);

@@ -17,6 +17,7 @@ export interface ServiceNeed extends NeedSetting {
 /** By the name of the service. An inferred need never closes a cycle. */
 export function needsOf(
   all: readonly StackService[],
+  fromFiles: (service: StackService) => readonly ServiceNeed[],
   given: ReadonlyMap<string, readonly NeedSetting[]> = new Map(),
 ): ReadonlyMap<string, readonly ServiceNeed[]> {
   const nameOf = (name: string): string => serviceInSettings('needs', name, all).name;
@@ -34,7 +35,15 @@ export function needsOf(
     if (needs.has(service.name)) continue;
     const isAcyclic = ({ services }: ServiceNeed): boolean =>
       !withRequired(services, (name) => needs.get(name)).includes(service.name);
-    needs.set(service.name, inferredNeeds(service, all, byName).filter(isAcyclic));
+    const read = fromFiles(service);
+    // Where its settings give its routes, `depends_on` adds nothing.
+    const inferred =
+      service.proxyFiles?.routes?.length && !service.proxyFiles.unread
+        ? []
+        : inferredNeeds(service, all, byName);
+    const isNew = ({ services }: ServiceNeed): boolean =>
+      read.every((each) => each.services.join() !== services.join());
+    needs.set(service.name, [...read, ...inferred.filter(isNew)].filter(isAcyclic));
   }
   return needs;
 }

@@ -1,13 +1,32 @@
 // Finds the proxies of a project, and what each service asks of them.
 
-import { addressesOfRouter, proxyInputOf, shareNetwork, tcpPortsOf } from '../../../lab/observe/addresses.ts';
+import {
+  addressesOfRouter,
+  proxyInputOf,
+  type RouteFacts,
+  routeFacts,
+  shareNetwork,
+  tcpPortsOf,
+} from '../../../lab/observe/addresses.ts';
+import { isApiRefused } from '../../../simulation/agent/proxy/poll.ts';
 import { parseWebAddress, type WebAddress } from '../../../simulation/model/networking/web-address.ts';
 import { listIn } from '../../../simulation/model/proxy/options.ts';
 import { products } from '../../../simulation/model/proxy/products.ts';
+import { type Definitions, serviceAtHost } from '../../../simulation/model/proxy/references.ts';
 import { candidateNetworks } from '../../../simulation/model/proxy/table.ts';
 import { soundsSecure } from '../../../simulation/model/proxy/traefik-corrections.ts';
-import type { EntryPoint, ProductName, ProxySettings } from '../../../simulation/model/proxy/types.ts';
-import { isAccepted, type WantedExposure, wantedExposure } from '../../../simulation/model/proxy/wanted.ts';
+import type {
+  EntryPoint,
+  ProductName,
+  ProxySettings,
+  RouterMistake,
+} from '../../../simulation/model/proxy/types.ts';
+import {
+  isAccepted,
+  type WantedExposure,
+  wantedDefinitions,
+  wantedExposure,
+} from '../../../simulation/model/proxy/wanted.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { profileOf, rowOf, tagOf } from '../services/images.ts';
@@ -16,17 +35,29 @@ import { isLongRunning, labelLines, type StackService } from '../services/servic
 export interface ProjectProxy {
   readonly service: StackService;
   /** Absent for a product without a row. */
-  readonly reads?: { readonly product: ProductName; readonly settings: ProxySettings };
+  readonly reads?: {
+    readonly product: ProductName;
+    readonly settings: ProxySettings;
+    readonly definitions: Definitions;
+  };
+  /** As in `ProxyProgram`. */
+  readonly api?: string | undefined;
   /** Why it routes everything by name, as a clause. */
   readonly unread?: string;
+}
+
+interface LinkAddress extends RouteFacts {
+  readonly address: WebAddress;
+  /** The proxy answers it itself. */
+  readonly isOwn: boolean;
+  readonly priority: number;
 }
 
 /** A service behind a proxy. Networks have their names in the swarm. */
 export interface ProxyLink {
   /** The name of the proxy's service. */
   readonly proxy: string;
-  /** `isOwn`: the proxy answers it itself. */
-  readonly addresses: readonly { readonly address: WebAddress; readonly isOwn: boolean }[];
+  readonly addresses: readonly LinkAddress[];
   /** Why requests go to the name of the service, as a clause. */
   readonly byName?: string;
   /** Its labels are on its containers, and the proxy reads those of its own machine. */
@@ -39,6 +70,10 @@ export interface ProxyLink {
     /** Microseconds between two polls. */
     readonly interval: number;
     readonly exposure: WantedExposure;
+    /** That of its first disabled router. */
+    readonly routerMistake: RouterMistake | undefined;
+    /** Set if no engine that the proxy may ask answers it. */
+    readonly refusal: { readonly api: string; readonly engine: string } | undefined;
     /** The networks that the proxy chooses from. */
     readonly candidates: readonly string[];
   };
@@ -53,42 +88,81 @@ export function proxiesOf(all: readonly StackService[]): readonly ProjectProxy[]
     .map((service) => {
       const product = productOf(service);
       if (product === undefined) return { service, unread: 'it is not one of the simulated proxies' };
-      const settings = products[product].settings(proxyInputOf(service.spec));
-      const unread = whyUnread(service, settings);
-      if (unread === undefined) return { service, reads: { product, settings } };
-      const entryPoints = [...settings.entryPoints, ...guessedEntryPoints(all, settings)];
-      return { service, reads: { product, settings: { ...settings, entryPoints, unread } }, unread };
+      const own = products[product].settings(proxyInputOf(service.spec, service.proxyFiles?.settings));
+      const unread = whyUnread(service, own, all);
+      const entryPoints = [...own.entryPoints, ...guessedEntryPoints(all, own)];
+      const settings = unread === undefined ? own : { ...own, entryPoints, unread };
+      const definitions = wantedDefinitions(
+        products[product],
+        settings,
+        all.map(({ spec }) => spec),
+        service.spec,
+      );
+      const reads = { product, settings, definitions };
+      return unread === undefined
+        ? { service, reads, api: apiOf(service, settings) }
+        : { service, reads, unread };
     });
 }
 
-function productOf({ image, profile, spec }: StackService): ProductName | undefined {
+/** The tag of a custom build is not the version of the proxy. */
+function versionOf({ image, profile }: StackService): string {
+  return tagOf(
+    [image, profile.stated.base].find((each) => each && profileOf(each).kind === profile.kind) ?? '',
+  );
+}
+
+function apiOf(service: StackService, settings: ProxySettings): string | undefined {
+  if (lacksSocket(service, settings)) return 'none';
+  const [tags, api] = rowOf(service.profile).fixedApi ?? [];
+  const isOwnTag = service.profile.isRebuilt && versionOf(service) === tagOf(service.image);
+  return !isOwnTag && tags?.test(versionOf(service)) ? api : undefined;
+}
+
+/** Whether nothing in its definition can lead to an engine. */
+function lacksSocket({ spec, profile, hasEnvFile }: StackService, { apiHost }: ProxySettings): boolean {
+  const { mounts, env, args } = spec.task.container;
+  if (apiHost !== undefined || profile.isRebuilt || hasEnvFile) return false;
+  if ([...env, ...args].some((each) => /DOCKER_HOST=|endpoint(?!=unix:)/i.test(each))) return false;
+  return !mounts.some(({ source, target }) =>
+    [source, target].some((path) => /sock|pipe|\/run\b/.test(path)),
+  );
+}
+
+function productOf(service: StackService): ProductName | undefined {
+  const { profile, spec, proxyFiles } = service;
   const rows = rowOf(profile).products ?? [];
-  // The tag of a custom build is not the version of the proxy.
-  const original = [image, profile.stated.base].find((each) => each && profileOf(each).kind === profile.kind);
-  const version = tagOf(original ?? '');
+  const version = versionOf(service);
   const byTag = rows.find(([tag]) => tag.test(version))?.[1];
   if (/^v?\d/.test(version)) return byTag;
   // Without a version in the tag, the options show which one the file was written for.
   const fits = (name: ProductName | undefined): boolean => {
-    const settings = name && products[name].settings(proxyInputOf(spec));
+    const settings = name && products[name].settings(proxyInputOf(spec, proxyFiles?.settings));
     return settings !== undefined && !settings.unread && !settings.ignoresServices;
   };
   return [byTag, ...rows.map(([, name]) => name)].find(fits) ?? byTag;
 }
 
 function whyUnread(
-  { spec, profile, dependencies, hasEnvFile }: StackService,
-  { unread, apiHost, ignoresServices }: ProxySettings,
+  service: StackService,
+  settings: ProxySettings,
+  all: readonly StackService[],
 ): string | undefined {
+  const { spec, profile, hasEnvFile, proxyFiles } = service;
+  const { unread, apiHost, ignoresServices } = settings;
   const { mounts, configs, secrets } = spec.task.container;
-  if ([...mounts, ...configs, ...secrets].some(({ target }) => rowOf(profile).settingsFile?.test(target)))
-    return 'its settings are in a file';
+  const hasFile = [...mounts, ...configs, ...secrets].some(({ target }) =>
+    rowOf(profile).settingsFile?.test(target),
+  );
+  if (proxyFiles?.unread !== undefined) return proxyFiles.unread;
+  if (hasFile && proxyFiles === undefined) return 'its settings are in a file';
   if (ignoresServices && unread === undefined && (profile.isRebuilt || hasEnvFile))
     return 'its settings may be in a file';
+  const neighbours = all.map((each) => each.spec).filter((each) => shareNetwork(each, spec));
   const isApiKnown =
     apiHost === undefined
-      ? mounts.some(({ source }) => /docker\.sock|\/run\/?$/.test(source))
-      : dependencies.some(({ host, sharesNetwork }) => host === apiHost && sharesNetwork);
+      ? lacksSocket(service, settings) || mounts.some(({ source }) => /docker\.sock|\/run\/?$/.test(source))
+      : serviceAtHost(apiHost, neighbours) !== undefined;
   return unread ?? (isApiKnown ? undefined : 'the project does not show how it reaches a manager');
 }
 
@@ -127,7 +201,7 @@ export function linkOf(
 }
 
 function linkTo(
-  { service: proxy, reads, unread }: ProjectProxy,
+  { service: proxy, reads, unread, api }: ProjectProxy,
   service: StackService,
   state: Reader,
   stacks: readonly OpenStack[],
@@ -147,9 +221,14 @@ function linkTo(
       addresses: unread ? plainAddresses(proxy, service) : [],
       ...(unread && { byName: unread }),
     };
-  const { product, settings } = reads;
+  const { product, settings, definitions } = reads;
   const addresses = exposure.routers.flatMap((router) =>
-    addressesOfRouter(router, proxy.spec).map((address) => ({ address, isOwn: router.pool === undefined })),
+    addressesOfRouter(router, proxy.spec).map((address) => ({
+      address,
+      isOwn: router.pool === undefined,
+      priority: router.priority,
+      ...routeFacts(definitions.resolve(router), settings, service.fullName),
+    })),
   );
   const isForContainerProvider = exposure.isOnContainers && settings.hasContainerProvider === true;
   // That provider also sees containers outside the swarm, and is not simulated, so nothing shows a mistake.
@@ -169,14 +248,22 @@ function linkTo(
     ? ['ingress']
     : [];
   const candidates = candidateNetworks(products[product], exposure, [...ingress, ...own], proxyNetworks);
-  const part = exposure.routers.find((router) => router.unread !== undefined)?.unread;
+  const routerMistake = exposure.routers.map((router) => definitions.resolve(router).mistake).find(Boolean);
+  const refusal = refusalOf(api, state);
   return {
     ...link,
     addresses,
     isSeenLocally,
-    ...(part && { byName: `${part} is not simulated` }),
-    labels: { product, interval: settings.interval, exposure, candidates },
+    labels: { product, interval: settings.interval, exposure, candidates, routerMistake, refusal },
   };
+}
+
+function refusalOf(api: string | undefined, state: Reader): NonNullable<ProxyLink['labels']>['refusal'] {
+  const engines = state
+    .list('node')
+    .flatMap(({ role, description }) => (role === 'manager' && description?.engineVersion) || []);
+  const [engine = ''] = engines;
+  return api !== undefined && engines.every((each) => isApiRefused(api, each)) ? { api, engine } : undefined;
 }
 
 /** Whether a network may be one of these under the real name of a stack, or with the real value of a variable. */
@@ -198,6 +285,6 @@ function plainAddresses(proxy: StackService, { spec }: StackService): ProxyLink[
   if (port === undefined || unless?.test(labelLines(spec))) return [];
   return listIn(hosts?.exec(labelLines(spec))?.[1]).flatMap((host) => {
     const address = parseWebAddress(`http${secure ? 's' : ''}://${host}:${port.publishedPort}`);
-    return address === undefined ? [] : { address, isOwn: false };
+    return address === undefined ? [] : { address, isOwn: false, priority: 0 };
   });
 }

@@ -5,15 +5,18 @@ import { webAddress } from '../../../lab/base/validate.ts';
 import { distinctSites, type Site, tcpPortsOf } from '../../../lab/observe/addresses.ts';
 import type { ProgramScript } from '../../../lab/setup/program.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { formatWebAddress } from '../../../simulation/model/networking/web-address.ts';
+import { anyHost, formatWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import type { ProductName } from '../../../simulation/model/proxy/types.ts';
 import type { Assumption } from '../assumptions.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import { UnfitSetting } from '../load/settings.ts';
 import type { OpenProject } from '../project.ts';
+import { serviceCalled } from '../services/names.ts';
 import { isLongRunning, type StackService, servicesOf } from '../services/services.ts';
+import { addressesOf } from './addresses.ts';
+import { fileRoutingOf } from './file-routes.ts';
 import { needArgument, needsOf, needText, type ServiceNeed } from './needs.ts';
-import { linkOf, type ProxyLink, proxiesOf } from './proxies.ts';
+import { linkOf, type ProjectProxy, type ProxyLink, proxiesOf } from './proxies.ts';
 import { serviceInSettings } from './setting-names.ts';
 
 export interface Routing {
@@ -23,6 +26,11 @@ export interface Routing {
   readonly product: ProductName | undefined;
   /** The addresses that enter at its ports. */
   readonly sites: readonly ProjectSite[];
+  /** As in `ProxyProgram`. */
+  readonly api: string | undefined;
+  readonly resolvesOnce: readonly string[];
+  /** Why it is not known where it passes the requests that name none of its sites, as a clause. */
+  readonly unknown: string | undefined;
 }
 
 /** With the names of reports. */
@@ -36,34 +44,70 @@ export function routedServices(swarm: Swarm, { settings, stacks }: OpenProject):
   const [all, state] = [servicesOf(swarm, settings, stacks), swarm.state()];
   if (state === undefined) return all;
   const proxies = proxiesOf(all);
-  const needs = needsOf(all, settings.needs);
+  const files = new Map(all.map((service) => [service, fileRoutingOf(service, all)]));
+  const needs = needsOf(all, (service) => files.get(service)?.needs ?? [], settings.needs);
   const links = new Map(
     all
       .filter((service) => isLongRunning(service) && !service.usesHostNetwork)
       .map((service) => [service.name, linkOf(service, proxies, state, stacks)]),
   );
-  const inferred = [...links].flatMap(
-    ([name, link]) =>
-      link?.addresses.map(({ address, isOwn }) => ({
-        address,
-        entry: link.proxy,
-        service: isOwn ? link.proxy : name,
-        isFixed: link.labels === undefined,
-      })) ?? [],
-  );
+  const fromFiles = [...files.values()].flatMap((each) => each?.sites ?? []);
+  const inferred = [...labelledSites(links, all), ...fromFiles.map((site) => ({ ...site, isFixed: true }))];
   const given = Object.entries(settings.addresses ?? {}).map(([text, name]) =>
     givenSite(text, name, all, inferred),
   );
-  const sites = groupsOf([...given, ...distinctSites(inferred)], ({ address }) => formatWebAddress(address));
-  return all.map((service) => ({
-    ...service,
-    routing: {
+  // The user's address names the host of a site that takes any.
+  const isNamed = ({ address, service }: Site): boolean =>
+    given.some(
+      (each) =>
+        each.service === service &&
+        formatWebAddress({ ...each.address, host: anyHost }) === formatWebAddress(address),
+    );
+  const others = distinctSites(inferred).filter((site) => !(site.isFixed && isNamed(site)));
+  const sites = groupsOf([...given, ...others], ({ address }) => formatWebAddress(address));
+  const described = [...(settings.needs?.keys() ?? [])].map((name) => serviceCalled(name, all));
+  return all.map((service) => {
+    const proxy = proxies.find((each) => each.service === service);
+    const own = sites.flatMap(([site]) => (site.entry === service.name ? site : []));
+    const unknown = files.get(service)?.unknown ?? (own.length === 0 ? whyNoSites(proxy) : undefined);
+    const routing = {
       needs: needs.get(service.name) ?? [],
       link: links.get(service.name),
-      product: proxies.find((each) => each.service === service && each.unread === undefined)?.reads?.product,
-      sites: sites.flatMap(([site]) => (site.entry === service.name ? site : [])),
-    },
-  }));
+      product: proxy?.unread === undefined ? proxy?.reads?.product : undefined,
+      sites: own,
+      api: proxy?.api,
+      resolvesOnce: (own.length > 0 && files.get(service)?.resolvesOnce) || [],
+      unknown: described.includes(service) ? undefined : unknown,
+    };
+    return { ...service, routing };
+  });
+}
+
+/** Where two services have one address, only the site of the router that wins. */
+function labelledSites(
+  links: ReadonlyMap<string, ProxyLink | undefined>,
+  all: readonly StackService[],
+): readonly ProjectSite[] {
+  const namesOf = (fullNames: readonly string[] = []) =>
+    fullNames.flatMap((each) => serviceCalled(each, all)?.name ?? []);
+  const sites = [...links].flatMap(
+    ([name, link]) =>
+      link?.addresses.map(({ isOwn, helpers, authServices, ...site }) => ({
+        ...site,
+        entry: link.proxy,
+        service: isOwn ? link.proxy : name,
+        ...(link.labels && { helpers: namesOf(helpers), authServices: namesOf(authServices) }),
+        isFixed: link.labels === undefined,
+        ...(link.byName !== undefined && { unknown: link.byName }),
+      })) ?? [],
+  );
+  return groupsOf(sites, ({ address }) => formatWebAddress(address)).map((rivals) =>
+    rivals.reduce((best, each) => (each.priority > best.priority ? each : best)),
+  );
+}
+
+function whyNoSites(proxy: ProjectProxy | undefined): string | undefined {
+  return proxy && (proxy.unread ?? 'no labels of the project give it a route');
 }
 
 function givenSite(
@@ -82,7 +126,7 @@ function givenSite(
       `addresses: in swarmlab.yml has ${text}, but no service publishes port ${address.port}; add the proxy's stack, or write the published port after the host`,
     );
   // An address that labels route already keeps its simulated route.
-  const isLabelled = inferred.some(
+  const labelled = inferred.find(
     ({ address: { host, port, path }, service: owner, isFixed }) =>
       !isFixed &&
       owner === service.name &&
@@ -90,18 +134,27 @@ function givenSite(
       port === address.port &&
       address.path.startsWith(path),
   );
-  return { address, entry: entry.name, service: service.name, isFixed: !isLabelled };
+  return { ...labelled, address, entry: entry.name, service: service.name, isFixed: labelled === undefined };
 }
 
 /** The part of a service's program that is about requests. */
-export function routingScript({ routing }: StackService, all: readonly StackService[]): ProgramScript {
-  const { needs = [], product, sites = [] } = routing ?? {};
+export function routingScript(
+  { routing, proxyFiles }: StackService,
+  all: readonly StackService[],
+): ProgramScript {
+  const { needs = [], product, sites = [], api, resolvesOnce = [] } = routing ?? {};
   const required = needs.filter(({ kind }) => kind !== 'optional');
+  const unknown = sites.length === 0 ? [] : addressesOf(all).filter((each) => each.unknown);
   const fullNameOf = (name: string) => all.find((each) => each.name === name)?.fullName;
   return {
     needs: required.map((need) => needArgument(need, all)),
     startsAlone: required.length > 0,
-    ...(product && { proxy: product }),
+    ...(product && { proxy: product, proxySetting: proxyFiles?.settings ?? [] }),
+    ...(api !== undefined && { proxyApi: api }),
+    resolvesOnce,
+    presumed: sites
+      .map(({ address }) => formatWebAddress(address))
+      .filter((text) => unknown.some(({ address }) => address === text)),
     route: sites.flatMap(({ address, service, isFixed }) =>
       isFixed ? `${formatWebAddress(address)}=${fullNameOf(service)}` : [],
     ),
@@ -109,13 +162,14 @@ export function routingScript({ routing }: StackService, all: readonly StackServ
 }
 
 /**
- * The needs that were inferred, and the routes that are simplified.
+ * The needs that were inferred, and the routes that are unknown.
  * @internal
  */
 export function routingAssumptions(services: readonly StackService[]): readonly Assumption<Message>[] {
-  const byName = services.flatMap(({ name, routing }) =>
-    routing?.link?.byName && routing.link.proxy !== name ? { name, ...routing.link } : [],
+  const unknown = addressesOf(services).flatMap(({ address, unknown }) =>
+    unknown ? { address, ...unknown } : [],
   );
+  const checked = services.filter(({ routing }) => routing?.link?.labels?.exposure.hasHealthCheck);
   const needs = services.flatMap(({ name, routing }) => {
     const texts = (routing?.needs ?? []).flatMap((need) =>
       need.inferredFrom === undefined ? [] : msg('withDetail', needText(need), need.inferredFrom),
@@ -126,11 +180,25 @@ export function routingAssumptions(services: readonly StackService[]): readonly 
     (id: string) =>
     (text: Message): Assumption<Message> => ({ id, about: 'route', text, isCondition: false });
   return [
-    ...groupsOf(byName, (each) => [each.proxy, each.byName])
-      .map((alike) =>
-        msg('proxyByName', alike[0].proxy, list(alike.map(({ name }) => name)), alike[0].byName ?? ''),
-      )
-      .map(guess('proxy-by-name')),
+    ...groupsOf(unknown, ({ behind, reason }) => [behind, reason]).map(
+      (alike): Assumption<Message> => ({
+        // The released ID, from when all such requests went to the name of a service.
+        id: 'proxy-by-name',
+        subject: alike[0].behind,
+        about: 'route',
+        text: msg(
+          'unknownRoute',
+          list(
+            alike.map(({ address }) => address),
+            3,
+          ),
+          alike[0].behind,
+          alike[0].reason,
+        ),
+        isCondition: true,
+      }),
+    ),
+    ...checked.map(({ name }) => guess('proxy-health-check')(msg('proxyHealthCheck', name))),
     ...groupsOf(needs, (text) => Math.floor(needs.indexOf(text) / needsInLine))
       .map((some) => msg('semicolonSeparated', some))
       .map(guess('inferred-needs')),

@@ -14,6 +14,7 @@ import { msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { writtenSource } from '../load/written.ts';
+import type { ProxyFiles } from '../proxy-files/types.ts';
 import type { Routing } from '../routes/routes.ts';
 import { profileWithProxy } from './custom-proxy.ts';
 import { settingsOf } from './data-directory.ts';
@@ -45,6 +46,8 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly usesHostNetwork: boolean;
   /** Whether it has variables in a file, which is not read. */
   readonly hasEnvFile: boolean;
+  /** Absent unless it is a proxy whose mounted settings the loader has looked for. */
+  readonly proxyFiles?: ProxyFiles | undefined;
   /** The variables of which its image needs one to create its data, if the stack file sets none. */
   readonly missingVariables: readonly string[];
   /** Whether the user wants a finding for any downtime in its updates. */
@@ -105,6 +108,7 @@ export function servicesOf(
         ({ target }) => state.get('network', target)?.spec.name === 'host',
       ),
       hasEnvFile,
+      proxyFiles: new Map(stack?.proxyFiles).get(key),
       missingVariables: stack === undefined || hasEnvFile ? [] : unsetVariables(profile, container),
       needsZeroDowntime: settings.zeroDowntime === true || (settings.zeroDowntime?.includes(name) ?? false),
       storage: container.mounts.flatMap((mount) => {

@@ -1,7 +1,7 @@
 // What the user can do about a finding without a verified fix. These remedies need knowledge or a decision
 // that only the operator has.
 
-import { rowOf } from '../../project/services/images.ts';
+import { rowOf, untagged } from '../../project/services/images.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -61,14 +61,16 @@ export function adviceFor(
     case 'network-full':
       return cause[0] === 'ports' ? msg('largerIngress') : msg('largerNetwork');
     case 'proxy-ignores-labels':
-      return msg('checkLabels');
+      return isExplained(service) ? undefined : msg('checkLabels');
     case 'proxy-cannot-reach':
     case 'proxy-wrong-network':
       return msg('joinProxyNetwork');
     case 'address-fails':
       return msg('checkRoute');
     case 'stale-addresses':
-      return msg('useVirtualIp');
+      return service.routing?.link === undefined
+        ? msg('nameVirtualIp')
+        : msg('keepServing', untagged(service.image));
     case 'out-of-memory':
       return cause.includes('limits') ? msg('raiseLimit') : msg('reserveMemory');
     case 'no-room':
@@ -78,6 +80,12 @@ export function adviceFor(
     default:
       return undefined;
   }
+}
+
+/** The finding names what the proxy lacks, and general advice on labels would lead away from that. */
+function isExplained({ routing }: StackService): boolean {
+  const { refusal, routerMistake, exposure } = routing?.link?.labels ?? {};
+  return (refusal ?? routerMistake ?? exposure?.unknownLabel) !== undefined;
 }
 
 /** Only files that no service writes can be copied: the copies of others would drift apart. */

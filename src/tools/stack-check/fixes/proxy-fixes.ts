@@ -16,7 +16,7 @@ export function proxyFixes(
   context: FixContext,
 ): readonly Fix[] {
   const link = context.service.routing?.link;
-  if (link === undefined) return [];
+  if (link === undefined) return finding === 'stale-addresses' ? endpointWithVirtualIp(context) : [];
   if (finding === 'proxy-ignores-labels') return [{ changes: readableLabels(context, link), commands: [] }];
   if (finding === 'stale-addresses') return virtualIp(context, link);
   const isShared = link.sharedNetworks.length > 0;
@@ -43,6 +43,12 @@ function traefikPrefix({ service: { spec } }: FixContext, { labels }: ProxyLink)
     /^traefik\.docker\./i.test(key),
   );
   return labels?.product === 'traefik-3' && !hasOld ? 'traefik.swarm' : 'traefik.docker';
+}
+
+function endpointWithVirtualIp({ service: { key, spec } }: FixContext): readonly Fix[] {
+  if (spec.endpoint?.mode !== 'dnsrr') return [];
+  const changes = [{ at: ['services', key, 'deploy', 'endpoint_mode'], value: 'vip' }];
+  return [{ changes, commands: [], ...priced(msg('unevenLoad')) }];
 }
 
 function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {

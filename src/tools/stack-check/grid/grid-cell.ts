@@ -6,7 +6,14 @@ import type { Cell } from '../result.ts';
 import type { Replay } from './replay.ts';
 
 /** `violated`: a finding that is neither an outage nor a loss, such as two writers on one volume. */
-export type CellState = Harm | 'violated' | 'update is paused' | 'up' | 'not tested' | 'not applicable';
+export type CellState =
+  | Harm
+  | 'violated'
+  | 'update is paused'
+  | 'up'
+  | 'unknown'
+  | 'not tested'
+  | 'not applicable';
 
 export interface GridCell {
   readonly state: CellState;
@@ -72,6 +79,7 @@ const states: readonly CellState[] = [
   'not tested',
   'waits for its machine',
   'update is paused',
+  'unknown',
   'down for a time',
   'violated',
   'up',

@@ -48,7 +48,7 @@ export function judgeTrial(
     return { ...cell, replay: { plan: { ...plan, lines }, from, properties, service } };
   };
   const services = new Map(
-    cells.map((cell) => {
+    (trial.arrangement ? [] : cells).map((cell) => {
       const service = all.find(({ name }) => name === cell.service);
       const properties = service
         ? serviceProperties(cell, service, { all, workers, observed })
@@ -80,11 +80,14 @@ function addressCell(
     const { findings = [], severity } = services.get(name) ?? {};
     return { service: name, findings, ...(severity && { severity }) };
   };
-  if (availability.state === 'up') {
+  if (availability.state === 'up' || availability.state === 'unknown') {
     const seconds = availability.failsFor;
     if (loser !== undefined) return { ...blamed(loser), state: 'data is lost', seconds };
     const own = blamed(service);
     const isFinding = seconds > 0 && own.findings.some((name) => aboutRequests.includes(name));
+    if (availability.state === 'unknown' && !isFinding)
+      return { state: 'unknown', seconds, service: availability.behind, findings: [] };
+    if (availability.state === 'up' && availability.neverEnds) return { ...own, state: 'violated', seconds };
     return {
       ...(isFinding ? own : { service, findings: [] }),
       state: seconds > 0 ? 'down for a time' : 'up',

@@ -5,7 +5,7 @@ import { isWebAddress } from '../../../simulation/model/networking/web-address.t
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
 import { fullText, quorumProperty, runningProperty, userProperties } from '../../project/properties.ts';
-import type { ProjectAddress } from '../../project/routes/addresses.ts';
+import { ifRouted, type ProjectAddress } from '../../project/routes/addresses.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
 import type { Cell } from '../result.ts';
@@ -102,7 +102,9 @@ export function addressProperty(address: ProjectAddress, losesRequests: boolean)
   const { port, route } = address;
   const isPort = !isWebAddress(address.address);
   const name = isPort ? `${route[0]?.fullName}:${port}` : address.address;
-  return losesRequests ? `${name}.success = 100%` : `${name} responds within 2m`;
+  return losesRequests
+    ? `${name}.success = 100%${ifRouted(address)}`
+    : `${name} responds${ifRouted(address)} within 2m`;
 }
 
 /** The quorum, or those of the user's properties that the trial violates. */

@@ -27,14 +27,17 @@ export function addressAnswers(
   swarm: Surroundings,
 ): readonly AddressAnswer[] {
   const withData = cells.filter(({ data }) => data !== undefined);
+  const stuck = cells
+    .filter(({ group, findings }) => group === 'new image' && findings.includes('update-stuck'))
+    .map(({ service }) => service);
   return addressesOf(services).map((address) => {
     const episodes = (group: Cell['group']): readonly Episode[] =>
-      results.flatMap(
-        (result) =>
-          (result.trial.group === group &&
-            (tiedEpisode(address, result, services, swarm) ?? episodeOf(address, result))) ||
-          [],
-      );
+      results
+        .filter(({ trial }) => trial.group === group)
+        .flatMap((result) => {
+          const episode = tiedEpisode(address, result, services, swarm) ?? episodeOf(address, result, stuck);
+          return episode === undefined || (episode.isDown && result.trial.arrangement) ? [] : episode;
+        });
     const neverUp = address.route.find(({ name }) => !results[0]?.observed.services.has(name));
     const [start = { isDown: true, seconds: 0, hop: neverUp?.name }] = episodes('deploy');
     const under = (group: Cell['group']): Availability =>
@@ -44,7 +47,9 @@ export function addressAnswers(
       );
     const own = withData.filter(({ service }) => address.route.some(({ name }) => name === service));
     // A service that a host path keeps on its machine waits there with its data.
-    const tied = results.map((result) => tiedEpisode(address, result, services, swarm)?.hop);
+    const tied = results
+      .filter(({ trial }) => !trial.arrangement)
+      .map((result) => tiedEpisode(address, result, services, swarm)?.hop);
     const lost = [
       ...new Set(
         own.flatMap(({ service, data }) => (data === 'lost' && !tied.includes(service) ? service : [])),
@@ -59,18 +64,25 @@ export function addressAnswers(
   });
 }
 
-function episodeOf(address: ProjectAddress, { trial, observed }: TrialResult): Episode | undefined {
+/** @param stuck the services whose update never ends */
+function episodeOf(
+  address: ProjectAddress,
+  { trial, observed }: TrialResult,
+  stuck: readonly string[],
+): Episode | undefined {
   const [machine] = trial.touched;
   // The proxy's own addresses have no part in a release.
   if (trial.isRelease && observed.services.get(address.service)?.update === undefined) return undefined;
+  const isStuck = stuck.includes(address.service) && trial.group === 'new image';
   if (!isPlainPort(address)) {
     const seen = observed.addresses.find((each) => each.address === address.address);
-    return seen && { machine, isDown: seen.staysDown, seconds: seen.failsFor, hop: seen.hop };
+    return seen && { machine, isStuck, isDown: seen.staysDown, seconds: seen.failsFor, hop: seen.hop };
   }
   const seen = observed.services.get(address.service);
   return (
     seen && {
       machine,
+      isStuck,
       isDown: seen.readyImages.length === 0,
       seconds: seen.requests?.lostSeconds ?? 0,
       hop: address.service,

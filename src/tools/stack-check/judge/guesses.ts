@@ -2,6 +2,7 @@
 // guess where the user's files have the answer, and the finding is then an error.
 
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
+import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
 import { untagged } from '../../project/services/images.ts';
 import { memoryOf } from '../../project/services/memory.ts';
@@ -64,6 +65,15 @@ export function badReleaseGuess(service: StackService): readonly Guess[] {
 export function cleanExitGuess(service: StackService): readonly Guess[] {
   const text = msg('exitsWithZero');
   return guess(service.profile.stated.stopCode === undefined, text, imageKey(service, 'stop_code'), 143);
+}
+
+/** A program that takes long to stop may serve meanwhile. @param interval between two polls, in microseconds */
+export function stopsServingGuess(service: StackService, interval: number): readonly Guess[] {
+  const { stopsIn } = service.profile.stated;
+  const { stopGracePeriod = 10 * second } = service.spec.task.container;
+  const mayLast = stopsIn === undefined || (stopsIn !== 'ignores' && parseDuration(stopsIn) >= interval);
+  const text = msg('stopsServing', service.name);
+  return guess(mayLast && stopGracePeriod >= interval, text, imageKey(service, 'stops_in'), 'ignores');
 }
 
 export function earlyExitGuess(service: StackService, store: string): readonly Guess[] {

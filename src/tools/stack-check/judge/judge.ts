@@ -17,7 +17,7 @@ import { cellOf } from './cells.ts';
 import { dataLost, splitVolume, twoWriters } from './data.ts';
 import { outOfMemory } from './memory.ts';
 import { missingPath, pathOnSeveralMachines } from './paths.ts';
-import { ignoredLabels, proxyNetwork, staleAddresses } from './proxy.ts';
+import { ignoredLabels, proxyNetwork, staleAddresses, staticUpstream } from './proxy.ts';
 import { recovery } from './recovery.ts';
 import { divergingReplicas, swappedData } from './replicas.ts';
 import { membersApart, needsManager, neverUp, unreachableDependency } from './start.ts';
@@ -80,7 +80,9 @@ export function evaluate(
       results
         .filter(({ trial }) => trial.judges?.includes(service.name) ?? true)
         .flatMap((result) =>
-          result.trial.isRelease ? judgeRelease(service, result) : judgeService(service, result, base, swarm),
+          result.trial.isRelease
+            ? judgeRelease(service, result, base.services)
+            : judgeService(service, result, base, swarm),
         ),
     ),
   }));
@@ -128,8 +130,14 @@ export function evaluate(
   };
 }
 
-function judgeRelease(service: StackService, result: TrialResult): readonly JudgedTrial[] {
-  const violation = staleAddresses(service, result.observed.addresses);
+function judgeRelease(
+  service: StackService,
+  result: TrialResult,
+  all: readonly StackService[],
+): readonly JudgedTrial[] {
+  const violation =
+    staticUpstream(service, result.observed.addresses, all) ??
+    staleAddresses(service, result.observed.addresses);
   return violation === undefined ? [] : [{ result, judgements: [violation] }];
 }
 

@@ -1,11 +1,13 @@
 // Violations between a proxy and a service: labels that it does not read, networks that it is not on, stale addresses.
 
 import { second } from '../../../simulation/model/duration.ts';
-import type { Correction } from '../../../simulation/model/proxy/types.ts';
+import type { Correction, RouterMistake } from '../../../simulation/model/proxy/types.ts';
+import { keepsTaskAddresses } from '../../project/routes/file-routes.ts';
+import type { ProxyLink } from '../../project/routes/proxies.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { AddressObservation } from '../trials/address-observer.ts';
-import { acceptedGuess, workersGuess } from './guesses.ts';
+import { acceptedGuess, stopsServingGuess, workersGuess } from './guesses.ts';
 import { asksForContinuity, mayRestart } from './outage.ts';
 import { allStoppedFirst } from './update.ts';
 import type { Subject, Violation } from './violation.ts';
@@ -29,35 +31,58 @@ export function ignoredLabels({ service, trial, all, swarm }: Subject): Violatio
     const why = msg('labelsSeenLocally');
     return { ...ignored, why, cause: ['labels'], guesses: workersGuess(swarm) };
   }
-  if (labels === undefined) return undefined;
-  const { isOnContainers, mistake, unknownLabel, corrections } = labels.exposure;
-  if (isOnContainers)
-    return {
-      ...ignored,
-      why: msg('labelsOnContainers'),
-      cause: ['labels'],
-    };
+  const mistake = labels && labelMistake(service, proxy, labels);
+  return mistake && { ...ignored, cause: serviceLabels, ...mistake };
+}
+
+type Mistake = Pick<Violation, 'why'> & Partial<Pick<Violation, 'cause' | 'guesses'>>;
+
+function labelMistake(
+  service: StackService,
+  proxy: string,
+  labels: NonNullable<ProxyLink['labels']>,
+): Mistake | undefined {
+  const { refusal, routerMistake, exposure } = labels;
+  const {
+    isOnContainers,
+    mistake,
+    unknownLabel = '',
+    corrections: [correction],
+  } = exposure;
+  const guess = (text: Message, otherwise: string) =>
+    acceptedGuess(service, 'proxy-ignores-labels', text, otherwise);
+  if (refusal?.api === 'none') return { why: msg('noSocket', proxy) };
+  if (refusal !== undefined) return { why: msg('oldApi', proxy, refusal.api, refusal.engine) };
+  if (isOnContainers) return { why: msg('labelsOnContainers'), cause: ['labels'] };
   if (mistake === 'unknown label')
     return {
-      ...ignored,
-      why: msg('unknownLabel', unknownLabel ?? ''),
-      cause: serviceLabels,
-      guesses: acceptedGuess(service, ignored.name, msg('noNewerTraefik'), 'Traefik knows it'),
+      why: msg('unknownLabel', unknownLabel),
+      guesses: guess(msg('noNewerTraefik'), 'Traefik knows it'),
     };
-  if (mistake !== undefined) return { ...ignored, why: msg(mistakes[mistake]), cause: serviceLabels };
-  const [correction] = corrections;
-  return (
-    correction && {
-      ...ignored,
+  if (mistake === 'invalid template') return { why: msg('invalidTemplate', unknownLabel) };
+  if (mistake !== undefined) return { why: msg(mistakes[mistake]) };
+  if (correction?.reason === 'list in a rule') return { why: lackText(correction) };
+  if (correction !== undefined)
+    return {
       why: lackText(correction),
-      cause: serviceLabels,
-      guesses:
-        correction.reason === 'list in a rule'
-          ? []
-          : acceptedGuess(service, ignored.name, msg('labelsMeantFor', proxy), 'another proxy serves it'),
-    }
-  );
+      guesses: guess(msg('labelsMeantFor', proxy), 'another proxy serves it'),
+    };
+  if (routerMistake === undefined) return undefined;
+  const { kind, name } = routerMistake;
+  const [, provider] = name.split('@');
+  if (provider !== undefined) return { why: msg('providerIsOff', name, provider) };
+  const why = msg(routerMistakes[kind], name);
+  if (kind !== 'no middleware' && kind !== 'no service') return { why };
+  return { why, guesses: guess(msg('definedNowhereElse', name), 'another stack defines it') };
 }
+
+const routerMistakes = {
+  'invalid rule': 'invalidRule',
+  'several services': 'severalPools',
+  'no middleware': 'noMiddleware',
+  'no service': 'noPool',
+  conflict: 'middlewareConflict',
+} as const satisfies Record<RouterMistake['kind'], string>;
 
 function lackText({ key, value, reason }: Correction): Message {
   switch (reason) {
@@ -90,7 +115,7 @@ export function proxyNetwork({ service, trial }: Subject): Violation | undefined
     breaks: msg('cannotReach', proxy, name),
   } as const;
   const guessed = (finding: Violation['name']) =>
-    byName === undefined
+    byName === undefined && !labels?.exposure.routers.some(({ isByName }) => isByName)
       ? []
       : acceptedGuess(service, finding, msg('usesSwarmNetwork', proxy), 'it is reached in another way');
   if (sharedNetworks.length === 0)
@@ -100,7 +125,7 @@ export function proxyNetwork({ service, trial }: Subject): Violation | undefined
       cause: ['networks'],
       guesses: guessed(unreachable.name),
     };
-  if (labels === undefined || byName !== undefined) return undefined;
+  if (labels === undefined || labels.exposure.routers.every(({ isByName }) => isByName)) return undefined;
   const { candidates, exposure } = labels;
   const wrong = candidates.filter((each) => !sharedNetworks.includes(each));
   const named = list(exposure.networks);
@@ -126,32 +151,42 @@ export function proxyNetwork({ service, trial }: Subject): Violation | undefined
   };
 }
 
+/** Even a service that may be down during its update has to be back afterwards. */
+export function staticUpstream(
+  service: StackService,
+  addresses: readonly AddressObservation[],
+  all: readonly StackService[],
+): Violation | undefined {
+  const { name } = service;
+  const isKept = (entry: string): boolean =>
+    keepsTaskAddresses(all.find((each) => each.name === entry)?.routing?.resolvesOnce ?? [], service);
+  const down = addresses.find((each) => each.service === name && each.staysDown && isKept(each.entry));
+  if (down === undefined) return undefined;
+  return {
+    name: 'stale-addresses',
+    promise: 'change',
+    breaks: msg('downAfterUpdate', down.address, name),
+    why: msg('resolvedOnce', down.entry, name),
+    cause: ['deploy', 'endpoint_mode'],
+  };
+}
+
 /** An update that has an outage anyway is judged for that. */
 export function staleAddresses(
   service: StackService,
   addresses: readonly AddressObservation[],
 ): Violation | undefined {
-  const { name, routing, spec, profile } = service;
+  const { name, routing } = service;
   const { proxy = '', labels } = routing?.link ?? {};
   const [worst] = addresses.filter((each) => each.service === name).sort((a, b) => b.staleFor - a.staleFor);
   if (labels === undefined || !worst?.staleFor) return undefined;
   if (!asksForContinuity(service) || mayRestart(service) || allStoppedFirst(service)) return undefined;
-  const mayOutlastPoll =
-    (spec.task.container.stopGracePeriod ?? 10 * second) >= labels.interval &&
-    profile.stated.stopsIn === undefined;
   return {
     name: 'stale-addresses',
     promise: 'change',
     breaks: msg('failsInUpdate', worst.address, worst.staleFor, name),
     why: msg('staleAddresses', proxy, labels.interval / second),
     cause: serviceLabels,
-    guesses: mayOutlastPoll
-      ? acceptedGuess(
-          service,
-          'stale-addresses',
-          msg('stopsServing', name),
-          'it keeps serving until the next poll',
-        )
-      : [],
+    guesses: stopsServingGuess(service, labels.interval),
   };
 }

@@ -108,6 +108,7 @@ function notRecovered(subject: Subject): Judgement {
   if (condition === 'on-failure' && trial.group === 'engine restart')
     return {
       ...neverBack,
+      breaks: msg('mayNotBeBack', name, ready > 0),
       why: msg('exitsCleanly'),
       guesses: cleanExitGuess(service),
       cause: [...policy, 'condition'],

@@ -15,6 +15,7 @@ import {
 } from '../../brief/brief.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
 import { placeText } from '../../project/load/locate.ts';
+import { timeNotes } from '../../project/routes/answers.ts';
 import { caveatTexts } from '../../sweep/caveat-text.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { occurrences, servicesIn } from '../finding.ts';
@@ -243,6 +244,7 @@ function noteRows({ result, t }: Context): readonly Row[] {
   const limits = [
     ...listRows(t.label('only if'), caveatTexts(caveats, 'condition')),
     ...some(t.label('not tested'), untested),
+    ...listRows(t.label('note'), timeNotes(result.addresses, t)),
   ];
   if (weaknesses.length > 0) return limits;
   const outages = facts.filter(({ name }) => lastingOutages.includes(name)).map(({ text }) => text);

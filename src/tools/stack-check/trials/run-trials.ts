@@ -24,6 +24,7 @@ import { EveryTrial, type TrialResult } from './strategy.ts';
 import { survivalTrials } from './survive.ts';
 import { deployTrial, releases, type Topology, type Trial, trialsOf } from './trials.ts';
 import type { TrialBase } from './workload.ts';
+import { worstLosses } from './worst-loss.ts';
 
 export interface TrialOptions {
   /** Runs only the trials of these groups, and the deployment. Default: all. */
@@ -78,6 +79,7 @@ export async function runTrials(
   const isWanted = (group: TrialGroup): boolean => settings.groups?.has(group) ?? true;
   const trials = [
     ...trialsOf(topology),
+    ...worstLosses(topology, addressesOf(services)),
     ...releases(topology, base.addresses),
     ...eachSetting(settings.survive, (line) => survivalTrials(line, layoutOf(session.swarm))),
   ].filter(({ group }) => isWanted(group) && observed.length > 0);
@@ -118,7 +120,14 @@ export async function runTrials(
     findings: findings.map((finding) =>
       finding.name === 'machine-tied' ? { ...finding, plan: without(finding.plan) } : finding,
     ),
-    facts: [...sizeFacts(swarm), ...factsOf(observed, cells, results)],
+    facts: [
+      ...sizeFacts(swarm),
+      ...factsOf(
+        observed,
+        cells,
+        results.filter(({ trial }) => !trial.arrangement),
+      ),
+    ],
     ...notSimulatedIn(results),
   };
 }

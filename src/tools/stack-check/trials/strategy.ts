@@ -66,7 +66,7 @@ export class EveryTrial implements Strategy<TrialResult> {
     const workload = trialWorkload(
       trial,
       from,
-      from === base && !trial.isPreparation ? properties : [],
+      from === base && !trial.isPreparation && !trial.arrangement ? properties : [],
       (record) => {
         observed = record;
       },

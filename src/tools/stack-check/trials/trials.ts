@@ -23,6 +23,8 @@ export interface Trial {
   readonly touched: readonly string[];
   /** The manager that takes over before the trial begins. Default: the leader stays. */
   readonly leader?: string;
+  /** Commands that move tasks before it begins, in steps. Only its times count, and only for the addresses. */
+  readonly arrangement?: readonly (readonly string[])[];
   /** It is not judged, and the later trials start from its end. */
   readonly isPreparation?: true;
   /** Only the services that answer addresses are updated, and only those addresses are judged. */
@@ -186,7 +188,7 @@ export function lostAfterwards(machine: string, topology: Topology): Trial {
   };
 }
 
-function lost(machine: string, topology: Topology): Trial {
+export function lost(machine: string, topology: Topology): Trial {
   return {
     ...named(msg('lost', machine, true)),
     group: 'machine lost',

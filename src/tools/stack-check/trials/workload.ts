@@ -50,6 +50,9 @@ const maxUpdateTime = 1800 * second;
 /** The host paths that were supplied for the trials need this time to reach the disks, and so to outlast a power cut. */
 const syncTime = 50 * millisecond;
 
+/** For a task to stop and another to be scheduled, or for a proxy to poll. */
+const moveTime = 20 * second;
+
 /** How long a bad image is observed after its update has ended. */
 const badImageTime = 15 * second;
 
@@ -69,6 +72,11 @@ export function trialWorkload(
         if (trial.leader !== undefined) {
           terminals.type(trial.leader, leadLine(trial.leader));
           await terminals.advance(session.swarm.world.now + quietPeriod, () => true);
+        }
+        for (const lines of trial.arrangement ?? []) {
+          for (const line of lines) terminals.type(trial.touched[0] ?? '', line);
+          const time = moveTime + Math.max(0, ...base.services.map(startupTime));
+          await terminals.advance(session.swarm.world.now + time, () => true);
         }
         if (trial.group === 'power cut')
           await terminals.advance(session.swarm.world.now + syncTime, () => true);

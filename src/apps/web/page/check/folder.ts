@@ -3,8 +3,8 @@
 import { fileText } from '../../../../lab/base/file-text.ts';
 import { startCheck } from './run.ts';
 
-/** Stack files, settings and Dockerfiles. */
-const mayBeRead = /\.ya?ml$|(?:docker|container)file/i;
+/** Stack files, Dockerfiles, and the settings of swarmlab and of proxies. */
+const mayBeRead = /\.(?:ya?ml|toml|conf|cfg|template|vcl|caddy)$|(?:docker|container|caddy)file/i;
 const maxFileBytes = 1_000_000;
 
 /** @param onChosen is called before the check starts */

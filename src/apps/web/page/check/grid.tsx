@@ -20,7 +20,7 @@ const signs: Readonly<Record<Tone, string>> = {
 
 function toneOf({ state, severity }: GridCell): Tone {
   if (severity !== undefined) return severity === 'accepted' ? 'down' : severity;
-  if (state === 'not tested') return 'untested';
+  if (state === 'not tested' || state === 'unknown') return 'untested';
   if (state === 'not applicable') return 'none';
   return state === 'up' || state === 'down for a time' ? 'held' : 'down';
 }
@@ -102,7 +102,7 @@ function Cell({ row, column: { group, machine }, cell: known, isRunning }: CellP
   const { state, seconds, isSpan, severity, number, service, replay, reason } = cell;
   const tone = toneOf(cell);
   const details = [
-    row.kind === 'address' && tone !== 'held' && tone !== 'untested' && service,
+    row.kind === 'address' && tone !== 'held' && state !== 'not tested' && service,
     severity !== undefined && [t.severities[severity], number].join(' ').trim(),
   ].filter((detail) => detail !== false);
   const look = `outcome is-${tone}${state === 'data is lost' && tone !== 'down' ? ' is-lost' : ''}`;

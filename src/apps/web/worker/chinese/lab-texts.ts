@@ -18,6 +18,7 @@ const conditions = `条件：
   ... via BALANCER         以上三种，但请求经过 \`lab balancer\`
   ... from SERVICE         或从该服务的容器发出；SERVICE:PORT 指定端口
   https://HOST/PATH ...    代理的地址，在这三种条件中代替 SERVICE
+  ... if routed            假定路由中未知的部分可用
   SERVICE keeps its data   每个任务都能找到前一个任务写入的数据
   has quorum               领导者能联系到超过半数的管理节点
   converged [SERVICE]      所有任务都在运行，且没有正在进行的更新
@@ -266,6 +267,10 @@ const byPath: Readonly<Record<string, CommandTexts>> = {
       needs: '它依赖的服务，缺少时一启动就退出（可重复）',
       peers: '与它互相复制数据的服务（可重复）',
       proxy: '它按标签路由，方式同 traefik-2、traefik-3.0、traefik-3 或 caddy-docker-proxy',
+      presumed: '路由只是推测的地址（可重复）',
+      'proxy-api': '代理坚持使用的 Engine API 版本；none 表示无法访问',
+      'proxy-setting': 'Traefik 配置文件中的 KEY=VALUE（可重复）',
+      'resolves-once': '--route 中只在启动时解析一次的服务（可重复）',
       requires: '这些变量一个都没有设置时，它会退出（可重复）',
       route: '它按名称路由的 ADDRESS=SERVICE（可重复）',
       'shared-data': '同 --data，但位于所有机器共享的存储上（可重复）',

@@ -37,8 +37,9 @@ export const advice = {
     'attach it to a network of the proxy, and give the full name of that network in its labels',
   checkRoute: () =>
     'check that the proxy runs on a manager, that no two services define a router of one name, and that each service shares a network with what it needs',
-  useVirtualIp: () =>
-    'let the proxy use the virtual IP (lbswarm, without sticky sessions) or retry, or keep serving after the stop signal until its next poll',
+  keepServing: (image: string) =>
+    `let the program keep serving after its stop signal, with a stop_grace_period beyond the next poll. State that in swarmlab.yml: images: { ${image}: { stops_in: ignores } }`,
+  nameVirtualIp: () => 'give the service endpoint_mode: vip, and name it in the proxy without "tasks."',
   raiseLimit: () => 'raise the memory limit, or make the program use less, as with a smaller heap',
   reserveMemory: () =>
     'set resources.reservations.memory of each service to what it uses, so that a task goes only where it fits',

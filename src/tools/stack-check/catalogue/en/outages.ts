@@ -56,10 +56,12 @@ export const outages = {
     `the constraint ${constraint} allows no other machine, although ${name} has no files on that one`,
   notBack: (name: string, isPartly: boolean) =>
     `${name} does not ${isPartly ? 'get all of its replicas' : 'come'} back`,
+  mayNotBeBack: (name: string, isPartly: boolean) =>
+    `${name} may not ${isPartly ? 'get all of its replicas' : 'come'} back`,
   noRoom: (error: string) => `no other machine has room for it: ${error}`,
   conditionNone: () => 'its restart condition is none',
   exitsCleanly: () =>
-    'the engine stops its container, which exits with 0, and the restart condition on-failure then starts no other',
+    'a race: if the stopping engine still records that its container exits with 0, the restart condition on-failure starts no other',
   restartWaits: (delay: string) => `its restart policy waits ${delay} before it replaces a task`,
   restartGivesUp: (attempts: number) =>
     `its restart policy gives up after ${attempts === 1 ? 'one attempt' : `${attempts} attempts`}`,

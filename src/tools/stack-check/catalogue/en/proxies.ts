@@ -20,6 +20,28 @@ export const proxies = {
   bothPrefixes: () => 'Traefik skips a service that has both traefik.docker.* and traefik.swarm.* labels',
   noProvider: () =>
     'Traefik reads the labels of services only with --providers.swarm, or in version 2 with --providers.docker.swarmMode',
+  noSocket: (proxy: string) =>
+    `${proxy} cannot read labels: it mounts no Docker socket, and names no other endpoint`,
+  oldApi: (proxy: string, api: string, engine: string) =>
+    `${proxy} asks for API ${api}, which Docker Engine ${engine} refuses. Traefik negotiates the version since 2.11.31 and 3.6.1`,
+  invalidTemplate: (label: string) =>
+    `the template in ${label} calls a function that does not exist: write upstreams`,
+  invalidRule: (router: string) =>
+    `Traefik cannot parse the rule of the router ${router}: write it as in Host(\`a.example\`) && PathPrefix(\`/api\`)`,
+  severalPools: (router: string) =>
+    `its labels define several services, and the router ${router} names none of them`,
+  noMiddleware: (name: string) =>
+    `Traefik disables its router, because no labels that it reads define a valid middleware ${name}`,
+  noPool: (name: string) =>
+    `Traefik disables its router, because no labels that it reads define traefik.http.services.${name}`,
+  providerIsOff: (name: string, provider: string) =>
+    `its router refers to ${name}, and Traefik has no provider ${provider}. What labels define needs no suffix`,
+  middlewareConflict: (name: string) =>
+    `two services define the middleware ${name} differently, so Traefik drops it`,
+  definedNowhereElse: (name: string) => `no stack outside this project defines ${name}`,
+  downAfterUpdate: (address: string, name: string) => `${address} stays down after an update of ${name}`,
+  resolvedOnce: (proxy: string, name: string) =>
+    `${proxy} looks ${name} up only at its start, and keeps the addresses of the old tasks until it is reloaded`,
   noSharedNetwork: () => 'the two share no network',
   toldOtherNetwork: (networks: string) =>
     `it is told to use the network ${networks}, which the two do not share`,

@@ -15,6 +15,7 @@ export const trials = {
   lostAfterReboots: (machine: string) => `every machine has been rebooted in turn, and ${machine} is lost`,
   engineRestarts: (machine: string) => `the engine of ${machine} restarts`,
   nextEngineRestarts: (before: string, machine: string) => `${before}, then that of ${machine}`,
+  worstLoss: (machine: string) => `${machine} is lost while it leads and has a task of each service`,
   leaderLost: () => 'the leader is lost 5 s into an update',
   powerCut: (time: number) => `all machines lose power and boot within ${time} s`,
   whileLeading: (trial: string, leader: string) => `${trial} while ${leader} leads`,

@@ -32,8 +32,9 @@ export const advice: typeof english = {
   joinProxyNetwork: () => '把它连接到代理所在的网络，并在标签中写出该网络的完整名称',
   checkRoute: () =>
     '确认代理运行在管理节点上，没有两个服务定义同名的 router，而且每个服务都和它依赖的服务有共同的网络',
-  useVirtualIp: () =>
-    '让代理使用虚拟 IP（lbswarm，不用粘性会话）或重试；也可以让程序在收到停止信号后继续服务，直到代理下一次轮询',
+  keepServing: (image) =>
+    `让程序在收到停止信号后继续服务，并让 stop_grace_period 长于轮询间隔。在 swarmlab.yml 中写明：images: { ${image}: { stops_in: ignores } }`,
+  nameVirtualIp: () => '给服务设置 endpoint_mode: vip，并在代理中使用不带 tasks. 的名称',
   raiseLimit: () => '提高内存上限，或者让程序少用内存，例如缩小堆',
   reserveMemory: () =>
     '把每个服务的 resources.reservations.memory 设为实际用量，任务就只会被放到放得下的机器上',

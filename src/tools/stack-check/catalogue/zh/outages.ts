@@ -48,9 +48,11 @@ export const outages: typeof english = {
   downWithMachine: (name) => zh`${name} 会中断，直到它的机器恢复`,
   needlessPin: (constraint, name) => zh`约束 ${constraint} 不允许其他机器，而 ${name} 在那台机器上并没有文件`,
   notBack: (name, isPartly) => zh`${name} ${isPartly ? '有副本' : ''}无法恢复`,
+  mayNotBeBack: (name, isPartly) => zh`${name} 可能${isPartly ? '有副本' : ''}无法恢复`,
   noRoom: (error) => zh`其他机器都放不下它：${error}`,
   conditionNone: () => '它的重启条件是 none',
-  exitsCleanly: () => 'Docker 引擎停止容器时，容器以退出码 0 退出，重启条件 on-failure 因此不再启动新容器',
+  exitsCleanly: () =>
+    '这是竞态：如果正在停止的 Docker 引擎还来得及记下容器的退出码 0，重启条件 on-failure 就不再启动新容器',
   restartWaits: (delay) => zh`它的重启策略要等 ${delay} 才替换任务`,
   restartGivesUp: (attempts) => zh`它的重启策略尝试 ${attempts} 次后就放弃`,
   notReplaced: () => '它的任务没有及时被替换',

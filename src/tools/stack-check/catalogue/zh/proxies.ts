@@ -28,6 +28,21 @@ export const proxies: typeof english = {
   bothPrefixes: () => 'Traefik 会跳过同时带有 traefik.docker.* 和 traefik.swarm.* 标签的服务',
   noProvider: () =>
     '只有加上 --providers.swarm（版本 2 是 --providers.docker.swarmMode），Traefik 才读取服务的标签',
+  noSocket: (proxy) => zh`${proxy} 读不到标签：它没有挂载 Docker 套接字，也没有指定其他端点`,
+  oldApi: (proxy, api, engine) =>
+    zh`${proxy} 请求 API ${api}，而 Docker Engine ${engine} 拒绝这个版本。Traefik 从 2.11.31 和 3.6.1 起才会协商版本`,
+  invalidTemplate: (label) => zh`${label} 中的模板调用了不存在的函数：应写成 upstreams`,
+  invalidRule: (router) =>
+    zh`Traefik 无法解析路由器 ${router} 的规则：请检查匹配器的名称和括号，值要写在反引号中`,
+  severalPools: (router) => zh`它的标签定义了多个服务，而路由器 ${router} 没有指定用哪一个`,
+  noMiddleware: (name) => zh`Traefik 读取的标签都没有定义有效的中间件 ${name}，所以它的路由器被禁用`,
+  noPool: (name) => zh`Traefik 读取的标签都没有定义服务 ${name}，所以它的路由器被禁用`,
+  providerIsOff: (name, provider) =>
+    zh`它的路由器引用了 ${name}，而 Traefik 没有提供者 ${provider}。标签定义的对象不需要后缀`,
+  middlewareConflict: (name) => zh`两个服务对中间件 ${name} 的定义不同，所以 Traefik 丢弃了它`,
+  definedNowhereElse: (name) => zh`本项目之外没有定义 ${name}`,
+  downAfterUpdate: (address, name) => zh`更新 ${name} 之后，${address} 一直无法访问`,
+  resolvedOnce: (proxy, name) => zh`${proxy} 只在启动时解析一次 ${name}，在重新加载之前一直使用旧任务的地址`,
   noSharedNetwork: () => '两者没有共同的网络',
   toldOtherNetwork: (networks) => zh`它被指定使用网络 ${networks}，但这不是两者共同的网络`,
   wrongNetwork: (proxy, name) => zh`${proxy} 可能为 ${name} 选错网络`,

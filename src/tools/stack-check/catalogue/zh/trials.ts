@@ -15,6 +15,7 @@ export const trials: typeof english = {
   lostAfterReboots: (machine) => zh`所有机器依次重启之后，${machine} 断电`,
   engineRestarts: (machine) => zh`${machine} 的 Docker 引擎重启`,
   nextEngineRestarts: (before, machine) => zh`${before}，接着 ${machine} 的也重启`,
+  worstLoss: (machine) => zh`${machine} 在担任领导者并运行着每个服务的任务时宕机`,
   leaderLost: () => '更新开始 5 秒后，领导者断电',
   powerCut: (time) => zh`所有机器断电，并在 ${time} 秒内陆续启动`,
   whileLeading: (trial, leader) => zh`${leader} 担任领导者时，${trial}`,

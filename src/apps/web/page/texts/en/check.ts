@@ -23,6 +23,7 @@ const states: Readonly<Record<Exclude<CellState, 'down for a time'>, string>> = 
   violated: 'finding',
   'update is paused': 'update is paused',
   up: 'ok',
+  unknown: 'route unknown',
   'not tested': 'not tested',
   'not applicable': 'n/a',
 };

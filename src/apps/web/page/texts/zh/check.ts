@@ -39,6 +39,7 @@ export const checkTexts: typeof english = {
     violated: '有问题',
     'update is paused': '更新暂停',
     up: '正常',
+    unknown: '路由未知',
     'not tested': '未测试',
     'not applicable': '不适用',
   },

@@ -1,0 +1,93 @@
+// Follows the references of a router to middlewares and pools, which the labels of other services may define.
+
+import type { ServiceSpec } from '../spec.ts';
+import type { Exposure, Middleware, ProxySettings, Router, RouterMistake } from './types.ts';
+
+type Spec = Pick<ServiceSpec, 'name' | 'task'>;
+
+/** A router with all that it refers to. Services have their names in the swarm. */
+export interface Resolution {
+  mistake?: RouterMistake | undefined;
+  /** As in `Router`. */
+  unread?: string | undefined;
+  /** The services whose labels alone define something that it needs. */
+  readonly definers: string[];
+  /** The services that have to allow each request, in order. */
+  readonly authServices: string[];
+  attempts: number;
+}
+
+/** The service that a host name stands for. A short name may be that of several, so the given order decides. */
+export function serviceAtHost<S extends Spec>(host: string, services: readonly S[]): S | undefined {
+  const wanted = host.replace(/^tasks\./, '');
+  return (
+    services.find(({ name }) => name === wanted) ??
+    services.find(({ task }) => task.networks.some(({ aliases }) => aliases.includes(wanted)))
+  );
+}
+
+export class Definitions {
+  readonly #settings: ProxySettings;
+  readonly #services: readonly Spec[];
+  readonly #middlewares: { readonly middleware: Middleware; readonly service?: string }[];
+  readonly #pools: { readonly name: string; readonly service: string }[] = [];
+
+  /** @param networkIds those of the proxy */
+  constructor(settings: ProxySettings, services: readonly Spec[], networkIds: readonly string[]) {
+    const isNear = ({ task }: Spec): boolean =>
+      task.networks.some(({ target }) => networkIds.includes(target));
+    this.#settings = settings;
+    this.#services = [...services.filter(isNear), ...services];
+    this.#middlewares = (settings.middlewares ?? []).map((middleware) => ({ middleware }));
+  }
+
+  add(service: string, { middlewares = [], pools }: Exposure): void {
+    for (const middleware of middlewares) this.#middlewares.push({ middleware, service });
+    for (const { name } of pools) this.#pools.push({ name, service });
+  }
+
+  resolve({ mistake, unread, middlewares = [], pool }: Router): Resolution {
+    const found: Resolution = { mistake, unread, definers: [], authServices: [], attempts: 1 };
+    if (pool !== undefined) this.#followPool(pool, found);
+    for (const name of middlewares) this.#followMiddleware(name, found, []);
+    return found;
+  }
+
+  #followPool(name: string, found: Resolution): void {
+    if (name.endsWith('@internal')) return;
+    const [first, second] = this.#pools.filter((each) => each.name === name);
+    if (first === undefined) this.#noteMissing({ kind: 'no service', name }, found);
+    else if (second === undefined) found.definers.push(first.service);
+  }
+
+  /** @param chains those that lead to it */
+  #followMiddleware(name: string, found: Resolution, chains: readonly string[]): void {
+    if (found.mistake !== undefined) return;
+    const [first, ...others] = this.#middlewares.filter(({ middleware }) => middleware.name === name);
+    if (first === undefined || chains.includes(name)) {
+      this.#noteMissing({ kind: 'no middleware', name }, found);
+      return;
+    }
+    const { definition, chain, pool, authHost, attempts = 1, isPlugin } = first.middleware;
+    if (others.some(({ middleware }) => middleware.definition !== definition))
+      found.mistake = { kind: 'conflict', name };
+    if (others.length === 0 && first.service !== undefined) found.definers.push(first.service);
+    if (isPlugin) found.unread ??= `the plugin of ${name}`;
+    if (pool !== undefined) this.#followPool(pool, found);
+    if (authHost !== undefined) {
+      const service = serviceAtHost(authHost, this.#services);
+      if (service === undefined) found.unread ??= `the server that ${name} asks`;
+      else found.authServices.push(service.name);
+    }
+    found.attempts = Math.max(found.attempts, attempts);
+    for (const member of chain) this.#followMiddleware(member, found, [...chains, name]);
+  }
+
+  #noteMissing(mistake: RouterMistake, found: Resolution): void {
+    const [, provider] = mistake.name.split('@');
+    const { unreadProviders = [provider] } = this.#settings;
+    if (provider !== undefined && [...unreadProviders, 'internal'].includes(provider))
+      found.unread ??= mistake.name;
+    else found.mistake ??= mistake;
+  }
+}

@@ -1,0 +1,119 @@
+// Reads the files that the proxies of a project mount.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { mappingsAt, pairsAt, stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
+import type { Mapping } from '../../../simulation/docker/compose/value.ts';
+import { attempt } from '../../../simulation/model/failure.ts';
+import type { FileTree } from '../load/file-tree.ts';
+import { folder, type OpenStack } from '../load/stack-file.ts';
+import { profileOf } from '../services/images.ts';
+import { isIn } from '../services/storage.ts';
+import { readCaddyfile } from './caddyfile.ts';
+import { type Format, formatOf, mayHaveRoutes } from './formats.ts';
+import { readNginx } from './nginx.ts';
+import { readTraefik } from './traefik.ts';
+import { type MountedTexts, type ProxyFiles, unreadFile } from './types.ts';
+
+const maxBytes = 1_000_000;
+
+/**
+ * By the key of each service.
+ * @param root the real folder of the project
+ */
+export function readProxyFiles(
+  tree: FileTree,
+  root: string,
+  stack: OpenStack,
+  all: readonly OpenStack[],
+): readonly (readonly [string, ProxyFiles])[] {
+  return [...stack.config.services].flatMap(([key, service]) => {
+    const image = stringAt(service, 'image');
+    const format = formatOf(image, profileOf(image, new Map(stack.builds).get(image)));
+    if (format === undefined) return [];
+    const mounts = mountsOf(service, stack).filter(({ target }) => mayHaveRoutes(format, target));
+    if (mounts.length === 0) return [];
+    const texts = mounts.flatMap(({ source, target }): readonly Entry[] => {
+      const path = tree.join(root, `.${source.slice(folder.length)}`);
+      const found = isIn(source, folder) ? textsAt(tree, path, target, format) : [];
+      return found.length > 0 ? found : [[target, undefined]];
+    });
+    return [[key, parse(format, new Map(texts), service, all)] as const];
+  });
+}
+
+/** `source` is a path on the first manager, unless the content is in a volume or an external object. */
+function mountsOf(service: Mapping, { config }: OpenStack): readonly { source: string; target: string }[] {
+  const objects = (kind: 'configs' | 'secrets', base: string) =>
+    mappingsAt(service, kind).map((reference) => {
+      const name = stringAt(reference, 'source');
+      const target = stringAt(reference, 'target') || name;
+      return {
+        source: stringAt(config[kind].get(name) ?? new Map(), 'file'),
+        target: target.startsWith('/') ? target : `${base}/${target}`,
+      };
+    });
+  const volumes = mappingsAt(service, 'volumes').map((mount) => ({
+    source: stringAt(mount, 'source'),
+    target: stringAt(mount, 'target').replace(/\/+$/, ''),
+  }));
+  return [...volumes, ...objects('configs', ''), ...objects('secrets', '/run/secrets')];
+}
+
+type Entry = readonly [target: string, text: string | undefined];
+
+function textsAt(
+  tree: FileTree,
+  path: string,
+  target: string,
+  format: Format,
+  mayBeFolder = true,
+): readonly Entry[] {
+  if (!mayHaveRoutes(format, target)) return [];
+  const stat = tree.stat(path);
+  if (stat?.kind === 'folder' && mayBeFolder)
+    return tree
+      .entries(path)
+      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+      .flatMap(({ name, isFolder }) =>
+        textsAt(tree, tree.join(path, name), `${target}/${name}`, format, isFolder),
+      );
+  const isReadable = stat?.kind === 'file' && stat.size <= maxBytes;
+  return [[target, isReadable ? attempt(ScenarioFailure, () => tree.read(path, path)) : undefined]];
+}
+
+function parse(format: Format, texts: MountedTexts, service: Mapping, all: readonly OpenStack[]): ProxyFiles {
+  const env = new Map(pairsAt(service, 'environment'));
+  switch (format) {
+    case 'nginx':
+      return readNginx(texts, env);
+    case 'caddy':
+      return readCaddyfile(texts, env);
+    case 'traefik':
+      return readTraefik(texts, {
+        argv: [...stringsAt(service, 'entrypoint'), ...stringsAt(service, 'command')],
+        env: [...env].map((pair) => pair.join('=')),
+      });
+    case 'other':
+      return namedHosts(texts, all);
+  }
+}
+
+/** A name after a scheme, before a port, or as the value of a key such as `host`. */
+const hostMention =
+  /:\/\/(?:[^\s/@]*@)?([\w.-]+)|(?<![\w.-])([\w.-]+):\d|(?:host|address)"?\s*[:=][ "']*([\w.-]+)(?![\w.-]*:\/)/gi;
+
+/** Only the names of services are kept, so no other word of the files can leave. */
+function namedHosts(texts: MountedTexts, all: readonly OpenStack[]): ProxyFiles {
+  const names = all.flatMap(({ stack, config }) =>
+    [...config.services.keys()].flatMap((key) => [key, `${stack}_${key}`]),
+  );
+  const content = [...texts.values()].join('\n').replace(/^[ \t]*#.*/gm, '');
+  const mentioned = Array.from(content.matchAll(hostMention), ([, ...groups]) =>
+    groups.join('').replace(/^tasks\./, ''),
+  );
+  const [absent] = [...texts].find(([, text]) => text === undefined) ?? [];
+  return {
+    hosts: [...new Set(names)].filter((name) => mentioned.includes(name)),
+    unread: absent === undefined ? 'it is not one of the simulated proxies' : unreadFile(absent),
+  };
+}

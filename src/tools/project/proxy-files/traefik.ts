@@ -1,0 +1,92 @@
+// The settings about routes in Traefik's main file, and in those of its file provider (traefik: pkg/cli/loader_file.go).
+
+import { parse as parseToml, TomlError } from 'smol-toml';
+import { parse as parseYaml, YAMLParseError } from 'yaml';
+import { isRecord } from '../../../simulation/model/is-record.ts';
+import { flagsIn } from '../../../simulation/model/proxy/options.ts';
+import { mainFileMark, traefikOptions } from '../../../simulation/model/proxy/traefik.ts';
+import type { ProxyInput } from '../../../simulation/model/proxy/types.ts';
+import { isIn } from '../services/storage.ts';
+import type { MountedTexts, ProxyFiles } from './types.ts';
+
+const usualPaths = ['/etc/traefik', '/root/.config', ''].flatMap((folder) =>
+  ['toml', 'yaml', 'yml'].map((extension) => `${folder}/traefik.${extension}`),
+);
+
+/** The part of a setting that the first matching pattern covers is kept. Anything else may be a secret. */
+const mainParts = [
+  /^providers\.(?:docker|swarm)(?:\.(?:swarmmode|\w*refreshseconds|exposedbydefault|network|constraints|watch|endpoint))?=.*/,
+  /^providers\.(?:docker|swarm)\.defaultrule/,
+  /^providers\.file\.(?:filename|directory)=.*/,
+  /^providers\.(?!providersthrottle)\w+/,
+  /^entrypoints\.[^.]+\.(?:address|asdefault|http\.(?:tls|middlewares|redirections\.entrypoint\.to))=.*/,
+  /^entrypoints\.[^.]+\.http\.tls/,
+  /^core\.defaultrulesyntax=.*/,
+  /^unread/,
+];
+const providerParts = [
+  /^http\.middlewares\.[^.]+\.(?:chain\.middlewares|retry\.attempts)=.*/,
+  /^http\.middlewares\.[^.]+\.forwardauth\.address=\w+:\/\/[\w.-]+/,
+  /^http\.middlewares\.[^.]+\.\w+/,
+  /^(?:tls\.options|http\.serverstransports)\.[^.=]+/,
+];
+
+export function readTraefik(texts: MountedTexts, input: ProxyInput): ProxyFiles {
+  const given = flagsIn(input.argv)
+    .get('configfile')
+    ?.replace(/^(?:\.?\/)?/, '/');
+  const main = given ?? usualPaths.find((path) => [...texts.keys()].some((target) => isIn(path, target)));
+  const found = main === undefined ? [] : settingsIn(main, texts.get(main));
+  if (found === undefined) return { unread: 'its settings are in a file' };
+  const settings = main === undefined ? [] : [mainFileMark, ...partsOf(found, mainParts)];
+  const options = traefikOptions({ ...input, settings });
+  const provided = options.get('providers.file.directory') ?? options.get('providers.file.filename');
+  const definitions = [...texts]
+    .filter(([path]) => provided !== undefined && isIn(path, provided.replace(/^(?:\.?\/)?/, '/')))
+    .flatMap(([path, text]) => settingsIn(path, text) ?? []);
+  return { settings: [...settings, ...partsOf(definitions, providerParts)] };
+}
+
+function partsOf(settings: readonly string[], patterns: readonly RegExp[]): readonly string[] {
+  const parts = settings
+    .map((setting) => setting.replace(/:\/\/.*@/, '://'))
+    .flatMap((setting) => patterns.flatMap((pattern) => pattern.exec(setting)?.[0] ?? []).slice(0, 1));
+  return [...new Set(parts)];
+}
+
+const maxSkippedLines = 20;
+
+/** A line that cannot be parsed, such as one of a template, is skipped, and gives the setting `unread`. */
+function settingsIn(path: string, text: string | undefined): readonly string[] | undefined {
+  if (text === undefined || !/\.(?:toml|ya?ml)$/.test(path)) return undefined;
+  const lines = text.split('\n');
+  const parse = (content: string): unknown =>
+    path.endsWith('.toml') ? parseToml(content) : parseYaml(content, { merge: true, logLevel: 'error' });
+  for (let skipped = 0; skipped < maxSkippedLines; skipped++) {
+    try {
+      return [...flattened(parse(lines.join('\n')), ''), ...(skipped > 0 ? ['unread'] : [])];
+    } catch (error) {
+      const line = lineOf(error);
+      if (line === undefined) return undefined;
+      lines.splice(line - 1, 1);
+    }
+  }
+  return undefined;
+}
+
+function lineOf(error: unknown): number | undefined {
+  if (error instanceof TomlError) return error.line;
+  return error instanceof YAMLParseError ? error.linePos?.[0].line : undefined;
+}
+
+/** As `KEY=VALUE`. Only the names of definitions keep their case. */
+function flattened(value: unknown, key: string): readonly string[] {
+  if (Array.isArray(value)) return [`${key}=${value.filter((item) => typeof item === 'string')}`];
+  if (!isRecord(value)) return [`${key}=${value ?? true}`];
+  const entries = Object.entries(value);
+  if (entries.length === 0) return [`${key}=true`];
+  return entries.flatMap(([name, inner]) => {
+    const step = /^(?:http|tls)\.\w+$/.test(key) ? name : name.toLowerCase();
+    return flattened(inner, key === '' ? step : `${key}.${step}`);
+  });
+}

@@ -1,0 +1,4 @@
+stacks:
+  api: stack.yml
+managers: 3
+workers: 2

@@ -1,0 +1,3 @@
+stacks: { pool: stack.yml }
+managers: 3
+workers: 2

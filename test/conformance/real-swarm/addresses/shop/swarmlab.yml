@@ -1,0 +1,4 @@
+stacks:
+  shop: stack.yml
+managers: 3
+workers: 2

@@ -1,0 +1,220 @@
+// The table of addresses claims only what was shown: a route is followed, found broken, or unknown.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
+import { tolerance } from '../../../src/testing.ts';
+import { loadProject } from '../../../src/tools/project/load/load-project.ts';
+import { memoryTree } from '../../../src/tools/project/load/memory-tree.ts';
+import { stackFilesOf } from '../../../src/tools/project/project.ts';
+import { addressRows, timeNotes } from '../../../src/tools/project/routes/answers.ts';
+import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
+import { type CheckSettings, checkStack } from '../../../src/tools/stack-check/check.ts';
+import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
+import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
+import { isFullRun } from '../../full-run.ts';
+import { checkAndFix, graded } from '../stack-check/checks.ts';
+import { folderWith } from './folders.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const socket = '/var/run/docker.sock:/var/run/docker.sock';
+const edge = {
+  image: 'traefik:v3.7',
+  command: ['--providers.swarm'],
+  ports: ['80:80'],
+  volumes: [socket],
+  deploy: { mode: 'global', placement: { constraints: ['node.role == manager'] } },
+};
+const http = (...labels: string[]) => labels.map((label) => `traefik.http.${label}`);
+const site = (...labels: string[]) => ({
+  image: 'app:1',
+  healthcheck: { test: 'ready', interval: '2s', start_period: '30s' },
+  deploy: {
+    update_config: { order: 'start-first' },
+    labels: http('routers.w.rule=Host(`a.test`)', 'services.w.loadbalancer.server.port=80', ...labels),
+  },
+});
+const pinned = (...labels: string[]) => ({
+  image: 'other:1',
+  deploy: { labels: http(...labels), placement: { constraints: ['node.hostname == worker1'] } },
+});
+const front = (image: string, target: string) => ({
+  image,
+  ports: ['80:80'],
+  deploy: edge.deploy,
+  volumes: [`./settings:${target}:ro`],
+});
+const nginx = front('nginx', '/etc/nginx/conf.d/a.conf');
+const nginxText = (line = '') =>
+  `server {\n${line}\nserver_name a.test; location / { proxy_pass http://web; } }`;
+const uses = 'routers.w.middlewares=m';
+const oneMachine = { managers: 1, workers: 0 };
+
+function load(services: object, files: Files = {}) {
+  const texts = new Map(Object.entries({ 'shop.yml': stringify({ services }), ...files }));
+  return stackFilesOf(
+    loadProject(memoryTree(texts, 'shop'), ['shop.yml'], { name: 'shop' }, { onChoice: () => {} }),
+  );
+}
+
+const check = (stacks: ReturnType<typeof load>, group: TrialGroup, settings: CheckSettings = {}) =>
+  checkStack(stacks, { ...oneMachine, groups: new Set([group]), ...settings });
+const rowOf = ({ addresses }: StackResult) => addressRows(addresses, '')[1]?.join(' | ');
+
+test.each([
+  ['warning', 'valid middleware m', {}, site(uses)],
+  ['error', 'no provider docker', {}, site(`${uses}@docker`, 'middlewares.m.compress=true')],
+  ['warning', 'stripprefix.prefix', {}, site('middlewares.m.stripprefix.prefix=/a')],
+  ['warning', 'valid middleware m', {}, site(uses, 'middlewares.m.redirectscheme.permanent=true')],
+  ['warning', 'services.other', {}, site('routers.w.service=other')],
+  ['error', 'several services', {}, site('services.x.loadbalancer.server.port=81')],
+  ['error', 'cannot parse', {}, site("routers.w.rule=Host('a.test')")],
+  ['error', 'no Docker socket', { volumes: [] }, site()],
+  ['error', 'swarmMode', { image: 'traefik:v2.11' }, site()],
+  ['error', 'API 1.24', { image: 'traefik:v3.6.0' }, site()],
+  [
+    'error',
+    'write upstreams',
+    { image: 'lucaslorentz/caddy-docker-proxy', command: [] },
+    { image: 'app:1', deploy: { labels: ['caddy=http://a.test', 'caddy.reverse_proxy={{upstream 80}}'] } },
+  ],
+])('no request arrives (%s): %s', async (severity, why, proxy, web) => {
+  const result = await check(load({ edge: { ...edge, ...proxy }, web }), 'deploy', { engine: 29 });
+  expect(graded(result)).toEqual([`${severity} proxy-ignores-labels web`]);
+  expect(result.weaknesses[0]?.why).toContain(why);
+  expect(rowOf(result)).toMatch(/^http:\/\/a.test \| fails without a fault/);
+});
+
+test.each([
+  ['v3.6', 29],
+  ['v3.3', 28],
+])('Traefik %s gets its routes from engine %s', async (tag, engine) => {
+  const stacks = load({ edge: { ...edge, image: `traefik:${tag}` }, web: site() });
+  expect(graded(await check(stacks, 'deploy', { engine }))).toEqual([]);
+});
+
+test.each([
+  [
+    'gate',
+    { edge, web: site(uses, 'middlewares.m.forwardauth.address=http://gate:4181'), gate: pinned() },
+    '',
+  ],
+  [
+    'blog',
+    {
+      edge,
+      web: site(uses),
+      blog: pinned('middlewares.m.compress=true', 'services.b.loadbalancer.server.port=80'),
+    },
+    '',
+  ],
+  ['web', { edge: nginx, web: pinned() }, nginxText('proxy_set_header Key hunter2;')],
+  ['web', { edge: front('caddy', '/etc/caddy/Caddyfile'), web: pinned() }, ':80\nreverse_proxy web:80'],
+  [
+    'web',
+    { edge: front('haproxy', '/etc/haproxy/haproxy.cfg'), web: pinned() },
+    'server a web:80\nstats auth hunter2:1',
+  ],
+])('an address is down with %s (%#), and no secret is loaded', async (hop, services, settings) => {
+  const stacks = load(services, { settings });
+  expect(JSON.stringify(stacks)).not.toContain('hunter2');
+  expect(rowOf(await check(stacks, 'machine lost', { managers: 3, workers: 1 }))).toContain(
+    `down with worker1 (${hop})`,
+  );
+});
+
+test('of two routers for one address, the row is about the one that wins', async () => {
+  const labels = http('routers.r.rule=Host(`a.test`)', 'services.r.loadbalancer.server.port=80');
+  const stacks = load({
+    edge,
+    apology: site('routers.w.priority=1'),
+    real: { image: 'app:1', deploy: { labels } },
+  });
+  expect((await check(stacks, 'deploy')).addresses.map(({ service }) => service)).toEqual(['real']);
+});
+
+test('a missing settings file is unknown in the table, the caveats and the grid', async () => {
+  const grid = new GridBuilder(english);
+  const result = await check(load({ edge: nginx }), 'machine lost', {
+    managers: 3,
+    onResult: (each, setting) => grid.add(each, setting),
+  });
+  expect(rowOf(result)).toContain('edge:80 | unknown behind edge');
+  expect(result.caveats).toContainEqual(expect.objectContaining({ kind: 'condition', subject: 'edge' }));
+  expect(grid.grid(result).byMachine.rows[0]?.cells[0]?.state).toBe('unknown');
+});
+
+test('an unknown route fails only a property that the user states', async () => {
+  const services = { edge, web: site(uses, 'middlewares.m.plugin.p.key=1') };
+  const file = folderWith({
+    'shop.yml': stringify({ services }),
+    'swarmlab.yml': 'stacks: { shop: shop.yml }\nmanagers: 1\nworkers: 1',
+  });
+  const text = toleranceText(await tolerance(file, { upTo: 1, seeds: [1], spare: ['managers'] }));
+  expect(text).toMatch(/a\.test +unknown behind edge/);
+  const stating = (property: string) => check(load(services), 'deploy', { properties: [property] });
+  await expect(stating('http://a.test responds')).rejects.toThrow('the route is unknown behind shop_edge');
+  expect(graded(await stating('http://a.test responds if routed'))).toEqual([]);
+});
+
+const withoutVirtualIp = { image: 'app:1', deploy: { endpoint_mode: 'dnsrr' } };
+const withLabels = (...labels: string[]) => load({ edge, web: site(...labels) });
+const withFile = (format: string, settings: string) =>
+  load(
+    { edge: { ...edge, command: [], volumes: [socket, `./settings:/traefik.${format}:ro`] }, web: site() },
+    { settings },
+  );
+const withNginxLine = (line: string) =>
+  load({ edge: nginx, web: withoutVirtualIp }, { settings: nginxText(line) });
+
+/** Each adds something to a project whose deploy fails. */
+test.each<[string, (word: string) => ReturnType<typeof load>]>([
+  ['a retry', () => withLabels(uses, 'middlewares.m.retry.attempts=4')],
+  ['a health check', (word) => withLabels(`services.w.loadbalancer.healthcheck.path=/${word}`)],
+  ['a plugin', (word) => withLabels(uses, `middlewares.m.plugin.${word}.on=1`)],
+  ['an option', (word) => withLabels(`services.w.${word}=1`)],
+  ['a value', (word) => withLabels(`routers.w.priority=${word}`)],
+  ['a matcher', (word) => withLabels(`routers.w.rule=Host(\`a.test\`) && Query(\`${word}\`)`)],
+  ['a constraint', (word) => withFile('yml', `providers: { swarm: { constraints: ${word} } }`)],
+  ['a line of TOML', (word) => withFile('toml', `{{ ${word} }}\n[providers.swarm]`)],
+  ['an inclusion', (word) => withNginxLine(`include ${word};`)],
+  ['a block', (word) => withNginxLine(`if ($${word}) { proxy_pass $${word}; }`)],
+])('%s never turns a failure into a pass', async (_, projectWith) => {
+  const property = fc.asyncProperty(fc.stringMatching(/^[a-z]{1,8}$/), async (word) => {
+    const result = await check(projectWith(word), 'new image');
+    expect(graded(result).join()).toMatch(/stale-addresses|proxy-ignores-labels/);
+    expect(rowOf(result)).toMatch(/fails|down/);
+  });
+  await fc.assert(property, { seed: 1, numRuns: isFullRun ? 10 : 1, endOnFailure: true });
+});
+
+test('a virtual IP is the verified fix for an upstream that nginx resolves once', async () => {
+  const { weaknesses } = await checkAndFix(withNginxLine(''), {
+    ...oneMachine,
+    groups: new Set(['new image']),
+  });
+  expect(weaknesses.map(({ mend }) => mend?.changes[0]?.value)).toEqual(['vip']);
+});
+
+test('the setting that the report names for a program that keeps serving clears the finding', async () => {
+  const stacks = load({ edge, web: { ...site(), stop_grace_period: '30s' } });
+  const stopping = (stopsIn: string) =>
+    check(stacks, 'new image', { images: new Map([['app', { stopsIn }]]) });
+  expect((await stopping('20s')).weaknesses[0]?.guesses[0]?.correction).toMatchObject({ value: 'ignores' });
+  expect(graded(await stopping('ignores'))).toEqual([]);
+  expect(graded(await stopping('2s'))).toEqual(['error stale-addresses web']);
+});
+
+test('a deploy that never ends is not "no outage"', async () => {
+  const web = { ...site(), ports: [{ published: 82, target: 80, mode: 'host' }] };
+  expect(rowOf(await check(load({ web }), 'new image'))).toContain('never ends');
+});
+
+test('the lost machine may be the leader with the only replica, which took 52 s on real engines', async () => {
+  const stacks = load({ edge, web: { ...site(), environment: ['API=http://api'] }, api: { image: 'api:1' } });
+  const result = await check(stacks, 'machine lost', { managers: 3, workers: 2 });
+  expect(Number(/back within (\d+)/.exec(rowOf(result) ?? '')?.[1])).toBeGreaterThanOrEqual(52);
+  expect(timeNotes(result.addresses)).toHaveLength(1);
+});
