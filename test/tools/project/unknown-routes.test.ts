@@ -12,6 +12,7 @@ import { addressRows, timeNotes } from '../../../src/tools/project/routes/answer
 import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
 import { type CheckSettings, checkStack } from '../../../src/tools/stack-check/check.ts';
 import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
+import { stackBrief } from '../../../src/tools/stack-check/report/brief.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { isFullRun } from '../../full-run.ts';
 import { checkAndFix, graded } from '../stack-check/checks.ts';
@@ -120,9 +121,8 @@ test.each([
 ])('an address is down with %s (%#), and no secret is loaded', async (hop, services, settings) => {
   const stacks = load(services, { settings });
   expect(JSON.stringify(stacks)).not.toContain('hunter2');
-  expect(rowOf(await check(stacks, 'machine lost', { managers: 3, workers: 1 }))).toContain(
-    `down with worker1 (${hop})`,
-  );
+  const result = await check(stacks, 'machine lost', { managers: 3, workers: 1 });
+  expect(stackBrief(result, 'shop.yml').table?.[1]).toContain(`down with worker1 (${hop})`);
 });
 
 test('of two routers for one address, the row is about the one that wins', async () => {

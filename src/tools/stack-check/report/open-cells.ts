@@ -19,6 +19,9 @@ export function questionsOfCells(
       (each) => services.includes(each.service) && explains(each),
     );
     if (!services.every((name) => causes.some(({ service }) => service === name))) return undefined;
+    // A pinned service is down with its machine, whether or not it needs the pin.
+    if (causes.some(({ name, cause }) => name === 'machine-tied' && cause.includes('constraints')))
+      return undefined;
     const numbers = causes.map(
       (cause) => questions.findIndex(({ findings }) => occurrences(findings).includes(cause)) + 1,
     );
