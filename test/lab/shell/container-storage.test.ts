@@ -59,7 +59,9 @@ test('a commit keeps the configuration of a container, its files, a message and 
     '2 /tmp',
     '1 /tmp',
     'hello ada',
-    expect.stringContaining('changes in a commit are not simulated'),
     'Error response from daemon: No such container: nosuch',
+    expect.stringContaining('changes in a commit are not simulated'),
+    expect.stringContaining('the script stopped at'),
+    expect.stringContaining("--stand-in 'docker commit'"),
   ]);
 });

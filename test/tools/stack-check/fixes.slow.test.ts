@@ -109,7 +109,8 @@ test('any trial satisfies a `sometimes` property', async () => {
 });
 
 test('a user property is checked in every trial', async () => {
-  const { weaknesses } = await checkStack(stack, { properties: ['web answers within 5s'] });
+  // In the update, all requests fail for about 5 s, so that limit would leave the verdict to chance.
+  const { weaknesses } = await checkStack(stack, { properties: ['web answers within 3s'] });
   expect(weaknesses.find(({ name }) => name === 'promise-broken')).toMatchObject({
     when: 'it gets a new image',
   });

@@ -91,7 +91,10 @@ function tableOf(asked: readonly Question<FindingWithFix>[], { result, t }: Cont
     const numbers = answer === undefined ? [] : questionsOfCells(answer, result, asked);
     return cells.map((text, column) => {
       const number = numbers[column - 1];
-      return number === undefined ? text : t.seeQuestion(number);
+      if (number === undefined) return text;
+      // A loss of data is too grave to fold away.
+      const isData = column === cells.length - 1;
+      return isData ? `${text}? ${t.seeQuestion(number)}` : t.seeQuestion(number);
     });
   });
 }
