@@ -61,6 +61,11 @@ export function shouldRun({ desiredState }: Task): boolean {
   return desiredState <= TaskState.Running;
 }
 
+/** The counterpart of `shouldRun` for the task of a job. */
+export function isYetToComplete({ desiredState, status }: Task): boolean {
+  return desiredState <= TaskState.Complete && status.state <= TaskState.Running;
+}
+
 /** Whether a task is running on a ready node with the service's current spec. */
 function isSettled(world: SwarmWorld, state: Reader, service: Service, task: Task): boolean {
   if (task.status.state !== TaskState.Running) return false;

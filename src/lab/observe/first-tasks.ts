@@ -5,11 +5,13 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
+import { allowedMachinesOf } from './allowed-machines.ts';
+import { ContainerTracker, type RunningContainer } from './running.ts';
 
 export interface FirstTask {
   readonly task: Task;
-  /** When each of its named volumes was created, by name. */
-  readonly volumes: ReadonlyMap<string, number | undefined>;
+  /** Its named volumes as they were then. */
+  readonly volumes: ReadonlyMap<string, VolumeInfo | undefined>;
 }
 
 const firstTasks = new WeakMap<Swarm, Map<string, FirstTask>>();
@@ -26,7 +28,7 @@ export function watchFirstTasks(swarm: Swarm): void {
         const task = event.after;
         if (task.status.state !== TaskState.Running || tasks.has(taskName(task))) continue;
         const volumes = task.spec.container.mounts.map(
-          ({ source }) => [source, volumeOfNode(swarm, task.nodeId, source)?.createdAt] as const,
+          ({ source }) => [source, volumeOfNode(swarm, task.nodeId, source)] as const,
         );
         tasks.set(taskName(task), { task, volumes: new Map(volumes) });
       }
@@ -42,6 +44,26 @@ export function firstTaskLike(swarm: Swarm, task: Task): FirstTask | undefined {
 /** Whether a task of the service has run since `watchFirstTasks`. */
 export function hasFirstTask(swarm: Swarm, serviceId: string): boolean {
   return [...(firstTasks.get(swarm)?.values() ?? [])].some(({ task }) => task.serviceId === serviceId);
+}
+
+/** For a global service that has moved: the first tasks on machines that it has left, if all that run now came after them. */
+export function tasksBeforeMove(
+  swarm: Swarm,
+  service: string,
+): readonly Pick<RunningContainer, 'task' | 'machine'>[] {
+  const state = swarm.state();
+  const running = ContainerTracker.of(swarm).list(service);
+  if (state?.findByName('service', service)?.spec.mode.kind !== 'global' || running.length === 0) return [];
+  const movedAt = Math.min(
+    ...running.map(({ task }) => (firstTaskLike(swarm, task)?.task ?? task).meta.createdAt),
+  );
+  return [...(firstTasks.get(swarm)?.values() ?? [])].flatMap(({ task }) => {
+    if (task.serviceAnnotations.name !== service || task.meta.updatedAt >= movedAt) return [];
+    const machine = state.get('node', task.nodeId)?.description?.hostname;
+    return machine === undefined || allowedMachinesOf(swarm, service).includes(machine)
+      ? []
+      : { task, machine };
+  });
 }
 
 /** Undefined also while the node's daemon does not run. */

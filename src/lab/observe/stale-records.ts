@@ -2,6 +2,7 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hasDaemon } from '../../simulation/faults/actions.ts';
+import { TaskState } from '../../simulation/model/state.ts';
 import { leaderBlocker } from './blockers.ts';
 import type { NotSimulatedList } from './not-simulated.ts';
 import { runsOn } from './running.ts';
@@ -56,6 +57,38 @@ export function noteUnnoticedLoss({ swarm, notSimulated }: Run, machine: string)
     locations: [machine],
     what: 'a wait for a ready node ended while its engine was not running',
     remedy: 'first wait until the node is down',
+  });
+}
+
+/** The IDs of the services that have had a failed or rejected task. */
+const failedServices = new WeakMap<Swarm, Set<string>>();
+
+export function watchFailedTasks(swarm: Swarm): void {
+  const services = new Set<string>();
+  failedServices.set(swarm, services);
+  swarm.watch({
+    noteKinds: ['store.changed'],
+    note: (_, note) => {
+      if (note.kind !== 'store.changed') return;
+      for (const event of note.events) {
+        if (event.kind !== 'task' || event.action !== 'update') continue;
+        const { serviceId, status } = event.after;
+        if (status.state === TaskState.Failed || status.state === TaskState.Rejected) services.add(serviceId);
+      }
+    },
+  });
+}
+
+/** For an assertion that has found no failure in the task history. */
+export function noteForgottenFailure({ swarm, notSimulated }: Run, service: string): void {
+  const id = swarm.state()?.findByName('service', service)?.id;
+  if (id === undefined || !failedServices.get(swarm)?.has(id)) return;
+  notSimulated.add({
+    ...staleRecords,
+    subject: service,
+    locations: [service],
+    what: `the test read the task history after a failed task of ${service} was dropped from it`,
+    remedy: `state the property "never failed ${service}"`,
   });
 }
 

@@ -12,7 +12,7 @@ import {
   restartOfTasks,
   restartUnder,
 } from '../observe/restarts.ts';
-import { noteUnnoticedLoss } from '../observe/stale-records.ts';
+import { noteForgottenFailure, noteUnnoticedLoss } from '../observe/stale-records.ts';
 import type { Condition } from '../properties/conditions/condition.ts';
 import { commandProbe } from '../properties/conditions/in-command.ts';
 import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
@@ -50,7 +50,9 @@ export function* expectCondition(
   const unavailable = probe.unavailable?.() ?? measurement?.incomplete();
   if (unavailable === undefined && probe.holds() !== isNegated) {
     session.unmetExpectation = undefined;
-    noteStaleRecords(parseCondition(words), session);
+    const condition = parseCondition(words);
+    noteStaleRecords(condition, session);
+    if (isNegated && condition.kind === 'failed') noteForgottenFailure(session, condition.service);
     return description;
   }
   const found = unavailable ?? probe.found();

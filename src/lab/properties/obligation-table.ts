@@ -8,7 +8,7 @@ import type { Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
 import { allowedMachinesOf } from '../observe/allowed-machines.ts';
-import { desiredTaskCount, shouldRun } from '../observe/converged.ts';
+import { desiredTaskCount, isYetToComplete, jobProgress, shouldRun } from '../observe/converged.ts';
 import { layoutOf, zonesOf } from '../setup/layout.ts';
 import { type Bounds, boundsOf } from './bounds.ts';
 import { type Dependency, isAboutManagers, managersOf, serviceDependencies } from './dependencies.ts';
@@ -23,7 +23,7 @@ export interface Target {
   readonly isVacant?: boolean;
 }
 
-/** A long-running service that a property depends on. */
+/** A long-running service that a property depends on, or the job that it waits for. */
 interface Subject {
   readonly swarm: Swarm;
   readonly result: PropertyResult;
@@ -56,7 +56,10 @@ export function targetsOf(
   const unnamed = isAboutAll ? serviceDependencies(swarm) : [];
   const ofServices = [...dependencies, ...unnamed]
     .flatMap((each) => subjectOf(swarm, result, each) ?? [])
-    .flatMap((subject) => serviceRows.flatMap((row) => row(subject) ?? []));
+    .flatMap((subject) => {
+      const rows = isJob(subject.service.spec.mode) ? [restartAttempts] : serviceRows;
+      return rows.flatMap((row) => row(subject) ?? []);
+    });
   // The loss of a machine never adds a container.
   if (hasUpperBound && atLeast === 0) return ofServices;
   const lost = limitsOutages(result) ? [...dependencies, ...unnamed] : dependencies;
@@ -72,10 +75,12 @@ function subjectOf(swarm: Swarm, result: PropertyResult, dependency: Dependency)
   const state = swarm.state();
   const service = state?.findByName('service', dependency.service ?? '');
   if (state === undefined || service === undefined) return undefined;
-  if (isJob(service.spec.mode) || dependency.hosts.length === 0) return undefined;
-  const hosts = state
-    .tasksOfService(service.id)
-    .filter(shouldRun)
+  if (dependency.hosts.length === 0) return undefined;
+  const tasks = state.tasksOfService(service.id);
+  const job = isJob(service.spec.mode) ? jobProgress(service, tasks) : undefined;
+  if (job !== undefined && (job.isDone || result.service !== service.spec.name)) return undefined;
+  const hosts = tasks
+    .filter(job === undefined ? shouldRun : isYetToComplete)
     .sort((one, other) => one.slot - other.slot)
     .flatMap(({ nodeId }) => state.get('node', nodeId)?.description?.hostname ?? []);
   const base = { service: service.spec.name, machines: [], ...unmet };
@@ -84,7 +89,7 @@ function subjectOf(swarm: Swarm, result: PropertyResult, dependency: Dependency)
     result,
     bounds: boundsOf(result),
     service,
-    replicas: desiredTaskCount(state, service),
+    replicas: job === undefined ? desiredTaskCount(state, service) : hosts.length,
     hosts,
     base,
   };

@@ -20,6 +20,7 @@ import { listOf } from '../base/wording.ts';
 import { watchFirstTasks } from '../observe/first-tasks.ts';
 import { Inspector } from '../observe/inspector.ts';
 import { NotSimulatedList } from '../observe/not-simulated.ts';
+import { watchFailedTasks } from '../observe/stale-records.ts';
 import { Story, type StoryKind, type StoryLine } from '../observe/story/story.ts';
 import { RequestSender } from '../observe/traffic.ts';
 import { Subjects } from '../properties/conditions/subjects.ts';
@@ -387,6 +388,7 @@ export class Session implements PropertyHost {
   #watch(swarm: Swarm, original?: NotSimulatedList): void {
     this.notSimulated.watch(swarm, original);
     watchFirstTasks(swarm);
+    watchFailedTasks(swarm);
     if (!this.#invariants) return;
     watchInvariants(swarm, undefined, (text) => {
       this.unchecked = withUnchecked(this.unchecked, text);

@@ -1,5 +1,6 @@
 // What the checks of a workload leave out, apart from its properties.
 
+import { isYetToComplete, jobProgress } from '../../lab/observe/converged.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { isSetToFail } from '../../lab/observe/quiescence.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
@@ -7,6 +8,7 @@ import type { PropertyCaveat } from '../../lab/properties/result.ts';
 import { loopLength } from '../../lab/properties/service-history.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { isJob } from '../../simulation/model/job.ts';
+import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import type { TestRun } from '../run/test.ts';
 import { dataIgnoredByAssertions, needsIgnoredByRequests } from './ignored.ts';
@@ -20,6 +22,7 @@ export function workloadCaveats({
     ...needsIgnoredByRequests(session),
     ...dataIgnoredByAssertions(session),
     ...laterFailures(session),
+    ...stuckJobs(session),
   ];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
@@ -60,6 +63,34 @@ function laterFailures({ swarm }: Session): readonly PropertyCaveat[] {
       id: 'ends-later',
       subject: name,
       text: `whether ${name} stays up: the run ended before a container that is set to exit or turn unhealthy`,
+      remedy: `state "eventually converged ${name}"`,
+    };
+  });
+}
+
+/** For each job that no property is about, and that ends the run without a node or with nothing but failures. */
+function stuckJobs({ swarm, properties, subjects }: Session): readonly PropertyCaveat[] {
+  const state = swarm.state();
+  if (state === undefined || properties.results.length === 0) return [];
+  const lacksNode = ({ nodeId, status }: Task): boolean =>
+    nodeId === '' ? status.err !== '' : state.get('node', nodeId)?.status.state === 'down';
+  return state.list('service').flatMap((job) => {
+    const { name, mode } = job.spec;
+    if (!isJob(mode) || subjects.state.described.has(name)) return [];
+    if (properties.results.some(({ service }) => service === name)) return [];
+    const tasks = state
+      .tasksOfService(job.id)
+      .filter(({ jobIteration }) => jobIteration === job.jobStatus?.iteration);
+    const { isDone, complete } = jobProgress(job, tasks);
+    if (isDone || ContainerTracker.of(swarm).count(name).total > 0) return [];
+    const hasNoNode = tasks.filter(isYetToComplete).some(lacksNode);
+    const failures = tasks.filter(({ status }) => status.state === TaskState.Failed).length;
+    const keepsFailing = complete === 0 && failures >= loopLength;
+    if (!hasNoNode && !keepsFailing) return [];
+    return {
+      id: 'unfinished-job',
+      subject: name,
+      text: `whether the job ${name} completes: a run ended while ${hasNoNode ? 'it had no working node' : 'it kept failing'}`,
       remedy: `state "eventually converged ${name}"`,
     };
   });

@@ -329,3 +329,43 @@ test('replicas that may move onto the volume of another one get a caveat', async
   expect(await replicas('')).toEqual(['ignored-data']);
   expect(await replicas('--replicas-max-per-node 1')).toEqual([]);
 });
+
+describe('a job', () => {
+  const job = (flags: string, command = 'sleep 100') => [
+    small,
+    create(`-d --mode replicated-job ${flags}`, `alpine ${command}`),
+    'sleep 30',
+  ];
+
+  test('that loses its machine is a caveat of the default properties', async () => {
+    const other = 'docker service create -q --name other --mode global nginx';
+    expect(await search([...job(onWorker1), other])).toContain('unfinished-job');
+    expect(await search([...job(onWorker1, 'true'), other])).toEqual(['not-exposed', 'only-manager']);
+  });
+
+  test('that keeps failing is a caveat of a property that allows it', async () => {
+    expect(await run([...job('', 'false'), property('all settled')])).toEqual(['unfinished-job']);
+    expect(await run([...job(''), property('all settled')])).toEqual([]);
+  });
+
+  test('that a property waits for has to run out of its restart attempts', async () => {
+    const limited = (flags: string) =>
+      search([...job(flags), property('eventually converged web')], { fault: 'reboot' });
+    expect(await limited('--restart-max-attempts 3')).toContain('restart-attempts');
+    expect(await limited('')).toEqual(['open-obligation']);
+  });
+});
+
+test('an assertion says that the task history has dropped a failure', async () => {
+  const after = (change: string) =>
+    run([
+      small,
+      'docker swarm update --task-history-limit 1',
+      create(onWorker1),
+      change,
+      'sleep 60',
+      'lab expect --not failed web',
+    ]);
+  expect(await after('lab kill web worker1')).toEqual(['stale-records']);
+  expect(await after('docker service update -q --force web')).toEqual([]);
+});

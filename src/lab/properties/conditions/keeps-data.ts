@@ -10,7 +10,7 @@ import type { Mount, ServiceMode } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { backingOf, type VolumeBacking } from '../../../simulation/model/volume-options.ts';
-import { firstTaskLike, volumeOfNode } from '../../observe/first-tasks.ts';
+import { firstTaskLike, tasksBeforeMove, volumeOfNode } from '../../observe/first-tasks.ts';
 import { awaitedMachines } from '../../observe/harm.ts';
 import { servicePrograms } from '../../observe/programs.ts';
 import { ContainerTracker, type RunningContainer } from '../../observe/running.ts';
@@ -100,9 +100,37 @@ export function dataMarkerProbe(service: string, swarm: Swarm, saved?: MarkerSta
         if (endsWithContainer || memory.unmounted.has(slot))
           return `the data of ${slot} on ${machine} is lost with its container`;
       }
-      return undefined;
+      if (current === undefined) return undefined;
+      return running.length === 0 ? lossByRemoval(memory, swarm) : lossByMove(service, memory, swarm);
     },
   };
+}
+
+/** A service that is scaled to 0 still needs its volumes. Removing one deletes its files only if they are on the disk. */
+function lossByRemoval({ markers }: MarkerState, swarm: Swarm): string | undefined {
+  for (const [key, { slot, volume, reader, isUnsynced }] of markers) {
+    const info = firstTaskLike(swarm, reader.task)?.volumes.get(volume);
+    if (info === undefined || backingOf(info).kind !== 'disk' || isUnsynced) continue;
+    const { machine } = reader;
+    if (swarm.memoryOf(machine) !== undefined && !volumeEntries(swarm.world, machine, volume)?.has(key))
+      return `the data that ${slot} wrote to the volume ${volume} on ${machine} no longer exists`;
+  }
+  return undefined;
+}
+
+/** A global service gets new slots when it moves, and one of them must find the markers of the old ones. */
+function lossByMove(service: string, { markers }: MarkerState, swarm: Swarm): string | undefined {
+  const left = tasksBeforeMove(swarm, service).map(({ machine }) => machine);
+  const volumes = ContainerTracker.of(swarm)
+    .list(service)
+    .flatMap((each) =>
+      localVolumes(each).map(({ source }) => volumeEntries(swarm.world, each.machine, source)),
+    );
+  for (const [key, { reader }] of markers) {
+    if (left.includes(reader.machine) && !volumes.some((entries) => entries?.has(key)))
+      return moveText(reader);
+  }
+  return undefined;
 }
 
 /** Writes the markers that the slot of a container lacks. @returns the paths at which it misses what the slot had */
@@ -194,17 +222,18 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
   const backingFor = ({ nodeId }: Task, mount: Mount): VolumeBacking =>
     backingOf(volumeOfNode(swarm, nodeId, mount.source) ?? mount);
   const isRecreated = (task: Task, { source }: Mount): boolean => {
-    const createdAt = firstTaskLike(swarm, task)?.volumes.get(source);
+    const createdAt = firstTaskLike(swarm, task)?.volumes.get(source)?.createdAt;
     return createdAt !== undefined && createdAt !== volumeOfNode(swarm, task.nodeId, source)?.createdAt;
   };
   const hasDataOf = (earlier: Task, task: Task, mount: Mount): boolean => {
     const backing = backingFor(task, mount);
     if (backing.kind === 'tmpfs') return false;
+    const target = earlierTarget(earlier, task, mount);
     if (backing.kind !== 'share') {
       const isLost = backing.kind === 'disk' && isRecreated(task, mount);
-      return earlier.nodeId === task.nodeId && usesVolume(earlier, mount) && !isLost;
+      return earlier.nodeId === task.nodeId && usesVolume(earlier, { ...mount, target }) && !isLost;
     }
-    const earlierMount = earlier.spec.container.mounts.find(({ target }) => target === mount.target);
+    const earlierMount = earlier.spec.container.mounts.find((each) => each.target === target);
     const before = earlierMount && backingFor(earlier, earlierMount);
     return before?.kind === 'share' && before.url === backing.url;
   };
@@ -217,6 +246,7 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
         firstTaskLike(swarm, task)?.task ?? task,
         ...state.tasksOfService(task.serviceId),
       ].filter((other) => isPredecessor(other, task));
+      earlier.push(...tasksBeforeMove(swarm, service).map((each) => each.task));
       const lost = localVolumes(container).find((mount) =>
         earlier.some((other) => !hasDataOf(other, task, mount)),
       );
@@ -283,6 +313,15 @@ function isPredecessor(other: Task, task: Task): boolean {
   return isSameSlot && other.meta.createdAt < task.meta.createdAt && hasRun;
 }
 
+/** Where an earlier task had the data of a mount. An update may have moved its volume to a path that had none. */
+function earlierTarget({ spec }: Task, task: Task, { target }: Mount): string {
+  const { mounts } = spec.container;
+  const now = task.spec.container.mounts;
+  if (mounts.some((each) => each.target === target)) return target;
+  const source = now.find((each) => each.target === target)?.source;
+  return mounts.find((each) => each.source === source)?.target ?? target;
+}
+
 /** An anonymous volume is new for each container. */
 function usesVolume({ spec }: Task, { source, target }: Mount): boolean {
   const mount = spec.container.mounts.find((each) => each.target === target);
@@ -310,4 +349,8 @@ function ownDataDirectory({ task, container: { mounts, config } }: RunningContai
 
 export function lossText({ task, machine }: Reader, target: string): string {
   return `${taskName(task, machine)} on ${machine} does not have the data that was written to ${target}`;
+}
+
+export function moveText({ task, machine }: Reader): string {
+  return `${task.serviceAnnotations.name} has moved, and does not have the data that it had on ${machine}`;
 }

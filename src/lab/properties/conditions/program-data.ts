@@ -6,8 +6,9 @@ import { equalData } from '../../../simulation/model/equal.ts';
 import type { ServiceProgram } from '../../../simulation/model/images/service-program.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
+import { tasksBeforeMove } from '../../observe/first-tasks.ts';
 import { ContainerTracker, type RunningContainer, runsOn } from '../../observe/running.ts';
-import { lastingMountAt, lossText, type Reader } from './keeps-data.ts';
+import { lastingMountAt, lossText, moveText, type Reader } from './keeps-data.ts';
 import { inputsOf, type Probe } from './probe.ts';
 
 /** The files of one container, or a volume or directory. A volume that is created anew is another place. */
@@ -123,6 +124,10 @@ export function programDataProbe(
         : lossText(loss.running, loss.path === '/' ? 'its container' : loss.path);
     },
     unconfirmed: () => {
+      const left = tasksBeforeMove(swarm, service).find(({ task, machine }) =>
+        slots.has(taskName(task, machine)),
+      );
+      if (left !== undefined && data.length > 0 && peers.length === 0) return moveText(left);
       if (tracker.list(service).length > 0) return undefined;
       const [path] = [...places].find(([, known]) => known.every((place) => isGone(place, swarm))) ?? [];
       return path && `the data that ${service} wrote to ${path} no longer exists`;
