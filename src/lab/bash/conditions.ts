@@ -2,6 +2,7 @@
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { ToolFailure } from '../../simulation/text/failure.ts';
+import { RegexTooComplex } from '../../simulation/text/matcher/compile.ts';
 import type { Matcher } from '../../simulation/text/matcher/matcher.ts';
 import { matchesShellPattern } from '../../simulation/text/pattern.ts';
 import { compileRegex, posixSource } from '../../simulation/text/regex.ts';
@@ -22,7 +23,8 @@ export function* runConditional(shell: Shell, condition: Condition): Fiber<numbe
   try {
     return Number(!(yield* conditionHolds(shell, condition)));
   } catch (error) {
-    if (error instanceof ToolFailure) return 2;
+    // Bash would answer where our matcher gives up, so that is reported.
+    if (error instanceof ToolFailure && !(error instanceof RegexTooComplex)) return 2;
     throw error;
   }
 }

@@ -36,6 +36,7 @@ dd if=f bs=1 count=3 status=none
 diff -u f d/j || true
 dirname d/j
 docker node ls
+docker-compose version
 docker-machine ls
 du -a d
 echo é
@@ -98,6 +99,7 @@ rev f
 rm -rv moved
 rmdir -v made
 scp f worker1:/tmp/f
+rsync f worker1:/tmp/g
 sed -i.bak 's/é/ü/' d/j
 seq -w 9 10
 sleep 1
