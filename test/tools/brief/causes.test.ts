@@ -147,6 +147,65 @@ test.each([
   expect(unwrapped(text)).toMatch(expected);
 });
 
+const staysUp = "lab property 'web.running >= 1 within 1m'";
+/** The tasks start on worker1, and may move to worker2. */
+const startOnWorker1 = (flags: string) => [
+  'docker node update --availability drain worker2',
+  create(`${onWorkers} ${flags}`),
+  'docker node update --availability active worker2',
+];
+
+test.each([
+  [
+    /lost on worker1.*condition: none.*condition to any/,
+    [...startOnWorker1('--restart-condition none'), staysUp],
+    'crash worker1 for 2m',
+  ],
+  [
+    /path does not exist: \/srv\/site.*with its files/,
+    [
+      'ssh worker1 mkdir -p /srv/site',
+      ...startOnWorker1('--mount type=bind,src=/srv/site,dst=/site'),
+      staysUp,
+    ],
+    'crash worker1 for 55s',
+  ],
+  [
+    /unhealthy container.*start period/,
+    [
+      'lab image nginx --healthy-after 60s',
+      create('-d --replicas 2 --health-cmd /health --health-interval 5s --health-retries 3'),
+      "lab property 'eventually web.running = 2'",
+    ],
+    'none',
+  ],
+  [
+    /Autolock keeps manager1 locked.*swarm unlock/,
+    ['docker swarm update --autolock=true', "lab property 'has quorum within 1m'"],
+    'reboot manager1',
+  ],
+  [
+    /No such image.*push it/,
+    ['lab image nginx --missing', create('-d'), "lab property 'eventually web.running = 1 within 1m'"],
+    'none',
+  ],
+  [
+    /All its replicas ran on worker1.*--force web/,
+    [...startOnWorker1('--replicas 2'), "lab property 'web.running >= 1 within 5s'"],
+    'crash worker1 for 30s',
+  ],
+  [
+    /code 0.*foreground/,
+    [
+      "docker service create -qd --name app alpine sh -c 'sleep 86400 &'",
+      'sleep 60; lab expect converged app',
+    ],
+    'none',
+  ],
+])('the cause and its remedy are %s', async (expected, lines, faults) => {
+  expect(unwrapped((await run([small, ...lines], { faults })).text)).toMatch(expected);
+});
+
 test('a volume at the wrong path is named', async () => {
   const db = `docker service create -q --name db ${pinned} --mount src=rows,dst=/pg -e POSTGRES_PASSWORD=x postgres:16`;
   const { text } = await run([small, db, "lab property 'db keeps its data'"], { faults: 'restart worker1' });

@@ -8,7 +8,7 @@ import { ContainerTracker } from '../../../lab/observe/running.ts';
 import { quorumProbe } from '../../../lab/properties/conditions/quorum.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { formatBytes } from '../../../simulation/model/encoding/size.ts';
-import type { Service } from '../../../simulation/model/objects.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Diagnosis, remedies } from './diagnosis.ts';
 import { isUpdating } from './updates.ts';
@@ -17,9 +17,21 @@ import { isUpdating } from './updates.ts';
 export function lostQuorum(swarm: Swarm): Diagnosis | undefined {
   const quorum = quorumProbe(swarm);
   if (quorum.holds()) return undefined;
+  const title = 'The managers have no quorum.';
+  const why = `Swarm accepts no change and replaces no task while ${quorum.found()}.`;
+  const locked = swarm.machines
+    .map(({ name }) => name)
+    .filter((name) => swarm.memoryOf(name)?.locked !== undefined);
+  if (locked.length > 0)
+    return {
+      title,
+      key: 'locked managers',
+      why: `${why} Autolock keeps ${listOf(locked)} locked after a restart.`,
+      fix: 'Run docker swarm unlock on each manager after it restarts, before the next one does.',
+    };
   return {
-    title: 'The managers have no quorum.',
-    why: `Swarm accepts no change and replaces no task while ${quorum.found()}.`,
+    title,
+    why,
     fix: `${remedies['no quorum']} No zone may hold half of them or more. Even then, electing a new leader takes 10 to 20 s.`,
   };
 }
@@ -102,6 +114,11 @@ export function replicasText(swarm: Swarm, service: Service): string {
   const wanted = wantedReplicas(swarm, service);
   if (total + wanted === 0) return `${name} runs no replica`;
   return `${name} runs ${total} of ${count(wanted, 'replica')}`;
+}
+
+/** Empty until the task is assigned. */
+export function machineOf(swarm: Swarm, { nodeId }: Task): string {
+  return swarm.state()?.get('node', nodeId)?.description?.hostname ?? '';
 }
 
 interface UnavailableMachine {

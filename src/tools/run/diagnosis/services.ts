@@ -12,7 +12,8 @@ import { unmountedData } from '../../../simulation/model/images/known-images.ts'
 import type { Service } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Diagnosis, remedies } from './diagnosis.ts';
-import { replicasText, unavailableMachines, wantedReplicas } from './obstacles.ts';
+import { machineOf, replicasText, unavailableMachines, wantedReplicas } from './obstacles.ts';
+import { restartLoop, unreplacedTask } from './restarts.ts';
 import { failedTasks, isUpdating } from './updates.ts';
 
 export function lostData({ spec }: Service): Diagnosis {
@@ -57,11 +58,13 @@ export function failingTask(swarm: Swarm, service: Service): Diagnosis | undefin
   const { name } = service.spec;
   const replicas = replicasText(swarm, service);
   const key = `tasks of ${name}`;
-  const abandoned = convergenceBlocker(swarm, name);
+  const abandoned = convergenceBlocker(swarm, name) ?? unreplacedTask(swarm, service);
   if (abandoned !== undefined) {
     const title = `${replicas}, because Swarm does not restart its task.`;
     return { title, key, why: `${abandoned}${policyText(service)}.`, fix: remedies['not restarted'] };
   }
+  const loop = restartLoop(swarm, service);
+  if (loop !== undefined) return loop;
   const error = blockingTaskError(swarm, name, () => false);
   const [last, ...earlier] = failedTasks(swarm, service);
   const isRepeated = earlier.some(
@@ -145,6 +148,14 @@ export function missingReplicas(swarm: Swarm, service: Service): Diagnosis | und
     const why = `It may run only on ${listOf(allowed)}, so it is down whenever that machine is.`;
     return { title, key: `no machine for ${name}`, why, fix: remedies['no node'] };
   }
+  const shared = sharedMachine(swarm, service);
+  if (ready === 0 && shared !== undefined)
+    return {
+      title,
+      key: `spread of ${name}`,
+      why: `All its replicas ran on ${shared}. Swarm does not move running tasks to a machine that becomes available.`,
+      fix: `When a machine joins or returns, spread them with docker service update --force ${name}, or limit the replicas per node.`,
+    };
   const isCrowded = wanted - ready > 1;
   return {
     title,
@@ -152,6 +163,15 @@ export function missingReplicas(swarm: Swarm, service: Service): Diagnosis | und
     why: `${isCrowded ? `It lacks ${wanted - ready} replicas at once. ` : ''}Noticing a lost task and starting another takes Swarm longer than the property allows.`,
     fix: remedies['too slow'],
   };
+}
+
+/** The one machine on which the managers last saw all of several replicas run. */
+function sharedMachine(swarm: Swarm, service: Service): string | undefined {
+  const machines = (swarm.state()?.tasksOfService(service.id) ?? [])
+    .filter(({ status }) => status.state === TaskState.Running)
+    .map((task) => machineOf(swarm, task));
+  if (machines.length < Math.max(2, wantedReplicas(swarm, service))) return undefined;
+  return new Set(machines).size === 1 ? machines[0] : undefined;
 }
 
 function slowStart(swarm: Swarm, { spec, updateStatus }: Service): Omit<Diagnosis, 'title'> {
