@@ -49,8 +49,18 @@ export default defineConfig({
         'io/just-bash-program': 'src/tools/io/just-bash-program.ts',
         'serve/lab-client': 'src/apps/serve/lab-client.ts',
       },
-      // Editors take the documentation from the type declarations.
-      output: { entryFileNames: '[name].js', chunkFileNames: '[name].js', comments: { jsdoc: false } },
+      output: {
+        entryFileNames: '[name].js',
+        chunkFileNames: '[name].js',
+        // Editors take the documentation from the type declarations.
+        comments: { jsdoc: false },
+        // Short names of variables save a megabyte. Stack traces still name functions, and lines stay short.
+        minify: {
+          compress: false,
+          mangle: { toplevel: false, keepNames: true },
+          codegen: { removeWhitespace: false },
+        },
+      },
     },
   },
 });
