@@ -22,6 +22,7 @@ import { scriptFolder } from '../base/script-folder.ts';
 import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { formatTime, standardEpoch } from '../base/time.ts';
 import { list, text } from '../base/validate.ts';
+import { noteStaleTasks } from '../observe/stale-records.ts';
 import { connect } from '../session/connect.ts';
 import type { Driver } from './driver.ts';
 
@@ -53,6 +54,7 @@ export class DockerClients {
   /** The client configuration (`~/.docker`), shared by all machines. */
   readonly #config = emptyConfig();
   #isReadOnly = false;
+  #isPolling = false;
 
   constructor(driver: Driver) {
     this.#driver = driver;
@@ -69,6 +71,20 @@ export class DockerClients {
     const registry = attempt(ParseFailure, () => registryOf(image));
     if (registry !== undefined)
       this.#config.credentials.set(registry, { username: 'operator', password: '' });
+  }
+
+  /** True while a wait tries its condition. Only the value that ends the wait matters to a verdict. */
+  get isPolling(): boolean {
+    return this.#isPolling;
+  }
+
+  poll(condition: () => boolean): boolean {
+    this.#isPolling = true;
+    try {
+      return condition();
+    } finally {
+      this.#isPolling = false;
+    }
   }
 
   /** Runs a function during which docker commands are read-only. */
@@ -89,10 +105,12 @@ export class DockerClients {
    */
   run(host: string, line: string | readonly string[], input?: Input): string {
     return this.#command(host, textOf(line), input, () => {
-      const { exitCode, stdout, stderr } = this.#output(host, wordsOf(line), input);
+      const words = wordsOf(line);
+      const { exitCode, stdout, stderr } = this.#output(host, words, input);
       const errorOutput = trimNewlines(stderr);
       if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
       if (errorOutput !== '') this.#onStderr(host, errorOutput);
+      if (!this.#isPolling && listsAllReplicas(words)) this.#noteStaleReplicas();
       return trimNewlines(stdout);
     });
   }
@@ -158,6 +176,12 @@ export class DockerClients {
       context.recorder?.endDocker();
       this.#driver.checkLimits();
     }
+  }
+
+  #noteStaleReplicas(): void {
+    const { session } = this.#driver;
+    for (const { spec } of this.swarm.state()?.list('service') ?? [])
+      noteStaleTasks(session, spec.name, session.inspector.running(spec.name));
   }
 
   #onStderr(host: string, message: string): void {
@@ -231,6 +255,11 @@ export class DockerClients {
     if (done !== true) throw new ReadOnlyViolation('this takes time');
     return value;
   }
+}
+
+/** Whether it is a plain `service ls`. An option may leave out services, or their replicas. */
+function listsAllReplicas([group, command, ...options]: readonly string[]): boolean {
+  return group === 'service' && (command === 'ls' || command === 'list') && options.length === 0;
 }
 
 function wordsOf(line: string | readonly string[]): readonly string[] {

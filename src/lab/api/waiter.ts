@@ -16,7 +16,13 @@ import {
 import { Inspector } from '../observe/inspector.ts';
 import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
-import { noteStaleNodes, noteStaleTasks, noteUnnoticedLoss } from '../observe/stale-records.ts';
+import {
+  noteIsolatedTasks,
+  noteLostMajority,
+  noteStaleNodes,
+  noteStaleTasks,
+  noteUnnoticedLoss,
+} from '../observe/stale-records.ts';
 import { type NodeView, nodeStates, type TaskView, updateStates } from '../observe/views.ts';
 import { waitForCondition } from '../operations/conditions.ts';
 import type { Session } from '../session/session.ts';
@@ -43,8 +49,6 @@ export class Waiter extends Inspector {
   protected readonly driver: Driver;
   /** @internal */
   protected readonly clients: DockerClients;
-  /** True while a wait tries its condition. Only the value that ends the wait matters to a verdict. */
-  #isPolling = false;
 
   /** @internal */
   constructor(session: Session, context: LabContext = {}) {
@@ -59,13 +63,13 @@ export class Waiter extends Inspector {
 
   override tasks(service: string): readonly TaskView[] {
     const tasks = super.tasks(service);
-    if (!this.#isPolling) noteStaleTasks(this.driver.session, service, tasks);
+    if (!this.clients.isPolling) noteStaleTasks(this.driver.session, service, tasks);
     return tasks;
   }
 
   override nodes(): readonly NodeView[] {
     const nodes = super.nodes();
-    if (!this.#isPolling) noteStaleNodes(this.driver.session, nodes);
+    if (!this.clients.isPolling) noteStaleNodes(this.driver.session, nodes);
     return nodes;
   }
 
@@ -114,21 +118,12 @@ export class Waiter extends Inspector {
     const cached = cachedUntilChange(this.#swarm, () => never?.());
     // A fault schedule repairs its faults by itself.
     const blocker = () => (this.driver.session.faults.isRunning ? undefined : cached());
-    const isOver = () => restart() === undefined && (this.#poll(condition) || blocker() !== undefined);
+    const isOver = () => restart() === undefined && (this.clients.poll(condition) || blocker() !== undefined);
     this.clients.readOnly(() => this.driver.runUntil(isOver, duration('until', limit)));
     if (restart() !== undefined) throw new WaitFailure(this.time, what, limit, restart());
     if (this.clients.readOnly(condition)) return;
     const early = blocker();
     throw new WaitFailure(this.time, what, early === undefined ? limit : undefined, early ?? lacking?.());
-  }
-
-  #poll(condition: () => boolean): boolean {
-    this.#isPolling = true;
-    try {
-      return condition();
-    } finally {
-      this.#isPolling = false;
-    }
   }
 
   /**
@@ -138,6 +133,7 @@ export class Waiter extends Inspector {
   untilLeader<T extends string>(limit: Duration<T> | '2m' = '2m'): string {
     const never = () => leaderBlocker(this.#swarm);
     this.#waitUntil('a leader', () => this.leader() !== undefined, limit, { never });
+    noteLostMajority(this.driver.session);
     return this.leader() ?? '';
   }
 
@@ -159,6 +155,7 @@ export class Waiter extends Inspector {
       never: () => convergenceBlocker(this.#swarm, service),
       lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
     });
+    noteIsolatedTasks(this.driver.session, service);
     this.driver.context.recorder?.converged(service, limit);
   }
 

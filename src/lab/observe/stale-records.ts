@@ -3,7 +3,9 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hasDaemon } from '../../simulation/faults/actions.ts';
 import { TaskState } from '../../simulation/model/state.ts';
-import { leaderBlocker } from './blockers.ts';
+import { majority } from '../../simulation/raft/quorum.ts';
+import { countReachedMembers, leaderBlocker } from './blockers.ts';
+import { shouldRun } from './converged.ts';
 import type { NotSimulatedList } from './not-simulated.ts';
 import { runsOn } from './running.ts';
 import type { NodeView, TaskView } from './views.ts';
@@ -24,7 +26,19 @@ export function noteStaleTasks(
     leader !== undefined && hasDaemon(swarm, machine) && !swarm.world.isCut(machine, leader);
   for (const { id, node, state, desired } of tasks) {
     if (state !== 'running' || desired !== 'running' || !isMachine(swarm, node)) continue;
-    if (runsOn(swarm.world, node, id) || canReport(node)) continue;
+    const isAlive = runsOn(swarm.world, node, id);
+    const isEngineStopping = swarm.memoryOf(node)?.shutdown !== undefined;
+    if ((isAlive && !isEngineStopping) || canReport(node)) continue;
+    if (isAlive) {
+      notSimulated.add({
+        ...staleRecords,
+        subject: service,
+        locations: [node],
+        what: `the test read the managers' tasks of ${service} while the engine of one was stopping`,
+        remedy: `first wait until ${service} has converged`,
+      });
+      continue;
+    }
     notSimulated.add({
       ...staleRecords,
       subject: service,
@@ -58,6 +72,59 @@ export function noteUnnoticedLoss({ swarm, notSimulated }: Run, machine: string)
     what: 'a wait for a ready node ended while its engine was not running',
     remedy: 'first wait until the node is down',
   });
+}
+
+/** For a wait or an assertion that has found a leader. One without a majority takes a while to step down. */
+export function noteLostMajority({ swarm, notSimulated }: Run): void {
+  const leader = swarm.leader();
+  if (leader === undefined) return;
+  const members = swarm.managerOf(leader)?.members.size ?? 0;
+  if (countReachedMembers(swarm, leader) >= majority(members)) return;
+  notSimulated.add({
+    ...staleRecords,
+    locations: [leader],
+    what: 'the test found a leader that had lost its majority and not yet stepped down',
+    remedy: 'use the condition `has quorum`',
+  });
+}
+
+/** For a wait or an assertion that has counted the managers. */
+export function noteFrozenManagers({ swarm, notSimulated }: Run): void {
+  for (const [host] of swarm.managers()) {
+    if (!swarm.world.isPaused(host)) continue;
+    notSimulated.add({
+      ...staleRecords,
+      locations: [host],
+      what: 'the test counted a frozen manager as running',
+      remedy: 'use the condition `has quorum`, or check the status of its node',
+    });
+  }
+}
+
+/** For a wait or an assertion that has found a service converged. @param service default: all */
+export function noteIsolatedTasks({ swarm, notSimulated }: Run, service: string | undefined): void {
+  const state = swarm.state();
+  if (state === undefined) return;
+  for (const { id, description, status } of state.list('node')) {
+    const machine = description?.hostname;
+    if (machine === undefined || status.state !== 'ready' || !isCutFromManagers(swarm, machine)) continue;
+    for (const task of state.tasksOfNode(id)) {
+      const { name } = task.serviceAnnotations;
+      if ((service ?? name) !== name || !shouldRun(task) || task.status.state !== TaskState.Running) continue;
+      notSimulated.add({
+        ...staleRecords,
+        subject: name,
+        locations: [machine],
+        what: `${name} counted as converged before the managers noticed that one of its nodes was cut off`,
+        remedy: 'first wait until the node is down',
+      });
+    }
+  }
+}
+
+function isCutFromManagers(swarm: Swarm, machine: string): boolean {
+  const others = swarm.managers().filter(([host]) => host !== machine);
+  return others.length > 0 && others.every(([host]) => swarm.world.isCut(machine, host));
 }
 
 /** The IDs of the services that have had a failed or rejected task. */

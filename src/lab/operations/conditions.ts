@@ -12,7 +12,13 @@ import {
   restartOfTasks,
   restartUnder,
 } from '../observe/restarts.ts';
-import { noteForgottenFailure, noteUnnoticedLoss } from '../observe/stale-records.ts';
+import {
+  noteForgottenFailure,
+  noteFrozenManagers,
+  noteIsolatedTasks,
+  noteLostMajority,
+  noteUnnoticedLoss,
+} from '../observe/stale-records.ts';
 import type { Condition } from '../properties/conditions/condition.ts';
 import { commandProbe } from '../properties/conditions/in-command.ts';
 import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
@@ -52,6 +58,7 @@ export function* expectCondition(
     session.unmetExpectation = undefined;
     const condition = parseCondition(words);
     noteStaleRecords(condition, session);
+    if (!isNegated) noteUnnoticedFault(condition, session);
     if (isNegated && condition.kind === 'failed') noteForgottenFailure(session, condition.service);
     return description;
   }
@@ -88,10 +95,19 @@ export function* waitForCondition(session: Session, words: readonly string[], li
   if (isTrue(probe)) {
     if (condition.kind === 'node' && condition.state === 'ready') noteUnnoticedLoss(session, condition.node);
     else noteStaleRecords(condition, session);
+    noteUnnoticedFault(condition, session);
     return;
   }
   const reason = impossible() ?? stuck() ?? whyFalse(probe);
   throw new WaitFailure(inspector.time, what, isHopeless() ? undefined : timeout, reason);
+}
+
+/** Adds a caveat if a condition is true only because it does not show a fault yet. */
+function noteUnnoticedFault(condition: Condition, session: Session): void {
+  if (condition.kind === 'leader') noteLostMajority(session);
+  if (condition.kind === 'managers') noteFrozenManagers(session);
+  if (condition.kind === 'converged') noteIsolatedTasks(session, condition.service);
+  if (condition.kind === 'all converged') noteIsolatedTasks(session, undefined);
 }
 
 function restartBefore(condition: Condition, { swarm }: Session): PendingRestart {

@@ -157,6 +157,7 @@ export class Monitor {
     if (assumption !== undefined) this.result.assumes = assumption;
     if (restsOnBootTime(this.#world, this.result.outages)) this.result.assumesBoot = true;
     this.#history?.noteEmptyServices();
+    this.#history?.noteZeroReplicas();
     this.#history?.noteUnplacedServices();
     for (const caveat of this.#history?.caveats() ?? []) addCaveat(this.result, caveat);
   }

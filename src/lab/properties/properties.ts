@@ -35,7 +35,7 @@ import { hiddenCauses } from './hidden-causes.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
 import { Monitor, type MonitorState } from './monitor.ts';
-import type { PropertyResult } from './result.ts';
+import { noteOpenOutage, type PropertyResult } from './result.ts';
 import { ServiceHistory } from './service-history.ts';
 import { Wakeups } from './wakeups.ts';
 
@@ -443,6 +443,7 @@ export class Properties {
       // A property that is stated right before the world is replaced is meant for the new one.
       if (isPersistent || statedAt === monitor.now) {
         if (statedAt === monitor.now) monitor.result.wasTrue = false;
+        else if (monitor.isActive) noteOpenOutage(monitor.result, monitor.state.outage);
         this.#carryOver(each);
       } else if (property.operator === 'sometimes') this.#close(each);
       else this.#abandon(each, unknownSubject() ?? whyUndecided(monitor));

@@ -83,6 +83,16 @@ export function addCaveat(result: PropertyResult, caveat: PropertyCaveat): void 
   if (result.caveats.every(({ text }) => text !== caveat.text)) result.caveats.push(caveat);
 }
 
+/** Call it when the world is replaced. @param outage the latest one in the old world */
+export function noteOpenOutage(result: PropertyResult, outage: Outage | undefined): void {
+  if (!limitsOutages(result) || outage === undefined || outage.to !== undefined) return;
+  addCaveat(result, {
+    id: 'ended-early',
+    text: `the world was replaced during an outage of ${JSON.stringify(result.text)}`,
+    remedy: 'first wait until the outage is over',
+  });
+}
+
 export interface PropertyResult {
   /** As the user wrote it. */
   readonly text: string;

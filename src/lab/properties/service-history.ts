@@ -122,6 +122,23 @@ export class ServiceHistory {
     }
   }
 
+  /** A service that the workload has scaled down to zero is meant to be empty. */
+  noteZeroReplicas(): void {
+    const { condition } = this.#result;
+    const state = this.#swarm.state();
+    if (state === undefined || condition?.kind !== 'converged' || condition.service === undefined) return;
+    const name = condition.service;
+    const service = state.findByName('service', name);
+    if (service?.spec.mode.kind !== 'replicated' || desiredTaskCount(state, service) > 0) return;
+    if (hasFirstTask(this.#swarm, service.id)) return;
+    addCaveat(this.#result, {
+      id: 'runs-nowhere',
+      subject: name,
+      text: `${name} counted as converged with 0 replicas, and has never run`,
+      remedy: 'give it at least one replica',
+    });
+  }
+
   /** A service whose tasks have never found a node cannot fail or send a request, and `all converged` skips a one-off program. */
   noteUnplacedServices(): void {
     const state = this.#swarm.state();
