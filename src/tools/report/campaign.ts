@@ -5,6 +5,7 @@ import { isSameFailure, type PropertyFailure } from '../../lab/properties/failur
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Brief } from '../brief/brief.ts';
+import { shortReplay } from '../brief/repeat.ts';
 import { hitTogether } from '../campaign/gaps.ts';
 import type { SeedOutcome } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
@@ -119,7 +120,7 @@ async function counterexample(finding: Finding, summary: CampaignReport): Promis
     rows([
       [`Faults, ${shrunk}`, schedule !== undefined && preformatted(schedule.replaceAll('; ', '\n'))],
       ['Other seeds', reliability.length > 0 && reliability.join(' ')],
-      ['Run it again', command(replay)],
+      ['Run it again', command(shortReplay(replay))],
       watchRow(playCommandLine(replay), link),
     ]),
     text !== undefined && folded('The last events, and why', preformatted(text)),
