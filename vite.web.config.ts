@@ -13,7 +13,18 @@ export default defineConfig({
   define: { FIRST_FRAME: JSON.stringify(firstFrame(firstPlan)) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   plugins: [licensePlugins.build],
-  worker: { format: 'es', plugins: () => [licensePlugins.worker] },
+  worker: {
+    format: 'es',
+    plugins: () => [licensePlugins.worker],
+    // These keep the download within its budget. The licenses are in a file of their own.
+    rolldownOptions: {
+      optimization: { inlineConst: { mode: 'all' } },
+      output: {
+        minify: true,
+        comments: false,
+      },
+    },
+  },
   build: {
     outDir: '../../../../dist/web',
     emptyOutDir: true,

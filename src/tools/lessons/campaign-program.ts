@@ -25,6 +25,7 @@ import { firstFailures } from '../campaign/outcome.ts';
 import { runSeed } from '../campaign/random-run.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
 import { summaryOf } from '../campaign/summary.ts';
+import { Deployments } from '../project/workload.ts';
 import type { Subject } from '../run/check-test.ts';
 import { checkTest } from '../run/check-test.ts';
 import { findCulprit } from '../run/diagnosis/culprit.ts';
@@ -34,6 +35,11 @@ import { problemLines, scriptOutcome } from '../run/session-run.ts';
 import type { Test } from '../run/test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
 import { type Catalogue, english } from '../stack-check/catalogue/english.ts';
+import { checkStack } from '../stack-check/check.ts';
+import { fixStack } from '../stack-check/fixes/check-with-fixes.ts';
+import { reportText } from '../stack-check/report/text.ts';
+import { verdictOf } from '../stack-check/result.ts';
+import { findingPlan, numberedFinding, showFinding } from '../stack-check/show.ts';
 import { hasFailed } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
 import { type ReplayRequest, readRequest, runUsage, stackOf, testOf } from './replay-request.ts';
@@ -229,13 +235,6 @@ async function checkStackFile(
   print: (line: string) => void,
   catalogue: Catalogue,
 ): Promise<number> {
-  const [{ checkStack }, { fixStack }, { reportText }, { verdictOf }, { showFinding }] = await Promise.all([
-    import('../stack-check/check.ts'),
-    import('../stack-check/fixes/check-with-fixes.ts'),
-    import('../stack-check/report/text.ts'),
-    import('../stack-check/result.ts'),
-    import('../stack-check/show.ts'),
-  ]);
   const stack = { stack: stackName(file.slice(file.lastIndexOf('/') + 1)), path: file, text, env: new Map() };
   const result = await checkStack(stack);
   if (show !== undefined) {
@@ -322,17 +321,12 @@ async function repeat(request: ReplayRequest, { output, errors }: Call, t: Repla
 }
 
 async function stackTest({ file, text, flags }: ReplayRequest): Promise<Test> {
-  const { Deployments } = await import('../project/workload.ts');
   const stacks = [{ ...stackOf(file, text), env: [] }];
   const deployments = new Deployments({ options: {}, settings: ['', 'swarmlab.yml'], stacks });
   return { workload: deployments.workload(flags.get('--property') ?? []), seed: '1' };
 }
 
 async function finding({ file, text, flags }: ReplayRequest): Promise<Repeated> {
-  const [{ checkStack }, { findingPlan, numberedFinding }] = await Promise.all([
-    import('../stack-check/check.ts'),
-    import('../stack-check/show.ts'),
-  ]);
   const result = await checkStack({ ...stackOf(file, text), env: new Map() });
   const number = Number(flags.get('--play')?.at(-1));
   return { plan: await findingPlan(numberedFinding(result, '--play', number), result), status: 0 };
