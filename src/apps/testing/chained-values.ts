@@ -1,6 +1,6 @@
 // Shows and shrinks the values from which a user makes plans, as in `fc.integer().chain((n) => plans(...))`.
 //
-// When `chain` tries a smaller value, it generates the plan anew from other random numbers, and other faults rarely
+// When `chain` tries a smaller value, it generates a new plan from other random numbers, and other faults rarely
 // fail too. So plans take their numbers from a stream of their own, which starts again for each smaller value.
 
 import fc from 'fast-check';

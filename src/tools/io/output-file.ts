@@ -70,7 +70,7 @@ export class OutputFile {
     if (!this.isStream) this.write(text);
   }
 
-  /** Starts the file anew, and lets `work` add lines. Those of a run that hangs or is killed can still be read. */
+  /** Empties the file, and lets `work` add lines. Those of a run that hangs or is killed can still be read. */
   async writeLines<R>(work: (add: (line: string) => void) => Promise<R>): Promise<R> {
     if (standardStreamAt(this.path) !== undefined) return await work((line) => this.write(`${line}\n`));
     this.writeDraft('');
