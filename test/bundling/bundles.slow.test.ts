@@ -19,6 +19,7 @@ async function page(): Promise<Files> {
     configFile: join(import.meta.dirname, '../../vite.web.config.ts'),
     logLevel: 'error',
     build: { write: false, minify: false, reportCompressedSize: false },
+    worker: { rolldownOptions: { output: { minify: false, comments: true } } },
   });
   const files = [result].flat().flatMap((each) => ('output' in each ? each.output : []));
   return new Map(
