@@ -2,7 +2,6 @@
 
 import { defineConfig } from 'vite';
 import { licenses } from './bundling/licenses.ts';
-import { firstPlan } from './src/apps/web/first-plan.ts';
 import { firstFrame } from './src/apps/web/worker/first-frame.ts';
 
 const licensePlugins = licenses();
@@ -10,7 +9,7 @@ const licensePlugins = licenses();
 export default defineConfig({
   root: 'src/apps/web/page',
   base: './',
-  define: { FIRST_FRAME: JSON.stringify(firstFrame(firstPlan)) },
+  define: { FIRST_FRAME: JSON.stringify(firstFrame()) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   plugins: [licensePlugins.build],
   worker: {

@@ -3,10 +3,25 @@
 import type { Plan } from '../../lab/session/plan/plan.ts';
 
 /** With this seed the first suggestions have their typical outcome. A test checks that. */
-export const firstPlan: Plan = {
+export const emptyPlan: Plan = {
   swarmlab: 'plan',
   version: 1,
   seed: 'swarm',
   cluster: { managers: 3, workers: 3 },
   lines: [],
+};
+
+/** Its name and port are unusual, so that the user's own services can be deployed beside it. */
+export const firstService = { name: 'hello', replicas: 5, port: 8088, image: 'nginx:1.28' } as const;
+
+const { name, replicas, port, image } = firstService;
+export const firstCommand = `docker service create -d --name ${name} --replicas ${replicas} -p ${port}:80 ${image}`;
+
+/** All its tasks run by then. */
+export const firstMoment = '10s';
+
+export const firstPlan: Plan = {
+  ...emptyPlan,
+  lines: [{ at: '0s', type: firstCommand }],
+  until: firstMoment,
 };

@@ -4,7 +4,8 @@ import type { JSX } from 'preact';
 import { Diagram } from './diagram/diagram.tsx';
 import { EditorLayer } from './editor/editor-layer.tsx';
 import { Dialogs } from './panels/dialogs.tsx';
-import { DiagramCover, FirstLesson, Lessons } from './panels/lessons.tsx';
+import { FirstStep } from './panels/first-step.tsx';
+import { DiagramCover, Lessons } from './panels/lessons.tsx';
 import { MenuLayer } from './panels/menu.tsx';
 import { Notices } from './panels/notices.tsx';
 import { Bar, Glance, Sheet } from './panels/phone.tsx';
@@ -66,7 +67,7 @@ function Phone(): JSX.Element {
             </div>
           </div>
         )}
-        {part.value === 'picture' && <FirstLesson />}
+        {part.value === 'picture' && <FirstStep />}
         {part.value === 'picture' && <Sheet />}
       </main>
       <section class="strip" aria-label={texts.value.time}>

@@ -7,18 +7,18 @@ import { expect, test } from 'vitest';
 import { barriers, type Open, plainHost } from './in-browser.ts';
 
 export function testFailures(open: Open, folder: string): void {
-  const ready = (page: Page) =>
-    page.getByRole('heading', { level: 1, name: 'The swarm is ready.' }).waitFor();
+  const ready = (page: Page) => page.getByRole('heading', { level: 1, name: 'All 5 tasks run.' }).waitFor();
   const alerted = (page: Page, text: string | RegExp) => page.getByRole('alert').getByText(text).waitFor();
+  const crashWorker = (page: Page) => page.getByRole('button', { name: 'Take the power of worker2' }).click();
 
   test('a link that cannot be opened leaves the user a swarm, at the start and later', async () => {
     const page = await open('#9~99.0.0~abc');
     await alerted(page, 'This comes from swarmlab 99.0.0, which is newer.');
     await ready(page);
     expect(await barriers(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Run five web servers' }).click();
-    const running = page.getByRole('heading', { level: 1, name: 'All 5 tasks' });
-    await running.waitFor();
+    await crashWorker(page);
+    const lost = page.getByRole('article').getByText('no power');
+    await lost.waitFor();
     for (const [link, message] of [
       ['1~0.1.0~notalink', /the link is damaged/],
       [`1~0.1.0~${'a'.repeat(70_000)}`, /the link is too large/],
@@ -29,7 +29,7 @@ export function testFailures(open: Open, folder: string): void {
         location.hash = hash;
       }, link);
       await alerted(page, message);
-      expect(await running.isVisible()).toBe(true);
+      expect(await lost.isVisible()).toBe(true);
     }
   });
 
@@ -73,9 +73,6 @@ export function testFailures(open: Open, folder: string): void {
     expect(await page.getByRole('article').count()).toBe(6);
   });
 
-  const crashWorker = (page: Page) =>
-    page.getByRole('button', { name: 'Take the power of worker3 away' }).click();
-
   test('on plain HTTP, under any host name, a reload keeps the swarm', async () => {
     const page = await open('');
     await page.goto(page.url().replace('127.0.0.1', plainHost));
@@ -87,11 +84,11 @@ export function testFailures(open: Open, folder: string): void {
         await new Promise((resolve) => request.addEventListener('success', resolve));
         const all = request.result.transaction('worlds').objectStore('worlds').getAll();
         await new Promise((resolve) => all.addEventListener('success', resolve));
-        return JSON.stringify(all.result).includes('lab crash worker3');
+        return JSON.stringify(all.result).includes('lab crash worker2');
       });
     await expect.poll(isStored, { timeout: 60_000 }).toBe(true);
     await page.reload();
-    await page.getByRole('heading', { level: 1, name: 'worker3 has no power.' }).waitFor();
+    await page.getByRole('article', { name: 'worker2' }).getByText('no power').waitFor();
   });
 
   test('the page leaves no connection to its database open', async () => {

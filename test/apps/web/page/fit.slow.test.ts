@@ -163,10 +163,8 @@ describePage('fitted views', 'vite.web.config.ts', (open) => {
 
   test('a failed update leaves the tasks in sight, and the menu offers a rollback and a late crash', async () => {
     const page = await open('', laptop);
-    await page.getByRole('button', { name: t.actions.createWeb }).click();
     await page.getByRole('button', { name: /^Speed/ }).click();
     await page.getByRole('menuitem', { name: /^10×/ }).click();
-    await page.locator('.screen').getByText('converged').first().waitFor();
     await page.locator('.svc').click();
     await page.getByRole('menuitem', { name: t.actions.lateCrash }).waitFor();
     await page.getByRole('menuitem', { name: t.actions.automaticRollback }).click();

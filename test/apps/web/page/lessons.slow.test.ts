@@ -131,8 +131,10 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       const colorScheme = visitor === keyboard ? 'dark' : 'light';
       const page = await open('', { ...laptop, colorScheme, ...visitor.options });
       const entry = page.locator('.course li').filter({ hasText: lesson.title }).getByRole('button');
-      if (number === 1) await visitor.press(button(page, visitor.texts.startFirstLesson));
-      else {
+      if (number === 1) {
+        await visitor.turnTo(page, 'story');
+        await visitor.press(button(page, visitor.texts.startFirstLesson));
+      } else {
         await visitor.press(button(page, t.lessons));
         await visitor.press(entry);
       }

@@ -87,6 +87,8 @@ describePage('the network view', 'vite.web.config.ts', (open) => {
   test('it opens once a service has a port, and sends a request through the routing mesh', async () => {
     const page = await open('/', laptop);
     await page.getByRole('textbox', { name: 'Terminal input' }).focus();
+    await page.keyboard.type('docker service rm hello\n');
+    await page.getByRole('heading', { level: 1, name: 'The swarm is ready.' }).waitFor();
     expect(await page.getByRole('button', { name: en.network.view }).count()).toBe(0);
     await page.keyboard.type('docker service create -d --name web --replicas 2 -p 8080:80 nginx\n');
     await page.getByRole('heading', { level: 1, name: /^(All 2|Both) tasks run/ }).waitFor();

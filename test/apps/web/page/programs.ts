@@ -186,7 +186,7 @@ async function inBrowser(open: Open, message: ToWorker): Promise<string> {
       }
     };
   });
-  await page.getByRole('heading', { level: 1, name: 'The swarm is ready.' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'All 5 tasks run.' }).waitFor();
   return await page.evaluate(
     (begin) =>
       new Promise<string>((resolve) => {

@@ -36,9 +36,14 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
       const nodes = { managers: 3, machines: 6, outages: [], oldNodes: [] };
       const [whole] = t.headline({ what: 'well', tasks: 5, ...nodes });
 
-      await headline(t.headline({ what: 'empty', isIdle: true, ...nodes })[0]);
+      await headline(whole);
       expect(await page.getByRole('article').count()).toBe(6);
+      expect(await page.locator('.try b, .button:not(.second)').allTextContents()).toEqual([
+        t.actions.crashMachine('worker2'),
+      ]);
       await look('1 a swarm');
+      await choose(t.branch, `${t.startOver} ${t.startOverMore}`);
+      await headline(t.headline({ what: 'empty', isIdle: true, ...nodes })[0]);
 
       await visitor.turnTo(page, 'terminal');
       await visitor.typeAt(page);

@@ -1,7 +1,7 @@
 // Drives `Playground` as the page does, with a fake clock.
 
 import { assert, expect, test } from 'vitest';
-import { firstWorld } from '../../../../src/apps/web/page/state/first-world.ts';
+import { firstPlan } from '../../../../src/apps/web/first-plan.ts';
 import type {
   Answers,
   Comparison,
@@ -10,11 +10,13 @@ import type {
   ToWorker,
   Variation,
 } from '../../../../src/apps/web/protocol.ts';
+import { firstFrame } from '../../../../src/apps/web/worker/first-frame.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import type { RequestLeg } from '../../../../src/lab/observe/view-model/view-model.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
+import { Visit } from './visit.ts';
 
 type Question = Extract<ToWorker, { kind: 'ask' }>['question'];
 
@@ -455,23 +457,28 @@ test('files and a script that starts a new world are replayed from a link', asyn
   expect(await outputOf(other, 'cat new.sh')).toContain(script);
 });
 
+test('the frame that the build computes has the tasks of the first world', async () => {
+  const tasksIn = ({ machines = [] }: Partial<Frame>) =>
+    machines.flatMap(([, { name, tasks }]) => tasks.map((task) => `${task.name} ${task.state} on ${name}`));
+  const page = await Visit.of({ kind: 'plan', plan: firstPlan });
+  expect(tasksIn(firstFrame())).toEqual(tasksIn(page.frame));
+  expect(tasksIn(page.frame)).toContainEqual(expect.stringMatching(/^hello.\d running on worker2$/));
+});
+
 // In a few seeds a healthy worker also misses its heartbeat deadline. A first visit should show the usual outcome.
-test.each([7, 14, 23])(
-  'with the default seed, a leader crash after %i s marks only the leader down',
-  async (seconds) => {
-    assert(firstWorld.kind === 'plan');
-    const lines = [
-      { at: '3s', type: 'docker service create --name web --replicas 5 --publish 80:80 nginx:1.28' },
-      { at: `${seconds}s`, on: 'manager2', type: 'lab crash manager1' },
-    ];
-    const visitor = new Visitor();
-    await visitor.tell({
-      kind: 'begin',
-      world: { kind: 'plan', plan: { ...firstWorld.plan, lines, until: '100s' } },
-    });
-    const down = visitor.frame.marks?.timelineEvents.flatMap((each) =>
-      each.what === 'believed' && each.belief === 'down' ? [each.machine] : [],
-    );
-    expect(down).toEqual(['manager1']);
-  },
-);
+test.each([
+  ['worker2', 12],
+  ['manager1', 14],
+  ['manager1', 23],
+])('in the first world, a crash of %s after %i s marks only that machine down', async (machine, seconds) => {
+  const lines = [...firstPlan.lines, { at: `${seconds}s`, on: 'manager2', type: `lab crash ${machine}` }];
+  const visitor = new Visitor();
+  await visitor.tell({
+    kind: 'begin',
+    world: { kind: 'plan', plan: { ...firstPlan, lines, until: '100s' } },
+  });
+  const down = visitor.frame.marks?.timelineEvents.flatMap((each) =>
+    each.what === 'believed' && each.belief === 'down' ? [each.machine] : [],
+  );
+  expect(down).toEqual([machine]);
+});

@@ -9,8 +9,8 @@ import { servicesOf } from './swarms.ts';
 export interface ServiceMark {
   /** From 1 to 8. */
   readonly colour: number;
-  /** From the ninth service on. */
-  readonly hatched: boolean;
+  /** From the ninth service on, colours repeat on round tiles. */
+  readonly isRound: boolean;
   readonly letter: string;
 }
 
@@ -39,7 +39,7 @@ export function marksOf(
     const place = places.get(name) ?? 0;
     const letter = letterOf(name, letters, place >= 8);
     letters.add(letter);
-    result.set(id, { colour: (place % 8) + 1, hatched: place >= 8, letter });
+    result.set(id, { colour: (place % 8) + 1, isRound: place >= 8, letter });
   }
   return result;
 }
@@ -77,5 +77,5 @@ export const serviceMarks = computed((): ReadonlyMap<string, ServiceMark> => {
 
 /** The classes of a service's colour. */
 export function colourOf(mark: ServiceMark | undefined): string {
-  return mark === undefined ? '' : `s${mark.colour}${mark.hatched ? ' hatched' : ''}`;
+  return mark === undefined ? '' : `s${mark.colour}${mark.isRound ? ' round' : ''}`;
 }

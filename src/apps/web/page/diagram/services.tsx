@@ -66,7 +66,7 @@ export function Services({
               aria-haspopup="menu"
               onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
             >
-              <b class={`tile ${mark?.hatched === true ? 'hatched' : ''}`} aria-hidden="true">
+              <b class="tile" aria-hidden="true">
                 {mark?.letter}
               </b>
               <b>{withoutStack(service.name, service)}</b> <Count service={service} />{' '}
@@ -133,41 +133,45 @@ function Update({
 }
 
 export function ServiceTable(): JSX.Element {
-  const t = texts.value;
   return (
     <table class="counts">
-      <caption class="label">{t.services}</caption>
+      <caption class="label">{texts.value.services}</caption>
       <tbody>
-        {allServices.value.map((service) => {
-          const mark = serviceMarks.value.get(service.id);
-          const isUpdating = service.update !== undefined && service.update !== 'completed';
-          return (
-            <tr key={service.id}>
-              <td>
-                <span class={`tile ${colourOf(mark)}`} aria-hidden="true">
-                  {mark?.letter}
-                </span>
-              </td>
-              <td>
-                <button
-                  type="button"
-                  class="of-machine"
-                  aria-haspopup="menu"
-                  onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
-                >
-                  <Name text={service.name} />
-                </button>
-              </td>
-              <td>
-                <Count service={service} />
-              </td>
-              <td>
-                <span class="image">{isUpdating ? <Update service={service} /> : imagesOf(service)}</span>
-              </td>
-            </tr>
-          );
-        })}
+        {allServices.value.map((service) => (
+          <ServiceRow key={service.id} service={service} />
+        ))}
       </tbody>
     </table>
+  );
+}
+
+/** The count keeps its width. The image is cut first, and then the name. */
+function ServiceRow({ service }: { readonly service: ServiceViewModel }): JSX.Element {
+  const mark = serviceMarks.value.get(service.id);
+  return (
+    <tr>
+      <td>
+        <span class={`tile ${colourOf(mark)}`} aria-hidden="true">
+          {mark?.letter}
+        </span>
+      </td>
+      <td>
+        <div class="named">
+          <button
+            type="button"
+            class="of-machine"
+            aria-haspopup="menu"
+            onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
+          >
+            <Name text={service.name} />
+          </button>
+          <span class="image">{imagesOf(service)}</span>
+        </div>
+        <Update service={service} />
+      </td>
+      <td>
+        <Count service={service} />
+      </td>
+    </tr>
   );
 }

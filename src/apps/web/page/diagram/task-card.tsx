@@ -75,7 +75,7 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
         void explain({ name: task.name, task: task.id, ...(branch !== undefined && { branch }) })
       }
     >
-      <b class={`tile ${mark?.hatched === true ? 'hatched' : ''}`} aria-hidden="true">
+      <b class="tile" aria-hidden="true">
         {mark?.letter}
       </b>
       <span class="name">

@@ -5,6 +5,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Branch, WorldSource } from '../../protocol.ts';
 import { begin } from '../state/begin.ts';
+import { isFirstScreen } from '../state/first-world.ts';
 import { pace } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { branches, files, marks } from '../state/world.ts';
@@ -32,8 +33,8 @@ export function renameBranch(branch: Branch): void {
 
 /** Replaces the world. Asks first if the user has done anything in the current one. */
 export function startOver(world: WorldSource): void {
-  const hasWork =
-    branches.value.length > 1 || files.value.length > 0 || marks.value.timelineEvents.length > 0;
+  const hasHistory = marks.value.timelineEvents.length > 0 && !isFirstScreen.value;
+  const hasWork = branches.value.length > 1 || files.value.length > 0 || hasHistory;
   if (hasWork) dialog.value = { what: 'start over', world };
   else beginRunning(world);
 }

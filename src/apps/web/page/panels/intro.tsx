@@ -3,6 +3,7 @@
 import type { JSX } from 'preact';
 import { edit } from '../state/editor.ts';
 import { bareMachines } from '../state/first-world.ts';
+import { withLessons } from '../state/lesson.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { startOver } from './dialogs.tsx';
@@ -24,16 +25,25 @@ export function Intro(): JSX.Element {
           ),
         )}
       </p>
-      {machines.value.some(({ role }) => role !== 'none') && (
-        <div class="row">
-          <button type="button" class="button second" onClick={() => startOver(bareMachines)}>
-            {t.buildSwarm}
-          </button>
-          <button type="button" class="button second" onClick={() => edit()}>
-            {t.deployStack}
-          </button>
-        </div>
-      )}
+      <div class="row">
+        <button
+          type="button"
+          class="button second"
+          onClick={() => withLessons(({ openLink }) => openLink('#lesson=1'))}
+        >
+          {t.startFirstLesson}
+        </button>
+        {machines.value.some(({ role }) => role !== 'none') && (
+          <>
+            <button type="button" class="button second" onClick={() => startOver(bareMachines)}>
+              {t.buildSwarm}
+            </button>
+            <button type="button" class="button second" onClick={() => edit()}>
+              {t.ownStack}
+            </button>
+          </>
+        )}
+      </div>
     </section>
   );
 }

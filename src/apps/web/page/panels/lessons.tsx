@@ -2,9 +2,8 @@
 
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { lessonsModule, lessonView, progressKey, withLessons } from '../state/lesson.ts';
-import { load, phone } from '../state/preferences.ts';
-import { marks } from '../state/world.ts';
+import { lessonsModule, withLessons } from '../state/lesson.ts';
+import { phone } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
 
 export function Lessons(): JSX.Element | null {
@@ -24,24 +23,5 @@ export function DiagramCover(): JSX.Element {
         <p>{more}</p>
       </div>
     </Root>
-  );
-}
-
-/** Invites a first-time user to lesson 1, until they start a lesson or use the swarm. */
-export function FirstLesson(): JSX.Element | null {
-  const t = texts.value;
-  const isUnused = marks.value.timelineEvents.every(({ what }) => what === 'line');
-  if (!isUnused || lessonView.value !== undefined || load(progressKey) !== null) return null;
-  return (
-    <div class="first-lesson">
-      <p>{t.courseInvitation}</p>
-      <button
-        type="button"
-        class="button"
-        onClick={() => withLessons(({ openLink }) => openLink('#lesson=1'))}
-      >
-        {t.startFirstLesson}
-      </button>
-    </div>
   );
 }

@@ -6,6 +6,7 @@ import { maxDetailedMachines } from '../../../../lab/observe/view-model/view-mod
 import { headline } from '../diagram/headline-text.ts';
 import { phoneParts } from '../state/embedding.ts';
 import { chosen, forget } from '../state/explanation.ts';
+import { isFirstScreen } from '../state/first-world.ts';
 import { lessonView } from '../state/lesson.ts';
 import { type Part, part } from '../state/preferences.ts';
 import { machines } from '../state/world.ts';
@@ -86,7 +87,7 @@ export function Glance(): JSX.Element {
 /** The first suggestion. */
 export function FirstSuggestion(): JSX.Element | null {
   const [action] = suggestions.value;
-  return action === undefined || lessonView.value !== undefined ? null : (
+  return action === undefined || lessonView.value !== undefined || isFirstScreen.value ? null : (
     <div class="one-try">
       <ActionButton action={action} />
     </div>

@@ -1,16 +1,19 @@
 // The side panel: Story, Why, Lessons and Compare.
 
 import type { JSX } from 'preact';
+import { maxDetailedMachines } from '../../../../lab/observe/view-model/view-model.ts';
 import { maxInline, ServiceTable } from '../diagram/services.tsx';
 import { services as allServices } from '../diagram/swarms.ts';
+import { isFirstScreen } from '../state/first-world.ts';
 import { isCauseHidden } from '../state/lesson.ts';
 import { phone, type Tab, tab } from '../state/preferences.ts';
 import { beside, machines, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { ComparisonPanel } from './compare.tsx';
 import { Find } from './find.tsx';
+import { FirstStep } from './first-step.tsx';
 import { Intro } from './intro.tsx';
-import { FirstLesson, Lessons } from './lessons.tsx';
+import { Lessons } from './lessons.tsx';
 import { Story } from './story.tsx';
 import { Violation } from './violation.tsx';
 import { Why } from './why.tsx';
@@ -25,7 +28,6 @@ export function Side(): JSX.Element {
     ...(phone.value ? [] : (['lessons'] as const)),
   ];
   const open = tabs.includes(tab.value) ? tab.value : 'story';
-  const services = isCauseHidden.value ? 0 : allServices.value.length;
   const move = (event: KeyboardEvent) => {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (step === undefined) return;
@@ -55,18 +57,32 @@ export function Side(): JSX.Element {
         ))}
       </div>
       <div class="panel" id="words" role="tabpanel" aria-labelledby={`tab-${open}`}>
-        {machines.value.length > 12 && open === 'story' && <Find />}
-        {(services > maxInline || (services > 0 && machines.value.length > 12)) && open === 'story' && (
-          <ServiceTable />
-        )}
-        {open === 'story' && <Violation />}
-        {open === 'story' && <FirstLesson />}
-        {open === 'story' && <Story />}
+        {open === 'story' && <StoryTab />}
         {open === 'why' && <Why />}
         {open === 'compare' && <ComparisonPanel />}
         {open === 'lessons' && <Lessons />}
-        {open === 'story' && marks.value.timelineEvents.every(({ what }) => what === 'line') && <Intro />}
       </div>
     </aside>
+  );
+}
+
+function StoryTab(): JSX.Element {
+  if (isFirstScreen.value)
+    return (
+      <>
+        <FirstStep />
+        <Intro />
+      </>
+    );
+  const services = isCauseHidden.value ? 0 : allServices.value.length;
+  const isLarge = machines.value.length > maxDetailedMachines;
+  return (
+    <>
+      {isLarge && <Find />}
+      <Violation />
+      {services > (isLarge ? 0 : maxInline) && <ServiceTable />}
+      <Story />
+      {marks.value.timelineEvents.every(({ what }) => what === 'line') && <Intro />}
+    </>
   );
 }

@@ -5,7 +5,7 @@ import { BackToCheck } from '../check/back.tsx';
 import { compareWith, other } from '../state/comparison.ts';
 import { edit } from '../state/editor.ts';
 import { chooseFile, save, savePicture, share } from '../state/files.ts';
-import { bareMachines, firstWorld } from '../state/first-world.ts';
+import { bareMachines, emptySwarm } from '../state/first-world.ts';
 import { showLessons } from '../state/lesson.ts';
 import { chooseLanguage, chooseTheme, language, phone, theme } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
@@ -72,7 +72,7 @@ function Branches(): JSX.Element | null {
           choose: () => compareWith(branch.id),
         }))),
     { what: t.renameIt(here.name), choose: () => renameBranch(here) },
-    { what: t.startOver, more: t.startOverMore, choose: () => startOver(firstWorld) },
+    { what: t.startOver, more: t.startOverMore, choose: () => startOver(emptySwarm) },
     { what: t.buildSwarm, more: t.buildSwarmMore, choose: () => startOver(bareMachines) },
   ];
   return (

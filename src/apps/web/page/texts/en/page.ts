@@ -66,7 +66,10 @@ export const pageTexts = {
     'Find the fault in the terminal.',
     'The diagram would give it away. It returns with the last hint, or when you have repaired the swarm.',
   ],
-  courseInvitation: 'Know docker run? Learn Swarm in short lessons.',
+  firstStep: [
+    'This simulated swarm runs five copies of a web server.',
+    'What happens to them when a machine fails?',
+  ] as readonly [situation: string, question: string],
   startFirstLesson: 'Start lesson 1',
   lessonLinkCopied: 'The link to this step is copied.',
   lessonsNotLoaded: [
@@ -89,7 +92,7 @@ export const pageTexts = {
     { term: 'quorum', text: 'quorum' },
     '. Everything is simulated in this tab, so you can break whatever you like.',
   ] as readonly IntroPart[],
-  deployStack: 'Deploy a stack',
+  ownStack: 'Try your own stack',
 
   // Separators between clauses and between sentences.
   comma: ', ',
