@@ -21,6 +21,9 @@ import {
 } from './lesson.ts';
 import { type Problem, unverifiedNumbers } from './lint.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from './player.ts';
+import { type Subject, subjectLine } from './subject.ts';
+import { stateOf } from './subject-state.ts';
+import { subjectWorldOf } from './subject-world.ts';
 import { unmetText } from './unmet-text.ts';
 import { causeOf, causesOf, variantOf } from './variant.ts';
 
@@ -152,6 +155,7 @@ class Playthrough {
     const player = this.#player;
     const { section, lesson } = player;
     this.#sectionOutput = '';
+    const missingAtStart = this.#missingSubjects(section.subjects);
     player.answer('skipped');
     if (player.isRepair && !this.#verifyExercise()) return false;
     player.revealSolution();
@@ -166,9 +170,20 @@ class Playthrough {
     if (!(await this.#playBlocks(section.after))) return false;
     await player.poll();
     this.#verifyProvingMoment();
+    for (const subject of this.#missingSubjects(missingAtStart))
+      this.#fail(
+        section.line,
+        `the subject \`${subjectLine(subject)}\` exists neither before the step nor after it`,
+      );
     const setup = commandBlocks(lesson.intro).flatMap(({ commands }) => commands.map(({ text }) => text));
     this.#report.onWarnings(unverifiedNumbers(section, [...setup, this.#sectionOutput].join('\n')));
     return true;
+  }
+
+  #missingSubjects(subjects: readonly Subject[]): readonly Subject[] {
+    if (subjects.length === 0) return [];
+    const world = subjectWorldOf(this.#host);
+    return subjects.filter((subject) => stateOf(subject, world).kind === 'missing');
   }
 
   /** @returns whether the swarm is broken, stays so, and has a solution */

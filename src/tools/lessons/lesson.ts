@@ -2,6 +2,7 @@
 // describes the file format. Line numbers start at 1.
 
 import type { Language } from '../../lab/base/language.ts';
+import type { Subject } from './subject.ts';
 import type { ViewName } from './views.ts';
 
 export type { Language };
@@ -73,6 +74,8 @@ export interface Section {
   readonly title: readonly Inline[];
   /** What the playground shows during it. */
   readonly view: ViewName;
+  /** What it is about, and then what is drawn beside that. Without any, the whole view is drawn. */
+  readonly subjects: readonly Subject[];
   /** Shown from the start. */
   readonly before: readonly Block[];
   /** The section ends when all of these succeed. Without any, it ends when its commands have run. */

@@ -10,6 +10,7 @@ import {
   type Section,
   type SourceLine,
 } from './lesson.ts';
+import { subjectLine } from './subject.ts';
 
 export interface Problem {
   readonly line: number;
@@ -102,9 +103,10 @@ function skeletonOf({ intro, steps, variables }: Lesson): SourceLine[] {
   };
   const ofSection = (
     kind: string,
-    { line, view, before, until, mustSurviveRestart, after, hints }: Section,
+    { line, view, subjects, before, until, mustSurviveRestart, after, hints }: Section,
   ): SourceLine[] => [
     { line, text: `a ${kind} with ${hints.length} ${hints.length === 1 ? 'hint' : 'hints'}` },
+    ...subjects.map((subject) => ({ line, text: `the subject \`${subjectLine(subject)}\`` })),
     { line, text: `the view \`${view}\`` },
     ...before.flatMap(ofBlock),
     ...labelled(mustSurviveRestart ? 'the `until restarted` condition' : 'the condition', until),

@@ -19,7 +19,8 @@ import {
   type Variable,
 } from './lesson.ts';
 import { inlineOf, isBuiltIn, proseOf } from './markdown.ts';
-import { type ViewName, viewNamed, viewNames } from './views.ts';
+import { parseSubject, type Subject, viewOf } from './subject.ts';
+import { viewNamed, viewNames } from './views.ts';
 
 /** A malformed lesson. The message is `FILE:LINE: problem`. */
 export class LessonError extends Error {
@@ -68,11 +69,14 @@ function lineBreaks(text: string): number {
   return text.split('\n').length - 1;
 }
 
+/** What the playground shows. A section without a `subject` or `view` block has that of its parent. */
+type Picture = Pick<Section, 'view' | 'subjects'>;
+
 /** A section while it is being read. */
 interface Draft {
   readonly line: number;
   readonly title: readonly Inline[];
-  view?: ViewName;
+  picture?: Picture;
   readonly before: Block[];
   readonly until: SourceLine[];
   mustSurviveRestart: boolean;
@@ -144,12 +148,13 @@ class Parser {
       this.fail(intro.line, 'the lesson has no steps; start each with `## Heading`');
     const title = plainText(intro.title);
     const prose = JSON.stringify(intro.before.filter(({ kind }) => kind === 'prose'));
-    const view = intro.view ?? viewMentions.find(([, name]) => name.test(text))?.[0] ?? 'machines';
+    const view = viewMentions.find(([, name]) => name.test(text))?.[0] ?? 'machines';
+    const picture = intro.picture ?? { view, subjects: [] };
     const lesson: Lesson = {
       title,
       language: /\p{Script=Han}/u.test(title + prose) ? 'zh' : 'en',
       intro: intro.before,
-      steps: this.#steps.map((step) => this.#step(step, step.view ?? view)),
+      steps: this.#steps.map((step) => this.#step(step, step.picture ?? picture)),
       variables: this.#variables,
       takeaway: this.#takeaway,
       showsRaft: /\braft\b/i.test(text),
@@ -167,14 +172,14 @@ class Parser {
     return lesson;
   }
 
-  #step(step: Draft, view: ViewName): Step {
+  #step(step: Draft, picture: Picture): Step {
     const causes = step.subsections
       .filter((each) => blocksIn(each).some(isSetup))
-      .map((each) => causeOf(each, view));
+      .map((each) => causeOf(each, picture));
     const whatIfs = step.subsections
       .filter((each) => !blocksIn(each).some(isSetup))
-      .map((each) => sectionOf(each, each.view ?? view));
-    const section = sectionOf(step, view);
+      .map((each) => sectionOf(each, each.picture ?? picture));
+    const section = sectionOf(step, picture);
     for (const cause of causes) {
       if (step !== this.#steps[0])
         this.fail(cause.line, 'a cause (`###` with an `sh hidden` block) belongs below the first step');
@@ -247,13 +252,29 @@ class Parser {
       }
     } else if (language === 'vary') this.#vary(token.text, line + 1);
     else if (language === 'view') this.#view(section, token.text.trim(), line);
+    else if (language === 'subject') this.#subjects(section, token.text, line);
     else blocks.push({ kind: 'prose', line, prose: { kind: 'listing', text: token.text } });
   }
 
   #view(section: Draft, name: string, line: number): void {
-    if (section.view !== undefined) this.fail(line, 'a step has only one `view` block');
-    section.view =
+    const view =
       viewNamed(name) ?? this.fail(line, `unknown view \`${name}\`; write one of: ${viewNames.join(', ')}`);
+    this.#setPicture(section, { view, subjects: [] }, line);
+  }
+
+  #subjects(section: Draft, text: string, line: number): void {
+    const subjects = text.split('\n').flatMap((each, i): Subject[] => {
+      if (each.trim() === '') return [];
+      const subject = parseSubject(each);
+      return 'problem' in subject ? this.fail(line + 1 + i, subject.problem) : [subject];
+    });
+    const main = subjects[0] ?? this.fail(line, 'the block has no subject; write one such as `service web`');
+    this.#setPicture(section, { view: viewOf(main), subjects }, line);
+  }
+
+  #setPicture(section: Draft, picture: Picture, line: number): void {
+    if (section.picture !== undefined) this.fail(line, 'a step has only one `view` block or `subject` block');
+    section.picture = picture;
   }
 
   #vary(text: string, firstLine: number): void {
@@ -352,7 +373,7 @@ function isSolution(block: Block): boolean {
 }
 
 /** Without an `until` block, what follows the last command or question is shown once the section has ended. */
-function sectionOf(section: Draft, view: ViewName): Section {
+function sectionOf(section: Draft, picture: Picture): Section {
   const { line, title, before, until, mustSurviveRestart, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const last = before.findLastIndex(({ kind }) => kind === 'commands' || kind === 'question') + 1;
@@ -361,7 +382,7 @@ function sectionOf(section: Draft, view: ViewName): Section {
   return {
     line,
     title,
-    view,
+    ...picture,
     before: [...shown(blocks.slice(0, end)), ...blocks.filter(isSolution)],
     until,
     mustSurviveRestart,
@@ -372,7 +393,7 @@ function sectionOf(section: Draft, view: ViewName): Section {
 }
 
 /** All text of a cause is shown at the end. A proof above its solution is about the broken swarm. */
-function causeOf(section: Draft, view: ViewName): Cause {
+function causeOf(section: Draft, picture: Picture): Cause {
   const { line, title, until, mustSurviveRestart, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const solutionAt = blocks.findLastIndex(isSolution);
@@ -381,7 +402,7 @@ function causeOf(section: Draft, view: ViewName): Cause {
   return {
     line,
     title,
-    view,
+    ...picture,
     setup: blocks.filter(isSetup),
     before,
     until,

@@ -47,6 +47,7 @@ test.each([
   [[scale, '<!--', 'true', 'false', '-->'], /^17: the proof fails/],
   [[scale, '', '### What if', until('false')], /^18: the step has no commands.*add an `sh solution` block/],
   [[scale, '', 'It takes 47 seconds, as in lesson 9.'], /^16: warning: the number 47/],
+  [[fence('subject', 'service web', 'volume data'), scale], /^11: the subject `volume data` exists neither/],
   [['**任务（task）**是'], /^12: warning: `\*\*` is shown as text/],
   [Array.from({ length: 6 }, () => '## More'), /^17: a lesson has at most 6 steps/],
 ])('%#: %j is reported', async (parts, problem) => {

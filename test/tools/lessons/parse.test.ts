@@ -80,7 +80,31 @@ test('a step has its own view, or that of the lesson, and a what-if branch that 
   );
 });
 
+test('subjects are inherited like views, and the first decides the view', () => {
+  const subjects = fence('subject', 'entry motd', '', ' quorum ');
+  const [first, second] = parse(
+    lessonText(subjects, '### A', '### B', fence('view', 'raft'), '## Second'),
+  ).steps;
+  const both = [
+    { kind: 'entry', name: 'motd' },
+    { kind: 'quorum', name: '' },
+  ];
+  expect([first, ...(first?.whatIfs ?? []), second]).toMatchObject([
+    { view: 'log', subjects: both },
+    { view: 'log', subjects: both },
+    { view: 'raft', subjects: [] },
+    { view: 'machines', subjects: [] },
+  ]);
+});
+
 test.each([
+  [
+    lessonText(fence('subject', 'vote', 'disk a')),
+    '14: unknown subject `disk`; write one of: service, stack',
+  ],
+  [lessonText(fence('subject', 'volume')), '13: write this subject as `volume VOLUME`'],
+  [lessonText(fence('subject', 'quorum 3')), '13: write this subject as `quorum`'],
+  [lessonText(fence('subject', '')), '12: the block has no subject'],
   [lessonText(fence('view', 'ring')), '12: unknown view `ring`; write one of: machines, raft'],
   [lessonText(fence('view', 'log'), fence('view', 'log')), '15: a step has only one `view` block'],
   ['', '1: a lesson must start with its title'],

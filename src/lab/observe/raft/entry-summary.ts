@@ -74,6 +74,8 @@ export interface DiscardedEntries {
   readonly commands: readonly string[];
   /** The summary of the first. */
   readonly text: string;
+  /** The object that the first changes. */
+  readonly subject?: string;
 }
 
 export function summarizeDiscarded(
@@ -82,11 +84,13 @@ export function summarizeDiscarded(
 ): DiscardedEntries {
   const [first] = entries;
   assert(first !== undefined, 'at least one entry is discarded');
+  const { text, subject } = summarizeEntry(first, hostOf);
   return {
     first: first.index,
     last: first.index + entries.length - 1,
     term: first.term,
     commands: entries.flatMap((entry) => commandOfEntry(entry) ?? []),
-    text: summarizeEntry(first, hostOf).text,
+    text,
+    ...(subject !== undefined && { subject }),
   };
 }

@@ -1,10 +1,11 @@
 // Builds the view model of a world. Building changes nothing and takes no virtual time. A machine that has not
 // changed since the last view model is the same object in the next one, so that a renderer can skip it.
 
+import type { Container } from '../../../simulation/agent/container.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { EntryData } from '../../../simulation/manager/peer.ts';
-import type { Node, Service } from '../../../simulation/model/objects.ts';
+import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal } from '../../../simulation/model/state.ts';
 import type { Entry } from '../../../simulation/raft/index.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
@@ -21,6 +22,7 @@ import { raftView } from './raft-view.ts';
 import { type StoredService, serviceView, storedService } from './service-view.ts';
 import { type MissingTask, shortageOf } from './shortage.ts';
 import { type StoppedMachine, StoppedMachines } from './stopped-machines.ts';
+import { taskHistory } from './task-history.ts';
 import { shouldRun, taskView, wholeSeconds } from './task-view.ts';
 import {
   type EntryMeaning,
@@ -56,7 +58,7 @@ interface Member {
   readonly membership: Membership | undefined;
 }
 
-type SwarmContent = Pick<SwarmView, 'services' | 'waiting' | 'oldNodes' | 'objects' | 'sides'>;
+type SwarmContent = Pick<SwarmView, 'services' | 'waiting' | 'history' | 'oldNodes' | 'objects' | 'sides'>;
 
 /** A value for each name, computed again only when a part of its key has changed. */
 class Memo<V> {
@@ -190,8 +192,12 @@ export class ViewModelBuilder {
         objectViews(group.state),
       );
       const ownSides = sideViews(sides, own, managersWithQuorum(swarm, group));
+      const history = isDetailed(swarm)
+        ? taskHistory(group.state, own, (task) => containerOf(task, members))
+        : [];
       return {
         ...this.#workload(group.state, membersOf(group), own, wholeSeconds(world.now)),
+        ...(history.length > 0 && { history }),
         ...(objects.length > 0 && { objects }),
         ...(ownSides.length > 1 && { sides: ownSides }),
       };
@@ -235,8 +241,7 @@ export class ViewModelBuilder {
         stranded: new Set(stranded.map(({ id }) => id)),
         failures,
         needsAddresses,
-        containerOf: ({ id, nodeId }) =>
-          members.find(({ membership }) => membership?.node.id === nodeId)?.memory?.daemon.containers.get(id),
+        containerOf: (task) => containerOf(task, members),
         now,
       });
     return {
@@ -263,6 +268,10 @@ export class ViewModelBuilder {
     }
     return meaning;
   }
+}
+
+function containerOf({ id, nodeId }: Task, members: readonly Member[]): Container | undefined {
+  return members.find(({ membership }) => membership?.node.id === nodeId)?.memory?.daemon.containers.get(id);
 }
 
 function isDetailed({ machines }: Swarm): boolean {

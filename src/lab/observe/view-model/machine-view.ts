@@ -7,6 +7,7 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { anonymousLabel } from '../../../simulation/model/volume-options.ts';
 import { plainContainersOn } from '../plain-containers.ts';
 import type { RunningContainer } from '../running.ts';
+import { shortLine } from './object-view.ts';
 import { isRecent, isShown, taskView } from './task-view.ts';
 import type { MachineDetails, MachineViewModel, TaskViewModel, VolumeViewModel } from './view-model.ts';
 
@@ -128,15 +129,25 @@ function volumesOn(
     .filter((name) => !name.startsWith('/'))
     .map((name) => {
       const backing = backingAt(memory, name);
-      const hasData = entriesAt(world, memory, name).size > 0;
+      const entries = entriesAt(world, memory, name);
       return {
         name,
         ...(memory.volumeInfo.get(name)?.labels.some(([key]) => key === anonymousLabel) && {
           isAnonymous: true,
         }),
         inUse: mounted.has(name),
-        hasData,
+        hasData: entries.size > 0,
+        ...(entries.size > 0 && { files: filesOf(entries) }),
         ...(backing.kind === 'share' && { share: backing.url }),
       };
     });
+}
+
+const maxFiles = 2;
+
+function filesOf(entries: ReadonlyMap<string, string>): NonNullable<VolumeViewModel['files']> {
+  return [...entries].slice(0, maxFiles).map(([name, text]) => {
+    const content = shortLine(text);
+    return { name, ...(content && { content }) };
+  });
 }

@@ -40,8 +40,12 @@ export function objectViews(state: Reader): readonly ObjectViewModel[] {
 
 /** @param data base64 */
 function shortContent(data: string): string | undefined {
-  if (data.length > 2 * maxContentLength) return undefined;
-  const text = decodeBase64(data).trim();
+  return data.length > 2 * maxContentLength ? undefined : shortLine(decodeBase64(data));
+}
+
+/** The content of a file, if it is one short line. */
+export function shortLine(content: string): string | undefined {
+  const text = content.trim();
   return text.length <= maxContentLength && /^[ -~]*$/.test(text) ? text : undefined;
 }
 

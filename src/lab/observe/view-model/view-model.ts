@@ -52,6 +52,8 @@ export interface SwarmView {
   readonly services: readonly ServiceViewModel[];
   /** Tasks that are on no machine: not scheduled yet, or assigned to a node that has left. See `ServiceViewModel.unlisted`. */
   readonly waiting: readonly TaskViewModel[];
+  /** Every task that the managers list, oldest first; absent in a large swarm, and without tasks. */
+  readonly history?: readonly TaskRecord[];
   /** Node records that belong to no machine any more; absent if there are none. */
   readonly oldNodes?: readonly OldNodeViewModel[];
   /** Its machines, grouped by which can reach each other; absent unless there are several groups. */
@@ -284,6 +286,8 @@ export interface VolumeViewModel {
   readonly inUse: boolean;
   /** Whether anything was written to it. */
   readonly hasData: boolean;
+  /** Its first files, each with its content if that is one short line; absent if it has none. */
+  readonly files?: readonly { readonly name: string; readonly content?: string }[];
   /** The export that holds its data, such as `nfs://192.0.2.1/files`; absent if the machine holds it. */
   readonly share?: string;
 }
@@ -312,6 +316,18 @@ export interface TaskViewModel {
   readonly error?: string;
   /** When its restart delay ends. */
   readonly startsAt?: number;
+}
+
+export interface TaskRecord extends TaskViewModel {
+  readonly machine?: string;
+  /** Absent unless it has started, and its machine still has it. The times are by that machine's clock. */
+  readonly container?: {
+    readonly id: string;
+    readonly startedAt: number;
+    readonly finishedAt?: number;
+    /** The start of the last line of its log. */
+    readonly output?: string;
+  };
 }
 
 export interface HealthViewModel {
